@@ -120,7 +120,7 @@
 					<trimStackTrace>false</trimStackTrace>
 					<systemPropertyVariables>
 						<sample.jar>${project.basedir}/../../target/sample-config-service.jar</sample.jar>
-						<comparison.report>${project.basedir}/../../../docs/config-server.md</comparison.report>
+						<comparison.report>${project.basedir}/../../docs/spring-cloud-config.md</comparison.report>
 					</systemPropertyVariables>
 				</configuration>
 			</plugin>

@@ -3,10 +3,9 @@ package dev.viewstamped.sample.config.cloud;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-import dev.viewstamped.sample.config.store.ConfigListing;
-import dev.viewstamped.sample.config.store.ConfigSources;
-import dev.viewstamped.sample.config.store.FindSources;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,23 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param label the requested label, if any
  * @param version the revision of the latest change, if any
  * @param state always empty
- * @param propertySources every source that has ever had an entry, highest precedence
- * first. Sources that are now empty are included, because a client never removes a source
- * on refresh
+ * @param propertySources the sources, highest precedence first
  */
 record CloudEnvironment(String name, List<String> profiles, @Nullable String label, @Nullable String version,
 		String state, List<PropertySource> propertySources) {
-
-	static CloudEnvironment of(String name, List<String> profiles, @Nullable String label, ConfigSources sources) {
-		long revision = sources.latestRevision();
-		List<PropertySource> propertySources = sources.listings()
-			.stream()
-			.filter((listing) -> listing.revision() != 0)
-			.map(PropertySource::of)
-			.toList();
-		return new CloudEnvironment(name, profiles, label, (revision != 0) ? Long.toString(revision) : null, "",
-				propertySources);
-	}
 
 	/**
 	 * The entries of one profile of an application.
@@ -42,15 +28,23 @@ record CloudEnvironment(String name, List<String> profiles, @Nullable String lab
 	 * @param name the application name, followed by the profile if there is one. The
 	 * client looks for its active profiles in this name, and gives profile-specific
 	 * entries precedence over its local files
-	 * @param source the values by key
+	 * @param source the values by key, with secrets in plain text
+	 * @param secretKeys the keys whose values are secrets
 	 */
-	record PropertySource(String name, Map<String, String> source) {
+	record PropertySource(String name, Map<String, String> source, @JsonIgnore Set<String> secretKeys) {
 
-		private static PropertySource of(ConfigListing listing) {
-			Map<String, String> source = new LinkedHashMap<>();
-			listing.entries().forEach((key, entry) -> source.put(key, entry.value()));
-			String suffix = listing.profile().equals(FindSources.ALL_PROFILES) ? "" : "-" + listing.profile();
-			return new PropertySource(listing.application() + suffix, source);
+		PropertySource with(String key, String value) {
+			Map<String, String> extended = new LinkedHashMap<>(this.source);
+			extended.put(key, value);
+			return new PropertySource(this.name, extended, this.secretKeys);
+		}
+
+		/**
+		 * Omits the values, because Spring MVC logs response bodies at debug level.
+		 */
+		@Override
+		public String toString() {
+			return this.name;
 		}
 
 	}

@@ -2,22 +2,40 @@ package dev.viewstamped.sample.config.cloud;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.sample.config.cloud.CloudEnvironment.PropertySource;
 import dev.viewstamped.sample.config.file.PropertyFormat;
+import dev.viewstamped.sample.config.secret.Secrets;
+import dev.viewstamped.sample.config.security.Permissions;
+import dev.viewstamped.sample.config.security.Role;
+import dev.viewstamped.sample.config.store.ConfigEntry;
+import dev.viewstamped.sample.config.store.ConfigListing;
+import dev.viewstamped.sample.config.store.ConfigSources;
 import dev.viewstamped.sample.config.store.FindEntries;
 import dev.viewstamped.sample.config.store.FindSources;
 import dev.viewstamped.sample.config.store.Names;
+import dev.viewstamped.sample.config.store.Scope;
+import dev.viewstamped.sample.config.watch.Position;
+import dev.viewstamped.sample.config.web.ApiException;
 import dev.viewstamped.sample.config.web.HttpOperations;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -28,6 +46,7 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @RestController
 @RequestMapping("/config-server")
+@Tag(name = "Spring Cloud Config")
 class ConfigServerController {
 
 	private static final String V2_JSON = "application/vnd.spring-cloud.config-server.v2+json";
@@ -42,59 +61,167 @@ class ConfigServerController {
 	 */
 	private static final String NOT_A_FILE = "(?!.*\\.(?:" + EXTENSION + ")$).*";
 
+	/**
+	 * The header in which a refreshing client sends the ID of the event that it reacts
+	 * to.
+	 */
+	private static final String STATE_HEADER = "X-Config-State";
+
+	/**
+	 * The property that tells such a client from which state a source was read.
+	 */
+	private static final String POSITION_PROPERTY = "config.client.position";
+
+	private static final int MAX_NAMES = 50;
+
 	private final HttpOperations operations;
 
-	ConfigServerController(HttpOperations operations) {
+	private final Permissions permissions;
+
+	private final Secrets secrets;
+
+	ConfigServerController(HttpOperations operations, Permissions permissions, Secrets secrets) {
 		this.operations = operations;
+		this.permissions = permissions;
+		this.secrets = secrets;
 	}
 
 	@GetMapping(path = { "/{applications}/{profiles:" + NOT_A_FILE + "}", "/{applications}/{profiles}/{label}" },
 			produces = { MediaType.APPLICATION_JSON_VALUE, V2_JSON })
+	@Operation(summary = "Read the property sources of an application, as a Config Server sends them")
 	CloudEnvironment environment(@PathVariable String applications, @PathVariable String profiles,
-			@PathVariable(required = false) @Nullable String label, HttpServletRequest request,
+			@PathVariable(required = false) @Nullable String label,
+			@RequestHeader(name = STATE_HEADER, defaultValue = "") String state, HttpServletRequest request,
 			HttpServletResponse response) {
-		String names = decodeSlashes(applications);
-		List<String> profileNames = List.of(profiles.split(",", -1));
-		profileNames.forEach((profile) -> Names.require("profile", profile));
-		FindSources query = FindSources.of(List.of(names.split(",")), profileNames);
-		return CloudEnvironment.of(names, profileNames, (label != null) ? decodeSlashes(label) : null,
-				this.operations.queryWithStaleFallback(query, request, response));
+		QueryResult<ConfigSources> result = read(applications, profiles, request, response);
+		List<PropertySource> sources = Position.parse(state)
+			.map((awaited) -> sourcesForRefresh(result, awaited, applications))
+			.orElseGet(() -> knownSources(result.value(), applications));
+		long revision = result.value().latestRevision();
+		return new CloudEnvironment(decodeSlashes(applications), split(profiles),
+				(label != null) ? decodeSlashes(label) : null, (revision != 0) ? Long.toString(revision) : null, "",
+				sources);
 	}
 
 	@GetMapping({ "/" + FILE, "/{label}/" + FILE })
+	@Operation(summary = "Read the effective properties of an application as a file")
 	ResponseEntity<byte[]> file(@PathVariable String file, @PathVariable String extension,
 			@RequestParam(defaultValue = "true") boolean resolvePlaceholders, HttpServletRequest request,
 			HttpServletResponse response) {
-		FindEntries parseFileName = parseFileName(file, request, response);
-		CloudEnvironment environment = environment(parseFileName.application(), parseFileName.profile(), null, request,
-				response);
-		SortedMap<String, String> properties = EffectiveProperties.merge(environment.propertySources());
+		FindEntries names = parseFileName(file, request, response);
+		ConfigSources sources = read(names.application(), names.profile(), request, response).value();
+		EffectiveProperties properties = new EffectiveProperties(knownSources(sources, names.application()));
 		PropertyFormat format = PropertyFormat.ofExtension(extension);
-		String content = format
-			.write(resolvePlaceholders ? EffectiveProperties.resolvePlaceholders(properties) : properties);
+		String content = format.write(resolvePlaceholders ? properties.resolved() : properties.unresolved());
 		return ResponseEntity.ok().contentType(format.mediaType()).body(content.getBytes(StandardCharsets.UTF_8));
+	}
+
+	private QueryResult<ConfigSources> read(String applications, String profiles, HttpServletRequest request,
+			HttpServletResponse response) {
+		List<String> applicationNames = applicationNames(applications);
+		List<String> profileNames = split(profiles);
+		profileNames.forEach((profile) -> Names.require("profile", profile));
+		applicationNames.forEach((application) -> this.permissions.require(Role.READER, application));
+		return this.operations.queryWithStaleFallback(FindSources.of(applicationNames, profileNames), request,
+				response);
+	}
+
+	/**
+	 * Return every source that has ever had an entry. Those that are now empty are
+	 * included, because a client never removes a source on refresh.
+	 */
+	private List<PropertySource> knownSources(ConfigSources sources, String applications) {
+		return sources.listings()
+			.stream()
+			.filter((listing) -> listing.revision() != 0)
+			.map((listing) -> decrypt(listing, applications))
+			.toList();
+	}
+
+	/**
+	 * Return all requested sources, each with its position. The client may hold a source
+	 * that this group has never known, if the group was restored from a backup.
+	 */
+	private List<PropertySource> sourcesForRefresh(QueryResult<ConfigSources> result, Position awaited,
+			String applications) {
+		Position position = Position.of(result);
+		if (!position.includes(awaited)) {
+			// The client then tries its next URI
+			throw ApiException.of(HttpStatus.SERVICE_UNAVAILABLE,
+					"This instance is at %s, but the header %s asks for %s. Try again, or use another instance"
+						.formatted(position, STATE_HEADER, awaited));
+		}
+		return result.value()
+			.listings()
+			.stream()
+			.map((listing) -> decrypt(listing, applications).with(POSITION_PROPERTY, position.toString()))
+			.toList();
+	}
+
+	/**
+	 * A secret is never left out, because the value of a weaker source would then apply.
+	 */
+	private PropertySource decrypt(ConfigListing listing, String applications) {
+		Set<String> secretKeys = listing.entries()
+			.values()
+			.stream()
+			.filter((entry) -> entry.content().secret())
+			.map(ConfigEntry::key)
+			.collect(Collectors.toSet());
+		if (!secretKeys.isEmpty()) {
+			// The shared secrets belong to each application that they apply to
+			boolean shared = listing.application().equals(FindSources.ALL_APPLICATIONS);
+			(shared ? applicationNames(applications) : List.of(listing.application()))
+				.forEach((application) -> this.permissions.require(Role.CLIENT, application));
+		}
+		Map<String, String> values = new LinkedHashMap<>();
+		listing.entries().forEach((key, entry) -> values.put(key, this.secrets.reveal(entry.id(), entry.content())));
+		String suffix = listing.profile().equals(FindSources.ALL_PROFILES) ? "" : "-" + listing.profile();
+		return new PropertySource(listing.application() + suffix, values, secretKeys);
 	}
 
 	/**
 	 * Split a file name into application and profile. The name is split at its last
 	 * hyphen, unless only a different split has entries, such as the profile
-	 * {@code eu-west} in {@code orders-eu-west}.
+	 * {@code eu-west} in {@code orders-eu-west}. Applications that the user may not read
+	 * are ignored, so the result reveals nothing about them.
 	 */
 	private FindEntries parseFileName(String file, HttpServletRequest request, HttpServletResponse response) {
-		List<FindEntries> candidates = new ArrayList<>();
+		List<FindEntries> splits = new ArrayList<>();
 		for (int hyphen = file.lastIndexOf('-'); hyphen > 0; hyphen = file.lastIndexOf('-', hyphen - 1)) {
-			candidates.add(new FindEntries(file.substring(0, hyphen), file.substring(hyphen + 1)));
+			splits.add(new FindEntries(file.substring(0, hyphen), file.substring(hyphen + 1)));
+		}
+		Scope readable = this.permissions.scope(Role.READER);
+		List<FindEntries> candidates = splits.stream()
+			.filter((split) -> applicationNames(split.application()).stream().allMatch(readable::includes))
+			.toList();
+		if (candidates.isEmpty()) {
+			return splits.get(0);
 		}
 		if (candidates.size() == 1 || !Names.isName(file)) {
 			return candidates.get(0);
 		}
 		return this.operations.queryWithStaleFallback(new FindSources(candidates), request, response)
+			.value()
 			.listings()
 			.stream()
 			.filter((listing) -> !listing.entries().isEmpty())
 			.map((listing) -> new FindEntries(listing.application(), listing.profile()))
 			.findFirst()
 			.orElse(candidates.get(0));
+	}
+
+	private static List<String> applicationNames(String applications) {
+		return split(decodeSlashes(applications)).stream().map(String::strip).toList();
+	}
+
+	private static List<String> split(String names) {
+		List<String> split = List.of(names.split(",", -1));
+		if (split.size() > MAX_NAMES) {
+			throw ApiException.badRequest("The request lists %d applications or profiles, but at most %d are allowed"
+				.formatted(split.size(), MAX_NAMES));
+		}
+		return split;
 	}
 
 	/**

@@ -1,20 +1,26 @@
 package dev.viewstamped.sample.config.cloud;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.sample.config.cloud.CloudEnvironment.PropertySource;
 import dev.viewstamped.sample.config.web.ApiException;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.util.PropertyPlaceholderHelper;
 
 /**
- * Merges property sources into an application's effective properties.
+ * An application's effective properties, merged from its property sources.
  */
 final class EffectiveProperties {
 
@@ -23,45 +29,95 @@ final class EffectiveProperties {
 	private static final PropertyPlaceholderHelper PLACEHOLDERS = new PropertyPlaceholderHelper("${", "}", ":", '\\',
 			true);
 
-	private EffectiveProperties() {
-	}
+	/** Limits the size and the work, since nested placeholders multiply both. */
+	private static final int MAX_SUBSTITUTED_CHARACTERS = 8 * 1024 * 1024;
+
+	private final SortedMap<String, String> values = new TreeMap<>();
+
+	private final Set<String> secretKeys = new HashSet<>();
 
 	/**
 	 * Merge property sources. As in Spring Boot, a list is taken entirely from the
 	 * highest-precedence source that defines any of its elements.
 	 * @param sources the sources, highest precedence first
 	 */
-	static SortedMap<String, String> merge(List<PropertySource> sources) {
-		SortedMap<String, String> merged = new TreeMap<>();
+	EffectiveProperties(List<PropertySource> sources) {
 		Map<String, PropertySource> owners = new HashMap<>();
 		for (PropertySource source : sources) {
 			source.source().forEach((key, value) -> {
 				String property = INDEX.split(key, 2)[0];
 				if (owners.computeIfAbsent(property, (unowned) -> source) == source) {
-					merged.put(key, value);
+					this.values.put(key, value);
+					if (source.secretKeys().contains(key)) {
+						this.secretKeys.add(key);
+					}
 				}
 			});
 		}
-		return merged;
+	}
+
+	SortedMap<String, String> unresolved() {
+		return this.values;
 	}
 
 	/**
 	 * Replace each placeholder with the value of its key, or with its default. A
-	 * placeholder that has neither is left unchanged.
+	 * placeholder that has neither is left unchanged, and so is the text of a secret.
 	 */
-	static SortedMap<String, String> resolvePlaceholders(SortedMap<String, String> properties) {
+	SortedMap<String, String> resolved() {
+		Resolution resolution = new Resolution();
 		SortedMap<String, String> resolved = new TreeMap<>();
-		properties.forEach((key, value) -> {
+		this.values.forEach(
+				(key, value) -> resolved.put(key, this.secretKeys.contains(key) ? value : resolution.of(key, value)));
+		return resolved;
+	}
+
+	private static ApiException unresolvable(String key, String reason) {
+		return ApiException
+			.badRequest("The placeholders of '%s' cannot be resolved, because %s. ".formatted(key, reason)
+					+ "Fix the value, or repeat the request with resolvePlaceholders=false");
+	}
+
+	/**
+	 * Spring's parser searches every substituted value for more placeholders. It is
+	 * therefore given a marker in place of each secret.
+	 */
+	private final class Resolution {
+
+		private final String markerPrefix = UUID.randomUUID() + "-";
+
+		private final Pattern marker = Pattern.compile(this.markerPrefix + "(\\d+)-");
+
+		private final List<String> secrets = new ArrayList<>();
+
+		private long substitutedCharacters;
+
+		String of(String key, String value) {
 			try {
-				resolved.put(key, PLACEHOLDERS.replacePlaceholders(value, properties::get));
+				return this.marker.matcher(PLACEHOLDERS.replacePlaceholders(value, (name) -> substitute(key, name)))
+					.replaceAll(
+							(found) -> Matcher.quoteReplacement(this.secrets.get(Integer.parseInt(found.group(1)))));
 			}
 			catch (PlaceholderResolutionException ex) {
-				throw ApiException
-					.badRequest("The placeholders of '%s' cannot be resolved: %s. ".formatted(key, ex.getMessage())
-							+ "Fix the value, or repeat the request with resolvePlaceholders=false", ex);
+				// Not passed on as the cause, because its message quotes values
+				throw unresolvable(key, "they refer to each other in a circle");
 			}
-		});
-		return resolved;
+		}
+
+		private @Nullable String substitute(String key, String name) {
+			String value = EffectiveProperties.this.values.get(name);
+			this.substitutedCharacters += name.length() + ((value != null) ? value.length() : 0);
+			if (this.substitutedCharacters > MAX_SUBSTITUTED_CHARACTERS) {
+				throw unresolvable(key,
+						"the file would grow by more than " + MAX_SUBSTITUTED_CHARACTERS + " characters");
+			}
+			if (value == null || !EffectiveProperties.this.secretKeys.contains(name)) {
+				return value;
+			}
+			this.secrets.add(value);
+			return this.markerPrefix + (this.secrets.size() - 1) + "-";
+		}
+
 	}
 
 }

@@ -26,6 +26,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class AuditLog {
 
+	/** The {@code vr.application.level} from which every primary writes records. */
+	private static final int AUDIT_LEVEL = 1;
+
 	private static final int MAX_COMMENT_LENGTH = 500;
 
 	/** Approximate size of a record, without its texts and changes. */
@@ -44,6 +47,9 @@ public class AuditLog {
 
 	private final ReplicatedValue<Extent> extent;
 
+	/** The revision of the first record that no earlier release can follow as primary. */
+	private final ReplicatedValue<Long> completeFrom;
+
 	private final CommandContext context;
 
 	private final long maxBytes;
@@ -51,6 +57,7 @@ public class AuditLog {
 	AuditLog(ReplicatedState state, CommandContext context, StoreProperties properties, VrProperties vr) {
 		this.records = state.map("audit", Long.class, AuditRecord.class);
 		this.extent = state.value("audit-extent", Extent.class, new Extent(0, 0));
+		this.completeFrom = state.value("audit-complete-from", Long.class, Long.MAX_VALUE);
 		this.context = context;
 		this.maxBytes = StoreProperties.maxBytes(properties.audit().maxSize(), 10, vr);
 	}
@@ -80,6 +87,9 @@ public class AuditLog {
 		AuditRecord added = new AuditRecord(this.context.opNumber(), this.context.time(), author, action, application,
 				(comment != null) ? abbreviate(comment) : null, changes);
 		this.records.put(added.revision(), added);
+		if (this.context.level() >= AUDIT_LEVEL && !isCompleteAfter(added.revision())) {
+			this.completeFrom.set(added.revision());
+		}
 		Extent before = this.extent.get();
 		long limitBytes = FullState.isReported(this.context) ? Math.min(before.sizeBytes(), this.maxBytes)
 				: Math.max(sizeOf(added), this.maxBytes);
@@ -100,7 +110,7 @@ public class AuditLog {
 				: comment.substring(0, comment.offsetByCodePoints(0, MAX_COMMENT_LENGTH)) + "…";
 	}
 
-	private static long sizeOf(AuditRecord record) {
+	static long sizeOf(AuditRecord record) {
 		long bytes = RECORD_BYTES + lengthOf(record.author()) + lengthOf(record.comment());
 		for (KeyChange change : record.changes()) {
 			bytes += CHANGE_BYTES + change.application().length() + change.profile().length() + change.key().length();
@@ -114,6 +124,14 @@ public class AuditLog {
 
 	@Nullable AuditRecord get(long revision) {
 		return this.records.get(revision);
+	}
+
+	/**
+	 * Return whether it is certain that a record was written for every change after the
+	 * given revision. A primary of an earlier release writes none.
+	 */
+	boolean isCompleteAfter(long revision) {
+		return revision >= this.completeFrom.get();
 	}
 
 	/**

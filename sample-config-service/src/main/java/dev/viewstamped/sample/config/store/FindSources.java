@@ -16,7 +16,10 @@ import dev.viewstamped.Query;
  */
 public record FindSources(List<FindEntries> sources) implements Query<ConfigSources> {
 
-	private static final String ALL_APPLICATIONS = "application";
+	/**
+	 * The application whose entries apply to all applications.
+	 */
+	public static final String ALL_APPLICATIONS = "application";
 
 	/**
 	 * The profile whose entries apply to all profiles.

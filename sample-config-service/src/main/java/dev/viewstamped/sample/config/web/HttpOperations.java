@@ -71,25 +71,31 @@ public class HttpOperations {
 	}
 
 	public <R> R query(Query<R> query, ReadOptions options, HttpServletRequest request, HttpServletResponse response) {
+		return queryAndWriteHeaders(query, options, request, response).value();
+	}
+
+	private <R> QueryResult<R> queryAndWriteHeaders(Query<R> query, ReadOptions options, HttpServletRequest request,
+			HttpServletResponse response) {
 		QueryResult<R> result = queryForResult(query, options, response);
 		this.headers.writeQueryResult(result, request, response);
-		return result.value();
+		return result;
 	}
 
 	/**
 	 * Run a linearizable query, or fall back to a stale read if there is no quorum. For
 	 * these callers, a result that lacks the latest writes is better than no result.
 	 */
-	public <R> R queryWithStaleFallback(Query<R> query, HttpServletRequest request, HttpServletResponse response) {
+	public <R> QueryResult<R> queryWithStaleFallback(Query<R> query, HttpServletRequest request,
+			HttpServletResponse response) {
 		if (hasQuorum()) {
 			try {
-				return query(query, ReadOptions.linearizable(), request, response);
+				return queryAndWriteHeaders(query, ReadOptions.linearizable(), request, response);
 			}
 			catch (ReplicaUnavailableException | CommandRejectedException ex) {
 				logger.debug("Falling back to a stale read because the group did not respond", ex);
 			}
 		}
-		R result = query(query, ReadOptions.stale(), request, response);
+		QueryResult<R> result = queryAndWriteHeaders(query, ReadOptions.stale(), request, response);
 		response.setHeader(VrHeaders.CONSISTENCY, "stale");
 		return result;
 	}

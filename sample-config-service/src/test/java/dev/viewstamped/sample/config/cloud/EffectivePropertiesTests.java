@@ -1,7 +1,8 @@
 package dev.viewstamped.sample.config.cloud;
 
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import dev.viewstamped.sample.config.cloud.CloudEnvironment.PropertySource;
@@ -48,17 +49,36 @@ class EffectivePropertiesTests {
 	void circularPlaceholdersAreRejected() {
 		assertThatExceptionOfType(ApiException.class).isThrownBy(() -> resolve(Map.of("a", "${b}", "b", "${a}")))
 			.satisfies((ex) -> assertThat(ex.getStatusCode()).isEqualTo(HttpStatus.BAD_REQUEST))
-			.withMessageContaining("'a'");
+			.withMessageContaining("'a'")
+			.withMessageNotContaining("${")
+			.withNoCause();
+	}
+
+	@Test
+	void secretIsSubstitutedButNotResolved() {
+		String secret = "$1 ${host} \\${x} ${password}";
+		assertThat(resolve(Map.of("host", "db", "password", secret, "url", "${password}@${host}", "copy", "${url}"),
+				"password"))
+			.isEqualTo(Map.of("host", "db", "password", secret, "url", secret + "@db", "copy", secret + "@db"));
+	}
+
+	@Test
+	void growthIsLimited() {
+		assertThatExceptionOfType(ApiException.class)
+			.isThrownBy(() -> resolve(Map.of("a", "${b}".repeat(9), "b", "x".repeat(1024 * 1024))))
+			.withMessageContaining("would grow");
 	}
 
 	@SafeVarargs
 	@SuppressWarnings("varargs")
 	private static Map<String, String> merge(Map<String, String>... sources) {
-		return EffectiveProperties.merge(Stream.of(sources).map((source) -> new PropertySource("a", source)).toList());
+		return new EffectiveProperties(
+				Stream.of(sources).map((source) -> new PropertySource("a", source, Set.of())).toList())
+			.unresolved();
 	}
 
-	private static Map<String, String> resolve(Map<String, String> properties) {
-		return EffectiveProperties.resolvePlaceholders(new TreeMap<>(properties));
+	private static Map<String, String> resolve(Map<String, String> properties, String... secretKeys) {
+		return new EffectiveProperties(List.of(new PropertySource("a", properties, Set.of(secretKeys)))).resolved();
 	}
 
 }
