@@ -1,7 +1,12 @@
+# ServiceDefaults adds the defaults that depend on other properties, such as the address and the storage directory.
 spring:
   application:
     name: config
   mvc:
+    formcontent:
+      filter:
+        # The filter would read the body of a request before its sender is authenticated.
+        enabled: false
     problemdetails:
       enabled: true
   servlet:
@@ -23,7 +28,7 @@ management:
         include: health,info,metrics,vr
   endpoint:
     health:
-      show-details: always
+      roles: operator:*,monitor
       probes:
         enabled: true
 

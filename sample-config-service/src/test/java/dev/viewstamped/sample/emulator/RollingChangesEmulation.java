@@ -144,7 +144,8 @@ class RollingChangesEmulation {
 	private static List<String> arguments(int ordinal) {
 		List<String> arguments = new ArrayList<>(List.of("--server.port=" + Pod.PORT,
 				"--vr.address=" + StatefulSet.address(ordinal), "--management.endpoint.vr.access=unrestricted",
-				"--server.shutdown=graceful", "--vr.transport.secret=emulated"));
+				"--server.shutdown=graceful", "--vr.transport.secret=emulated", "--vr.storage.mode=memory",
+				"--config.security.enabled=false"));
 		String first = String.join(",", Operator.addresses(INITIAL_MEMBERS));
 		if (ordinal < INITIAL_MEMBERS) {
 			arguments.add("--vr.member-id=" + ordinal);

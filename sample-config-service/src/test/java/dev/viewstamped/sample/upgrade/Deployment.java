@@ -93,6 +93,9 @@ final class Deployment implements AutoCloseable {
 			arguments.add("--vr.storage.mode=durable");
 			arguments.add("--vr.storage.directory=" + this.folder.resolve("data-" + id));
 		}
+		else {
+			arguments.add("--vr.storage.mode=memory");
+		}
 		arguments.addAll(List.of(settings));
 		return run(jar, this.firstPort + id, "member-" + id, arguments);
 	}

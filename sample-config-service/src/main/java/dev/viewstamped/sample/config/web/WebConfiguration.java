@@ -5,6 +5,7 @@ import org.apache.tomcat.util.buf.EncodedSolidusHandling;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterProperties;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -38,6 +39,8 @@ class WebConfiguration {
 		FilterRegistrationBean<ApiFilter> registration = new FilterRegistrationBean<>(
 				new ApiFilter(headers, exceptions));
 		registration.addUrlPatterns("/api/*", "/config-server/*");
+		// Before Spring Security, so that its refusals have the API's headers too
+		registration.setOrder(SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1);
 		return registration;
 	}
 

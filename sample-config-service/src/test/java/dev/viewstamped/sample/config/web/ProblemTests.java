@@ -102,7 +102,7 @@ class ProblemTests {
 	void requestWhenPathIsInvalidUriReturnsProblem() throws IOException {
 		try (Socket socket = new Socket("localhost", this.port)) {
 			socket.getOutputStream()
-				.write("GET /api/v1/configs/a/b/<x> HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n"
+				.write("GET /api/v1/configs/a/b/<x> HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
 					.getBytes(StandardCharsets.US_ASCII));
 			String rawResponse = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 			assertThat(rawResponse).startsWith("HTTP/1.1 400")
@@ -149,7 +149,7 @@ class ProblemTests {
 		String path = this.pair + "/a?consistency=" + consistency;
 		try (Socket socket = new Socket("localhost", this.port)) {
 			socket.getOutputStream()
-				.write("GET %s HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n".formatted(path)
+				.write("GET %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".formatted(path)
 					.getBytes(StandardCharsets.US_ASCII));
 			String rawResponse = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 			assertThat(rawResponse).startsWith("HTTP/1.1 400").contains("application/problem+json");
@@ -214,7 +214,7 @@ class ProblemTests {
 	void putWhenChunkedBodyIsTooLargeReturnsContentTooLarge() throws IOException {
 		try (Socket socket = new Socket("localhost", this.port)) {
 			OutputStream out = socket.getOutputStream();
-			out.write(("PUT " + this.pair + "/a HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
+			out.write(("PUT " + this.pair + "/a HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
 					+ "Transfer-Encoding: chunked\r\nConnection: close\r\n\r\n")
 				.getBytes(StandardCharsets.US_ASCII));
 			byte[] chunk = ("100000\r\n" + " ".repeat(0x100000) + "\r\n").getBytes(StandardCharsets.US_ASCII);

@@ -1,0 +1,149 @@
+package dev.viewstamped.sample.config;
+
+import java.io.File;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.viewstamped.sample.config.security.AccessMode;
+import dev.viewstamped.sample.config.security.Placement;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
+import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Adds the defaults that depend on other properties, with the lowest precedence, and
+ * refuses to start a service that would be open by accident.
+ */
+class ServiceDefaults implements ApplicationListener<ApplicationContextInitializedEvent>, Ordered {
+
+	private static final String PROPERTY_SOURCE = "configServiceDefaults";
+
+	private static final String TRANSPORT_SECRET = "vr.transport.secret";
+
+	private static final String DIRECTORY = "vr.storage.directory";
+
+	private static final Log logger = LogFactory.getLog(ServiceDefaults.class);
+
+	/**
+	 * Run before the library starts the embedded replicas, which inherit the defaults.
+	 */
+	@Override
+	public int getOrder() {
+		return Ordered.HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationContextInitializedEvent event) {
+		ConfigurableEnvironment environment = event.getApplicationContext().getEnvironment();
+		if (!environment.getPropertySources().contains(PROPERTY_SOURCE)) {
+			addTo(environment);
+		}
+	}
+
+	static void addTo(ConfigurableEnvironment environment) {
+		Placement placement = new Placement(environment);
+		AccessMode mode = AccessMode.of(environment);
+		boolean managementPort = ManagementPortType.get(environment) == ManagementPortType.DIFFERENT;
+		Map<String, Object> defaults = new HashMap<>();
+		if (mode == AccessMode.LOCAL) {
+			listenOnLoopback(placement, managementPort, defaults);
+		}
+		if (mode == AccessMode.AUTHENTICATED) {
+			protectTransport(environment, placement, defaults);
+		}
+		String notice = mode.notice();
+		if (notice != null) {
+			logger.warn(notice);
+			defaults.put("vr.console.notice", notice);
+			defaults.put("management.endpoint.health.show-details", "always");
+			defaults.put("management.endpoint.vr.show-values", "always");
+		}
+		else {
+			defaults.put("management.endpoint.health.show-details", "when-authorized");
+			defaults.put("management.endpoint.vr.show-values", "when-authorized");
+		}
+		if (placement.isEmbedded() && (mode == AccessMode.LOCAL || placement.isActuatorOnLoopback(managementPort))
+				&& !environment.containsProperty("management.endpoints.access.default")) {
+			defaults.put("management.endpoint.vr.access", "unrestricted");
+		}
+		if (!managementPort) {
+			defaults.put("vr.console.home-url", environment.getProperty("server.servlet.context-path", "") + "/");
+		}
+		if (!placement.isClient()) {
+			storeDurably(environment, placement, defaults);
+		}
+		environment.getPropertySources().addLast(new MapPropertySource(PROPERTY_SOURCE, defaults));
+	}
+
+	private static void listenOnLoopback(Placement placement, boolean managementPort, Map<String, Object> defaults) {
+		placement.findExternalAddress().ifPresent((external) -> {
+			throw new FailureAnalyzedException(
+					"No users are configured, so the service runs on the loopback interface only, but '%s' has the address '%s'."
+						.formatted(external.getKey(), external.getValue()),
+					"Configure users with 'config.security.users.<name>.password' and 'config.security.users.<name>.roles', "
+							+ "or OpenID Connect with 'spring.security.oauth2.*'. Alternatively, set 'config.security.enabled=false' "
+							+ "to open the service to everyone who can reach it.");
+		});
+		defaults.put("server.address", placement.ownHost());
+		if (managementPort) {
+			defaults.put("management.server.address", placement.ownHost());
+		}
+	}
+
+	/**
+	 * The endpoints for members and clients bypass the users and their roles. Without a
+	 * secret, the library would open them to every process on this machine.
+	 */
+	private static void protectTransport(Environment environment, Placement placement, Map<String, Object> defaults) {
+		if (environment.containsProperty(TRANSPORT_SECRET)
+				|| (placement.isClient() && environment.containsProperty("vr.client.secret"))) {
+			return;
+		}
+		if (!placement.isSelfContained()) {
+			throw new FailureAnalyzedException(
+					"Users are configured, but 'vr.transport.secret' is not set. A process could connect as a member "
+							+ "of the group, and read and change everything without signing in.",
+					"Generate a secret with 'openssl rand -base64 32', and set it as 'vr.transport.secret' on all members.");
+		}
+		byte[] secret = new byte[32];
+		new SecureRandom().nextBytes(secret);
+		defaults.put(TRANSPORT_SECRET, Base64.getEncoder().encodeToString(secret));
+	}
+
+	/**
+	 * The directory depends on the kind of group as well as on the port, because the data
+	 * of one group is of no use to another.
+	 */
+	private static void storeDurably(Environment environment, Placement placement, Map<String, Object> defaults) {
+		defaults.put("vr.storage.mode", "durable");
+		if (environment.containsProperty(DIRECTORY)
+				|| "memory".equalsIgnoreCase(environment.getProperty("vr.storage.mode"))) {
+			return;
+		}
+		String kind = placement.isEmbedded() ? "embedded" : placement.isSelfContained() ? "single" : "member";
+		defaults.put(DIRECTORY,
+				(placement.port() > 0) ? "vr-data/" + kind + "-" + placement.port() : temporaryDirectory());
+	}
+
+	private static String temporaryDirectory() {
+		File directory = new File(System.getProperty("java.io.tmpdir"), "config-service-" + UUID.randomUUID());
+		logger.warn("The port is random, so the data is kept in " + directory
+				+ " and deleted on exit. To keep it, set 'server.port'.");
+		SpringApplication.getShutdownHandlers().add(() -> FileSystemUtils.deleteRecursively(directory));
+		return directory.getPath();
+	}
+
+}
