@@ -44,10 +44,15 @@ public enum AccessMode {
 		if (!Binder.get(environment).bind("config.security.enabled", Boolean.class).orElse(true)) {
 			return OPEN;
 		}
-		return (hasProperties(environment, "config.security.users") || usesOidc(environment)) ? AUTHENTICATED : LOCAL;
+		return (hasProperties(environment, "config.security.users") || hasOidcProperties(environment)) ? AUTHENTICATED
+				: LOCAL;
 	}
 
 	static boolean usesOidc(Environment environment) {
+		return of(environment) == AUTHENTICATED && hasOidcProperties(environment);
+	}
+
+	private static boolean hasOidcProperties(Environment environment) {
 		return hasProperties(environment, "spring.security.oauth2.client.registration") || acceptsTokens(environment);
 	}
 
@@ -82,6 +87,18 @@ public enum AccessMode {
 		@Override
 		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
 			return of(context.getEnvironment()) != AUTHENTICATED;
+		}
+
+	}
+
+	/**
+	 * Matches if callers authenticate through OpenID Connect.
+	 */
+	static class WithOidc implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return usesOidc(context.getEnvironment());
 		}
 
 	}

@@ -17,7 +17,7 @@ class OidcImportFilter implements AutoConfigurationImportFilter, EnvironmentAwar
 
 	@Override
 	public void setEnvironment(Environment environment) {
-		this.used = AccessMode.of(environment) == AccessMode.AUTHENTICATED && AccessMode.usesOidc(environment);
+		this.used = AccessMode.usesOidc(environment);
 	}
 
 	@Override

@@ -1,0 +1,46 @@
+package dev.viewstamped.sample.config.security;
+
+import java.time.Duration;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.Query;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.ReplicatedState;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * Remembers the latest session that each user has signed out of, so that no replica
+ * accepts a copy of its cookie, or of an earlier one.
+ */
+@Component
+class SignOuts {
+
+	private final ReplicatedMap<String, Long> sessionStartMillis;
+
+	SignOuts(ReplicatedState state) {
+		this.sessionStartMillis = state.map("sign-outs", String.class, Long.class);
+	}
+
+	@ReplicatedCommand("security.sign-out")
+	void signOut(SignOut command) {
+		long latest = Math.max(command.startMillis(), this.sessionStartMillis.getOrDefault(command.user(), 0L));
+		this.sessionStartMillis.put(command.user(), latest, Duration.ofSeconds(command.timeoutSeconds()));
+	}
+
+	@ReplicatedQuery("security.signed-out")
+	boolean isSignedOut(IsSignedOut query) {
+		return query.startMillis() <= this.sessionStartMillis.getOrDefault(query.user(), 0L);
+	}
+
+	record SignOut(String user, long startMillis, long timeoutSeconds) implements Command<Void> {
+
+	}
+
+	record IsSignedOut(String user, long startMillis) implements Query<Boolean> {
+
+	}
+
+}
