@@ -11,11 +11,13 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.console.Demo;
 import dev.viewstamped.internal.feature.console.DemoWrites;
 import dev.viewstamped.internal.feature.console.LocalReplicas;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -176,8 +178,15 @@ final class EmbeddedReplicas
 	}
 
 	@Override
-	public @Nullable ReplicaGroup group(int memberId) {
-		return this.groups.get(memberId);
+	public @Nullable VrNode node(int memberId) {
+		ReplicaGroup group = this.groups.get(memberId);
+		return (group != null) ? group.node() : null;
+	}
+
+	@Override
+	public @Nullable VrOperations operations(int memberId) {
+		ReplicaGroup group = this.groups.get(memberId);
+		return (group != null) ? group.operations() : null;
 	}
 
 	@Override

@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.GroupCondition.Code;
-import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.NodeReport;
+import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -57,8 +57,9 @@ public final class Demo {
 	public Demo(LocalReplicas replicas, Executor executor, ScheduledExecutorService scheduler, LongSupplier nanoTime) {
 		this.replicas = replicas;
 		this.executor = executor;
-		this.load = new DemoLoad(() -> running().values().stream().map(ReplicaGroup::operations).toList(), scheduler,
-				nanoTime);
+		this.load = new DemoLoad(
+				() -> running().keySet().stream().map(replicas::operations).filter(Objects::nonNull).toList(),
+				scheduler, nanoTime);
 	}
 
 	public DemoLoad load() {
@@ -126,7 +127,7 @@ public final class Demo {
 		if (this.crashes.containsKey(memberId)) {
 			return State.CRASHED;
 		}
-		return (this.restarting.contains(memberId) || this.replicas.group(memberId) == null) ? State.STARTING
+		return (this.restarting.contains(memberId) || this.replicas.node(memberId) == null) ? State.STARTING
 				: State.RUNNING;
 	}
 
@@ -135,7 +136,7 @@ public final class Demo {
 		List<NodeReport> others = running().entrySet()
 			.stream()
 			.filter((entry) -> entry.getKey() != memberId && members.contains(entry.getKey()))
-			.map((entry) -> entry.getValue().node().report())
+			.map((entry) -> entry.getValue().report())
 			.toList();
 		if (others.isEmpty()) {
 			return "Member " + memberId + " is the last replica that can serve the console. Restart another one first.";
@@ -162,20 +163,20 @@ public final class Demo {
 	 */
 	private List<Integer> members() {
 		return IntStream.range(0, this.replicas.size())
-			.mapToObj(this.replicas::group)
+			.mapToObj(this.replicas::node)
 			.filter(Objects::nonNull)
-			.map((group) -> Objects.requireNonNull(group.node().report().replica()).configuration())
+			.map((node) -> Objects.requireNonNull(node.report().replica()).configuration())
 			.max(Comparator.comparingLong(Configuration::epoch))
 			.map((configuration) -> configuration.members().stream().map(Member::memberId).toList())
 			.orElseGet(() -> IntStream.range(0, this.replicas.size()).boxed().toList());
 	}
 
-	private synchronized Map<Integer, ReplicaGroup> running() {
-		Map<Integer, ReplicaGroup> running = new TreeMap<>();
+	private synchronized Map<Integer, VrNode> running() {
+		Map<Integer, VrNode> running = new TreeMap<>();
 		for (int memberId = 0; memberId < this.replicas.size(); memberId++) {
-			ReplicaGroup group = this.replicas.group(memberId);
-			if (group != null && state(memberId) == State.RUNNING) {
-				running.put(memberId, group);
+			VrNode node = this.replicas.node(memberId);
+			if (node != null && state(memberId) == State.RUNNING) {
+				running.put(memberId, node);
 			}
 		}
 		return running;

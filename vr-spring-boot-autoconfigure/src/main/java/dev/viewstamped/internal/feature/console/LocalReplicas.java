@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.console;
 
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.io.runtime.VrNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,11 +12,18 @@ public interface LocalReplicas {
 	int size();
 
 	/**
-	 * Return a member's part in the group.
+	 * Return a member's replica.
 	 * @param memberId the member ID
-	 * @return the group, or {@code null} unless the member's application is running
+	 * @return the replica, or {@code null} unless the member's application is running
 	 */
-	@Nullable ReplicaGroup group(int memberId);
+	@Nullable VrNode node(int memberId);
+
+	/**
+	 * Return the client of a member's application.
+	 * @param memberId the member ID
+	 * @return the client, or {@code null} unless the member's application is running
+	 */
+	@Nullable VrOperations operations(int memberId);
 
 	/**
 	 * Kill a running member, and wait until it has released its ports and its directory.
