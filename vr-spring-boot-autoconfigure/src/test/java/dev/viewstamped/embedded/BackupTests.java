@@ -137,6 +137,8 @@ class BackupTests {
 			read(post(0, "?consistency=stale", "Accept", accept, "Content-Type", type));
 		}
 		assertRefused(post(0, "?consistency=lease", "Accept", accept), 400, "'lease'");
+		assertRefused(post(0, "?consistency=lease", "Accept", accept, "Content-Type", "application/json"), 400,
+				"'lease'");
 	}
 
 	@Test

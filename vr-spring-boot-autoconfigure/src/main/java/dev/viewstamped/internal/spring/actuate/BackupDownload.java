@@ -56,7 +56,7 @@ final class BackupDownload {
 		String[] values = this.request.getParameterValues("consistency");
 		String consistency = (values != null) ? String.join(",", values) : LINEARIZABLE;
 		if (!LINEARIZABLE.equalsIgnoreCase(consistency) && !STALE.equalsIgnoreCase(consistency)) {
-			return BackupsPart.refusal(WebEndpointResponse.STATUS_BAD_REQUEST,
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"consistency must be 'linearizable' or 'stale', but was '%s'"
 						.formatted(GroupOperations.truncate(consistency)));
 		}
@@ -67,11 +67,11 @@ final class BackupDownload {
 					BackupFile.sizeBytes(header), this.request.getRemoteAddr()));
 		}
 		catch (BackupBusyException ex) {
-			return BackupsPart.refusal(GroupOperations.CONFLICT, String.valueOf(ex.getMessage()));
+			return GroupOperations.messageResponse(GroupOperations.CONFLICT, String.valueOf(ex.getMessage()));
 		}
 		catch (IOException | VrException ex) {
 			if (this.body == null) {
-				return BackupsPart.refusal(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+				return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
 						String.valueOf(ex.getMessage()));
 			}
 			logger.warn("The backup that %s was downloading is incomplete: %s".formatted(this.request.getRemoteAddr(),

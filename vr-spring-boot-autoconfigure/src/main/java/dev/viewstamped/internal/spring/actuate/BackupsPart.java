@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.util.MimeTypeUtils;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
@@ -46,20 +45,12 @@ final class BackupsPart implements EndpointPart {
 	 */
 	WebEndpointResponse<OperationResponseBody> download() {
 		if (this.extension == null) {
-			return refusal(GroupOperations.CONFLICT,
+			return GroupOperations.messageResponse(GroupOperations.CONFLICT,
 					"This application is only a client of the group and has no state to back up. Ask a replica");
 		}
 		RequestAttributes request = RequestContextHolder.getRequestAttributes();
-		return (request != null) ? new BackupDownload(request).send(this.extension.backups())
-				: refusal(WebEndpointResponse.STATUS_BAD_REQUEST, "A backup can be downloaded only over HTTP");
-	}
-
-	/**
-	 * Create an error response, which is JSON even if the client accepts only a file.
-	 */
-	static WebEndpointResponse<OperationResponseBody> refusal(int status, String message) {
-		return new WebEndpointResponse<>(new JsonObject().with("message", message), status,
-				MimeTypeUtils.APPLICATION_JSON);
+		return (request != null) ? new BackupDownload(request).send(this.extension.backups()) : GroupOperations
+			.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST, "A backup can be downloaded only over HTTP");
 	}
 
 	@Override

@@ -238,11 +238,11 @@ public class VrEndpoint {
 	 * @return 202 if the action has started, 409 if it is not possible now, 503 if no
 	 * primary responds in time, or 404 if the action is unknown
 	 */
-	@WriteOperation(
-			produces = { "application/vnd.spring-boot.actuator.v3+json", "application/vnd.spring-boot.actuator.v2+json",
-					MimeTypeUtils.APPLICATION_JSON_VALUE, MimeTypeUtils.ALL_VALUE })
+	@WriteOperation(produces = MimeTypeUtils.ALL_VALUE)
 	public WebEndpointResponse<OperationResponseBody> act(@Selector String action) {
-		return actWith(action, null, null);
+		WebEndpointResponse<OperationResponseBody> response = actWith(action, null, null);
+		// The client need not accept JSON, and the action has happened by now
+		return new WebEndpointResponse<>(response.getBody(), response.getStatus(), MimeTypeUtils.APPLICATION_JSON);
 	}
 
 	/**
