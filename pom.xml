@@ -316,6 +316,13 @@
 			</properties>
 		</profile>
 		<profile>
+			<!-- Runs only the tests that back up, destroy and restore groups of processes. See CONTRIBUTING.md. -->
+			<id>backup</id>
+			<properties>
+				<skipTests>true</skipTests>
+			</properties>
+		</profile>
+		<profile>
 			<!-- Runs only the test that starts and stops a group's processes as a StatefulSet would. Requires root and network
 				namespaces. -->
 			<id>emulator</id>

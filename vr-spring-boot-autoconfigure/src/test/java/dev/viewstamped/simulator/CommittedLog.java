@@ -33,7 +33,7 @@ final class CommittedLog {
 		}
 		Entry known = this.founding.entry();
 		check(known.opNumber() == start.opNumber() && known.timestampNanos() == start.timestampNanos(),
-				"S25-ONE-FOUNDING", "one founder started with %s, and another with %s", known, start);
+				"S26-ONE-FOUNDING", "one founder started with %s, and another with %s", known, start);
 	}
 
 	private long originOpNumber() {

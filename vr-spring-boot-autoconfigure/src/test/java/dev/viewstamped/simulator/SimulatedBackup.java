@@ -121,7 +121,7 @@ public final class SimulatedBackup {
 		InvariantViolation.check(
 				report.status() != Status.NORMAL
 						|| report.appliedNumber() >= this.backup.header().opNumber() + MIN_SKIPPED_OPS,
-				"S25-RESTORED", "member %d is normal at op %d, without the founding checkpoint", report.memberId(),
+				"S26-RESTORED", "member %d is normal at op %d, without the founding checkpoint", report.memberId(),
 				report.appliedNumber());
 	}
 

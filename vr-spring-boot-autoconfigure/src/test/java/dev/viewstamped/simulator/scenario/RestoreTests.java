@@ -68,7 +68,7 @@ class RestoreTests {
 	@Test
 	void foundingCheckpointOnlyAtTheCoordinatorIsCaught() {
 		NaiveRule.replace("this.founding = this.restore.build(message.founding());", "")
-			.isCaughtBy(getClass(), "othersServeTheBackupIfTheCoordinatorCrashesAtOnce", "S25-RESTORED");
+			.isCaughtBy(getClass(), "othersServeTheBackupIfTheCoordinatorCrashesAtOnce", "S26-RESTORED");
 	}
 
 	@Test
