@@ -10,6 +10,7 @@ components:
 - ../../components/pvc
 # - ../../components/tls
 # - ../../components/monitoring
+# - ../../components/restore
 replicas:
 # Set the size only here. If you scale by hand, update this number too, or the next "apply" reverts the change.
 - name: vr

@@ -1,0 +1,6 @@
+# Makes a new group wait for a backup file and start from it. Enable this component only for a restore. See "Lost majority"
+# in the runbook.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+patches:
+- path: statefulset.yaml
