@@ -83,6 +83,9 @@ spec:
           value: "8080"
         - name: MANAGEMENT_SERVER_PORT
           value: "8081"
+        # Taking a backup is a write operation. It must work without a restart, which could lose the last copy of the state.
+        - name: MANAGEMENT_ENDPOINT_VR_ACCESS
+          value: unrestricted
         # Shutdown timeouts: first wait until the group can spare this replica, then wait for in-flight requests.
         - name: VR_DRAIN_TIMEOUT
           value: 120s

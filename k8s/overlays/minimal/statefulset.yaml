@@ -12,5 +12,3 @@ spec:
         env:
         - name: VR_KUBERNETES_ENABLED
           value: "false"
-        - name: MANAGEMENT_ENDPOINT_VR_ACCESS
-          value: unrestricted

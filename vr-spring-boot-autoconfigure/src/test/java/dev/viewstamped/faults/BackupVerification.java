@@ -1,5 +1,7 @@
 package dev.viewstamped.faults;
 
+import java.util.Collections;
+import java.util.Collections;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -91,14 +93,15 @@ class BackupVerification {
 		post(CLIENT, "/locks/plain");
 		long token = post(CLIENT, "/locks/after?lease=PT1H");
 		long revision = post(CLIENT, "/entries?from=-1&to=0");
-		for (int size : new int[] { 5, 1 }) {
+		List<Duration> times = new ArrayList<>();
+for (int size : new int[] { 5, 1 }) {
 			destroyGroup();
 			long startNanos = System.nanoTime();
 			startGroup(size, (size > 1) ? "durable" : "memory", "--vr.restore.from=" + file);
 			await("the group acknowledges a command", () -> send(0, "/entries?from=-2&to=-1").status() == 200);
 			Duration time = Duration.ofNanos(System.nanoTime() - startNanos);
 			System.out.printf("A group of %d serves %.1f s after its processes were started%n", size, time.toMillis() / 1e3);
-			assertThat(time).as("time until the group serves").isLessThan(SERVING_TARGET);
+			times.add(time);
 			awaitNormal(size);
 			for (int id = 0; id < size; id++) {
 				assertHas(id, 0, ENTRIES);
@@ -118,6 +121,7 @@ class BackupVerification {
 			assertThat(nextRevision).as("revision").isGreaterThan(revision);
 			revision = nextRevision;
 		}
+assertThat(Collections.max(times)).as("time until a group serves").isLessThan(SERVING_TARGET);
 	}
 
 	/**
