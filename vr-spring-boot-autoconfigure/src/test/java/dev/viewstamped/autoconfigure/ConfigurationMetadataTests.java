@@ -19,8 +19,8 @@ class ConfigurationMetadataTests {
 	 * Properties without a default value. Their descriptions explain what happens when
 	 * they are not set.
 	 */
-	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.restore.from", "vr.backup.directory", "vr.group", "vr.members",
-			"vr.address", "vr.member-id", "vr.join", "vr.client.secret", "vr.transport.secret",
+	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.restore.from", "vr.backup.directory", "vr.group",
+			"vr.members", "vr.address", "vr.member-id", "vr.join", "vr.client.secret", "vr.transport.secret",
 			"vr.transport.ssl-bundle", "vr.kubernetes.namespace", "vr.application.release", "vr.limits.state-size",
 			"vr.idempotency.max-size", "vr.idempotency.scope-headers", "vr.console.home-url", "vr.console.notice");
 

@@ -63,8 +63,12 @@ class EmbeddedRestoreTests {
 	@BeforeAll
 	static void backUpAndRestore() throws Exception {
 		Path file = directory.resolve("old.vrbackup");
-		try (EmbeddedVrCluster old = EmbeddedVrCluster.of(Application.class).size(1).property("vr.group", "old")
-			.property("vr.application.level", 1).timeout(TIMEOUT).build()) {
+		try (EmbeddedVrCluster old = EmbeddedVrCluster.of(Application.class)
+			.size(1)
+			.property("vr.group", "old")
+			.property("vr.application.level", 1)
+			.timeout(TIMEOUT)
+			.build()) {
 			old.start();
 			VrOperations vr = old.replica(0).getBean(VrOperations.class);
 			vr.execute(new Put("large", "x".repeat(200_000)));
@@ -95,8 +99,10 @@ class EmbeddedRestoreTests {
 
 	@Test
 	void logNamesTheBackupAndTheOtherGroup(CapturedOutput output) {
-		Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(output)
-			.contains("Restored the backup of op", "Remove 'vr.restore.from' now", "with another name, 'old'"));
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(output).contains("Restored the backup of op",
+					"Remove 'vr.restore.from' now", "with another name, 'old'"));
 	}
 
 	@Test
@@ -109,9 +115,11 @@ class EmbeddedRestoreTests {
 	void stateBeyondTheQuotaCanBeFreedAndKeepsItsTimersExpiryAndKeys() {
 		assertThat(vr().query(new Find("large"))).hasValueSatisfying((value) -> assertThat(value).hasSize(200_000));
 		assertThat(vr().query(new Find("late"))).isEmpty();
-		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> vr().execute(new Put("more", "value")));
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> vr().execute(new Put("more", "value")));
 		assertThat(vr().execute(new Put("large", ""))).as("the revision").isGreaterThan(last.value() + 1_000_000_000);
-		// The timer and the expiry time are still pending, and the idempotency key is known
+		// The timer and the expiry time are still pending, and the idempotency key is
+		// known
 		assertThat(vr().execute(new Plan("request-1"))).isLessThan(last.value());
 		assertThat(vr().query(new Find("expiring"))).isPresent();
 		restored.clock().advance(Duration.ofHours(2));
@@ -128,7 +136,8 @@ class EmbeddedRestoreTests {
 
 	@Test
 	void readTokenOfTheOldGroupIsRefused() {
-		assertThatIllegalArgumentException().isThrownBy(() -> vr().query(new Find("late"), ReadOptions.causalAfter(last.token())))
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> vr().query(new Find("late"), ReadOptions.causalAfter(last.token())))
 			.withMessageContaining("Read without the token");
 	}
 

@@ -1,7 +1,5 @@
 package dev.viewstamped.faults;
 
-import java.util.Collections;
-import java.util.Collections;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,8 +10,10 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -94,13 +94,14 @@ class BackupVerification {
 		long token = post(CLIENT, "/locks/after?lease=PT1H");
 		long revision = post(CLIENT, "/entries?from=-1&to=0");
 		List<Duration> times = new ArrayList<>();
-for (int size : new int[] { 5, 1 }) {
+		for (int size : new int[] { 5, 1 }) {
 			destroyGroup();
 			long startNanos = System.nanoTime();
 			startGroup(size, (size > 1) ? "durable" : "memory", "--vr.restore.from=" + file);
 			await("the group acknowledges a command", () -> send(0, "/entries?from=-2&to=-1").status() == 200);
 			Duration time = Duration.ofNanos(System.nanoTime() - startNanos);
-			System.out.printf("A group of %d serves %.1f s after its processes were started%n", size, time.toMillis() / 1e3);
+			System.out.printf("A group of %d serves %.1f s after its processes were started%n", size,
+					time.toMillis() / 1e3);
 			times.add(time);
 			awaitNormal(size);
 			for (int id = 0; id < size; id++) {
@@ -111,7 +112,8 @@ for (int size : new int[] { 5, 1 }) {
 				assertThat(count(id, -1, 0)).as("entries from after the backup").isZero();
 			}
 			for (String lock : List.of("before", "plain", "after")) {
-				await("the client is told that it lost '" + lock + "'", () -> RetryingClient.get(CLIENT, "/locks/" + lock + "/lost", Boolean.class));
+				await("the client is told that it lost '" + lock + "'",
+						() -> RetryingClient.get(CLIENT, "/locks/" + lock + "/lost", Boolean.class));
 			}
 			long nextToken = post(0, "/locks/after");
 			assertThat(nextToken).as("fencing token").isGreaterThan(token);
@@ -121,7 +123,7 @@ for (int size : new int[] { 5, 1 }) {
 			assertThat(nextRevision).as("revision").isGreaterThan(revision);
 			revision = nextRevision;
 		}
-assertThat(Collections.max(times)).as("time until a group serves").isLessThan(SERVING_TARGET);
+		assertThat(Collections.max(times)).as("time until a group serves").isLessThan(SERVING_TARGET);
 	}
 
 	/**
@@ -131,20 +133,22 @@ assertThat(Collections.max(times)).as("time until a group serves").isLessThan(SE
 	private int[] backUpUnderLoad(Path file) throws Exception {
 		AtomicBoolean running = new AtomicBoolean(true);
 		AtomicIntegerArray written = new AtomicIntegerArray(WRITERS);
-		List<Future<?>> writers = IntStream.range(0, WRITERS).<Future<?>>mapToObj((writer) -> this.threads.submit(() -> {
-			while (running.get()) {
-				int key = firstKey(writer) + written.get(writer);
-				post(writer % 3, "/entries?from=%d&to=%d".formatted(key, key + 1));
-				written.incrementAndGet(writer);
-			}
-		})).toList();
+		List<Future<?>> writers = IntStream.range(0, WRITERS)
+			.<Future<?>>mapToObj((writer) -> this.threads.submit(() -> {
+				while (running.get()) {
+					int key = firstKey(writer) + written.get(writer);
+					post(writer % 3, "/entries?from=%d&to=%d".formatted(key, key + 1));
+					written.incrementAndGet(writer);
+				}
+			}))
+			.toList();
 		await("the writers are running", () -> written.get(0) >= 200 || writers.stream().anyMatch(Future::isDone));
 		int[] acknowledged = IntStream.range(0, WRITERS).map(written::get).toArray();
 		long startNanos = System.nanoTime();
 		assertThat(backUp(1, "", file)).isEqualTo(200);
 		int during = IntStream.range(0, WRITERS).map((writer) -> written.get(writer) - acknowledged[writer]).sum();
-		System.out.printf("%d entries: the backup has %d bytes and took %d ms, in which %d commands succeeded%n", ENTRIES,
-				Files.size(file), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos), during);
+		System.out.printf("%d entries: the backup has %d bytes and took %d ms, in which %d commands succeeded%n",
+				ENTRIES, Files.size(file), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos), during);
 		running.set(false);
 		for (Future<?> writer : writers) {
 			writer.get();
@@ -173,7 +177,8 @@ assertThat(Collections.max(times)).as("time until a group serves").isLessThan(SE
 		awaitRefusal("Member 2 cannot use its backup", "The file does not exist");
 		byte[] bytes = Files.readAllBytes(right);
 		Files.write(third, Arrays.copyOf(bytes, bytes.length / 2));
-		awaitRefusal("Member 2 cannot use its backup", "it has %d of %d bytes".formatted(bytes.length / 2, bytes.length));
+		awaitRefusal("Member 2 cannot use its backup",
+				"it has %d of %d bytes".formatted(bytes.length / 2, bytes.length));
 		bytes[bytes.length / 2] ^= 1;
 		Files.write(third, bytes);
 		awaitRefusal("Member 2 cannot use its backup", "The backup is damaged");
@@ -208,7 +213,8 @@ assertThat(Collections.max(times)).as("time until a group serves").isLessThan(SE
 		destroy(1);
 		start(0, 3, "--vr.storage.mode=" + storage);
 		start(1, 3, "--vr.storage.mode=" + storage);
-		await("the survivor reports the loss", () -> GroupDriver.describe(2, "").at("/condition/code").asString("").equals("state-lost"));
+		await("the survivor reports the loss",
+				() -> GroupDriver.describe(2, "").at("/condition/code").asString("").equals("state-lost"));
 		Path file = this.folder.resolve("survivor.vrbackup");
 		assertThat(backUp(2, "", this.folder.resolve("refusal.json"))).as("status without a quorum").isEqualTo(503);
 		assertThat(backUp(2, "?consistency=stale", file)).isEqualTo(200);
@@ -218,7 +224,7 @@ assertThat(Collections.max(times)).as("time until a group serves").isLessThan(SE
 		assertThat(post(0, "/entries?from=-2&to=-1")).as("revision").isGreaterThan(revision);
 		// Members that find a group or have a directory ignore the property
 		for (int id : storage.equals("durable") ? List.of(0, 1, 2) : List.of(0)) {
-			this.processes.remove(id).kill();
+			Objects.requireNonNull(this.processes.remove(id)).kill();
 		}
 		for (int id = 0; id < 3; id++) {
 			if (!this.processes.containsKey(id)) {
@@ -233,13 +239,15 @@ assertThat(Collections.max(times)).as("time until a group serves").isLessThan(SE
 
 	private void startGroup(int size, String storage, String... arguments) throws IOException {
 		for (int id = 0; id < size; id++) {
-			start(id, size, Stream.concat(Stream.of("--vr.storage.mode=" + storage), Stream.of(arguments)).toArray(String[]::new));
+			start(id, size, Stream.concat(Stream.of("--vr.storage.mode=" + storage), Stream.of(arguments))
+				.toArray(String[]::new));
 		}
 	}
 
 	private void start(int id, int size, String... arguments) throws IOException {
 		List<String> all = new ArrayList<>(List.of(arguments));
-		all.add(IntStream.range(0, size).mapToObj((member) -> LocalGroup.uri(member, "").getAuthority())
+		all.add(IntStream.range(0, size)
+			.mapToObj((member) -> LocalGroup.uri(member, "").getAuthority())
 			.collect(Collectors.joining(",", "--vr.members=", "")));
 		all.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + LocalGroup.uri(id, "").getPort(),
 				"--vr.storage.directory=" + directory(id), "--management.endpoints.web.exposure.include=vr",
@@ -295,7 +303,8 @@ assertThat(Collections.max(times)).as("time until a group serves").isLessThan(SE
 	private static void assertHas(int id, int from, int to) {
 		for (int first = from; first < to; first += ENTRIES_PER_QUERY) {
 			int end = Math.min(to, first + ENTRIES_PER_QUERY);
-			assertThat(count(id, first, end)).as("entries %d to %d at member %d", first, end, id).isEqualTo(end - first);
+			assertThat(count(id, first, end)).as("entries %d to %d at member %d", first, end, id)
+				.isEqualTo(end - first);
 		}
 	}
 

@@ -109,8 +109,10 @@ class RegisterApplication {
 		}
 
 		@PostMapping("/locks/{name}")
-		long lock(@PathVariable String name, @RequestParam(required = false) @Nullable Duration lease) throws InterruptedException {
-			HeldLock lock = (lease != null) ? this.locks.tryLock(name, Duration.ZERO, lease) : this.locks.tryLock(name, Duration.ZERO);
+		long lock(@PathVariable String name, @RequestParam(required = false) @Nullable Duration lease)
+				throws InterruptedException {
+			HeldLock lock = (lease != null) ? this.locks.tryLock(name, Duration.ZERO, lease)
+					: this.locks.tryLock(name, Duration.ZERO);
 			Assert.state(lock != null, "The lock is not free");
 			lock.onLoss(() -> this.lost.add(name));
 			return lock.fencingToken();
