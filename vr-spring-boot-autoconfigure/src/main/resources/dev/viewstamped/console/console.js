@@ -41,7 +41,7 @@ const PAGES = [
 
 const NOT_FOUND = { label: 'Not found', open: () => () => pageHeader('There is no such page', 'Choose one from the navigation.') };
 
-const app = shell({ title: 'Replication console', href: '#/overview', navigation: PAGES });
+const app = shell({ title: 'Replication console', href: '#/overview' });
 
 let currentPage;
 
@@ -80,7 +80,7 @@ function drawFrame() {
 		el('span.badge.group-name', node.group),
 		el('span.answering', { title: health ? health.sentence : null },
 			el('span.dot', { class: health ? health.tone : 'danger' }), el('strong', nameOf(node)),
-			node.commitNumber !== undefined && el('span.num', ` at op ${formatNumber(node.commitNumber)}`)),
+			node.commitNumber !== undefined && [' ', el('span.num', `at op ${formatNumber(node.commitNumber)}`)]),
 	]);
 	patch(app.banners,
 		status.error && el('div', { key: 'connection' }, connectionBanner(node, status.error)),
@@ -121,6 +121,8 @@ onStatus(() => {
 		started = true;
 		router(app, openPage);
 	}
-	app.content.hidden = !status.data;
+	if (!status.data) {
+		patch(app.content, pageHeader('The group cannot be shown'));
+	}
 	drawFrame();
 });

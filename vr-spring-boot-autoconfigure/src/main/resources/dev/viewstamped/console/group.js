@@ -80,7 +80,7 @@ export function healthOf(node) {
 	const { size, available, needed, spare, tone } = tolerance(members);
 	if (spare < 0) {
 		return health(tone, 'No quorum: writes stopped',
-			`As far as this replica can tell, ${available} of ${size} members can vote. The group continues by itself with ${needed}.`);
+			`As this replica sees it, ${available} of ${size} members can vote, and the group needs ${needed}. Writes resume by themselves when enough are back.`);
 	}
 	if (node.status === 'view-change' || (node.status === 'normal' && !members.some((member) => member.state === 'primary'))) {
 		return health('warn', 'Failing over: choosing a new primary', 'Writes wait until the new view has started.');

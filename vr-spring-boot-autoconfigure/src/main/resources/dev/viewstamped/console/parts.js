@@ -67,7 +67,7 @@ export function twoLines(first, second) {
 }
 
 export function memberName(member) {
-	const name = `Member ${member.memberId}`;
+	const name = `${member.standby ? 'Standby' : 'Member'} ${member.memberId}`;
 	return twoLines([
 		(member.consoleUrl && !member.self) ? el('a.plain', { href: member.consoleUrl + location.hash, title: 'Open its console' }, name) : el('span.name', name),
 		member.self && el('span.muted.small', ' · this one'),
@@ -78,7 +78,8 @@ export function stateBadge({ label, tone }) {
 	return badge([el('span.dot'), label], tone);
 }
 
-export function progressBar(fraction, name, tone) {
+export function progressBar(fraction, name, failed) {
+	const tone = failed ? 'danger' : (fraction === 1) ? 'ok' : 'info';
 	return el('.meter', el('progress', { class: tone, max: 1, 'aria-label': name, value: fraction }), el('span.num.muted.small', `${Math.floor(fraction * 100)}%`));
 }
 

@@ -175,7 +175,7 @@ export function badge(text, tone) {
 }
 
 export function banner(tone, ...content) {
-	return el('.banner', { class: tone }, icon(tone ?? 'info'), el('div', content));
+	return el('.banner', { key: 'banner', class: tone }, icon(tone ?? 'info'), el('div', content));
 }
 
 /** The heading of a page, with a sentence below it and buttons beside it. */
@@ -264,16 +264,21 @@ export function shell({ title, href = '#/', navigation = [] }) {
 		const here = `${location.hash.split('?')[0] || '#'}/`;
 		const current = navigation.filter((item) => here.startsWith(item.href?.replace(/\/?$/, '/')))
 			.sort((a, b) => b.href.length - a.href.length)[0];
+		const moved = nav.querySelector('[aria-current]')?.dataset.key !== current?.href;
 		patch(nav, navigation.map((item) => item.section ? el('.section', item.section)
 			: el('a', { key: item.href, href: item.href, class: item.end && 'end', 'aria-current': (item === current) ? 'page' : null },
 				item.icon && icon(item.icon), item.label)));
+		if (moved) {
+			// On a phone, the navigation scrolls sideways
+			nav.scrollLeft = nav.querySelector('[aria-current]')?.offsetLeft - nav.clientWidth / 3;
+		}
 	};
-	setNavigation();
 	document.body.prepend(el('.shell',
 		el('header.shell-header',
 			el('button.skip-link', { onclick: () => content.focus() }, 'Skip to content'),
 			el('a.brand', { href }, brandMark(), title), status, themeToggle()),
 		nav, el('main.shell-main.stack', banners, content)));
+	setNavigation();
 	liveRegion();
 	return { status, banners, content, setNavigation };
 }
@@ -476,7 +481,7 @@ export function formatTime(instant) {
 export function formatRelative(instant, now = Date.now()) {
 	const millis = now - new Date(instant);
 	const step = [86_400_000, 3_600_000, 60_000].find((limit) => Math.abs(millis) >= limit) ?? 1000;
-	const amount = Math.floor(Math.abs(millis) / step) * step;
+	const amount = Math.round(Math.abs(millis) / step) * step;
 	if (!amount) {
 		return Number.isNaN(amount) ? String(instant) : 'just now';
 	}

@@ -51,17 +51,18 @@ async function loadSamples(known = []) {
 
 function showTable(samples) {
 	const minutes = [...Map.groupBy(samples, (sample) => Math.floor(sample.time / 60_000)).values()].reverse();
-	const highest = (minute, { value }, format) => {
+	const column = (label, { value }, summarize, format) => ({ label, class: 'num', cell: (minute) => {
 		const values = minute.map(value).filter((it) => it !== undefined);
-		return (values.length > 0) ? format(Math.max(...values)) : 'None';
-	};
+		return (values.length > 0) ? format(summarize(...values)) : 'None';
+	} });
+	const mean = (...values) => values.reduce((sum, it) => sum + it) / values.length;
 	dialog({ title: 'Activity by minute', wide: true, body: card({}, table({
 		caption: 'Activity by minute', rows: minutes,
 		columns: [
 			{ label: 'From', cell: (minute) => time(minute[0].time) },
-			{ label: 'Commands per second', class: 'num', cell: (minute) => formatNumber(minute.reduce((sum, it) => sum + it.commands, 0) / minute.length) },
-			{ label: 'Peak', class: 'num', cell: (minute) => highest(minute, COMMANDS[0], formatNumber) },
-			...LATENCY.map((series) => ({ label: `Highest ${series.label}`, class: 'num', cell: (minute) => highest(minute, series, formatDuration) })),
+			column('Commands per second', COMMANDS[0], mean, formatNumber),
+			column('Peak', COMMANDS[0], Math.max, formatNumber),
+			...LATENCY.map((series) => column(`Highest ${series.label}`, series, Math.max, formatDuration)),
 		],
 	})) });
 }

@@ -95,7 +95,8 @@ export class Chart {
 
 	#drawMarks(plot) {
 		const { ctx, bbox } = plot;
-		let free = Infinity;
+		const marks = this.#marks.filter((mark) => mark.time >= plot.scales.x.min && mark.time <= plot.scales.x.max)
+			.map((mark) => ({ ...mark, x: Math.round(plot.valToPos(mark.time, 'x', true)) + 0.5 }));
 		ctx.save();
 		ctx.strokeStyle = ctx.fillStyle = this.#color('--text-muted');
 		ctx.lineWidth = devicePixelRatio;
@@ -103,18 +104,19 @@ export class Chart {
 		ctx.textAlign = 'right';
 		ctx.textBaseline = 'top';
 		ctx.setLineDash([2 * devicePixelRatio, 3 * devicePixelRatio]);
-		for (const mark of this.#marks.filter((it) => it.time >= plot.scales.x.min && it.time <= plot.scales.x.max)) {
-			const x = Math.round(plot.valToPos(mark.time, 'x', true)) + 0.5;
+		let label;
+		marks.forEach(({ x, ...mark }, index) => {
 			ctx.beginPath();
 			ctx.moveTo(x, 0);
 			ctx.lineTo(x, bbox.top + bbox.height);
 			ctx.stroke();
-			// The marks come newest first. One that is too close to a newer one has no label
-			if (x < free) {
-				ctx.fillText(mark.label, x - 4 * devicePixelRatio, devicePixelRatio);
-				free = x - ctx.measureText(mark.label).width - 8 * devicePixelRatio;
+			// The marks come newest first. Those that are close together share the label of the newest
+			label ??= mark.label;
+			if (!(x - marks[index + 1]?.x < ctx.measureText(label).width + 8 * devicePixelRatio)) {
+				ctx.fillText(label, x - 4 * devicePixelRatio, devicePixelRatio);
+				label = undefined;
 			}
-		}
+		});
 		ctx.restore();
 	}
 
@@ -124,7 +126,7 @@ export class Chart {
 		const sample = pointed ?? this.#samples.at(-1) ?? {};
 		patch(this.#readout, pointed && time(pointed.time), this.#options.series.map(({ label, value, dashed }) =>
 			el('span', el('span.swatch', { class: dashed && 'dashed' }),
-				el('strong.num', (value(sample) === undefined) ? '–' : this.#options.format(value(sample))), ` ${label}`)));
+				value(sample) !== undefined && el('strong.num', this.#options.format(value(sample))), ` ${label}`)));
 	}
 
 	/** A canvas understands neither CSS variables nor light-dark(), so let the browser resolve them. */

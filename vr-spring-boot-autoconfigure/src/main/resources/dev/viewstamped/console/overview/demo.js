@@ -26,7 +26,7 @@ export function demoCard(node, demo) {
 				running ? `Stops by itself in ${remainingSeconds} s.` : 'A small load, on a map of its own.'),
 			step(2, down,
 				button(2, 'Crash the primary', () => perform(crashPrimary, null), 'bolt', crashRefusal(primary, demo)),
-				primary?.self ? 'It serves this page, so another member takes the role first.' : 'The others choose a new one.'),
+				(primary?.self && !down) ? 'It serves this page, so it passes the role on first.' : 'The others choose a new one.'),
 			step(3, false,
 				button(3, down ? `Restart member ${down.memberId}` : 'Restart it', () => act('POST', `demo/restart/${down.memberId}`), 'refresh',
 					!down ? 'All replicas are running.' : down.state === 'starting' && `Member ${down.memberId} is starting.`),

@@ -15,10 +15,10 @@ export function picture(members, standbys) {
 	const below = standbys.map((standby, index) => {
 		const row = Math.floor(index / STANDBYS_PER_ROW);
 		const inRow = Math.min(STANDBYS_PER_ROW, standbys.length - row * STANDBYS_PER_ROW);
-		return { ...standby, radius: 15, x: WIDTH / 2 + (index % STANDBYS_PER_ROW - (inRow - 1) / 2) * 74, y: ringHeight + 20 + row * STANDBY_ROW_HEIGHT };
+		return { ...standby, label: 'Standby', radius: 15, x: WIDTH / 2 + (index % STANDBYS_PER_ROW - (inRow - 1) / 2) * 74, y: ringHeight + 20 + row * STANDBY_ROW_HEIGHT };
 	});
 	const height = ringHeight + Math.ceil(standbys.length / STANDBYS_PER_ROW) * STANDBY_ROW_HEIGHT;
-	const description = [...ring, ...below].map((member) => `Member ${member.memberId}: ${member.label}`).join('. ');
+	const description = [...members, ...standbys].map((member) => `Member ${member.memberId}: ${member.label}`).join('. ');
 	return svg('svg.picture', { viewBox: `0 0 ${WIDTH} ${height}`, role: 'img', 'aria-label': description },
 		ring.flatMap((from, index) => ring.slice(index + 1).map((to) => line(from, to, ring.length))),
 		[...ring, ...below].map((member) => mark(member, ring.length <= 9 || member.standby)));

@@ -1,4 +1,6 @@
+import { membersOf } from '../group.js';
 import { loaded } from '../parts.js';
+import { onStatus, status } from '../status.js';
 import { badge, card, dialog, el, emptyState, formatDuration, icon, time } from '../ui.js';
 
 const SHOWN = 4;
@@ -9,8 +11,25 @@ const TYPES = {
 	upgrade: { iconName: 'upgrade', tone: 'info' },
 	'member-down': { iconName: 'close', tone: 'danger' },
 	'member-up': { iconName: 'check', tone: 'ok' },
+	'quorum-lost': { iconName: 'close', tone: 'danger' },
+	'quorum-restored': { iconName: 'check', tone: 'ok' },
+	stopped: { iconName: 'stop', tone: 'danger' },
 	started: { iconName: 'play', tone: 'neutral' },
 };
+
+/** Polls the timeline: seldom, because it can be long, but at once when the status shows that something has happened. */
+export function pollTimeline(page) {
+	const feed = page.poll('timeline', { intervalMillis: 3000 });
+	const summarize = (node = {}) => [node.view, node.epoch, membersOf(node).map((member) => member.state)].join();
+	let known = summarize(status.data);
+	onStatus(() => {
+		if (summarize(status.data) !== known) {
+			known = summarize(status.data);
+			feed.refresh();
+		}
+	}, page.signal);
+	return feed;
+}
 
 export function timelineCard(feed) {
 	const all = feed.data?.events ?? [];

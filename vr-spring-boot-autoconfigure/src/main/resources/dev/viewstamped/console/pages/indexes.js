@@ -18,11 +18,11 @@ export default function indexes(page) {
 				caption: 'Indexes', rows, key: (index) => `${index.map}/${index.name}`,
 				empty: emptyState('list', 'No indexes', ['A bean declares one with ', el('code', 'ReplicatedMap.index()'), '.']),
 				columns: [
-					{ label: 'Index', cell: (index) => twoLines(el('.row', el('span.name', index.name), index.unique && badge('Unique'),
+					{ label: 'Index', class: 'wide', cell: (index) => twoLines(el('.row', el('span.name', index.name), index.unique && badge('Unique'),
 						!index.declared && badge('Undeclared', 'warn')), `of ${index.map}`) },
 					{ label: 'State', cell: (index) => twoLines(stateBadge(index.failure ? { label: 'Failed', tone: 'danger' } : PHASES[index.phase]),
 						index.failure ? `${index.failure}. The build continues when you correct the entry.` : index.waitingFor && `Waiting for ${index.waitingFor}`) },
-					{ label: 'Progress', cell: (index) => progressBar(index.progress, `Progress of ${index.name}`, index.failure && 'danger') },
+					{ label: 'Progress', cell: (index) => progressBar(index.progress, `Progress of ${index.name}`, index.failure) },
 					{ label: 'Size', class: 'num', cell: (index) => formatSize(index.bytes) },
 					{ label: 'Actions', class: 'actions', cell: (index) => !index.declared
 						&& actionButton('Drop', () => drop(index), { style: 'small danger', name: `Drop ${index.name} of ${index.map}` }) },

@@ -5,7 +5,7 @@ import { card, el, emptyState, facts, formatDuration, formatNumber, pageHeader, 
 export default function locks(page) {
 	const feed = page.poll('locks', { query: { from: page.query.get('from') } });
 	return () => [
-		pageHeader('Locks', 'Who holds which lock, as this replica knows it. A process may keep a released lock cached until another asks for it.'),
+		pageHeader('Locks', 'Who holds which lock. A process may keep a released lock cached until another process asks for it.'),
 		loaded(feed, ({ locks: rows, next }) => [
 			rows.length > 0 && readOnlyNote(),
 			card({ key: 'locks', footer: pager(['locks'], page.query, next) }, table({
@@ -13,7 +13,7 @@ export default function locks(page) {
 				empty: emptyState('lock', 'No lock is held', ['Locks of ', el('code', 'ReplicatedLocks'), ', scheduled jobs and leader election appear here.']),
 				columns: [
 					{ label: 'Lock', cell: (lock) => twoLines(el('span.name', lock.name), `Fencing token ${lock.fencingToken}`) },
-					{ label: 'State', cell: (lock) => stateBadge(lock.inUse ? { label: 'In use', tone: 'info' } : { label: 'Cached' }) },
+					{ label: 'State', cell: (lock) => stateBadge(lock.inUse ? { label: 'In use', tone: 'info' } : { label: 'In use or cached' }) },
 					{ label: 'Holder', cell: (lock) => twoLines(lock.process, lock.owner) },
 					{ label: 'Held for', class: 'num', cell: (lock) => twoLines(formatDuration(lock.ageMillis), `lease ${formatDuration(lock.leaseMillis)}`) },
 					{ label: 'Waiting', class: 'num', cell: (lock) => formatNumber(lock.waiting) },

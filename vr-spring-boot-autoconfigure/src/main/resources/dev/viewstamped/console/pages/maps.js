@@ -18,7 +18,7 @@ function inventory(page) {
 			return [
 				undeclared && readOnlyNote(),
 				stats(
-					{ label: 'Entries of the application', value: formatNumber(own.reduce((sum, map) => sum + map.entries, 0)) },
+					{ label: 'Application entries', value: formatNumber(own.reduce((sum, map) => sum + map.entries, 0)) },
 					node.state && { label: 'Size of the state', value: formatSize(node.state.sizeBytes) },
 					node.state && { label: 'Quota', value: formatSize(node.state.quotaBytes) }),
 				card({ title: 'Application', footer: undeclared && 'An undeclared map was written by another release. It counts towards the quota until you drop it.' },

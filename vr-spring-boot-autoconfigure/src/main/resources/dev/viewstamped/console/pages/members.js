@@ -94,8 +94,8 @@ function progressCard({ epoch, state, members: progress, waitingFor }) {
 	const replaced = progress.filter((member) => member.state === 'replaced').map((member) => member.address);
 	if (state === 'complete') {
 		return banner('ok', el('strong', `The change to epoch ${epoch} is complete. `),
-			replaced.length > 0 && `Stop ${replaced.join(' and ')} once retired, if still running. `,
-			'Keep ', el('code', 'vr.members'), ' up to date on all members and clients, and until it is, set ', el('code', 'vr.bootstrap=never'), '.');
+			replaced.length > 0 && `You can stop ${replaced.join(' and ')} once retired. `,
+			'Update ', el('code', 'vr.members'), ' on all members and clients. Where it still has the old list, set ', el('code', 'vr.bootstrap=never'), '.');
 	}
 	return card({ title: 'The members are changing' }, el('.card-body.stack.tight',
 		el('ol.phases', Object.values(PHASES).map((label, index) => el('li', { 'aria-current': (index === reached) ? 'step' : null },

@@ -21,7 +21,7 @@ export default function migrations(page) {
 				columns: [
 					{ label: 'Migration', class: 'wide', cell: ({ name, map, level }) => twoLines(el('span.name', name), `of ${map}, at level ${level}`) },
 					{ label: 'State', cell: (migration) => twoLines(stateBadge(STATES[migration.state]), detail(migration)) },
-					{ label: 'Progress', cell: ({ progress, name, failure }) => progressBar(progress, `Progress of ${name}`, failure && 'danger') },
+					{ label: 'Progress', cell: ({ progress, name, failure }) => progressBar(progress, `Progress of ${name}`, failure) },
 					{ label: 'Entries', class: 'num', cell: (migration) => formatNumber(migration.processed) },
 					{ label: 'Actions', class: 'actions', cell: ({ state, map, name }) => state === 'failed'
 						&& actionButton('Retry', () => perform(() => write('POST', itemPath('migrations', map, name))), { name: `Retry ${name} of ${map}` }) },

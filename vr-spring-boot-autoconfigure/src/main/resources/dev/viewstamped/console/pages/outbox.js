@@ -21,7 +21,7 @@ export default function outbox(page) {
 				{ label: 'Parked', class: 'num', cell: ({ parked }) => (parked > 0) ? badge(formatNumber(parked), 'danger') : 0 },
 				{ label: 'Pending', class: 'num', cell: (listener) => formatNumber(listener.pending) },
 				{ label: 'Oldest pending', class: 'num', cell: ({ oldest }) => oldest ? time(oldest, { relative: true }) : el('span.muted', 'None') },
-				{ label: 'Its failed attempts', class: 'num', cell: (listener) => formatNumber(listener.attempts) },
+				{ label: 'Failed attempts', class: 'num', cell: (listener) => formatNumber(listener.attempts) },
 			],
 		})),
 		lists(),

@@ -2,7 +2,7 @@ import { healthOf, isClient, membersOf, nameOf, standbysOf } from '../group.js';
 import { activityCard } from '../overview/activity.js';
 import { crashButton, demoCard } from '../overview/demo.js';
 import { picture } from '../overview/picture.js';
-import { timelineCard } from '../overview/timeline.js';
+import { pollTimeline, timelineCard } from '../overview/timeline.js';
 import { memberName, stateBadge } from '../parts.js';
 import { status } from '../status.js';
 import { banner, card, el, formatCount, formatDuration, formatNumber, formatSize, icon, stats, table } from '../ui.js';
@@ -11,7 +11,7 @@ import { connectionsCard } from './members.js';
 export default function overview(page) {
 	page.followStatus();
 	const demo = page.poll('demo', { intervalMillis: 1000 });
-	const timeline = page.poll('timeline', { intervalMillis: 1000 });
+	const timeline = pollTimeline(page);
 	const activity = activityCard(page, timeline);
 	return (node) => [
 		headline(node),

@@ -4,7 +4,7 @@ import { write } from '../endpoint.js';
 import { membersOf, standbysOf, tolerance } from '../group.js';
 import { perform, stateBadge } from '../parts.js';
 import { onStatus, status } from '../status.js';
-import { banner, codeBlock, dialog, el, formatCount, icon, patch } from '../ui.js';
+import { banner, codeBlock, dialog, el, icon, patch } from '../ui.js';
 
 export const MIN_MEMBERS = 3;
 
@@ -39,7 +39,7 @@ export async function changeMembers(node, { leaving, replace } = {}) {
 		}
 		const request = write('POST', 'reconfiguration', { json: { expectedEpoch: node.epoch, members: result().map((member) => member.address) } });
 		await Promise.race([request, new Promise((resolve) => setTimeout(resolve, REFUSAL_MILLIS))]);
-		perform(() => request, 'The group has committed the new members.');
+		perform(() => request, 'The change is committed.');
 	};
 	const open = new AbortController();
 	onStatus(draw, open.signal);
@@ -62,7 +62,7 @@ export function joinInstructions(node) {
 	const quoted = /^[\w.,:/-]+$/.test(join) ? join : `'${join.replaceAll('\'', '\'\\\'\'')}'`;
 	return [
 		el('p', 'To get a standby, start your application with ', el('code', 'vr.join'), ' instead of ', el('code', 'vr.members'),
-			`, the same group name and secret${(node.storage === 'durable') ? ', and an empty storage directory' : ''}:`),
+			`. It needs the same group name and secret${(node.storage === 'durable') ? ', and an empty storage directory' : ''}.`),
 		codeBlock(`java -jar app.jar --server.port=${port} \\\n  --vr.address=${host}:${port} \\\n  --vr.join=${quoted}`),
 	];
 }
@@ -82,7 +82,7 @@ function standbyChoice(node, chosen, choose) {
 function comparison(before, after) {
 	const side = (label, it) => el('div', { class: it ? it.tone : 'neutral' }, el('p.muted.small', label),
 		el('strong', !it ? 'Choose a standby' : (it.spare < 0) ? 'No quorum' : `Can lose ${it.spare || 'none'}`),
-		it && el('p.muted.small', `${it.available} of ${formatCount(it.size, 'member')} available, quorum of ${it.needed}`));
+		it && el('p.muted.small', `${it.available} of ${it.size} available, quorum ${it.needed}`));
 	return el('.stack.tight', { key: 'comparison' },
 		el('.comparison', { role: 'status' }, side('Before', before), icon('forward'), side('After', after)),
 		after && advice(before, after));

@@ -47,7 +47,10 @@ function buttons(item, { part, noun, id, name, consequence }) {
 	const send = (method) => write(method, itemPath(part, id(item)));
 	const discard = () => confirmAndPerform({
 		title: `Discard this ${noun}?`, confirm: 'Discard', danger: true, action: () => send('DELETE'), success: `The ${noun} ${name(item)} was discarded.`,
-		body: el('p', el('strong', name(item)), ` ${consequence} This cannot be undone.`),
+		body: [
+			el('p', el('strong', name(item)), ` ${consequence} This cannot be undone.`),
+			!isMasked(item.value) && el('pre', JSON.stringify(item.value, null, 2)),
+		],
 	});
 	return [
 		item.failure && actionButton('Retry', () => perform(() => send('POST'), `The ${noun} ${name(item)} will be retried.`), { name: `Retry ${name(item)}` }),

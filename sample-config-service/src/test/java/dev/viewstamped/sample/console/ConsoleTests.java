@@ -1,0 +1,398 @@
+package dev.viewstamped.sample.console;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+import dev.viewstamped.HeldLock;
+import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.sample.browser.Browser;
+import dev.viewstamped.sample.browser.BrowserTest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+import tools.jackson.databind.JsonNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the console's pages. They share one group, and each leaves it healthy. States
+ * that would need another group are shown by changing the endpoint's answers in the
+ * browser.
+ */
+@BrowserTest
+@TestMethodOrder(OrderAnnotation.class)
+class ConsoleTests {
+
+	private static final String HEALTHY = "Healthy: 3 of 3, can lose 1";
+
+	private static final String AT_RISK = "At risk: 2 of 3, can lose none";
+
+	private static final String PARKED = "[aria-label^=Parked]";
+
+	@SuppressWarnings("NullAway.Init")
+	private static ShopGroup group;
+
+	@BeforeAll
+	static void startGroup(@TempDir Path directory) {
+		group = new ShopGroup(directory);
+		group.bean(VrOperations.class).execute(new Shop.ImportOrders(55));
+	}
+
+	@AfterAll
+	static void stopGroup() {
+		group.close();
+	}
+
+	/**
+	 * With {@code -Dconsole.picture=<file>}, this test lets the charts fill and saves the
+	 * picture for the README.
+	 */
+	@Test
+	@Order(1)
+	void newcomerSeesFailoverOnPageThatPrimaryServes(Browser browser) throws IOException {
+		String picture = System.getProperty("console.picture");
+		open(browser, group.primary(), "overview", HEALTHY);
+		browser.press("Start writing");
+		browser.awaitText("Stops by itself");
+		awaitLoad(browser, (picture != null) ? 42 : 0);
+		browser.press("Crash the primary");
+		browser.awaitText("h1", AT_RISK);
+		browser.awaitText(".timeline", "Writes paused");
+		if (picture != null) {
+			awaitLoad(browser, 12);
+			Files.copy(browser.screenshot("readme"), Path.of(picture), StandardCopyOption.REPLACE_EXISTING);
+		}
+		browser.checkAccessibility("overview-failover");
+		browser.press("Stop writing");
+		browser.find(".demo li:last-child button").click();
+		checkDialog(browser, "Show as table", "Commands per second");
+		browser.awaitText("h1", HEALTHY);
+		checkDialog(browser, "Crash member 0", "This member serves the page");
+		checkDialog(browser, "Show all", "formed the group");
+	}
+
+	/** Open a dialog, check it, and close it by keyboard. */
+	private static void checkDialog(Browser browser, String button, String expectedText) {
+		browser.press(button);
+		browser.awaitText("dialog", expectedText);
+		assertThat(browser.text("body")).doesNotContain("NaN", "undefined");
+		browser.checkAccessibility("dialog-" + button.toLowerCase(Locale.ROOT).replaceAll("\\W+", "-"));
+		browser.type(Keys.ESCAPE);
+		browser.awaitNoText("dialog", expectedText);
+	}
+
+	private static void awaitLoad(Browser browser, int seconds) {
+		int samples = group.get("/activity").get("samples").size() + seconds;
+		browser.await()
+			.pollInterval(Duration.ofMillis(200))
+			.until(() -> group.get("/activity").get("samples").size() >= samples);
+	}
+
+	@Test
+	@Order(2)
+	void survivorShowsFailoverWhilePageOfDeadReplicaSaysSoAndReconnects(Browser browser) {
+		open(browser, 0, "overview", HEALTHY);
+		browser.script("window.loadedOnce = true");
+		String survivorsTab = browser.driver().getWindowHandle();
+		if (group.primary() == 0) {
+			group.post("/hand-over");
+		}
+		int primary = browser.await().until(group::primary, (memberId) -> memberId > 0);
+		String primarysTab = browser.openTab(group.console(primary, "maps"));
+		browser.awaitText("Member " + primary + " at op");
+		browser.script("window.loadedOnce = true");
+		browser.switchTo(survivorsTab);
+		browser.awaitText(".picture .primary .id", String.valueOf(primary));
+
+		long start = System.nanoTime();
+		group.post("/demo/crash/" + primary);
+		browser.awaitText("h1", AT_RISK);
+		System.out.printf("The console showed the failover after %d ms%n", (System.nanoTime() - start) / 1_000_000);
+		assertThat(browser.text(".picture .unreachable .id")).isEqualTo(String.valueOf(primary));
+		assertThat(browser.text(".picture .primary .id")).matches("[012]").isNotEqualTo(String.valueOf(primary));
+		assertThat(browser.script("return window.loadedOnce")).isEqualTo(true);
+
+		browser.switchTo(primarysTab);
+		browser.awaitText("Member " + primary + " does not answer");
+		assertThat(browser.text(".banner")).containsPattern("Last update \\d+ s ago");
+		assertThat(browser.script("return [...document.querySelectorAll('.banner a')].map((link) => link.href)"))
+			.isEqualTo(List.of(group.console(0, "maps"), group.console(3 - primary, "maps")));
+		browser.checkAccessibility("replica-died");
+		group.post("/demo/restart/" + primary);
+		browser.awaitNoText("main", "does not answer");
+		browser.press("Overview");
+		browser.awaitText("h1", HEALTHY);
+		assertThat(browser.script("return window.loadedOnce")).isEqualTo(true);
+	}
+
+	@Test
+	@Order(Integer.MAX_VALUE)
+	void memberIsReplacedByKeyboardAlone(Browser browser) {
+		open(browser, 0, "overview", HEALTHY);
+		browser.tabTo("Members");
+		browser.type(Keys.ENTER);
+		browser.tabTo("Replace member 2");
+		browser.type(Keys.ENTER);
+		browser.awaitText("dialog", "--vr.join=localhost:");
+		browser.checkAccessibility("members-replace-waiting");
+		String standby = group.startStandby();
+		browser.tabTo(standby);
+		browser.type(Keys.SPACE);
+		browser.awaitText(".comparison > :last-child", "Can lose 1");
+		browser.tabTo("Type config to confirm");
+		browser.type("confi", Keys.ENTER);
+		browser.checkAccessibility("members-replace");
+		assertThat(group.get("/reconfiguration").get("state").stringValue()).isEqualTo("none");
+		browser.type("g", Keys.ENTER);
+		browser.awaitText("The change to epoch 1 is complete");
+		browser.awaitText("[aria-label=Members]", standby);
+		assertThat(group.get("/epoch").get("configuration").findValues("memberId")).map(JsonNode::asInt)
+			.containsExactly(0, 1, 3);
+		browser.await()
+			.until(() -> browser.script("return document.activeElement.closest('main') !== null"),
+					Boolean.TRUE::equals);
+		browser.checkAccessibility("members");
+	}
+
+	@Test
+	void parkedTimersAndEventsAreRetriedAndDiscarded(Browser browser) {
+		group.bean(VrOperations.class).execute(new Shop.PlaceOrder("A-1002"));
+		group.bean(VrOperations.class).execute(new Shop.PlaceOrder(Shop.MARKUP));
+		browser.await()
+			.until(() -> group.get("/timers/parked").get("timers").size() == 2
+					&& group.get("/events/parked").get("events").size() == 2);
+		Shop.paid.add("A-1002");
+		retryOneAndDiscardTheOther(browser, "timers", "No timer is parked");
+		retryOneAndDiscardTheOther(browser, "outbox", "No event is parked");
+		browser.await().until(() -> !Shop.confirmed.isEmpty());
+		assertThat(Shop.confirmed).containsExactly("A-1002");
+		assertThat(group.get("/maps/shop/shipments").findValuesAsString("key")).containsExactly("A-1002");
+	}
+
+	private static void retryOneAndDiscardTheOther(Browser browser, String page, String empty) {
+		browser.open(group.console(0, page));
+		browser.awaitText(PARKED, "The order " + Shop.MARKUP + " has not been paid");
+		browser.checkAccessibility(page);
+		browser.find(PARKED + " tr:first-child [aria-label^=Retry]").click();
+		browser.awaitNoText(PARKED, "A-1002");
+		browser.find(PARKED + " [aria-label^=Discard]").click();
+		browser.checkAccessibility(page + "-discard");
+		browser.press("Discard");
+		browser.awaitText(empty);
+	}
+
+	@Test
+	void entriesArePagedAndMarkupIsText(Browser browser) {
+		open(browser, 0, "maps", "Maps");
+		browser.awaitText("shop/shipments");
+		answer(browser, "/vr/maps",
+				"body.maps.push({ ...body.maps[0], name: 'carts', kind: 'undeclared', entries: 2500, bytes: 110280 })");
+		browser.awaitText("table", "Undeclared");
+		browser.checkAccessibility("maps");
+		checkDialog(browser, "Drop carts", "This removes 2,500 entries");
+		browser.press("orders");
+		browser.awaitText("table", "\"customer\":\"" + Shop.MARKUP + "\"");
+		assertThat(browser.script("return document.getElementById('markup')")).isNull();
+		browser.press("Next page");
+		browser.awaitText("table", "A-1054");
+		assertThat(browser.text("table")).doesNotContain("A-1049");
+		browser.checkAccessibility("map-entries");
+		open(browser, 0, "maps/%3Cb%3E", "<b>");
+		browser.awaitText(".banner", "There is no map named '<b>'");
+		open(browser, 0, "maps/a%2F..%2Forders", "This page cannot be shown");
+	}
+
+	@Test
+	void lockIsReleasedByForce(Browser browser) throws InterruptedException {
+		try (HeldLock lock = group.bean(ReplicatedLocks.class).lock("invoices/" + Shop.MARKUP + "&name=x")) {
+			open(browser, 0, "locks", "Locks");
+			browser.awaitText("table", "Fencing token " + lock.fencingToken());
+			browser.checkAccessibility("locks");
+			browser.press("Release " + lock.name());
+			browser.checkAccessibility("locks-release");
+			browser.press("Release");
+			browser.await().until(() -> !lock.isHeld());
+		}
+	}
+
+	@Test
+	void backupIsDownloaded(Browser browser, @TempDir Path downloads) {
+		browser.driver()
+			.executeCdpCommand("Browser.setDownloadBehavior",
+					Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+		open(browser, 0, "backups", "Backups");
+		browser.awaitText("Scheduled backups");
+		browser.checkAccessibility("backups");
+		browser.press("Download backup");
+		browser.awaitText(".toast", "Downloaded");
+		String name = browser.text(".toast").strip().split(" ")[1];
+		browser.await().untilAsserted(() -> assertThat(downloads.resolve(name)).isNotEmptyFile());
+	}
+
+	@Test
+	void indexesMigrationsAndUpgradesAreShown(Browser browser) {
+		open(browser, 0, "indexes", "Indexes");
+		browser.awaitText("table", "customer");
+		answer(browser, "/vr/indexes",
+				"""
+						body.indexes.push({ map: 'seats', name: 'row', declared: false, phase: 'complete', progress: 1, bytes: 90210 },
+							{ map: 'users', name: 'email', unique: true, declared: true, phase: 'building', progress: 0.66, bytes: 172400,
+								failure: "The entries with the keys '1' and '3' have the same value in the unique index 'email'" })""");
+		browser.awaitText("table", "66%");
+		browser.checkAccessibility("indexes");
+		browser.press("Drop row of seats");
+		browser.press("Drop");
+		browser.awaitText("dialog", "The index 'row' of 'seats' does not exist");
+		browser.checkAccessibility("indexes-drop");
+		answer(browser, "/vr/migrations",
+				"""
+						body.migrations.push({ map: 'users', name: 'lower-case', level: 2, state: 'failed', processed: 4100, progress: 0.41,
+							failure: "The entry with the key '17' caused java.lang.IllegalStateException: No address" })""");
+		open(browser, 0, "migrations", "Migrations");
+		browser.awaitText("table", "to-cents");
+		browser.checkAccessibility("migrations");
+		browser.press("Retry lower-case of users");
+		browser.awaitText(".toast", "one of its migrations");
+		browser.press("Dismiss");
+		open(browser, 0, "upgrades", "Upgrades");
+		browser.awaitText("table", "2.4.0");
+		answer(browser, "/vr", """
+				body.upgrade = { waitingFor: 'Member 1 does not support level 2' };
+				Object.assign(body.build, { release: '2.5.0', level: 2 })""");
+		browser.awaitText("Member 1 does not support level 2");
+		browser.checkAccessibility("upgrades");
+		checkDialog(browser, "Upgrade now", "you cannot roll back");
+	}
+
+	@Test
+	void groupsOfOtherSizesAndStatesAreExplained(Browser browser) {
+		open(browser, 0, "overview", HEALTHY);
+		answer(browser, "/vr/demo", "status = 404");
+		showGroup(browser, 7, 6, "body.standbys = [{ memberId: 7, address: 'config-7:8080' }]");
+		browser.awaitText("h1", "Degraded: 6 of 7, can lose 2");
+		browser.awaitNoText("main", "Try a failover");
+		browser.checkAccessibility("overview-seven");
+		browser.press("Members");
+		checkDialog(browser, "Remove member 1", "5 of 6 available, quorum 4");
+		answer(browser, "/vr/reconfiguration", "body.state = 'committing'; body.waitingFor = 'Waiting for member 6'");
+		showGroup(browser, 3, 3,
+				"body.status = 'stopped'; body.condition = { code: 'diverged', message: 'Its digest differs' }");
+		browser.awaitText("Waiting for member 6");
+		browser.awaitText("Its digest differs");
+		browser.checkAccessibility("members-changing");
+		checkDialog(browser, "Repair", "The replica discards its state");
+		browser.press("Overview");
+		showGroup(browser, 3, 3, "body.peers[2].status = 'recovering'; body.commitNumber = 1798276543210987");
+		browser.awaitText("h1", AT_RISK);
+		browser.awaitText("header", "at op 1,798,276,543,210,987");
+		showGroup(browser, 1, 1, "");
+		browser.awaitText("A group of one tolerates no failure");
+		showGroup(browser, 4, 2, "body.condition = { code: 'no-quorum', message: 'Waiting for 1 more of 4 members' }");
+		browser.awaitText("h1", "No quorum: writes stopped");
+		browser.awaitText("Waiting for 1 more of 4 members");
+		browser.press("Backups");
+		browser.awaitText("Without a quorum, you can still save");
+		checkDialog(browser, "Download stale backup", "it may lack commands");
+		answer(browser, "/vr", "body = { group: 'config', primary: body.primary, peers: body.configuration }");
+		browser.awaitText("This application is a client");
+		browser.press("Overview");
+		browser.awaitText("h1", "Client: member");
+	}
+
+	private static void showGroup(Browser browser, int size, int reachable, String change) {
+		answer(browser, "/vr",
+				"""
+						body.configuration = Array.from({ length: %d }, (it, id) => ({ memberId: id, address: `config-${id}:8080` }));
+						body.peers = body.configuration.map(({ memberId }) =>
+							({ memberId, connected: true, reachable: memberId < %d, status: 'normal', roundTripMillis: 0.4 }));
+						body.primary = body.configuration[0];
+						%s"""
+					.formatted(size, reachable, change));
+	}
+
+	@Test
+	void refusalsAreExplained(Browser browser) {
+		open(browser, 0, "members", "Members");
+		answer(browser, "/vr/hand-over", "status = 405");
+		answer(browser, "/settings.json", "Object.assign(body, { writable: false, notice: 'Staging', home: '/shop' })");
+		browser.press("Transfer leadership");
+		browser.press("Transfer");
+		browser.awaitText("dialog", "set management.endpoint.vr.access=unrestricted");
+		browser.checkAccessibility("members-transfer");
+		browser.press("Cancel");
+		browser.awaitText("main", "The endpoint is read-only");
+		browser.awaitText("main", "Staging");
+		browser.find("nav a[href='/shop']");
+		browser.find("[aria-label='Replace member 1'][aria-disabled=true]");
+		answer(browser, "/vr/maps/orders", "body.entries = [{ key: '******', value: '******', bytes: 63 }]");
+		open(browser, 0, "maps/orders", "orders");
+		browser.awaitText("management.endpoint.vr.show-values");
+		answer(browser, "/vr/locks", "status = 503; body = { message: 'No primary is known' }");
+		browser.press("Locks");
+		browser.awaitText("The group cannot answer at the moment. No primary is known");
+		answer(browser, "/vr/maps", "status = 403; body = {}");
+		browser.press("Maps");
+		browser.awaitText("Your account is not allowed to do this");
+		answer(browser, "/vr", "status = 401");
+		browser.awaitText("You are not signed in");
+		browser.checkAccessibility("signed-out");
+	}
+
+	@Test
+	void hiddenPageDoesNotPoll(Browser browser) {
+		open(browser, 0, "overview", HEALTHY);
+		assertThat(browser.driver().executeAsyncScript("""
+				let requests = 0;
+				window.fetch = () => new Promise(() => requests++);
+				const setHidden = (value) => {
+					Object.defineProperty(document, 'hidden', { value, configurable: true });
+					document.dispatchEvent(new Event('visibilitychange'));
+				};
+				setHidden(true);
+				// A timer that is due after the page's own
+				setTimeout(() => {
+					const whileHidden = requests;
+					setHidden(false);
+					setTimeout(() => arguments[0]([whileHidden, requests > 0]));
+				}, 1100);
+				""")).isEqualTo(List.of(0L, true));
+	}
+
+	private static void open(Browser browser, int memberId, String page, String heading) {
+		browser.open(group.console(memberId, page));
+		browser.awaitText("h1", heading);
+	}
+
+	/**
+	 * Change what the current page receives for a path, until it is reloaded.
+	 * @param change a script that changes {@code status} and {@code body}; for a write
+	 * operation, the request is not sent
+	 */
+	private static void answer(Browser browser, String pathSuffix, String change) {
+		browser
+			.script("""
+					window.changes ??= {};
+					changes[arguments[0]] = ({ status, body }) => { %s; return Response.json(body, { status }); };
+					window.realFetch ??= fetch;
+					window.fetch = async (url, options) => {
+						const change = Object.entries(changes).find(([suffix]) => url.pathname.endsWith(suffix))?.[1];
+						return !change ? realFetch(url, options)
+							: change({ status: 200, body: options.method ? {} : await (await realFetch(url, options)).json() });
+					};
+					"""
+				.formatted(change), pathSuffix);
+	}
+
+}
