@@ -46,6 +46,12 @@
 			<version>3.2.1</version>
 		</dependency>
 		<dependency>
+			<!-- Compares values in the pages. -->
+			<groupId>org.webjars.npm</groupId>
+			<artifactId>diff</artifactId>
+			<version>5.1.0</version>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>
 			<scope>test</scope>
