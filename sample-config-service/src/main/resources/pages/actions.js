@@ -4,7 +4,7 @@ import { read, url, write } from './api.js';
 import { send } from './connection.js';
 import { valueDiff } from './diff.js';
 import { changeItem, commentField, download, sourceName, typeBadge, typeOf } from './parts.js';
-import { banner, codeBlock, dialog, el, field, formatCount, toast } from './ui.js';
+import { codeBlock, dialog, el, field, formatCount, toast } from './ui.js';
 
 /** Gives an entry the value of an earlier version, provided that "current" is still its value. */
 export function rollBack(id, version, current) {
@@ -79,9 +79,9 @@ export function exportFile(source) {
 	return dialog({
 		title: source ? `Export ${sourceName(source)}` : 'Export all applications', confirm: 'Download',
 		body: [
-			!source && el('p', 'The ZIP file has one file for each profile, named as in the directory of a Config Server.'),
-			field('Format', el('select', { name: 'format' }, formatOptions('yaml'))),
-			banner('info', 'Secrets are not exported as plain text.'),
+			source ? field('Format', el('select', { name: 'format' }, formatOptions('yaml')))
+				: el('p', 'The ZIP file has one YAML file for each profile, named as in the directory of a Config Server.'),
+			el('p.hint', 'Secrets stay encrypted. A service that has the same encryption keys can import them.'),
 		],
 		action: async (form) => {
 			const format = form.get('format');

@@ -13,7 +13,8 @@ const LISTED_WARNINGS = 200;
 
 const FORMATS = { yml: 'yaml', yaml: 'yaml', properties: 'properties', json: 'json' };
 
-const EMPTY = { application: '', profile: 'default', format: 'yaml', text: '', file: null, replace: false, comment: '' };
+const EMPTY = { application: '', profile: 'default', format: 'yaml', text: '', file: null, replace: false, comment: '',
+	secret: '', charset: '', only: '', applications: '' };
 
 /** What the user has entered. It outlives the page. */
 const input = { ...EMPTY };
@@ -57,9 +58,10 @@ function isZip() {
 }
 
 function send(parameters) {
-	const { application, profile, format, replace } = input;
-	return write('POST', isZip() ? url('import', {}, '', { replace, ...parameters }) : url('import', { application, profile }, '', { format, replace, ...parameters }),
-		{ body: input.file ?? input.text, headers: { 'Content-Type': isZip() ? 'application/zip' : 'application/octet-stream' }, timeoutMillis: TIMEOUT_MILLIS });
+	const { application, profile, format, replace, secret, only, applications, file, text } = input;
+	const common = { replace, secret, charset: file ? input.charset : 'UTF-8', ...parameters };
+	const address = isZip() ? url('import', {}, '', { only, applications, ...common }) : url('import', { application, profile }, '', { format, ...common });
+	return write('POST', address, { body: file ?? text, headers: { 'Content-Type': 'application/octet-stream' }, timeoutMillis: TIMEOUT_MILLIS });
 }
 
 async function applyPlan({ plan, changes }, signal) {
@@ -74,6 +76,7 @@ async function applyPlan({ plan, changes }, signal) {
 
 function inputForm({ busy, error, plan }, change, onsubmit) {
 	const bound = (name) => ({ id: `import-${name}`, value: input[name], required: true, oninput: ({ target }) => change({ [name]: target.value }), ...LITERAL });
+	const optional = (name, label, placeholder) => field(label, el('input.mono', { ...bound(name), key: name, required: false, placeholder }));
 	const choose = ({ target: { files: [file] } }) => file && change({ file, format: FORMATS[file.name.split('.').at(-1).toLowerCase()] ?? input.format });
 	return el('form.card.card-body.stack', { onsubmit },
 		input.file ? el('.chosen-file', { key: 'file' }, el('span.key', input.file.name), el('button.small', { type: 'button', onclick: () => change({ file: null }) }, 'Remove file')) : [
@@ -83,6 +86,10 @@ function inputForm({ busy, error, plan }, change, onsubmit) {
 		isZip() ? el('p.hint', 'The names of the files, such as shop-prod.yml, determine the applications and profiles.') : el('.field-row', { key: `target-${input.file?.name}` },
 			field('Application', el('input.mono', { ...bound('application'), placeholder: 'shop' })), field('Profile', el('input.mono', bound('profile'))),
 			field('Format', el('select', { id: 'import-format', onchange: ({ target }) => change({ format: target.value }) }, formatOptions(input.format)))),
+		el('details', el('summary', 'More options'), el('.field-row',
+			optional('secret', 'Keys to store as secrets', '*.password,*.token'),
+			input.file && optional('charset', 'Charset of properties files', 'ISO-8859-1'),
+			isZip() && [optional('only', 'Only these applications', 'shop,billing-*'), optional('applications', 'Applications with a hyphen', 'order-service')])),
 		el('.spread', { key: 'submit' },
 			el('label.check', el('input', { type: 'checkbox', checked: input.replace, onchange: ({ target }) => change({ replace: target.checked }) }), 'Delete keys that are not in the file'),
 			el('button', { class: !plan && 'primary', 'aria-disabled': Boolean(busy) }, 'Dry run')),

@@ -1,4 +1,5 @@
-// What the response of /actuator/vr, here called "node", means for the group.
+// What the response of /actuator/vr, here called "node", means for the group. An application's own pages may use
+// healthOf(), together with ui.js.
 
 import { formatCount } from './ui.js';
 

@@ -159,6 +159,7 @@ const ICONS = {
 	sun: 'M12 8a4 4 0 1 0 0 8 4 4 0 0 0 0-8zM12 2v2m0 16v2M2 12h2m16 0h2M5 5l1.4 1.4m11.2 11.2L19 19M5 19l1.4-1.4M17.6 6.4 19 5',
 	swap: 'M4 8h16m-4-4 4 4-4 4M20 16H4m4-4-4 4 4 4',
 	trash: 'M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13',
+	undo: 'M9 14 4 9l5-5M4 9h10a5.5 5.5 0 0 1 0 11h-3',
 	upgrade: `${CIRCLE}M12 16V8m-4 4 4-4 4 4`,
 	upload: 'M12 15V4M7 9l5-5 5 5M4 20h16',
 	user: 'M12 4a4 4 0 1 0 0 8 4 4 0 0 0 0-8zM4 21c1-7 15-7 16 0',
@@ -373,9 +374,10 @@ export function link(path, query = {}) {
  * Opens a modal form and returns a promise of the result of action(formData), or of undefined if the user cancels.
  * While the action runs the dialog stays open, and if it fails the dialog shows why and keeps what was typed.
  * Options: title, body, confirm (the button's label; none for a dialog that only informs), cancel, danger, wide,
- * typeToConfirm (a text that the user has to type), and action (by default, the result is true).
+ * typeToConfirm (a text that the user has to type), action (by default, the result is true), and oncancel (called for
+ * the cancel button, but not if the dialog closes otherwise).
  */
-export function dialog({ title, body, confirm, cancel = confirm ? 'Cancel' : 'Close', danger, wide, typeToConfirm, action = () => true }) {
+export function dialog({ title, body, confirm, cancel = confirm ? 'Cancel' : 'Close', danger, wide, typeToConfirm, action = () => true, oncancel }) {
 	const id = `dialog-${++lastId}`;
 	const problem = el('.stack', { role: 'alert' });
 	const submit = confirm && el('button.primary', { class: danger && 'danger' }, confirm);
@@ -402,12 +404,16 @@ export function dialog({ title, body, confirm, cancel = confirm ? 'Cancel' : 'Cl
 		}
 		submit.ariaDisabled = null;
 	};
+	const dismiss = () => {
+		oncancel?.();
+		element.close();
+	};
 	const element = el('dialog', { class: wide && 'wide', 'aria-labelledby': id }, el('form', { onsubmit },
 		el('.dialog-body.stack', el('h2', { id }, title), (typeof body === 'string') ? el('p', body) : body,
 			typeToConfirm && field(['Type ', el('strong', typeToConfirm), ' to confirm'],
 				el('input', { required: true, autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false', oninput: checkTyped })),
 			problem),
-		el('.dialog-actions', el('button', { type: 'button', onclick: () => element.close() }, cancel), submit)));
+		el('.dialog-actions', el('button', { type: 'button', onclick: dismiss }, cancel), submit)));
 	document.body.append(element);
 	element.showModal();
 	element.querySelector('[autofocus], input:not([readonly]), select, textarea:not([readonly])')?.focus();
@@ -515,11 +521,11 @@ export async function request(url, options) {
 
 /**
  * Sends a request and returns { status, headers, body }, or throws a RequestError with the server's message. Takes
- * the options of fetch(), and also "json" (a body to send) and "timeoutMillis".
+ * the options of fetch(), and also "json" (a body to send), "blob" (return the body as a Blob) and "timeoutMillis".
  */
-export async function exchange(url, { json, headers, signal, timeoutMillis = 10_000, ...options } = {}) {
+export async function exchange(url, { json, blob, headers, signal, timeoutMillis = 10_000, ...options } = {}) {
 	const timeout = AbortSignal.timeout(timeoutMillis);
-	let response, text;
+	let response, content;
 	try {
 		// fetch() refuses a relative URL if the user has opened the page with credentials in its URL
 		response = await fetch(new URL(url, location.origin + location.pathname), {
@@ -529,7 +535,7 @@ export async function exchange(url, { json, headers, signal, timeoutMillis = 10_
 			signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
 			...options,
 		});
-		text = await response.text();
+		content = await ((blob && response.ok) ? response.blob() : response.text());
 	}
 	catch {
 		signal?.throwIfAborted();
@@ -539,7 +545,8 @@ export async function exchange(url, { json, headers, signal, timeoutMillis = 10_
 		// With { redirect: 'manual' }. An API redirects only to a login page
 		throw new RequestError('The server asks you to sign in.', 401);
 	}
-	const body = (text && /json/.test(response.headers.get('Content-Type'))) ? parseJson(text) : text || undefined;
+	const isJson = content && typeof content === 'string' && /json/.test(response.headers.get('Content-Type'));
+	const body = isJson ? parseJson(content) : content || undefined;
 	if (!response.ok) {
 		throw new RequestError(body?.detail || body?.message || `The server answered with status ${response.status}.`, response.status, body, response.headers);
 	}
