@@ -59,44 +59,48 @@ export async function readEntry(id, signal) {
 	}
 }
 
-/** The write whose outcome is unknown, as { request, idempotencyKey }. */
+/** The statuses after which a write may or may not have been applied. */
+const UNANSWERED = [0, 502, 504];
+
+/** The statuses that the server remembers for an Idempotency-Key. */
+const FINAL = [409, 412, 422];
+
+/** The latest write that has had no final answer, as { request, idempotencyKey, outcomeUnknown }. */
 let unsettled;
 
-/** Sends a write. Repeating one that got no definite answer reuses its Idempotency-Key, so it is applied only once. */
+/**
+ * Sends a write. Repeating one that got no final answer reuses its Idempotency-Key, so it is applied only once. An
+ * error has the property "outcomeUnknown" if this attempt or an earlier one may have been applied.
+ */
 export async function write(method, address, { headers, ...options } = {}) {
 	const request = JSON.stringify([method, address, headers, options.json]);
-	if (unsettled?.request !== request) {
-		// randomUUID() is not available over plain HTTP
-		unsettled = { request, idempotencyKey: crypto.getRandomValues(new Uint32Array(4)).join('-') };
-	}
-	const { idempotencyKey } = unsettled;
-	// The CSRF token changes when the user signs in again
-	await loadSession().catch((error) => {
-		throw explained(error, false);
-	});
+	// randomUUID() is not available over plain HTTP
+	const attempt = unsettled = (unsettled?.request === request) ? unsettled
+		: { request, idempotencyKey: crypto.getRandomValues(new Uint32Array(4)).join('-') };
+	let sent = false;
 	try {
-		const body = await send(address, { method, headers: { ...headers, ...csrfHeader(), 'Idempotency-Key': idempotencyKey }, ...options });
+		// The CSRF token changes when the user signs in again
+		await loadSession();
+		sent = true;
+		const body = await send(address, { method, headers: { ...headers, ...csrfHeader(), 'Idempotency-Key': attempt.idempotencyKey }, ...options });
 		unsettled = undefined;
 		return body;
 	}
 	catch (error) {
-		if (error.status === 409 || error.status === 412) {
+		if (FINAL.includes(error.status)) {
 			unsettled = undefined;
+			throw error;
 		}
-		throw explained(error, [0, 502, 504].includes(error.status));
+		if (sent && UNANSWERED.includes(error.status)) {
+			attempt.outcomeUnknown = true;
+			error.message = 'No answer arrived, so this may or may not have been saved. Try again: it is not applied twice.';
+		}
+		else if (error.status === 401) {
+			error.message = 'Your session has expired. Sign in again in another tab, then try again here.';
+		}
+		throw Object.assign(error, { outcomeUnknown: attempt.outcomeUnknown });
 	}
 	finally {
 		reload();
 	}
-}
-
-function explained(error, outcomeUnknown) {
-	error.outcomeUnknown = outcomeUnknown;
-	if (outcomeUnknown) {
-		error.message = 'No answer arrived, so this may or may not have been saved. Try again: it is not applied twice.';
-	}
-	else if (error.status === 401) {
-		error.message = 'Your session has expired. Sign in again in another tab, then try again here.';
-	}
-	return error;
 }

@@ -15,7 +15,7 @@ import home from './pages/home.js';
 import importFile from './pages/import.js';
 import search from './pages/search.js';
 import source from './pages/source.js';
-import { canForAny, loadSession, session } from './session.js';
+import { can, canForAny, loadSession, session } from './session.js';
 import { announce, banner, pageHeader, patch, router, shell } from './ui.js';
 import { watch } from './watch.js';
 
@@ -43,7 +43,7 @@ function pageAt([name = '', ...names]) {
 		['import', ['editor', importFile]],
 		['audit', ['operator', audit]],
 	]).get(name) ?? [];
-	if (role && !canForAny(role)) {
+	if (role && !((names.length > 0) ? can(role, names[0]) : canForAny(role))) {
 		return () => () => pageHeader('You may not see this page', `It needs the role "${role}". Ask an administrator of this service.`);
 	}
 	return found ?? (() => () => pageHeader('There is no such page', 'Choose one from the navigation.'));

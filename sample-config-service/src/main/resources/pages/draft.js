@@ -7,8 +7,8 @@
 import { redraw } from './events.js';
 import { session } from './session.js';
 
-/** "typing" is the content of an editor that was closed without staging or cancelling it. */
-export const draft = { changes: new Map(), comment: '', typing: null };
+/** "typing" has the content of each editor that was neither staged nor cancelled, by its subject. */
+export const draft = { changes: new Map(), comment: '', typing: new Map() };
 
 export function pathOf({ application, profile, key }) {
 	return `${application}/${profile}/${key}`;
@@ -47,20 +47,20 @@ export function isSame(one, other) {
 
 export function restoreDraft() {
 	try {
-		const { changes = [], ...rest } = JSON.parse(sessionStorage.getItem(storageKey())) ?? {};
-		Object.assign(draft, rest, { changes: new Map(changes.map((change) => [pathOf(change), change])) });
+		const { changes, comment = '', typing } = JSON.parse(sessionStorage.getItem(storageKey())) ?? {};
+		Object.assign(draft, { changes: new Map(changes), comment, typing: new Map(typing) });
 	}
 	catch (error) {
 		console.warn('Unsaved changes cannot be kept across reloads', error);
 	}
 	let followsLink = false;
-	addEventListener('click', ({ target }) => {
-		const anchor = target.closest('a');
+	addEventListener('click', ({ target, ctrlKey, metaKey, shiftKey }) => {
+		const anchor = (ctrlKey || metaKey || shiftKey) ? null : target.closest('a');
 		followsLink = anchor?.origin === location.origin && anchor.pathname !== location.pathname && !anchor.target;
 	});
 	addEventListener('beforeunload', (event) => {
 		const stored = store();
-		const unsaved = [...draft.changes.values(), document.querySelector('dialog[open]') && draft.typing].filter(Boolean);
+		const unsaved = [...draft.changes.values(), ...document.querySelector('dialog[open]') ? draft.typing.values() : []];
 		// Closing the tab would lose everything, and a link within the service only what is not stored
 		if (unsaved.length > 0 && !(followsLink && stored && !unsaved.some((change) => change.next?.secret))) {
 			event.preventDefault();
@@ -75,11 +75,12 @@ function storageKey() {
 
 /** Returns false if the browser's storage is full or blocked. */
 function store() {
-	const withoutSecret = (change) => change?.next?.secret ? { ...change, next: { secret: true, value: null } } : change;
+	const withoutSecrets = (changes) => [...changes].map(([name, change]) =>
+		[name, change.next?.secret ? { ...change, next: { secret: true, value: null } } : change]);
 	try {
 		sessionStorage.removeItem(storageKey());
 		sessionStorage.setItem(storageKey(), JSON.stringify({
-			changes: [...draft.changes.values()].map(withoutSecret), comment: draft.comment, typing: withoutSecret(draft.typing),
+			changes: withoutSecrets(draft.changes), comment: draft.comment, typing: withoutSecrets(draft.typing),
 		}));
 		return true;
 	}

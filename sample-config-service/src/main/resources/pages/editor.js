@@ -55,7 +55,7 @@ function nameOf(id) {
 }
 
 function resumed(subject, base, { value, secret = false }) {
-	return (draft.typing?.subject === subject) ? { ...draft.typing, resumed: true } : { subject, base, next: { value, secret } };
+	return draft.typing.has(subject) ? { ...draft.typing.get(subject), resumed: true } : { subject, base, next: { value, secret } };
 }
 
 function open(typing, { title, fields, identify }) {
@@ -68,11 +68,9 @@ function open(typing, { title, fields, identify }) {
 	};
 	const oninput = () => {
 		value.required = secret.checked;
-		draft.typing = entered();
+		draft.typing.set(typing.subject, entered());
 	};
-	const forget = () => {
-		draft.typing = (draft.typing?.subject === typing.subject) ? null : draft.typing;
-	};
+	const forget = () => draft.typing.delete(typing.subject);
 	return dialog({
 		title, confirm: 'Stage change', wide: next.value?.length > 200, oncancel: forget,
 		body: el('.stack', { oninput },

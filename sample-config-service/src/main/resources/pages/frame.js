@@ -52,7 +52,7 @@ async function signOut() {
 			throw error;
 		}
 	}
-	draft.typing = null;
+	draft.typing.clear();
 	unstage(...draft.changes.values());
 	location.assign('login?logout');
 }

@@ -34,7 +34,8 @@ export default function changes({ signal }) {
 				button('Discard all', 'trash', () => discard(all))),
 			el('.stack', { key: 'conflicts', role: 'alert' }, conflicts.length > 0 && banner('warn',
 				el('strong', `Someone else has changed ${formatCount(conflicts.length, 'key')} since you started. `), 'Nothing is saved until you choose what to keep.')),
-			card({ key: 'changes' }, all.map((change) => conflicts.includes(change) ? conflictItem(change, theirs(change)) : item(change))),
+			card({ key: 'changes' }, conflicts.map((change) => conflictItem(change, theirs(change))),
+				all.filter((change) => !conflicts.includes(change)).map(item)),
 			saveForm(all, conflicts, signal),
 		];
 	};

@@ -34,7 +34,7 @@ export default function home({ signal }) {
 				statusKnown && !connection.unreachable && health(healthOf(groupStatus))),
 			!canForAny('reader') && banner('info', 'Your account has no role for any application. Ask an administrator of this service.'),
 			el('.tiles', tiles()),
-			el('.grid', { key: 'cards' }, recent && recentSources(recent), connect(recent?.find((source) => source.application !== 'application'))),
+			el('.home-cards', { key: 'cards' }, recent && recentSources(recent), connect(recent?.find((source) => source.application !== 'application'))),
 		];
 	};
 }
@@ -47,9 +47,9 @@ function tiles() {
 	const tile = (href, iconName, title, text) => el('a.card.tile', { href }, icon(iconName), el('strong', title), el('span.muted', text));
 	return [
 		canForAny('reader') && (canForAny('editor')
-			? tile('#/configs', 'edit', 'Change a value', 'Stage edits, check the diff, and save them as one revision. Every change can be rolled back.')
+			? tile('#/configs', 'edit', 'Change a value', 'Stage edits, check the diff, and save them as one revision that you can undo.')
 			: tile('#/configs', 'folder', 'Browse the configuration', 'See every value with its history, and which source wins.')),
-		canForAny('editor') && tile('#/import', 'upload', 'Import your files', 'Bring properties, YAML, JSON or a whole Config Server directory. A dry run comes first.'),
+		canForAny('editor') && tile('#/import', 'upload', 'Import your files', 'Bring properties, YAML, JSON or a whole Config Server directory, after a dry run.'),
 		session.consoleUrl && tile(session.consoleUrl, 'activity', 'Open the console', 'See the replicas live, and watch the group carry on when one of them fails.'),
 	];
 }

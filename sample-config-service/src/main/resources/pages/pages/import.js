@@ -21,7 +21,7 @@ const input = { ...EMPTY };
 
 export default function importFile({ query, signal }) {
 	Object.assign(input, query.has('application') && { application: query.get('application'), profile: query.get('profile') ?? 'default' });
-	/** The dry run of the current input, as { busy, error, plan, listing, applyError }. */
+	/** The dry run of the current input, as { busy, error, content, plan, listing, applyError }. */
 	let run = {};
 	const change = (values) => {
 		Object.assign(input, values);
@@ -41,13 +41,14 @@ export default function importFile({ query, signal }) {
 	};
 	const dryRun = perform(async (started) => {
 		started.plan = null;
-		Object.assign(started, { plan: await send({ dryRun: true }), listing: new Listing(undefined, 50) });
+		started.content = await readContent();
+		Object.assign(started, { plan: await send(started.content, { dryRun: true }), listing: new Listing(undefined, 50) });
 		redraw();
 		document.querySelector('.plan')?.focus();
 	}, 'error');
-	const apply = perform(({ plan }) => applyPlan(plan, signal), 'applyError');
+	const apply = perform((started) => applyPlan(started, signal), 'applyError');
 	return () => [
-		pageHeader('Import', 'Properties, YAML or JSON for one profile, or a ZIP file of a Config Server directory. A dry run shows what would change.'),
+		pageHeader('Import', 'Properties, YAML or JSON for one profile, or a ZIP file of a Config Server directory.'),
 		inputForm(run, change, dryRun),
 		run.plan && el('.plan.stack', { key: 'plan', tabindex: -1 }, planView(run, apply)),
 	];
@@ -57,15 +58,20 @@ function isZip() {
 	return /\.zip$/i.test(input.file?.name);
 }
 
-function send(parameters) {
-	const { application, profile, format, replace, secret, only, applications, file, text } = input;
-	const common = { replace, secret, charset: file ? input.charset : 'UTF-8', ...parameters };
-	const address = isZip() ? url('import', {}, '', { only, applications, ...common }) : url('import', { application, profile }, '', { format, ...common });
-	return write('POST', address, { body: file ?? text, headers: { 'Content-Type': 'application/octet-stream' }, timeoutMillis: TIMEOUT_MILLIS });
+/** The import sends the same bytes as its dry run, even if the file changes on disk. */
+async function readContent() {
+	return input.file?.arrayBuffer().catch(() => Promise.reject(new Error('The file has changed or cannot be read. Remove it and choose it again.'))) ?? input.text;
 }
 
-async function applyPlan({ plan, changes }, signal) {
-	const { revision } = await send({ plan, comment: input.comment })
+function send(body, parameters) {
+	const { application, profile, format, replace, secret, only, applications, file } = input;
+	const common = { replace, secret, charset: file ? input.charset : 'UTF-8', ...parameters };
+	const address = isZip() ? url('import', {}, '', { only, applications, ...common }) : url('import', { application, profile }, '', { format, ...common });
+	return write('POST', address, { body, headers: { 'Content-Type': 'application/octet-stream' }, timeoutMillis: TIMEOUT_MILLIS });
+}
+
+async function applyPlan({ content, plan: { plan, changes } }, signal) {
+	const { revision } = await send(content, { plan, comment: input.comment })
 		.catch(explainConflict('The configuration has changed since the dry run, so nothing was imported. Start another dry run.'));
 	Object.assign(input, EMPTY);
 	toast(`Imported ${formatCount(changes.length, 'change')} as revision ${revision}.`);
@@ -101,7 +107,7 @@ function planView({ plan: { changes, warnings, unchanged }, listing, busy, apply
 	const { rows, pager } = listing.page(changes);
 	return [
 		warnings.length > 0 && banner('warn', el('strong', formatCount(warnings.length, 'warning')), el('ul.warnings',
-			warnings.slice(0, LISTED_WARNINGS).map(({ file, key, message }) => el('li', file && `${file}: `, key && [el('code', key), ' '], message)),
+			warnings.slice(0, LISTED_WARNINGS).map(({ file, key, message }) => el('li', file && `${file}: `, key && [el('code', key), ': '], message)),
 			warnings.length > LISTED_WARNINGS && el('li', `And ${formatNumber(warnings.length - LISTED_WARNINGS)} more`))),
 		card({ title: 'Result of the dry run', footer: pager,
 			description: `${count('created')} to add, ${count('updated')} to change, ${count('deleted')} to delete, ${formatNumber(unchanged)} unchanged. Nothing has been saved.` },
