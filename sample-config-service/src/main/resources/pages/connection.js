@@ -20,11 +20,9 @@ export function updateConnection(state) {
 }
 
 /** Like request() of ui.js, and keeps track of the connection. */
-export async function send(url, { headers, ...options } = {}) {
+export async function send(url, options) {
 	try {
-		// The header keeps Spring Security from making the browser ask for a password
-		const response = await exchange(url, { timeoutMillis: TIMEOUT_MILLIS, redirect: 'manual',
-			headers: { 'X-Requested-With': 'XMLHttpRequest', ...headers }, ...options });
+		const response = await exchange(url, { timeoutMillis: TIMEOUT_MILLIS, redirect: 'manual', ...options });
 		noteAnswer(response);
 		return response.body;
 	}

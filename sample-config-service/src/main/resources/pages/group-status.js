@@ -14,10 +14,9 @@ export async function loadGroupStatus() {
 	if (!canForAll('operator') || consoleUrl?.origin !== location.origin) {
 		return null;
 	}
-	const options = { redirect: 'manual', headers: { 'X-Requested-With': 'XMLHttpRequest' } };
 	try {
-		endpoint ??= (await request(`${consoleUrl.pathname}settings.json`, options)).endpoint;
-		groupStatus = await request(endpoint, options);
+		endpoint ??= (await request(`${consoleUrl.pathname}settings.json`)).endpoint;
+		groupStatus = await request(endpoint);
 		return groupStatus;
 	}
 	catch (error) {

@@ -7,22 +7,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
+import dev.viewstamped.embedded.EmbeddedVr;
 import dev.viewstamped.sample.browser.Browser;
 import dev.viewstamped.sample.browser.BrowserTest;
 import dev.viewstamped.sample.config.Http;
+import dev.viewstamped.sample.config.ServiceTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.HttpHeaders;
-import org.springframework.web.util.UriUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,8 +34,18 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the configuration pages. Each uses applications of its own.
  */
 @BrowserTest
-@SecuredServiceTest
+@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
+		properties = { "vr.storage.mode=memory", "config.secrets.keys.test=" + ServiceTest.ENCRYPTION_KEY,
+				"config.security.users.reader.password={noop}" + PagesTests.PASSWORD,
+				"config.security.users.reader.roles=reader:*",
+				"config.security.users.editor.password={noop}" + PagesTests.PASSWORD,
+				"config.security.users.editor.roles=editor:*",
+				"config.security.users.operator.password={noop}" + PagesTests.PASSWORD,
+				"config.security.users.operator.roles=operator:*" })
+@EmbeddedVr
 class PagesTests {
+
+	static final String PASSWORD = "password-of-the-tests";
 
 	private static final String MARKUP = "<b id=\"markup\">bold</b>";
 
@@ -292,14 +306,17 @@ class PagesTests {
 		assertThat(browser.text("main button")).isEmpty();
 		assertThat(browser.text(".shell-nav a")).isEqualTo("Home\nApplications\nSearch\nOpenAPI");
 		browser.press("Sign out");
-		browser.field("Username");
+		browser.awaitText("You have signed out");
 		browser.open(this.baseUrl + "/#/configs");
-		browser.awaitText("ign in");
+		browser.field("User name");
 	}
 
 	@Test
 	void largeSourceIsPagedAndFiltered(Browser browser) {
-		put("large", IntStream.range(0, 250).boxed().collect(Collectors.toMap("key-%03d"::formatted, "value-%d"::formatted)));
+		put("large",
+				IntStream.range(0, 250)
+					.boxed()
+					.collect(Collectors.toMap("key-%03d"::formatted, "value-%d"::formatted)));
 		open(browser, "reader", "configs/large/prod");
 		browser.press("Next");
 		browser.awaitText("101 to 200 of 250");
@@ -308,11 +325,10 @@ class PagesTests {
 	}
 
 	private void open(Browser browser, String user, String page) {
-		browser.open(this.baseUrl + "/login");
-		browser.fill("Username", user);
+		browser.open(this.baseUrl + "/#/" + page);
+		browser.fill("User name", user);
 		browser.fill("Password", PASSWORD + Keys.ENTER);
 		browser.awaitText(".shell-status", "live");
-		browser.open(this.baseUrl + "/#/" + page);
 	}
 
 	private static void edit(Browser browser, String key, String value) {
