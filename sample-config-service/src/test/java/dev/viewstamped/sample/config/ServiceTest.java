@@ -21,7 +21,8 @@ import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("slow")
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
-		properties = { "vr.storage.mode=memory", "config.secrets.keys.test=" + ServiceTest.ENCRYPTION_KEY })
+		properties = { "vr.storage.mode=memory", "config.secrets.keys.test=" + ServiceTest.ENCRYPTION_KEY,
+				"config.import.legacy-key=" + ServiceTest.LEGACY_KEY })
 @EmbeddedVr
 @MockitoSpyBean(types = VrOperations.class)
 public @interface ServiceTest {
@@ -30,5 +31,10 @@ public @interface ServiceTest {
 	 * The key that encrypts secrets.
 	 */
 	String ENCRYPTION_KEY = "MDEyMzQ1Njc4OTAxMjM0NTY3ODkwMTIzNDU2Nzg5MDE=";
+
+	/**
+	 * The key of the Config Server whose files are imported.
+	 */
+	String LEGACY_KEY = "the old server's key";
 
 }

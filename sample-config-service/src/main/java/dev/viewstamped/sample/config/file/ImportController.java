@@ -6,30 +6,33 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.Parameter;
-import io.swagger.v3.oas.annotations.tags.Tag;
-import org.springframework.http.MediaType;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.bind.annotation.RequestParam;
-import org.springframework.web.bind.annotation.RestController;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
-import org.springdoc.core.annotations.ParameterObject;
-import org.springframework.http.InvalidMediaTypeException;
-import org.springframework.util.PatternMatchUtils;
-import org.springframework.util.StringUtils;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestHeader;
+
 import dev.viewstamped.sample.config.security.Permissions;
 import dev.viewstamped.sample.config.security.Role;
 import dev.viewstamped.sample.config.web.ApiException;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
+
+import org.springframework.http.HttpStatus;
+import org.springframework.http.InvalidMediaTypeException;
+import org.springframework.http.MediaType;
+import org.springframework.util.PatternMatchUtils;
+import org.springframework.util.StringUtils;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
 
 /**
  * REST controller that imports a file, or a ZIP archive of a Config Server directory.
@@ -101,6 +104,18 @@ class ImportController {
 	}
 
 	/**
+	 * Runs before the options are bound, which would look for them in the parts of a
+	 * form.
+	 */
+	@ModelAttribute
+	void rejectMultipart(HttpServletRequest request) {
+		if (contentTypeOf(request).getType().equals("multipart")) {
+			throw ApiException.of(HttpStatus.UNSUPPORTED_MEDIA_TYPE,
+					"Send the file itself as the body, as 'curl --data-binary @file' does, instead of a form");
+		}
+	}
+
+	/**
 	 * Ignoring a misspelled {@code dryRun} or {@code secret} would do harm.
 	 */
 	private static void requireKnownParameters(HttpServletRequest request, String... own) {
@@ -135,10 +150,7 @@ class ImportController {
 	}
 
 	private byte[] read(HttpServletRequest request) {
-		if (contentTypeOf(request).getType().equals("multipart")) {
-			throw ApiException.of(HttpStatus.UNSUPPORTED_MEDIA_TYPE,
-					"Send the file itself as the body, as 'curl --data-binary @file' does, instead of a form");
-		}
+
 		int maxBytes = (int) this.limits.maxSize().toBytes();
 		try {
 			if (request.getContentLengthLong() <= maxBytes) {

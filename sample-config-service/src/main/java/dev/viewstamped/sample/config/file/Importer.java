@@ -7,14 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-import tools.jackson.databind.json.JsonMapper;
-import org.springframework.stereotype.Component;
-import org.springframework.util.PatternMatchUtils;
-import dev.viewstamped.ReadOptions;
+
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.sample.config.file.ImportReport.Item;
@@ -27,14 +22,21 @@ import dev.viewstamped.sample.config.store.ConfigSources;
 import dev.viewstamped.sample.config.store.Content;
 import dev.viewstamped.sample.config.store.EntryId;
 import dev.viewstamped.sample.config.store.FindSources;
-import dev.viewstamped.sample.config.store.KeyChange;
+import dev.viewstamped.sample.config.store.Imports.Difference;
 import dev.viewstamped.sample.config.store.Imports.FindReplaced;
 import dev.viewstamped.sample.config.store.Imports.ImportSources;
 import dev.viewstamped.sample.config.store.Imports.Imported;
 import dev.viewstamped.sample.config.store.Imports.Replaced;
 import dev.viewstamped.sample.config.store.Imports.SourceContent;
+import dev.viewstamped.sample.config.store.KeyChange;
 import dev.viewstamped.sample.config.web.ApiException;
 import dev.viewstamped.sample.config.web.HttpOperations;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.stereotype.Component;
+import org.springframework.util.PatternMatchUtils;
 
 /**
  * Compares imported files with the stored state, and applies them as one revision. A dry
@@ -46,9 +48,6 @@ import dev.viewstamped.sample.config.web.HttpOperations;
 @Component
 class Importer {
 
-	/** Room in a command for the caller's context and the idempotency key. */
-	private static final int ENVELOPE_BYTES = 2048;
-
 	private final HttpOperations operations;
 
 	private final Permissions permissions;
@@ -57,7 +56,7 @@ class Importer {
 
 	private final CipherValues cipherValues;
 
-	private final long maxCommandBytes;
+	private final RevisionSize size;
 
 	Importer(HttpOperations operations, Permissions permissions, Secrets secrets, CipherValues cipherValues,
 			VrProperties vr) {
@@ -65,7 +64,7 @@ class Importer {
 		this.permissions = permissions;
 		this.secrets = secrets;
 		this.cipherValues = cipherValues;
-		this.maxCommandBytes = vr.limits().commandSize().toBytes();
+		this.size = new RevisionSize(vr.limits().commandSize());
 	}
 
 	ImportReport run(ImportedFiles files, ImportOptions options, @Nullable String idempotencyKey,
@@ -74,7 +73,7 @@ class Importer {
 		ConfigSources stored = this.operations.query(
 				new FindSources(files.sources().keySet().stream().map(SourceName::query).toList()),
 				ReadOptions.linearizable(), request, response);
-		return this.secrets.encrypting(idempotencyKey, (encryptor) -> {
+		return this.secrets.encrypting(options.isDryRun() ? null : idempotencyKey, (encryptor) -> {
 			List<Warning> warnings = new ArrayList<>(files.warnings());
 			List<SourceContent> contents = new ArrayList<>();
 			files.sources()
@@ -83,8 +82,9 @@ class Importer {
 			warnAboutUnusedPatterns(options, contents, warnings);
 			ImportSources command = new ImportSources(contents, options.replaces(), options.plannedRevision(),
 					options.comment(), this.permissions.user(), idempotencyKey);
-			List<Item> changes = command.differencesFrom(stored).stream().map(Item::of).toList();
-			requireFits(command);
+			List<Difference> differences = command.differencesFrom(stored);
+			this.size.requireFits(command, differences);
+			List<Item> changes = differences.stream().map(Item::of).toList();
 			int keys = files.sources().values().stream().mapToInt(Map::size).sum();
 			if (options.isDryRun()) {
 				int written = (int) changes.stream().filter((item) -> item.type() != KeyChange.Type.DELETED).count();
@@ -179,17 +179,6 @@ class Importer {
 				.noneMatch((key) -> matches(pattern, key))) {
 				warnings.add(new Warning(null, null, "No key matches '" + pattern + "' in the parameter 'secret'"));
 			}
-		}
-	}
-
-	private void requireFits(ImportSources command) {
-		long bytes = JsonMapper.shared().writeValueAsBytes(command.sources()).length
-				+ JsonMapper.shared().writeValueAsBytes(command.comment()).length + ENVELOPE_BYTES;
-		if (bytes > this.maxCommandBytes) {
-			throw ApiException.tooLarge(("The import needs %s bytes, but one revision is limited to %s "
-					+ "(vr.limits.command-size). Import a few applications at a time with the parameter 'only', "
-					+ "split the file, or raise the limit. Nothing was changed")
-				.formatted(bytes, this.maxCommandBytes));
 		}
 	}
 

@@ -1,0 +1,122 @@
+package dev.viewstamped.sample.config.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import java.util.List;
+import java.util.Map;
+import java.nio.charset.StandardCharsets;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import dev.viewstamped.sample.config.web.ApiException;
+import java.time.Instant;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import dev.viewstamped.sample.config.store.ConfigEntry;
+import dev.viewstamped.sample.config.store.ConfigListing;
+
+/**
+ * Tests for {@link ExportedFiles}, with random sources made of awkward parts.
+ */
+class ExportedFilesTests {
+
+	private static final List<String> KEY_PARTS = List.of("a", "a", "b", ".", ".", ".a", ".b", "[0]", "[0]", "[1]",
+			"[3]", "[01]", "[x.y]", "[]", "[", "]", " ", "on", "404", "~", "<<", "#", "!", "=", ":", "\\", "é", "😀",
+			"\n", "\t", "\u0001", "---", "'", "\"", "a.".repeat(30));
+
+	private static final List<String> VALUE_PARTS = List.of("", "on", "010", "1.10", "1:30", "~", "null", "0x1F", "1e3",
+			"2026-01-01", " ", "  x", "é", "日本", "😀", "${a:b}", "{cipher}", "{plain}", "{vr:k}", "\n", "\r", "\t",
+			"\f", "\0", "\u007f", "\u0085", "\u00a0", "\u2028", "\uFEFF", "\uFFFF", "\\", "\\u", "#", "#---", "---",
+			": ", "- ", "'", "\"", "[]", "{}", "*a", "&a", "!", "=", "<<", ",");
+
+	private static final List<String> NAMES = List.of("a", "A", "a-b", "b", "b-dev", "dev", "default", "application",
+			"application-a", "é x", ".a", "..", "a.yml", "-");
+
+	private final ExportedFiles exported = new ExportedFiles(TestFiles.LIMITS);
+
+	@ParameterizedTest
+	@EnumSource
+	void fileIsReadBackIdentically(PropertyFormat format) {
+		SourceName name = new SourceName("shop", "prod");
+		for (int seed = 0; seed < Integer.getInteger("export.seeds", 300); seed++) {
+			Map<String, String> values = randomValues(new Random(seed));
+			if (format == PropertyFormat.PROPERTIES) {
+				values.keySet().removeIf((key) -> key.endsWith("[]") || !key.equals(key.trim()));
+			}
+			byte[] file = this.exported.file(listing(name, values), format);
+			assertThat(valuesOf(ImportedFiles.ofFile(name, format, file, null, TestFiles.LIMITS))).as("seed %s", seed)
+				.isEqualTo(Map.of(name, values));
+		}
+	}
+
+	@Test
+	void archiveIsReadBackIdentically() {
+		for (int seed = 0; seed < 40; seed++) {
+			Random random = new Random(seed);
+			Map<SourceName, Map<String, String>> sources = new TreeMap<>();
+			sources.put(new SourceName("a", "b"), randomValues(random));
+			sources.put(SourceName.defaultsOf("a-b"), randomValues(random));
+			for (int i = 0; i < 6; i++) {
+				sources.put(new SourceName(randomText(random, NAMES, 1), randomText(random, NAMES, 1)),
+						randomValues(random));
+			}
+			byte[] zip = this.exported.archive(
+					sources.entrySet().stream().map((source) -> listing(source.getKey(), source.getValue())).toList());
+			assertThat(valuesOf(ImportedFiles.ofArchive(zip, List.of(), (name) -> true, null, TestFiles.LIMITS)))
+				.as("seed %s", seed)
+				.isEqualTo(sources);
+		}
+	}
+
+	@Test
+	void ordinaryKeysAreNested() {
+		assertThat(this.exported.file(listing(new SourceName("shop", "prod"), Map.of("a.b", "on", "a.c[0]", "x")),
+				PropertyFormat.YAML))
+			.asString(StandardCharsets.UTF_8)
+			.isEqualTo("# source: shop/prod\na:\n  b: 'on'\n  c:\n  - x\n");
+	}
+
+	@Test
+	void keyThatPropertiesCannotExpressIsRefused() {
+		assertThatExceptionOfType(ApiException.class)
+			.isThrownBy(() -> this.exported.file(listing(SourceName.defaultsOf("shop"), Map.of("a[]", "1")),
+					PropertyFormat.PROPERTIES))
+			.withMessageContaining("format=yaml");
+	}
+
+	private static Map<String, String> randomValues(Random random) {
+		Map<String, String> values = new TreeMap<>();
+		for (int i = random.nextInt(6); i > 0; i--) {
+			values.put(randomText(random, KEY_PARTS, 4), randomText(random, VALUE_PARTS, 3));
+		}
+		return values;
+	}
+
+	private static String randomText(Random random, List<String> parts, int maxParts) {
+		return random.ints(1 + random.nextInt(maxParts), 0, parts.size())
+			.mapToObj(parts::get)
+			.collect(Collectors.joining());
+	}
+
+	private static ConfigListing listing(SourceName name, Map<String, String> values) {
+		Map<String, ConfigEntry> entries = new TreeMap<>();
+		values.forEach((key, value) -> entries.put(key, new ConfigEntry(name.application(), name.profile(), key, value,
+				1, 1, null, Instant.EPOCH, null, null)));
+		return new ConfigListing(name.application(), name.profile(), 1, entries);
+	}
+
+	private static Map<SourceName, Map<String, String>> valuesOf(ImportedFiles files) {
+		Map<SourceName, Map<String, String>> sources = new TreeMap<>();
+		files.sources().forEach((name, properties) -> {
+			Map<String, String> values = new TreeMap<>();
+			properties.forEach((key, property) -> {
+				assertThat(property.value()).doesNotStartWith("{cipher}").isEqualTo(property.written());
+				values.put(key, CipherValues.plainValue(property));
+			});
+			sources.put(name, values);
+		});
+		return sources;
+	}
+
+}
