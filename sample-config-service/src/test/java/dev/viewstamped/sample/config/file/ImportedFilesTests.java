@@ -34,7 +34,7 @@ class ImportedFilesTests {
 				  <<: *base
 				  y: 3
 				""");
-		assertThat(files.sources().get(SourceName.defaultsOf("shop")).values())
+		assertThat(files.sources().values().iterator().next().values())
 			.filteredOn((property) -> !property.written().equals(property.value()))
 			.extracting((property) -> property.written() + ">" + property.value())
 			.containsExactly("on>true", "010>8", "1.10>1.1", "1:30>90", "~>", "[]>", "{}>");
