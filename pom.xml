@@ -276,7 +276,8 @@
 			</modules>
 		</profile>
 		<profile>
-			<!-- Compares the sample with Spring Cloud Config Server. Runs no other tests. See docs/config-server.md. -->
+			<!-- Compares the sample with Spring Cloud Config Server. Runs no other tests. See
+				sample-config-service/docs/spring-cloud-config.md. -->
 			<id>config-server</id>
 			<properties>
 				<skipTests>true</skipTests>
@@ -288,6 +289,13 @@
 		<profile>
 			<!-- Runs only the test of a rolling upgrade between two builds. See CONTRIBUTING.md. -->
 			<id>upgrade</id>
+			<properties>
+				<skipTests>true</skipTests>
+			</properties>
+		</profile>
+		<profile>
+			<!-- Runs only the test of many watchers of the sample. See CONTRIBUTING.md. -->
+			<id>watch</id>
 			<properties>
 				<skipTests>true</skipTests>
 			</properties>

@@ -183,6 +183,29 @@
 			</build>
 		</profile>
 		<profile>
+			<!-- Streams changes to many watchers while processes are killed and stopped. -->
+			<id>watch</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>verify-jar</id>
+								<configuration>
+									<skipTests>false</skipTests>
+									<includes combine.self="override">
+										<include>**/upgrade/WatchVerification.java</include>
+									</includes>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<!-- Builds the container image target/sample-config-service-image.tar without a container engine. The image includes the dependencies that the sample needs in a cluster. -->
 			<id>image</id>
 			<properties>

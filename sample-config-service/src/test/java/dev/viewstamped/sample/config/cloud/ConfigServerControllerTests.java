@@ -4,13 +4,21 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReadToken;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.sample.config.Http;
 import dev.viewstamped.sample.config.ServiceTest;
+import dev.viewstamped.sample.config.store.Content;
+import dev.viewstamped.sample.config.store.EntryId;
+import dev.viewstamped.sample.config.store.Precondition;
+import dev.viewstamped.sample.config.store.PutSecret;
+import dev.viewstamped.sample.config.watch.Position;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,6 +29,12 @@ import tools.jackson.databind.JsonNode;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.util.UriUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,6 +53,9 @@ class ConfigServerControllerTests {
 
 	@Autowired
 	private VrOperations vr;
+
+	@Autowired
+	private WebApplicationContext context;
 
 	@LocalServerPort
 	private int port;
@@ -200,6 +217,102 @@ class ConfigServerControllerTests {
 	void fileWithoutProfileReturnsNotFound() {
 		assertThat(this.http.get("/config-server/orders.yml").statusCode()).isEqualTo(404);
 		assertThat(this.http.get("/config-server/main/orders.yml").statusCode()).isEqualTo(404);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			reader:APP              | APP/open               | 200
+			reader:APP              | APP-open.yml           | 200
+			reader:APP              | APP,other/open         | 403
+			reader:APP              | APP,other-open.yml     | 403
+			reader:APP              | application/open       | 403
+			reader:other            | APP-open.yml           | 403
+			none                    | ,/open                 | 403
+			reader:APP              | APP/own                | 403
+			editor:APP              | APP-own.yml            | 403
+			reader:APP              | APP/shared             | 403
+			reader:APP,client:other | APP,other/own          | 403
+			client:APP              | APP/own,shared         | 200
+			operator:APP            | APP-own,shared.json    | 200
+			""")
+	void rolesAreRequiredForApplicationsAndTheirSecrets(String authorities, String path, int status) throws Exception {
+		write("application", "open", "a", "1");
+		writeSecret(this.application, "own", "a", "planted");
+		writeSecret("application", "shared", "b", "planted");
+		MockHttpServletResponse response = getAs(authorities, path);
+		assertThat(response.getStatus()).isEqualTo(status);
+		assertThat(response.getContentAsString().contains("planted")).isEqualTo(status == 200 && path.contains("own"));
+	}
+
+	@Test
+	void fileNameIsSplitWithoutRegardToApplicationsThatTheUserMayNotRead() throws Exception {
+		write(this.application + "-eu", "west", "hidden", "1");
+		write(this.application, "default", "own", "2");
+		assertThat(getAs("reader:APP", "APP-eu-west.json").getContentAsString()).isEqualTo("{\"own\":\"2\"}");
+	}
+
+	@Test
+	void secretIsNeitherResolvedNorLogged() {
+		writeSecret(this.application, "dev", "a", "planted${b}");
+		write(this.application, "dev", "b", "${a}!");
+		assertThat(this.http.get("/config-server/" + this.application + "-dev.json").body())
+			.isEqualTo("{\"a\":\"planted${b}\",\"b\":\"planted${b}!\"}");
+		assertThat(new CloudEnvironment.PropertySource("shop", Map.of("a", "planted"), Set.of("a")))
+			.hasToString("shop");
+	}
+
+	@Test
+	void secretThatCannotBeDecryptedFailsTheRequest() {
+		write(this.application, "default", "a", "weaker");
+		this.vr.execute(new PutSecret(new EntryId(this.application, "dev", "a"), new Content("AAAA", "lost"), null,
+				Precondition.NONE, null, null));
+		HttpResponse<String> response = this.http.get("/config-server/" + this.application + "/dev");
+		assertThat(response.statusCode()).isEqualTo(500);
+		assertThat(response.body()).contains("config.secrets.keys.lost").doesNotContain("weaker", "AAAA");
+	}
+
+	@Test
+	void refreshingClientGetsEverySourceWithItsPosition() {
+		HttpResponse<String> written = this.http.put("/api/v1/configs/" + this.application + "/dev/a", "1");
+		ReadToken token = ReadToken.parse(Http.requiredHeader(written, "VR-Token"));
+		Position awaited = new Position(token.groupId(), token.opNumber());
+		String path = "/config-server/" + this.application + "/dev";
+		assertThat(Http.json(this.http.get(path, "X-Config-State", awaited.toString())).get("propertySources"))
+			.hasSize(4)
+			.allMatch((source) -> Position.parse(source.get("source").get("config.client.position").asString())
+				.orElseThrow()
+				.includes(awaited));
+		assertThat(this.http.get(path, "X-Config-State", "foreign").body()).doesNotContain("config.client.position");
+		assertThat(this.http.get(path, "X-Config-State", token.groupId() + ":999999999").statusCode()).isEqualTo(503);
+		assertThat(this.http.get(path, "X-Config-State", UUID.randomUUID() + ":1").statusCode()).isEqualTo(503);
+	}
+
+	@Test
+	void numberOfNamesIsLimited() {
+		assertThat(this.http.get("/config-server/app/" + "a,".repeat(50) + "a").statusCode()).isEqualTo(400);
+	}
+
+	private MockHttpServletResponse getAs(String authorities, String path) throws Exception {
+		SecurityContextHolder.getContext()
+			.setAuthentication(new TestingAuthenticationToken("user", "",
+					authorities.replace("APP", this.application).split(",")));
+		try {
+			return MockMvcBuilders.webAppContextSetup(this.context)
+				.build()
+				.perform(MockMvcRequestBuilders.get("/config-server/" + path.replace("APP", this.application)))
+				.andReturn()
+				.getResponse();
+		}
+		finally {
+			SecurityContextHolder.clearContext();
+		}
+	}
+
+	private void writeSecret(String name, String profile, String key, String value) {
+		String path = "/api/v1/configs/" + name + "/" + profile + "/" + key;
+		assertThat(this.http.putBody(path, "{\"secret\":true,\"value\":\"" + value + "\"}").statusCode())
+			.isEqualTo(201);
+		this.written.add(path);
 	}
 
 	private void write(String name, String profile, String key, String value) {

@@ -86,6 +86,11 @@ public class StalledWatcher implements AutoCloseable {
 	}
 
 	@Override
+	public String toString() {
+		return "a watcher that has not read " + this.revisions.size() + " large changes";
+	}
+
+	@Override
 	public void close() throws IOException {
 		this.socket.close();
 	}

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +32,7 @@ public class WatchClient implements AutoCloseable {
 
 	private final List<Event> events = new ArrayList<>();
 
-	private final Thread thread;
-
 	private volatile @Nullable String lastEventId;
-
-	private volatile @Nullable String connectedUrl;
 
 	private volatile boolean closed;
 
@@ -46,9 +43,25 @@ public class WatchClient implements AutoCloseable {
 	 */
 	public WatchClient(List<String> urls, @Nullable String lastEventId) {
 		this.lastEventId = lastEventId;
-		this.thread = new Thread(() -> run(urls), "watch-client");
-		this.thread.setDaemon(true);
-		this.thread.start();
+		Thread thread = new Thread(() -> run(urls), "watch-client");
+		thread.setDaemon(true);
+		thread.start();
+	}
+
+	/**
+	 * Start watchers that are spread evenly over the replicas, and wait until they are
+	 * ready.
+	 */
+	public static List<WatchClient> spread(int count, List<String> baseUrls, String application) {
+		List<String> urls = new ArrayList<>(
+				baseUrls.stream().map((url) -> url + "/api/v1/watch?application=" + application).toList());
+		List<WatchClient> clients = new ArrayList<>();
+		for (int i = 0; i < count; i++) {
+			clients.add(new WatchClient(List.copyOf(urls), null));
+			Collections.rotate(urls, 1);
+		}
+		clients.forEach((client) -> client.await("ready", 1));
+		return clients;
 	}
 
 	private void run(List<String> urls) {
@@ -59,7 +72,7 @@ public class WatchClient implements AutoCloseable {
 			catch (IOException ex) {
 				// The replica is down, so try the next one
 			}
-			this.connectedUrl = null;
+
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
 		}
 	}
@@ -78,7 +91,7 @@ public class WatchClient implements AutoCloseable {
 			Map<String, String> fields = new HashMap<>();
 			for (String line = reader.readLine(); line != null && !this.closed; line = reader.readLine()) {
 				if (line.isEmpty()) {
-					dispatch(url, fields);
+					dispatch(fields);
 					fields.clear();
 				}
 				else {
@@ -89,10 +102,10 @@ public class WatchClient implements AutoCloseable {
 		}
 	}
 
-	private void dispatch(String url, Map<String, String> fields) {
+	private void dispatch(Map<String, String> fields) {
 		this.lastEventId = fields.getOrDefault("id", this.lastEventId);
 		if (fields.containsKey("data")) {
-			this.connectedUrl = url;
+
 			add(new Event(fields.getOrDefault("event", "message"), fields.get("id"), fields.get("data")));
 		}
 	}
@@ -119,18 +132,6 @@ public class WatchClient implements AutoCloseable {
 			.pollInterval(Duration.ofMillis(10))
 			.pollInSameThread()
 			.until(() -> events(name), (found) -> found.size() >= count);
-	}
-
-	public @Nullable String lastEventId() {
-		return this.lastEventId;
-	}
-
-	/**
-	 * Return the URL of the stream that is being served, or {@code null} if there is
-	 * none.
-	 */
-	public @Nullable String connectedUrl() {
-		return this.connectedUrl;
 	}
 
 	/**

@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 
 import dev.viewstamped.sample.config.Http;
 import dev.viewstamped.sample.config.ServiceTest;
+import dev.viewstamped.sample.config.security.Permissions;
+import dev.viewstamped.sample.config.store.Scope;
 import dev.viewstamped.sample.config.watch.WatchClient.Event;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -15,11 +18,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.ArgumentCaptor;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.context.SecurityContextHolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link WatchController} with one replica.
@@ -102,6 +115,30 @@ class WatchControllerTests {
 		HttpResponse<String> response = this.http.get("/api/v1/watch?" + parameter, "Accept", "text/event-stream");
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(Http.header(response, "Content-Type")).isEqualTo("application/problem+json");
+	}
+
+	@Test
+	void selectionIsLimitedToWhatTheUserMayRead() {
+		Scope shop = Scope.of(List.of("shop"));
+		assertThat(select("reader:shop")).isEqualTo(new Selection(shop, Set.of(), shop));
+		assertThat(select("reader:shop", "shop", "application").applications().includes("application")).isTrue();
+		assertThatExceptionOfType(AccessDeniedException.class).isThrownBy(() -> select("reader:shop", "shop", "bank"));
+		assertThatExceptionOfType(AccessDeniedException.class).isThrownBy(() -> select("none", "application"));
+	}
+
+	private static Selection select(String authority, String... applications) {
+		SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("user", "", authority));
+		try {
+			Watchers watchers = mock();
+			new WatchController(watchers, new WatchLoop(watchers), new Permissions()).watch(Set.of(applications),
+					Set.of(), null, null, new MockHttpServletRequest(), new MockHttpServletResponse());
+			ArgumentCaptor<Selection> selection = ArgumentCaptor.captor();
+			then(watchers).should().add(any(), selection.capture(), any());
+			return selection.getValue();
+		}
+		finally {
+			SecurityContextHolder.clearContext();
+		}
 	}
 
 	@Test

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 import org.awaitility.Awaitility;
 
+import org.springframework.http.HttpHeaders;
 import org.springframework.web.util.UriUtils;
 
 import tools.jackson.databind.json.JsonMapper;
@@ -29,13 +31,28 @@ class SampleGroup implements AutoCloseable {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(5);
 
+	/** The name and the password of the user who sends this class's requests. */
+	private static final String OPERATOR = "operator";
+
 	private final HttpClient client = HttpClient.newHttpClient();
 
 	private final List<Integer> ports = new ArrayList<>();
 
 	private final List<Process> processes = new ArrayList<>();
 
-	SampleGroup(Path logs) throws IOException {
+	/**
+	 * Start the replicas.
+	 * @param logs the directory for their output
+	 * @param users the settings of their users, if they have any. {@link #OPERATOR} is
+	 * then added
+	 * @throws IOException if a process cannot be started
+	 */
+	SampleGroup(Path logs, String... users) throws IOException {
+		List<String> security = new ArrayList<>(List.of(users));
+		if (users.length > 0) {
+			security.addAll(List.of("--config.security.users.operator.password={noop}" + OPERATOR,
+					"--config.security.users.operator.roles=operator:*", "--vr.transport.secret=" + UUID.randomUUID()));
+		}
 		List<ServerSocket> sockets = new ArrayList<>();
 		for (int i = 0; i < 3; i++) {
 			sockets.add(new ServerSocket(0));
@@ -46,10 +63,11 @@ class SampleGroup implements AutoCloseable {
 		}
 		String members = this.ports.stream().map((port) -> "localhost:" + port).collect(Collectors.joining(","));
 		for (int port : this.ports) {
-			this.processes.add(new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-					"-XX:TieredStopAtLevel=1", "-jar", System.getProperty("sample.jar"), "--server.port=" + port,
-					"--vr.members=" + members)
-				.redirectErrorStream(true)
+			List<String> command = new ArrayList<>(List.of(
+					Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
+					"-jar", System.getProperty("sample.jar"), "--server.port=" + port, "--vr.members=" + members));
+			command.addAll(security);
+			this.processes.add(new ProcessBuilder(command).redirectErrorStream(true)
 				.redirectOutput(logs.resolve("sample-" + port + ".log").toFile())
 				.start());
 		}
@@ -77,6 +95,38 @@ class SampleGroup implements AutoCloseable {
 		return url(1);
 	}
 
+	/**
+	 * Return the URLs of all replicas, starting with that of the primary.
+	 */
+	List<String> urlsFromPrimary() {
+		int primary = primary();
+		return List.of(url(primary), url((primary + 1) % 3), url((primary + 2) % 3));
+	}
+
+	private int primary() {
+		return JsonMapper.shared()
+			.readTree(send(request("/actuator/vr").build()).body())
+			.at("/primary/memberId")
+			.asInt();
+	}
+
+	void killPrimary() {
+		this.processes.get(primary()).destroyForcibly().onExit().join();
+	}
+
+	void delete(String path) {
+		Awaitility.await(path).atMost(PATIENCE).until(() -> send(request(path).DELETE().build()).statusCode() == 204);
+	}
+
+	/**
+	 * Start a request to the first replica that is running.
+	 */
+	private HttpRequest.Builder request(String path) {
+		int member = this.processes.get(0).isAlive() ? 0 : 1;
+		return HttpRequest.newBuilder(URI.create("http://localhost:" + this.ports.get(member) + path))
+			.header("Authorization", "Basic " + HttpHeaders.encodeBasicAuth(OPERATOR, OPERATOR, null));
+	}
+
 	private String url(int member) {
 		return "http://localhost:" + this.ports.get(member) + "/config-server";
 	}
@@ -89,8 +139,7 @@ class SampleGroup implements AutoCloseable {
 		String path = "/api/v1/configs/%s/%s/%s".formatted(encode(source.application()), encode(source.profile()),
 				encode(key));
 		String body = JsonMapper.shared().writeValueAsString(Map.of("value", value));
-		HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + this.ports.get(0) + path))
-			.header("Content-Type", "application/json")
+		HttpRequest request = request(path).header("Content-Type", "application/json")
 			.PUT(BodyPublishers.ofString(body))
 			.build();
 		Awaitility.await(path).atMost(PATIENCE).until(() -> send(request).statusCode() / 100 == 2);
