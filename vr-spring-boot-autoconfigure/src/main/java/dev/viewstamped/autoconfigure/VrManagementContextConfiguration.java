@@ -21,6 +21,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.servlet.ServletContextInitializer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -61,6 +62,12 @@ class VrManagementContextConfiguration {
 		@Bean
 		HandlerMapping vrDemoHandlerMapping(ObjectProvider<Demo> demo, ExposedEndpoint endpoint) {
 			return new DemoHandler(demo.getIfAvailable(), endpoint).mapping(ORDER);
+		}
+
+		@Bean
+		static ServletContextInitializer vrDemoCrashTrigger(ObjectProvider<Demo> demo) {
+			return (servletContext) -> demo
+				.ifAvailable((it) -> servletContext.addListener(new DemoHandler.CrashTrigger()));
 		}
 
 		@Configuration(proxyBeanMethods = false)

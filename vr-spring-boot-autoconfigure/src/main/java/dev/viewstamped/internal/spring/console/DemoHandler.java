@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 
 import dev.viewstamped.internal.feature.console.Demo;
 import dev.viewstamped.internal.feature.console.DemoLoad;
+import jakarta.servlet.ServletRequestEvent;
+import jakarta.servlet.ServletRequestListener;
 import jakarta.servlet.ServletRequestWrapper;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -90,7 +92,10 @@ public final class DemoHandler implements HttpRequestHandler {
 			switchLoad(this.demo.load(), request.getMethod().equals("POST"), response);
 		}
 		else if (action.group(1).equals("crash")) {
-			crash(this.demo, Integer.parseInt(action.group(2)), response);
+			CompletableFuture<@Nullable Void> requestEnded = new CompletableFuture<>();
+			request.setAttribute(CrashTrigger.ATTRIBUTE, requestEnded);
+			respond(response, this.demo.crash(Integer.parseInt(action.group(2)), requestEnded),
+					"Member " + action.group(2) + " is crashing.");
 		}
 		else {
 			respond(response, this.demo.restart(Integer.parseInt(action.group(2))),
@@ -125,16 +130,6 @@ public final class DemoHandler implements HttpRequestHandler {
 		JsonResponses.send(response, HttpStatus.OK, describe(load));
 	}
 
-	private static void crash(Demo demo, int memberId, HttpServletResponse response) throws IOException {
-		CompletableFuture<Boolean> responded = new CompletableFuture<>();
-		try {
-			respond(response, demo.crash(memberId, responded), "Member " + memberId + " is crashing.");
-		}
-		finally {
-			responded.complete(true);
-		}
-	}
-
 	private static void respond(HttpServletResponse response, @Nullable String refusal, String acceptance)
 			throws IOException {
 		JsonResponses.sendMessage(response, (refusal != null) ? HttpStatus.CONFLICT : HttpStatus.ACCEPTED,
@@ -154,6 +149,23 @@ public final class DemoHandler implements HttpRequestHandler {
 	private static Map<String, Object> describe(DemoLoad load) {
 		Duration remaining = load.remaining();
 		return Map.of("running", !remaining.isZero(), "remainingSeconds", (long) Math.ceil(remaining.toNanos() / 1e9));
+	}
+
+	/**
+	 * Lets a crash happen once its request has ended, so that the application's filters,
+	 * such as one that writes an audit log, still have their replica.
+	 */
+	public static final class CrashTrigger implements ServletRequestListener {
+
+		private static final String ATTRIBUTE = CrashTrigger.class.getName();
+
+		@Override
+		public void requestDestroyed(ServletRequestEvent event) {
+			if (event.getServletRequest().getAttribute(ATTRIBUTE) instanceof CompletableFuture<?> requestEnded) {
+				requestEnded.complete(null);
+			}
+		}
+
 	}
 
 }
