@@ -25,7 +25,7 @@ import org.springframework.util.StringUtils;
 
 /**
  * Merges the documents of imported files into sources, with the precedence that they have
- * in Spring Boot and therefore in the Config Server.
+ * for a client of the Config Server.
  */
 final class ImportedFiles {
 
@@ -85,11 +85,7 @@ final class ImportedFiles {
 			Set<String> profiles = removeProfiles(document, source);
 			document.forEach(this::checkReservedKey);
 			if (profiles.isEmpty() || source.hasProfile()) {
-				if (!source.hasProfile()) {
-					// It also overrides the earlier documents that are for a profile
-					sourcesOf(source.application())
-						.forEach((entries) -> removeOverridden(entries, document, this.activated::contains));
-				}
+
 				override(own, document);
 				continue;
 			}
@@ -109,26 +105,15 @@ final class ImportedFiles {
 		return this.sources.computeIfAbsent(source, (name) -> new TreeMap<>());
 	}
 
-	private Collection<SortedMap<String, Property>> sourcesOf(String application) {
-		return this.sources.subMap(new SourceName(application, ""), new SourceName(application, "\uFFFF")).values();
-	}
-
-	private static void override(SortedMap<String, Property> entries, Map<String, Property> document) {
-		removeOverridden(entries, document, (property) -> true);
-		entries.putAll(document);
-	}
-
 	/**
 	 * As in Spring Boot, a list is overridden as a whole.
 	 */
-	private static void removeOverridden(SortedMap<String, Property> entries, Map<String, Property> document,
-			Predicate<Property> removable) {
+	private static void override(SortedMap<String, Property> entries, Map<String, Property> document) {
 		for (String name : document.keySet().stream().map(ImportedFiles::withoutIndex).collect(Collectors.toSet())) {
-			entries.computeIfPresent(name, (key, property) -> removable.test(property) ? null : property);
-			entries.subMap(name + "[0", name + "[:")
-				.entrySet()
-				.removeIf((entry) -> withoutIndex(entry.getKey()).equals(name) && removable.test(entry.getValue()));
+			entries.remove(name);
+			entries.subMap(name + "[0", name + "[:").keySet().removeIf((key) -> withoutIndex(key).equals(name));
 		}
+		entries.putAll(document);
 	}
 
 	/**
@@ -192,43 +177,23 @@ final class ImportedFiles {
 	}
 
 	/**
-	 * The Config Server ranks a document for a profile like the file that contains it,
-	 * whereas this service ranks it like a file for that profile.
+	 * The Config Server ranks a document for a profile below all files for that profile,
+	 * even the shared one. This service cannot tell it from the application's own file.
 	 */
 	private void warnAboutChangedPrecedence() {
-		this.sources.forEach((source, entries) -> entries.forEach((key, property) -> {
-			if (source.application().equals(SourceName.ALL_APPLICATIONS)) {
-				return;
-			}
-			if (source.hasProfile()) {
-				SourceName shared = new SourceName(SourceName.ALL_APPLICATIONS, source.profile());
-				Property other = find(shared, key);
-				if (other != null && this.activated.contains(property) && !this.activated.contains(other)) {
-					warnAboutPrecedence(key, property, source, shared);
+		this.sources.forEach((source, entries) -> {
+			SourceName shared = new SourceName(SourceName.ALL_APPLICATIONS, source.profile());
+			Map<String, Property> sharedEntries = this.sources.getOrDefault(shared, Collections.emptySortedMap());
+			entries.forEach((key, property) -> {
+				Property other = sharedEntries.get(key);
+				if (other != null && source.hasProfile() && this.activated.contains(property)
+						&& !this.activated.contains(other)) {
+					this.warnings.add(new Warning(property.position().file(), key,
+							"Clients receive the value of '%s', whereas the Config Server prefers the file of '%s' to a document with on-profile"
+								.formatted(source, shared)));
 				}
-				return;
-			}
-			this.sources
-				.subMap(new SourceName(SourceName.ALL_APPLICATIONS, ""),
-						new SourceName(SourceName.ALL_APPLICATIONS, "\uFFFF"))
-				.forEach((shared, others) -> {
-					Property other = others.get(key);
-					if (other != null && shared.hasProfile() && this.activated.contains(other)
-							&& find(new SourceName(source.application(), shared.profile()), key) == null) {
-						warnAboutPrecedence(key, other, shared, source);
-					}
-				});
-		}));
-	}
-
-	private @Nullable Property find(SourceName source, String key) {
-		return this.sources.getOrDefault(source, Collections.emptySortedMap()).get(key);
-	}
-
-	private void warnAboutPrecedence(String key, Property property, SourceName winner, SourceName loser) {
-		this.warnings.add(new Warning(property.position().file(), key,
-				"Clients receive the value of '%s', whereas the Config Server prefers that of '%s' to a document with on-profile"
-					.formatted(winner, loser)));
+			});
+		});
 	}
 
 	SortedMap<SourceName, SortedMap<String, Property>> sources() {

@@ -120,7 +120,7 @@ class ImportedFilesTests {
 	}
 
 	@Test
-	void filesAndDocumentsHaveThePrecedenceOfSpringBoot() {
+	void filesAndDocumentsHaveThePrecedenceOfTheConfigServer() {
 		ImportedFiles files = directory(TestFiles.zip("shop.properties",
 				"a=properties\nlist[0]=properties\n#---\nspring.config.activate.on-profile=qa\na=qa", "shop.yml",
 				"a: yml\nb: yml\nlist: [1, 2]\n" + ON_PROFILE
@@ -128,7 +128,8 @@ class ImportedFilesTests {
 				"shop.yaml", "a: yaml\nb: yaml\nc: yaml", "shop-dev.yaml", "c: file"));
 		assertThat(entries(files)).containsExactly("shop/default/a=properties", "shop/default/b=yml",
 				"shop/default/c=yaml", "shop/default/e=later", "shop/default/list[0]=properties", "shop/dev/c=file",
-				"shop/dev/d=document", "shop/qa/a=qa", "shop/test/c=document", "shop/test/d=document");
+				"shop/dev/d=document", "shop/dev/e=document", "shop/qa/a=qa", "shop/test/c=document",
+				"shop/test/d=document", "shop/test/e=document");
 	}
 
 	@Test
@@ -137,8 +138,8 @@ class ImportedFilesTests {
 				TestFiles.zip("application.yml", ON_PROFILE + "dev\na: 1", "application-dev.yml", "b: 1", "shop.yml",
 						"a: 2\n" + ON_PROFILE + "dev\nb: 2\nc: 2", "mail-default.yml", "spring.profiles.include: x"));
 		assertThat(files.warnings()).extracting(Warning::key)
-			.contains("a", "b", "spring.profiles.include")
-			.doesNotContain("c");
+			.contains("b", "spring.profiles.include")
+			.doesNotContain("a", "c");
 		assertThat(files.warnings()).extracting(Warning::message).contains(ImportedFiles.DEFAULT_PROFILE_WARNING);
 		assertRefused(() -> directory(TestFiles.zip("shop-dev.yml", ON_PROFILE + "eu\na: 1")),
 				"'shop-dev.yml', line 2");
