@@ -41,6 +41,11 @@
 			<artifactId>spring-boot-starter-security-oauth2-resource-server</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.micrometer</groupId>
+			<artifactId>micrometer-registry-prometheus</artifactId>
+			<scope>runtime</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springdoc</groupId>
 			<artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
 			<version>3.2.1</version>
@@ -222,11 +227,6 @@
 				<dependency>
 					<groupId>io.fabric8</groupId>
 					<artifactId>kubernetes-httpclient-jdk</artifactId>
-					<scope>runtime</scope>
-				</dependency>
-				<dependency>
-					<groupId>io.micrometer</groupId>
-					<artifactId>micrometer-registry-prometheus</artifactId>
 					<scope>runtime</scope>
 				</dependency>
 			</dependencies>

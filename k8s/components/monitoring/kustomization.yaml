@@ -5,5 +5,3 @@ resources:
 - networkpolicy.yaml
 - podmonitor.yaml
 - prometheusrule.yaml
-patches:
-- path: statefulset.yaml

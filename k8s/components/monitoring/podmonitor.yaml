@@ -12,3 +12,11 @@ spec:
   - port: management
     path: /actuator/prometheus
     interval: 15s
+    # The user with the role "monitor". See the runbook.
+    basicAuth:
+      username:
+        name: vr-prometheus
+        key: username
+      password:
+        name: vr-prometheus
+        key: password

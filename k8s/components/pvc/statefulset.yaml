@@ -17,6 +17,8 @@ spec:
         # Use a subdirectory, because some file systems create a directory of their own at the mount point.
         - name: VR_STORAGE_DIRECTORY
           value: /var/lib/vr/data
+        - name: MANAGEMENT_METRICS_SYSTEM_DISKSPACE_PATHS
+          value: /var/lib/vr
         volumeMounts:
         - name: data
           mountPath: /var/lib/vr

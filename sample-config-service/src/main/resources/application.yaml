@@ -25,12 +25,16 @@ management:
   endpoints:
     web:
       exposure:
-        include: health,info,metrics,vr
+        include: health,info,metrics,prometheus,vr
   endpoint:
     health:
       roles: operator:*,monitor
       probes:
         enabled: true
+  metrics:
+    distribution:
+      slo:
+        vr.request: 500us,1ms,2ms,5ms,10ms,25ms,50ms,100ms,250ms,1s,5s
 
 vr:
   application:

@@ -1,5 +1,6 @@
 package dev.viewstamped.sample.config;
 
+import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,9 +13,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -160,6 +162,24 @@ class ConfigServiceTests {
 		assertThat(replicas.get(1).get(this.pair + "/a").statusCode()).isEqualTo(404);
 		assertThat(replicas.get(1).put(this.pair + "/a", "x".repeat(1000 * 1024)).statusCode()).isEqualTo(201);
 		assertThat(Http.json(replicas.get(2).get(this.pair + "/a")).get("value").stringValue()).hasSize(1000 * 1024);
+	}
+
+	@Test
+	void dashboardAndAlertsUseOnlyMetricsThatExist() throws IOException {
+		replicas.get(1).put(this.pair + "/a", "1");
+		// The first scrape creates the series of the peers
+		replicas.get(1).get("/actuator/prometheus");
+		List<String> exported = replicas.get(1)
+			.get("/actuator/prometheus")
+			.body()
+			.lines()
+			.map((line) -> line.split("[{ ]")[0])
+			.toList();
+		assertThat(Monitoring.metricsOf(Monitoring.dashboardQueries())).hasSizeGreaterThan(20).isSubsetOf(exported);
+		assertThat(Monitoring.metricsOf(Monitoring.rules().findValuesAsString("expr")))
+			.filteredOn((metric) -> !exported.contains(metric))
+			.as("the metrics of features that this service does not use")
+			.containsExactly("vr_controller_blocked", "vr_index_failed", "vr_outbox_age_seconds", "vr_outbox_parked");
 	}
 
 	@Test

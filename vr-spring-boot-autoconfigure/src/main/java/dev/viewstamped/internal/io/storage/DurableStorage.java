@@ -276,9 +276,9 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		CheckpointFile latest = files.isEmpty() ? null : files.get(0);
 		long age = (latest != null) ? Math.max(0, this.lanes.currentTimeMillis() - latest.writtenAtMillis()) : -1;
 		return new StorageReport(this.directory.location(), whyStateLost() != null, this.failed.get(), meter.bytes(),
-				meter.segments(), meter.syncCount(), meter.lastSyncNanos(), (latest != null) ? latest.opNumber() : 0,
-				(latest != null) ? latest.bytes() : 0, age, (current != null) ? current.writingOpNumber() : 0,
-				(current != null) ? current.writtenBytes() : 0);
+				meter.segments(), meter.syncCount(), meter.totalSyncNanos(), meter.lastSyncNanos(),
+				(latest != null) ? latest.opNumber() : 0, (latest != null) ? latest.bytes() : 0, age,
+				(current != null) ? current.writingOpNumber() : 0, (current != null) ? current.writtenBytes() : 0);
 	}
 
 	/**

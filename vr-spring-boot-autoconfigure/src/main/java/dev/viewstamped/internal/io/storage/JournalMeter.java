@@ -9,6 +9,8 @@ final class JournalMeter {
 
 	private final AtomicLong syncCount = new AtomicLong();
 
+	private final AtomicLong totalSyncNanos = new AtomicLong();
+
 	private volatile long lastSyncNanos;
 
 	private volatile long bytes;
@@ -17,6 +19,7 @@ final class JournalMeter {
 
 	void synced(long nanos) {
 		this.lastSyncNanos = nanos;
+		this.totalSyncNanos.addAndGet(nanos);
 		this.syncCount.incrementAndGet();
 	}
 
@@ -27,6 +30,10 @@ final class JournalMeter {
 
 	long syncCount() {
 		return this.syncCount.get();
+	}
+
+	long totalSyncNanos() {
+		return this.totalSyncNanos.get();
 	}
 
 	long lastSyncNanos() {

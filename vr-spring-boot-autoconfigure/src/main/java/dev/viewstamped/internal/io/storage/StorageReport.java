@@ -10,6 +10,7 @@ package dev.viewstamped.internal.io.storage;
  * @param journalBytes the size of the journal
  * @param segments the number of journal segment files
  * @param syncCount the number of journal syncs since startup
+ * @param totalSyncNanos the duration of all syncs together
  * @param lastSyncNanos the duration of the last sync
  * @param checkpointOpNumber the op-number of the latest checkpoint file, or 0 if there is
  * none
@@ -20,7 +21,7 @@ package dev.viewstamped.internal.io.storage;
  * @param writtenBytes the number of bytes of that checkpoint written so far
  */
 public record StorageReport(String location, boolean stateLost, boolean failed, long journalBytes, int segments,
-		long syncCount, long lastSyncNanos, long checkpointOpNumber, long checkpointBytes, long checkpointAgeMillis,
-		long writingOpNumber, long writtenBytes) {
+		long syncCount, long totalSyncNanos, long lastSyncNanos, long checkpointOpNumber, long checkpointBytes,
+		long checkpointAgeMillis, long writingOpNumber, long writtenBytes) {
 
 }

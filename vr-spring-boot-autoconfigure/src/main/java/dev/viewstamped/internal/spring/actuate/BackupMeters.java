@@ -14,8 +14,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 
 /**
- * Binds the meters of backups. Those of the schedule exist only where there is one, so
- * that an alert on the age concerns only the groups that expect backups.
+ * Binds the meters of backups. Without a schedule, the age and the interval are NaN, so
+ * that an alert on them concerns only the groups that expect backups.
  */
 final class BackupMeters {
 
@@ -31,19 +31,19 @@ final class BackupMeters {
 			.description("How long the last backup that this replica completed took")
 			.register(registry);
 		BackupSchedule schedule = backups.schedule();
-		if (schedule != null) {
-			TimeGauge.builder("vr.backup.age", schedule, TimeUnit.MILLISECONDS, (source) -> source.age().toMillis())
-				.description("Age of the newest scheduled backup, or the time since the start if there is none")
-				.register(registry);
-			TimeGauge
-				.builder("vr.backup.interval", schedule, TimeUnit.MILLISECONDS,
-						(source) -> source.interval().toMillis())
-				.description("Configured time between scheduled backups")
-				.register(registry);
-			FunctionCounter.builder("vr.backup.failures", schedule, BackupSchedule::failures)
-				.description("Scheduled backups that failed on this replica")
-				.register(registry);
-		}
+		TimeGauge
+			.builder("vr.backup.age", () -> (schedule != null) ? schedule.age().toMillis() : Double.NaN,
+					TimeUnit.MILLISECONDS)
+			.description("Age of the newest scheduled backup, or the time since the start if there is none")
+			.register(registry);
+		TimeGauge
+			.builder("vr.backup.interval", () -> (schedule != null) ? schedule.interval().toMillis() : Double.NaN,
+					TimeUnit.MILLISECONDS)
+			.description("Configured time between scheduled backups")
+			.register(registry);
+		FunctionCounter.builder("vr.backup.failures", backups, (source) -> (schedule != null) ? schedule.failures() : 0)
+			.description("Scheduled backups that failed on this replica")
+			.register(registry);
 	}
 
 	private static double sizeBytes(BackupExtension backups) {

@@ -36,6 +36,8 @@ final class PeerMeters {
 
 	private final MultiGauge clockAhead;
 
+	private final MultiGauge roundTrip;
+
 	private Set<Integer> known = Set.of();
 
 	PeerMeters(VrNode node, MeterRegistry registry) {
@@ -46,6 +48,10 @@ final class PeerMeters {
 			.register(registry);
 		this.lag = MultiGauge.builder("vr.peer.lag")
 			.description("Ops that the peer has not acknowledged (reported by the primary only)")
+			.register(registry);
+		this.roundTrip = MultiGauge.builder("vr.peer.round.trip")
+			.description("Round-trip time to the peer")
+			.baseUnit("seconds")
 			.register(registry);
 		this.clockAhead = MultiGauge.builder("vr.peer.clock.ahead")
 			.description("Offset of the peer's clock from "
@@ -70,6 +76,8 @@ final class PeerMeters {
 			this.connected.register(peers.stream().map((peer) -> row(peer, (node) -> connected(node, peer))).toList());
 			if (report.replica() != null) {
 				this.lag.register(peers.stream().map((peer) -> row(peer, (node) -> lag(node, peer))).toList());
+				this.roundTrip
+					.register(peers.stream().map((peer) -> row(peer, (node) -> roundTrip(node, peer))).toList());
 				this.clockAhead
 					.register(peers.stream().map((peer) -> row(peer, (node) -> clockAhead(node, peer))).toList());
 			}
@@ -106,6 +114,12 @@ final class PeerMeters {
 	private static double lag(VrNode node, int peer) {
 		PeerReport report = report(node, peer);
 		return (report != null && report.lag() >= 0) ? report.lag() : Double.NaN;
+	}
+
+	private static double roundTrip(VrNode node, int peer) {
+		PeerReport report = report(node, peer);
+		return (report != null && report.roundTripNanos() >= 0) ? report.roundTripNanos() / NANOS_PER_SECOND
+				: Double.NaN;
 	}
 
 	private static double clockAhead(VrNode node, int peer) {

@@ -69,6 +69,9 @@ public class VrMeterBinder implements MeterBinder {
 	private void bindGroup(MeterRegistry registry) {
 		gauge(registry, "vr.members", "Members of the group",
 				(replica) -> inGroup(replica, replica.configuration().size()));
+		Gauge.builder("vr.primary", this.node, (node) -> node.report().status().isPrimary() ? 1 : 0)
+			.description("Whether this replica is the primary and is in contact with a quorum")
+			.register(registry);
 		gauge(registry, "vr.standbys", "Replicas that follow without a vote",
 				(replica) -> replica.membership().standbys().size());
 		gauge(registry, "vr.quorum.needed", "Members required for a quorum", (replica) -> replica.quorum().needed());
@@ -183,6 +186,12 @@ public class VrMeterBinder implements MeterBinder {
 			.register(registry);
 		counter(registry, "vr.journal.syncs", "Journal syncs to disk since startup",
 				(node) -> storage(node, StorageReport::syncCount));
+		FunctionCounter
+			.builder("vr.journal.sync.time", this.node,
+					(node) -> storage(node, (storage) -> seconds(storage.totalSyncNanos())))
+			.description("Time spent on journal syncs since startup")
+			.baseUnit(SECONDS)
+			.register(registry);
 	}
 
 	private void gauge(MeterRegistry registry, String name, String description, String unit,

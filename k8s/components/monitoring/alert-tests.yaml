@@ -1,0 +1,244 @@
+# Unit tests of the alerts, for "promtool test rules". See ../../../docs/monitoring.md.
+# In each test, no alert fires after 19 minutes, and exactly one fires after 45.
+rule_files:
+- rules.yaml
+tests:
+- name: VrNoPrimary
+  interval: 1m
+  input_series:
+  - series: vr_primary{job="vr", instance="vr-0"}
+    values: 1x19 0x40
+  - series: vr_primary{job="vr", instance="vr-1"}
+    values: 0x60
+  promql_expr_test:
+  - {expr: &firing 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrNoPrimary"}', value: 1}]}
+- name: VrGroupUnreachable
+  interval: 1m
+  input_series:
+  - series: vr_members{job="vr", instance="vr-0"}
+    values: 3x5 stale
+  - series: vr_members{job="vr", instance="vr-1"}
+    values: 3x19 stale
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrGroupUnreachable"}', value: 1}]}
+- name: VrCannotLoseMember
+  interval: 1m
+  input_series:
+  - series: vr_quorum_reachable{job="vr", instance="vr-0"}
+    values: 3x19 2x40
+  - series: vr_quorum_needed{job="vr", instance="vr-0"}
+    values: 2x60
+  - series: vr_quorum_reachable{job="vr", instance="vr-1"}
+    values: 1x60
+  - series: vr_quorum_needed{job="vr", instance="vr-1"}
+    values: 2x60
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrCannotLoseMember"}', value: 1}]}
+- name: VrMemberMissing
+  interval: 1m
+  input_series:
+  - series: vr_peer_connected{job="vr", instance="vr-0", peer="2"}
+    values: 1x5 0x2 1x10 0x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrMemberMissing"}', value: 1}]}
+- name: VrMemberRecovering
+  interval: 1m
+  input_series:
+  - series: vr_status{job="vr", instance="vr-0", status="recovering"}
+    values: 1x5 0x13 1x40
+  - series: vr_status{job="vr", instance="vr-1", status="normal"}
+    values: 1x60
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrMemberRecovering"}', value: 1}]}
+- name: VrMemberLags
+  interval: 1m
+  input_series:
+  - series: vr_peer_lag{job="vr", instance="vr-0", peer="2"}
+    values: 500x19 20000x40
+  - series: vr_peer_lag{job="vr", instance="vr-1", peer="2"}
+    values: &no-value >-
+      NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
+      NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrMemberLags"}', value: 1}]}
+- name: VrFrequentViewChanges
+  interval: 1m
+  input_series:
+  - series: vr_view_changes_total{job="vr", instance="vr-0"}
+    values: 0x5 1 2 3x11 4+1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrFrequentViewChanges"}', value: 1}]}
+- name: VrSlowNetwork
+  interval: 1m
+  input_series:
+  - series: vr_peer_round_trip_seconds{job="vr", instance="vr-0", peer="2"}
+    values: 0.001x19 0.2x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrSlowNetwork"}', value: 1}]}
+- name: VrSlowDisk
+  interval: 1m
+  input_series:
+  - series: vr_journal_syncs_total{job="vr", instance="vr-0"}
+    values: 0+10x60
+  - series: vr_journal_sync_time_seconds_total{job="vr", instance="vr-0"}
+    values: 0+0.1x19 10+8x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrSlowDisk"}', value: 1}]}
+- name: VrDiskAlmostFull
+  interval: 1m
+  input_series:
+  - series: disk_free_bytes{job="vr", instance="vr-0"}
+    values: 50x19 5x40
+  - series: disk_total_bytes{job="vr", instance="vr-0"}
+    values: 100x60
+  - series: vr_journal_size_bytes{job="vr", instance="vr-0"}
+    values: 1x60
+  - series: disk_free_bytes{job="vr", instance="vr-1"}
+    values: 5x60
+  - series: disk_total_bytes{job="vr", instance="vr-1"}
+    values: 100x60
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrDiskAlmostFull"}', value: 1}]}
+- name: VrRequestsFail
+  interval: 1m
+  input_series:
+  - series: vr_request_seconds_count{job="vr", instance="vr-0", outcome="success"}
+    values: 0+100x60
+  - series: vr_request_seconds_count{job="vr", instance="vr-0", outcome="failed"}
+    values: 0+50x60
+  - series: vr_request_seconds_count{job="vr", instance="vr-0", outcome="unknown"}
+    values: 0x19 5+5x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrRequestsFail"}', value: 1}]}
+- name: VrStatesDiffer
+  interval: 1m
+  input_series:
+  - series: vr_divergence_total{job="vr", instance="vr-0"}
+    values: 0x39 1x20
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrStatesDiffer"}', value: 1}]}
+- name: VrClockWrong
+  interval: 1m
+  input_series:
+  - series: vr_peer_clock_ahead_seconds{job="vr", instance="vr-0", peer="2"}
+    values: 0x19 -30x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrClockWrong"}', value: 1}]}
+- name: VrStateNearQuota
+  interval: 1m
+  input_series:
+  - series: vr_state_size_bytes{job="vr", instance="vr-0"}
+    values: 70x19 90x40
+  - series: vr_state_quota_bytes{job="vr", instance="vr-0"}
+    values: 100x60
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrStateNearQuota"}', value: 1}]}
+- name: VrCommandsRefusedByQuota
+  interval: 1m
+  input_series:
+  - series: vr_state_refusals_total{job="vr", instance="vr-0"}
+    values: 0x19 1+1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrCommandsRefusedByQuota"}', value: 1}]}
+- name: VrIdempotencyKeysRefused
+  interval: 1m
+  input_series:
+  - series: vr_idempotency_refusals_total{job="vr", instance="vr-0"}
+    values: 0x19 1+1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrIdempotencyKeysRefused"}', value: 1}]}
+- name: VrBackupOverdue
+  interval: 1m
+  input_series:
+  - series: vr_backup_age_seconds{job="vr", instance="vr-0"}
+    values: 0+60x9 0+60x50
+  - series: vr_backup_interval_seconds{job="vr", instance="vr-0"}
+    values: 600x60
+  - series: vr_backup_age_seconds{job="vr", instance="vr-1"}
+    values: 90000x60
+  - series: vr_backup_age_seconds{job="vr", instance="vr-2"}
+    values: *no-value
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrBackupOverdue"}', value: 1}]}
+- name: VrBackupFails
+  interval: 1m
+  input_series:
+  - series: vr_backup_failures_total{job="vr", instance="vr-0"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrBackupFails"}', value: 1}]}
+- name: VrTimersParked
+  interval: 1m
+  input_series:
+  - series: vr_timers_parked{job="vr", instance="vr-0"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrTimersParked"}', value: 1}]}
+- name: VrEventsParked
+  interval: 1m
+  input_series:
+  - series: vr_outbox_parked{job="vr", instance="vr-0", listener="mail"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrEventsParked"}', value: 1}]}
+- name: VrOutboxStalled
+  interval: 1m
+  input_series:
+  - series: vr_outbox_age_seconds{job="vr", instance="vr-0", listener="mail"}
+    values: 5x19 60+60x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrOutboxStalled"}', value: 1}]}
+- name: VrMigrationFailed
+  interval: 1m
+  input_series:
+  - series: vr_migrations_failed{job="vr", instance="vr-0"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrMigrationFailed"}', value: 1}]}
+- name: VrIndexFailed
+  interval: 1m
+  input_series:
+  - series: vr_index_failed{job="vr", instance="vr-0", map="orders", index="customer"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrIndexFailed"}', value: 1}]}
+- name: VrControllerBlocked
+  interval: 1m
+  input_series:
+  - series: vr_controller_blocked{job="vr", instance="vr-0", controller="rollout"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrControllerBlocked"}', value: 1}]}
+- name: A group of one is not reported as being at risk
+  interval: 1m
+  input_series:
+  - series: vr_quorum_reachable{job="vr", instance="vr-0"}
+    values: 1x60
+  - series: vr_quorum_needed{job="vr", instance="vr-0"}
+    values: 1x60
+  promql_expr_test:
+  - {expr: *firing, eval_time: 45m}
