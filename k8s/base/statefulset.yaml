@@ -79,6 +79,12 @@ spec:
             secretKeyRef:
               name: vr-transport
               key: secret
+        # The users and the encryption keys. Each key of the Secret is the name of a property.
+        - name: SPRING_CONFIG_IMPORT
+          value: configtree:/etc/vr/settings/
+        # The sample is durable by default. The component "pvc" adds the volumes for that.
+        - name: VR_STORAGE_MODE
+          value: memory
         - name: SERVER_PORT
           value: "8080"
         - name: MANAGEMENT_SERVER_PORT
@@ -138,6 +144,13 @@ spec:
         volumeMounts:
         - name: tmp
           mountPath: /tmp
+        - name: settings
+          mountPath: /etc/vr/settings
+          readOnly: true
       volumes:
       - name: tmp
         emptyDir: {}
+      - name: settings
+        secret:
+          secretName: vr-settings
+          defaultMode: 288 # 0440

@@ -1,11 +1,9 @@
-# For a single-machine cluster. It uses little memory, does not require several nodes, and has a publicly known secret.
+# For a single-machine cluster. It uses little memory and does not require several nodes.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: vr-dev
 resources:
 - ../../base
-- namespace.yaml
-- transport-secret.yaml
 components:
 - ../../components/managed-rollout
 replicas:

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 
 /**
@@ -38,12 +39,33 @@ final class EnvironmentRules {
 		require(this.manifests.value("SERVER_SSL_BUNDLE").isEmpty()
 				|| this.manifests.value("MANAGEMENT_SERVER_SSL_ENABLED").equals("false"),
 				"MANAGEMENT_SERVER_SSL_ENABLED: has to be false, or the probes need https");
+		require(Set.of("memory", "durable").contains(this.manifests.value("VR_STORAGE_MODE")),
+				"VR_STORAGE_MODE: not set, so the sample would write to the read-only root file system");
+		users();
 		this.manifests.variable("VR_TRANSPORT_SECRET")
 			.ifPresentOrElse(
 					(variable) -> require(
 							variable.getValueFrom() != null && variable.getValueFrom().getSecretKeyRef() != null,
 							"VR_TRANSPORT_SECRET: does not come from a Secret"),
 					() -> require(false, "VR_TRANSPORT_SECRET: not set, so connections are not authenticated"));
+	}
+
+	/**
+	 * The sample does not start in a cluster without users.
+	 */
+	private void users() {
+		Set<String> secretVolumes = this.manifests.pod()
+			.getVolumes()
+			.stream()
+			.filter((volume) -> volume.getSecret() != null)
+			.map(Volume::getName)
+			.collect(Collectors.toSet());
+		require(this.manifests.container()
+			.getVolumeMounts()
+			.stream()
+			.anyMatch((mount) -> secretVolumes.contains(mount.getName())
+					&& this.manifests.value("SPRING_CONFIG_IMPORT").equals("configtree:" + mount.getMountPath() + "/")),
+				"SPRING_CONFIG_IMPORT: does not read the users from a Secret");
 	}
 
 	private void names(Container container) {

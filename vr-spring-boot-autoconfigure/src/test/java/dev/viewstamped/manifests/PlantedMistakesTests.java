@@ -25,6 +25,7 @@ class PlantedMistakesTests {
 					production | base/statefulset.yaml | mountPath: /tmp | mountpath: /tmp | unknown field or wrong type: spec.template.spec.containers[0].volumeMounts[1].mountpath
 					production | base/statefulset.yaml | failureThreshold: 90 | failureThreshold: many | StatefulSet vr: wrong type
 					production | components/strict-scale/admission-policy.yaml | failurePolicy: Fail | onFailure: Fail | unknown field or wrong type: spec.onFailure
+					dev | base/statefulset.yaml | mountPath: /etc/vr/settings | mountPath: /etc/settings | does not read the users from a Secret
 					production | base/pdb.yaml | apiVersion: policy/v1 | apiVersion: policy/v2 | unknown kind in policy/v2
 					production-with-all | components/monitoring/podmonitor.yaml | interval: 15s | every: 15s | unknown field or wrong type: spec.podMetricsEndpoints[].every
 					production | base/service.yaml | app.kubernetes.io/name: vr | app.kubernetes.io/name: config | Service vr: the selector does not select the pods
