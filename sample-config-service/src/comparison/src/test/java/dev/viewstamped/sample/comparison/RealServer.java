@@ -16,9 +16,10 @@ class RealServer implements AutoCloseable {
 
 	private final ConfigurableApplicationContext context;
 
-	RealServer(Path files) {
+	RealServer(Path files, String... properties) {
 		this.context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.SERVLET)
 			.profiles("native")
+			.properties(properties)
 			.run("--server.port=0", "--spring.cloud.config.server.native.search-locations=" + files.toUri(),
 					"--spring.cloud.config.server.prefix=/config-server");
 	}

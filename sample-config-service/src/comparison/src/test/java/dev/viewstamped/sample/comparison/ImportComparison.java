@@ -1,0 +1,172 @@
+package dev.viewstamped.sample.comparison;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Serves a directory with the real Config Server, imports it into the sample, and serves
+ * the sample's export with the real Config Server again. The unmodified client must find
+ * the same configuration each time.
+ */
+class ImportComparison {
+
+	private static final String LEGACY_KEY = "the key of the Config Server";
+
+	private static final String PASSWORD = "pä+ss=wörd";
+
+	private static final List<String> APPLICATIONS = List.of("order-service", "shop", "mail-relay", "unknown");
+
+	private static final List<String> PROFILES = List.of("default", "prod", "eu-west", "prod,eu-west", "qa");
+
+	private static final ConfigFiles KEYS = new ConfigFiles().add("application", "default",
+			Stream
+				.of("greeting", "region", "password", "first", "second", "third", "flag", "octal", "release", "time",
+						"nothing", "list", "map", "errors[404]", "latin", "unicode", "document", "later", "url")
+				.flatMap((key) -> Stream.of(key, ""))
+				.toArray(String[]::new));
+
+	private static final RestClient HTTP = RestClient.create();
+
+	@TempDir
+	private static Path directory;
+
+	private static RealServer real;
+
+	private static Process sample;
+
+	private static String sampleUrl;
+
+	@BeforeAll
+	static void start() throws IOException {
+		startSample();
+		Path files = Files.createDirectory(directory.resolve("files"));
+		real = new RealServer(files, "encrypt.key=" + LEGACY_KEY);
+		String ciphertext = HTTP.post()
+			.uri(real.url() + "/encrypt")
+			.contentType(MediaType.TEXT_PLAIN)
+			.body(PASSWORD.getBytes(StandardCharsets.UTF_8))
+			.retrieve()
+			.body(String.class);
+		ByteArrayOutputStream zip = new ByteArrayOutputStream();
+		try (ZipOutputStream output = new ZipOutputStream(zip)) {
+			for (Map.Entry<String, String> file : files(ciphertext).entrySet()) {
+				output.putNextEntry(new ZipEntry("config-main/" + file.getKey()));
+				Files.copy(Files.writeString(files.resolve(file.getKey()), file.getValue()), output);
+			}
+		}
+		Awaitility.await()
+			.atMost(Duration.ofMinutes(5))
+			.ignoreExceptions()
+			.until(() -> HTTP.get().uri(sampleUrl + "/actuator/health").retrieve().body(String.class) != null);
+		HTTP.post().uri(sampleUrl + "/api/v1/import").body(zip.toByteArray()).retrieve().toBodilessEntity();
+	}
+
+	private static Map<String, String> files(String ciphertext) {
+		return Map.of("application.yml",
+				"greeting: all\nregion: none\nurl: //${region}/\n---\nspring.config.activate.on-profile: qa\nthird: shared document\n",
+				"application-eu-west.yml", "region: eu-west\n", "order-service.yml", """
+						greeting: orders
+						flag: on
+						octal: 010
+						release: 1.10
+						time: 1:30
+						nothing: ~
+						list: []
+						map: {}
+						errors:
+						  404: missing
+						unicode: é日本
+						---
+						spring.config.activate.on-profile: prod, qa
+						document: for two profiles
+						first: document
+						later: document
+						---
+						later: later document
+						""", "order-service-prod.yml", "first: file\npassword: '{cipher}" + ciphertext + "'\n",
+				"shop.properties", "first=properties\nlatin=é\n", "shop.yml", "first: yml\nsecond: yml\n", "shop.yaml",
+				"first: yaml\nsecond: yaml\nthird: yaml\n", "shop-eu-west.properties", "greeting=shop in eu-west\n",
+				"mail-relay.yml", "greeting: mail\n", "README.md", "Not configuration\n");
+	}
+
+	private static void startSample() throws IOException {
+		int port;
+		try (ServerSocket socket = new ServerSocket(0)) {
+			port = socket.getLocalPort();
+		}
+		sampleUrl = "http://localhost:" + port;
+		sample = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+				"-XX:TieredStopAtLevel=1", "-jar", System.getProperty("sample.jar"), "--server.port=" + port,
+				"--vr.embedded.replicas=1", "--vr.storage.mode=memory", "--config.import.legacy-key=" + LEGACY_KEY,
+				"--config.secrets.keys.test=" + Base64.getEncoder().encodeToString(new byte[32]))
+			.redirectErrorStream(true)
+			.redirectOutput(directory.resolve("sample.log").toFile())
+			.start();
+	}
+
+	@AfterAll
+	static void stop() {
+		sample.destroyForcibly();
+		real.close();
+	}
+
+	@Test
+	void clientsFindTheSameAfterAnImport() throws IOException {
+		assertThat(find(real.url(), "order-service", "prod")).containsEntry("password", PASSWORD);
+		for (String application : APPLICATIONS) {
+			for (String profiles : PROFILES) {
+				assertThat(find(sampleUrl + "/config-server", application, profiles)).as(application + "/" + profiles)
+					.isEqualTo(find(real.url(), application, profiles));
+			}
+		}
+	}
+
+	@Test
+	void configServerServesTheExportExceptForSecrets() throws IOException {
+		Path files = Files.createDirectory(directory.resolve("export"));
+		byte[] zip = Objects.requireNonNull(HTTP.get().uri(sampleUrl + "/api/v1/export").retrieve().body(byte[].class));
+		try (ZipInputStream input = new ZipInputStream(new ByteArrayInputStream(zip))) {
+			for (ZipEntry entry = input.getNextEntry(); entry != null; entry = input.getNextEntry()) {
+				Files.copy(input, files.resolve(entry.getName()));
+			}
+		}
+		try (RealServer second = new RealServer(files, "encrypt.key=" + LEGACY_KEY)) {
+			for (String application : APPLICATIONS) {
+				Map<String, String> expected = find(real.url(), application, "prod,eu-west");
+				expected.remove("password");
+				assertThat(find(second.url(), application, "prod,eu-west")).as(application).isEqualTo(expected);
+			}
+		}
+	}
+
+	private static Map<String, String> find(String url, String application, String profiles) throws IOException {
+		return Client.start(directory.resolve("client"), "configserver:" + url, KEYS,
+				"--spring.application.name=" + application, "--spring.profiles.active=" + profiles);
+	}
+
+}
