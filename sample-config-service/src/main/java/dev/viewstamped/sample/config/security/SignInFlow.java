@@ -109,7 +109,7 @@ class SignInFlow implements AuthenticationEntryPoint, AuthenticationSuccessHandl
 	@Override
 	public void onLogoutSuccess(HttpServletRequest request, HttpServletResponse response,
 			@Nullable Authentication authentication) {
-		redirect(LOGIN + "?signed-out", request, response);
+		redirect(LOGIN + "?logout", request, response);
 	}
 
 	/**

@@ -80,7 +80,7 @@ class SignInPage extends OncePerRequestFilter {
 		if (request.getParameter("failed") != null) {
 			return banner("danger", "Signing in has failed. Try again, or ask an operator to look at the log.");
 		}
-		return (request.getParameter("signed-out") != null) ? banner("ok", "You have signed out.") : "";
+		return (request.getParameter("logout") != null) ? banner("ok", "You have signed out.") : "";
 	}
 
 	private String choices(HttpServletRequest request) {

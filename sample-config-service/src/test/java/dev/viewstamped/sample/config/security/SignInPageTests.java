@@ -1,0 +1,37 @@
+package dev.viewstamped.sample.config.security;
+
+import dev.viewstamped.sample.browser.Browser;
+import dev.viewstamped.sample.browser.BrowserTest;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link SignInPage} in a real browser.
+ */
+@BrowserTest
+@SecuredServiceTest
+class SignInPageTests {
+
+	@Test
+	void operatorSignsInAndArrivesAtTheLinkedPage(Browser browser, @LocalServerPort int port) {
+		String page = "http://localhost:" + port + "/vr-console/#/backups";
+		browser.open(page);
+		signIn(browser, "wrong");
+		browser.awaitText("The user name or the password is wrong.");
+		browser.checkAccessibility("sign-in");
+		signIn(browser, "password");
+		browser.awaitText("Backups");
+		assertThat(browser.driver().getCurrentUrl()).isEqualTo(page);
+		browser.driver().manage().deleteAllCookies();
+	}
+
+	private static void signIn(Browser browser, String password) {
+		browser.fill("User name", "root");
+		browser.fill("Password", password);
+		browser.press("Sign in");
+	}
+
+}
