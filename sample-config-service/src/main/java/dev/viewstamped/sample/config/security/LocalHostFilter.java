@@ -32,6 +32,15 @@ class LocalHostFilter extends OncePerRequestFilter {
 		this.refusals = refusals;
 	}
 
+	/**
+	 * Members and clients may use any name. The {@link CrossSiteFilter} refuses the
+	 * WebSocket connections of pages.
+	 */
+	@Override
+	protected boolean shouldNotFilter(HttpServletRequest request) {
+		return CrossSiteFilter.isWebSocket(request);
+	}
+
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {

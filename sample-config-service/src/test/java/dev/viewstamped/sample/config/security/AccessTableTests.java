@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.ApplicationContext;
 import org.springframework.http.server.PathContainer;
@@ -250,7 +250,7 @@ class AccessTableTests {
 	@ParameterizedTest
 	@CsvSource({ "vr.mode=client, vr.members", "vr.address=localhost:1, vr.join" })
 	void processWithoutTransportSecretIsRefused(String kind, String addresses) {
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+		new WebApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
 			.withPropertyValues("vr.group=config", "vr.transport.secret=password", kind, addresses + "=localhost:" + this.port)
 			.run((context) -> Awaitility.await().atMost(Duration.ofMinutes(1))
 				.untilAsserted(() -> assertThat(String.valueOf(context.getBean(GroupMonitor.class).status().condition())).containsIgnoringCase("secret")));

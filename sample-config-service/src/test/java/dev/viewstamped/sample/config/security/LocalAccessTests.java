@@ -110,7 +110,7 @@ class LocalAccessTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "/vr/peer", "/vr/client" })
 	void transportIsOpenToProcessesButNotToPages(String path) throws IOException {
-		assertThat(status(this.port, path, "Host: localhost", WEB_SOCKET)).isEqualTo(101);
+		assertThat(status(this.port, path, "Host: an-alias", WEB_SOCKET)).isEqualTo(101);
 		assertThat(status(this.port, path, "Host: localhost", WEB_SOCKET, "Origin: http://example.com")).isEqualTo(403);
 	}
 
@@ -118,7 +118,7 @@ class LocalAccessTests {
 	void firewallIsStrictExceptForKeys() {
 		for (String key : List.of("a%2F%2Fb", "a%3Bb", "100%25", "a%5Cb", "a%2F..%2Fb", "%2E%2E")) {
 			assertThat(this.http.put(ENTRY + key, "1").statusCode()).as(key).isEqualTo(201);
-			HttpResponse<String> refused = this.management.get("/actuator/vr/" + key);
+			HttpResponse<String> refused = this.http.get("/v3/api-docs/" + key);
 			assertThat(refused.statusCode()).as(key).isEqualTo(400);
 			assertThat(Http.json(refused).get("detail").asString()).contains("not allowed");
 		}
