@@ -37,7 +37,8 @@ class ServiceDefaultsTests {
 
 	@Test
 	void randomPortGetsNewDirectory() {
-		assertThat(with("server.port=0").getProperty("vr.storage.directory")).isNotEqualTo(with("server.port=0").getProperty("vr.storage.directory"));
+		assertThat(with("server.port=0").getProperty("vr.storage.directory"))
+			.isNotEqualTo(with("server.port=0").getProperty("vr.storage.directory"));
 	}
 
 	@Test
@@ -47,9 +48,11 @@ class ServiceDefaultsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', value = { "vr.members= | localhost", MEMBERS + " | localhost",
-			"vr.members=127.0.0.2:9001,127.0.0.3:9002 | 127.0.0.3", "vr.members=ws://[::1]:9001/vr,ws://[::1]:9002/vr | [::1]",
-			"vr.join=127.0.0.1:9001 | 127.0.0.1", "vr.address=[::1]:9002 | [::1]" })
+	@CsvSource(delimiter = '|',
+			value = { "vr.members= | localhost", MEMBERS + " | localhost",
+					"vr.members=127.0.0.2:9001,127.0.0.3:9002 | 127.0.0.3",
+					"vr.members=ws://[::1]:9001/vr,ws://[::1]:9002/vr | [::1]", "vr.join=127.0.0.1:9001 | 127.0.0.1",
+					"vr.address=[::1]:9002 | [::1]" })
 	void withoutUsersListensOnTheLoopbackAddressThatMembersDial(String property, String address) {
 		Environment environment = with("server.port=9002", "management.server.port=9102", property);
 		assertThat(environment.getProperty("server.address")).isEqualTo(address);
@@ -59,19 +62,22 @@ class ServiceDefaultsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "server.address=0.0.0.0", "server.address=::", "management.server.address=192.0.2.1",
-			"vr.members=localhost:9001,192.0.2.1:9002", "vr.join=wss://192.0.2.1:9001/vr", "vr.address=192.0.2.1:9001" })
+			"vr.members=localhost:9001,192.0.2.1:9002", "vr.join=wss://192.0.2.1:9001/vr",
+			"vr.address=192.0.2.1:9001" })
 	void addressElsewhereNeedsUsersOrDisabledSecurity(String property) {
 		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> with(property)).satisfies((ex) -> {
 			assertThat(ex.analysis().getDescription()).contains(property.split("=")[0]);
 			assertThat(ex.analysis().getAction()).contains("config.security.users", "config.security.enabled=false");
 		});
-		assertThat(with(property, "config.security.enabled=false").getProperty("vr.console.notice")).contains("Security is disabled");
+		assertThat(with(property, "config.security.enabled=false").getProperty("vr.console.notice"))
+			.contains("Security is disabled");
 		assertThat(with(property, USER, "vr.transport.secret=s").getProperty("vr.console.notice")).isNull();
 	}
 
 	@Test
 	void usersNeedTransportSecret() {
-		assertThat(with(USER).getProperty("vr.transport.secret")).isNotBlank().isNotEqualTo(with(USER).getProperty("vr.transport.secret"));
+		assertThat(with(USER).getProperty("vr.transport.secret")).isNotBlank()
+			.isNotEqualTo(with(USER).getProperty("vr.transport.secret"));
 		assertThatExceptionOfType(FailureAnalyzedException.class)
 			.isThrownBy(() -> with(USER, MEMBERS, "vr.transport.trusted-network=true", "vr.client.secret=s"))
 			.satisfies((ex) -> assertThat(ex.analysis().getAction()).contains("vr.transport.secret"));
@@ -81,7 +87,8 @@ class ServiceDefaultsTests {
 	void writeOperationsAreAllowedOnlyWhenEmbeddedOnLoopback() {
 		assertThat(with().getProperty(ACCESS)).isEqualTo("unrestricted");
 		assertThat(with(USER, "server.address=127.0.0.1").getProperty(ACCESS)).isEqualTo("unrestricted");
-		for (String property : List.of(USER, MEMBERS, "config.security.enabled=false", "management.endpoints.access.default=read-only")) {
+		for (String property : List.of(USER, MEMBERS, "config.security.enabled=false",
+				"management.endpoints.access.default=read-only")) {
 			assertThat(with(property).getProperty(ACCESS)).as(property).isNull();
 		}
 	}

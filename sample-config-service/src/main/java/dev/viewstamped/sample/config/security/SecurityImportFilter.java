@@ -8,14 +8,16 @@ import org.springframework.context.EnvironmentAware;
 import org.springframework.core.env.Environment;
 
 /**
- * Skips the auto-configurations for the parts of Spring Security that the access mode does
- * not use, because even evaluating their conditions delays the start of each replica.
+ * Skips the auto-configurations for the parts of Spring Security that the access mode
+ * does not use, because even evaluating their conditions delays the start of each
+ * replica.
  */
 class SecurityImportFilter implements AutoConfigurationImportFilter, EnvironmentAware {
 
 	private static final String BOOT_SECURITY = "org.springframework.boot.security.";
 
-	private static final String FILTER_REGISTRATION = BOOT_SECURITY + "autoconfigure.web.servlet.SecurityFilterAutoConfiguration";
+	private static final String FILTER_REGISTRATION = BOOT_SECURITY
+			+ "autoconfigure.web.servlet.SecurityFilterAutoConfiguration";
 
 	private static final String SPRINGDOC_SECURITY = "org.springdoc.core.configuration.SpringDocSecurityConfiguration";
 

@@ -133,7 +133,10 @@ class AccessTableTests {
 			GET    | /vr/client                                      | -                             | 400
 			GET    | /error                                          | -                             | 500
 			GET    | /webjars/none.js                                | -                             | 404
-			""".lines().map(Row::parse).toList();
+			"""
+		.lines()
+		.map(Row::parse)
+		.toList();
 
 	private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -150,7 +153,8 @@ class AccessTableTests {
 
 	@BeforeEach
 	void storeEntries() {
-		this.variables.put("{revision}", store("/api/v1/configs/shop/prod/key", "{\"value\":\"" + UUID.randomUUID() + "\"}"));
+		this.variables.put("{revision}",
+				store("/api/v1/configs/shop/prod/key", "{\"value\":\"" + UUID.randomUUID() + "\"}"));
 		this.variables.put("{secret}", store("/api/v1/configs/shop/vault/key", "{\"value\":\"1\",\"secret\":true}"));
 	}
 
@@ -180,23 +184,33 @@ class AccessTableTests {
 		for (Row row : TABLE) {
 			for (String user : USERS.stream().filter(row::allows).toList()) {
 				HttpResponse<?> response = send(row, user);
-				softly.assertThat(Integer.toString(response.statusCode())).as("%s %s by %s", row.method(), row.path(), user).matches(row.statuses());
-				softly.assertThat(response.headers().allValues("Set-Cookie")).allMatch((cookie) -> cookie.startsWith("XSRF-TOKEN="));
+				softly.assertThat(Integer.toString(response.statusCode()))
+					.as("%s %s by %s", row.method(), row.path(), user)
+					.matches(row.statuses());
+				softly.assertThat(response.headers().allValues("Set-Cookie"))
+					.allMatch((cookie) -> cookie.startsWith("XSRF-TOKEN="));
 			}
 		}
 		softly.assertAll();
-		Awaitility.await().atMost(Duration.ofMinutes(1))
-			.untilAsserted(() -> assertThat(this.http.get("/api/v1/audit", basic("root")).body()).contains("\"operate\"", "POST /actuator/vr/backup?consistency=stale"));
+		Awaitility.await()
+			.atMost(Duration.ofMinutes(1))
+			.untilAsserted(() -> assertThat(this.http.get("/api/v1/audit", basic("root")).body())
+				.contains("\"operate\"", "POST /actuator/vr/backup?consistency=stale"));
 	}
 
 	@Test
 	void tableHasEveryMappedEndpoint(@Autowired ApplicationContext context) {
 		Set<String> mapped = new TreeSet<>();
-		context.getBeansOfType(RequestMappingInfoHandlerMapping.class).values().forEach((mapping) -> mapping.getHandlerMethods().keySet().forEach((info) -> {
-			Set<RequestMethod> methods = info.getMethodsCondition().getMethods();
-			info.getPatternValues().forEach((pattern) -> (methods.isEmpty() ? Set.of(RequestMethod.GET) : methods).forEach((method) -> mapped.add(method + " " + pattern)));
-		}));
-		context.getBeansOfType(AbstractUrlHandlerMapping.class).values()
+		context.getBeansOfType(RequestMappingInfoHandlerMapping.class)
+			.values()
+			.forEach((mapping) -> mapping.getHandlerMethods().keySet().forEach((info) -> {
+				Set<RequestMethod> methods = info.getMethodsCondition().getMethods();
+				info.getPatternValues()
+					.forEach((pattern) -> (methods.isEmpty() ? Set.of(RequestMethod.GET) : methods)
+						.forEach((method) -> mapped.add(method + " " + pattern)));
+			}));
+		context.getBeansOfType(AbstractUrlHandlerMapping.class)
+			.values()
 			.forEach((mapping) -> mapping.getHandlerMap().keySet().forEach((pattern) -> mapped.add("* " + pattern)));
 		assertThat(mapped).contains("* /vr/peer", "GET /actuator/vr", "GET /api/v1/session");
 		assertThat(mapped).filteredOn((endpoint) -> TABLE.stream().noneMatch((row) -> row.covers(endpoint))).isEmpty();
@@ -214,7 +228,8 @@ class AccessTableTests {
 	void healthDetailsNeedOperatorOfAllOrMonitor() {
 		assertThat(Http.json(this.http.get("/actuator/health")).has("components")).isFalse();
 		for (String user : List.of("operator", "monitor", "root")) {
-			assertThat(Http.json(this.http.get("/actuator/health", basic(user))).has("components")).as(user).isEqualTo(!user.equals("operator"));
+			assertThat(Http.json(this.http.get("/actuator/health", basic(user))).has("components")).as(user)
+				.isEqualTo(!user.equals("operator"));
 		}
 	}
 
@@ -226,7 +241,8 @@ class AccessTableTests {
 	@Test
 	void wrongCredentialsAreRefusedWithChallenge() {
 		for (String credentials : List.of("root:wrong", "nobody:password")) {
-			HttpResponse<String> response = this.http.get("/api/v1/configs", "Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)));
+			HttpResponse<String> response = this.http.get("/api/v1/configs", "Authorization",
+					"Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)));
 			assertThat(response.statusCode()).isEqualTo(401);
 			assertThat(Http.header(response, "WWW-Authenticate")).startsWith("Basic");
 			assertThat(Http.header(response, "VR-Member")).isEqualTo("0");
@@ -235,12 +251,15 @@ class AccessTableTests {
 
 	@Test
 	void crossSiteWriteWithCachedPasswordIsRefused() {
-		assertThat(this.http.delete("/api/v1/configs/shop/prod/key", "Authorization", basic("root")[1], "Sec-Fetch-Site", "cross-site").statusCode()).isEqualTo(403);
+		assertThat(this.http
+			.delete("/api/v1/configs/shop/prod/key", "Authorization", basic("root")[1], "Sec-Fetch-Site", "cross-site")
+			.statusCode()).isEqualTo(403);
 	}
 
 	@Test
 	void keysMayContainAnyCharacter() {
-		assertThat(this.http.put("/api/v1/configs/shop/odd/a%2F%2F..%2F%3B%25%5C", "1", basic("editor")).statusCode()).isEqualTo(201);
+		assertThat(this.http.put("/api/v1/configs/shop/odd/a%2F%2F..%2F%3B%25%5C", "1", basic("editor")).statusCode())
+			.isEqualTo(201);
 		assertThat(this.http.get("/actuator/health/a%3Bb").statusCode()).isEqualTo(400);
 	}
 
@@ -251,13 +270,19 @@ class AccessTableTests {
 	@CsvSource({ "vr.mode=client, vr.members", "vr.address=localhost:1, vr.join" })
 	void processWithoutTransportSecretIsRefused(String kind, String addresses) {
 		new WebApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
-			.withPropertyValues("vr.group=config", "vr.transport.secret=password", kind, addresses + "=localhost:" + this.port)
-			.run((context) -> Awaitility.await().atMost(Duration.ofMinutes(1))
-				.untilAsserted(() -> assertThat(String.valueOf(context.getBean(GroupMonitor.class).status().condition())).containsIgnoringCase("secret")));
+			.withPropertyValues("vr.group=config", "vr.transport.secret=password", kind,
+					addresses + "=localhost:" + this.port)
+			.run((context) -> Awaitility.await()
+				.atMost(Duration.ofMinutes(1))
+				.untilAsserted(
+						() -> assertThat(String.valueOf(context.getBean(GroupMonitor.class).status().condition()))
+							.containsIgnoringCase("secret")));
 	}
 
 	private List<String> state() {
-		return Stream.of("/api/v1/search?q=", "/api/v1/audit", "/api/v1/configs/shop/prod/key/history", "/actuator/vr/view", "/actuator/vr/epoch")
+		return Stream
+			.of("/api/v1/search?q=", "/api/v1/audit", "/api/v1/configs/shop/prod/key/history", "/actuator/vr/view",
+					"/actuator/vr/epoch")
 			.map((path) -> this.http.get(path, basic("root")))
 			.peek((response) -> assertThat(response.statusCode()).as(response.body()).isEqualTo(200))
 			.map(HttpResponse::body)
@@ -265,9 +290,11 @@ class AccessTableTests {
 	}
 
 	private HttpResponse<?> send(Row row, String user) throws IOException, InterruptedException {
-		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://localhost:" + this.port + expand(row.path())));
+		HttpRequest.Builder request = HttpRequest
+			.newBuilder(URI.create("http://localhost:" + this.port + expand(row.path())));
 		boolean zip = row.body().equals("{zip}");
-		request.method(row.method(), BodyPublishers.ofByteArray(zip ? zip() : expand(row.body()).getBytes(StandardCharsets.UTF_8)));
+		request.method(row.method(),
+				BodyPublishers.ofByteArray(zip ? zip() : expand(row.body()).getBytes(StandardCharsets.UTF_8)));
 		if (!row.body().isEmpty()) {
 			request.header("Content-Type", zip ? "application/zip" : "application/json");
 		}
@@ -300,14 +327,16 @@ class AccessTableTests {
 	}
 
 	static String[] basic(String user) {
-		return new String[] { "Authorization", "Basic " + Base64.getEncoder().encodeToString((user + ":password").getBytes(StandardCharsets.UTF_8)) };
+		return new String[] { "Authorization",
+				"Basic " + Base64.getEncoder().encodeToString((user + ":password").getBytes(StandardCharsets.UTF_8)) };
 	}
 
 	private record Row(String method, String path, String users, String statuses, String body) {
 
 		static Row parse(String line) {
 			String[] cells = line.split("\\s*\\|\\s*");
-			return new Row(cells[0], cells[1], cells[2].replace(',', '|'), cells[3].replace(',', '|'), (cells.length > 4) ? cells[4] : "");
+			return new Row(cells[0], cells[1], cells[2].replace(',', '|'), cells[3].replace(',', '|'),
+					(cells.length > 4) ? cells[4] : "");
 		}
 
 		boolean allows(String user) {
@@ -317,7 +346,8 @@ class AccessTableTests {
 		boolean covers(String endpoint) {
 			String[] parts = endpoint.split(" ", 2);
 			return (parts[0].equals("*") || parts[0].equals(this.method))
-					&& PathPatternParser.defaultInstance.parse(parts[1]).matches(PathContainer.parsePath(this.path.split("\\?")[0]));
+					&& PathPatternParser.defaultInstance.parse(parts[1])
+						.matches(PathContainer.parsePath(this.path.split("\\?")[0]));
 		}
 
 	}

@@ -29,7 +29,9 @@ class ConfiguredUsersTests {
 	@ValueSource(strings = { "", "hunter2", "{noop}", "{bcrypt}hunter2", "{MD5}hunter2" })
 	void badPasswordFailsWithoutBeingQuoted(String password) {
 		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> users(password, List.of("reader:*")))
-			.satisfies((ex) -> assertThat(ex.analysis().getDescription()).contains("config.security.users.alice.password").doesNotContain("hunter2"));
+			.satisfies(
+					(ex) -> assertThat(ex.analysis().getDescription()).contains("config.security.users.alice.password")
+						.doesNotContain("hunter2"));
 	}
 
 	@ParameterizedTest
@@ -37,14 +39,17 @@ class ConfiguredUsersTests {
 	void badRoleFails(String roles) {
 		assertThatExceptionOfType(FailureAnalyzedException.class)
 			.isThrownBy(() -> users("{noop}a", List.of(StringUtils.commaDelimitedListToStringArray(roles))))
-			.satisfies((ex) -> assertThat(ex.analysis().getDescription()).contains("config.security.users.alice.roles"));
+			.satisfies(
+					(ex) -> assertThat(ex.analysis().getDescription()).contains("config.security.users.alice.roles"));
 	}
 
 	@Test
 	void usersAreBoundFromEnvironmentVariables() {
 		MockEnvironment environment = new MockEnvironment();
-		environment.getPropertySources().addFirst(new SystemEnvironmentPropertySource("systemEnvironment",
-				Map.of("CONFIG_SECURITY_USERS_ALICE_PASSWORD", "{noop}a", "CONFIG_SECURITY_USERS_ALICE_ROLES", "editor:shop, monitor")));
+		environment.getPropertySources()
+			.addFirst(new SystemEnvironmentPropertySource("systemEnvironment",
+					Map.of("CONFIG_SECURITY_USERS_ALICE_PASSWORD", "{noop}a", "CONFIG_SECURITY_USERS_ALICE_ROLES",
+							"editor:shop, monitor")));
 		assertThat(AccessMode.of(environment)).isEqualTo(AccessMode.AUTHENTICATED);
 		assertThat(Binder.get(environment).bindOrCreate("config.security", AccessProperties.class).users())
 			.containsEntry("alice", new AccessProperties.User("{noop}a", List.of("editor:shop", "monitor")));

@@ -53,16 +53,19 @@ class EncryptedCookiesTests {
 	void cookieOverTlsIsSecure() {
 		this.request.setSecure(true);
 		write("alice");
-		assertThat(this.response.getHeader("Set-Cookie")).startsWith("__Host-a=").contains("Secure", "HttpOnly", "SameSite=Lax");
+		assertThat(this.response.getHeader("Set-Cookie")).startsWith("__Host-a=")
+			.contains("Secure", "HttpOnly", "SameSite=Lax");
 	}
 
 	@Test
 	void cookieThatBrowsersWouldDropIsRefused() {
-		assertThatExceptionOfType(AuthenticationException.class).isThrownBy(() -> write("a".repeat(3000))).withMessageContaining("fewer roles");
+		assertThatExceptionOfType(AuthenticationException.class).isThrownBy(() -> write("a".repeat(3000)))
+			.withMessageContaining("fewer roles");
 	}
 
 	private void write(String subject) {
-		this.cookies.write("a", new JWTClaimsSet.Builder().subject(subject), Duration.ofSeconds(60), this.request, this.response);
+		this.cookies.write("a", new JWTClaimsSet.Builder().subject(subject), Duration.ofSeconds(60), this.request,
+				this.response);
 	}
 
 }

@@ -43,8 +43,9 @@ final class Issuer implements AutoCloseable {
 	private final Map<String, String> tokensByCode = new ConcurrentHashMap<>();
 
 	Issuer() throws IOException, JOSEException {
-		serve("/.well-known/openid-configuration", (form) -> Map.of("issuer", url(), "authorization_endpoint", url() + "/authorize",
-				"token_endpoint", url() + "/token", "jwks_uri", url() + "/keys", "subject_types_supported", List.of("public")));
+		serve("/.well-known/openid-configuration",
+				(form) -> Map.of("issuer", url(), "authorization_endpoint", url() + "/authorize", "token_endpoint",
+						url() + "/token", "jwks_uri", url() + "/keys", "subject_types_supported", List.of("public")));
 		serve("/keys", (form) -> new JWKSet(this.key).toJSONObject());
 		serve("/token", (form) -> Map.of("access_token", "unused", "token_type", "Bearer", "id_token",
 				Objects.requireNonNull(this.tokensByCode.remove(parameter("?" + form, "code")))));
@@ -56,9 +57,13 @@ final class Issuer implements AutoCloseable {
 	}
 
 	JWTClaimsSet.Builder claims(String user, String... roles) {
-		return new JWTClaimsSet.Builder().issuer(url()).audience(AUDIENCE).subject("id-of-" + user)
-			.issueTime(new Date()).expirationTime(Date.from(Instant.now().plusSeconds(600)))
-			.claim("preferred_username", user).claim("realm_access", Map.of("roles", List.of(roles)));
+		return new JWTClaimsSet.Builder().issuer(url())
+			.audience(AUDIENCE)
+			.subject("id-of-" + user)
+			.issueTime(new Date())
+			.expirationTime(Date.from(Instant.now().plusSeconds(600)))
+			.claim("preferred_username", user)
+			.claim("realm_access", Map.of("roles", List.of(roles)));
 	}
 
 	String sign(JWTClaimsSet.Builder claims) throws JOSEException {
@@ -76,7 +81,8 @@ final class Issuer implements AutoCloseable {
 		assertThat(location).startsWith(url() + "/authorize?");
 		String code = UUID.randomUUID().toString();
 		this.tokensByCode.put(code, sign(claims.claim("nonce", parameter(location, "nonce"))));
-		return URI.create(parameter(location, "redirect_uri")).getPath() + "?code=" + code + "&state=" + parameter(location, "state");
+		return URI.create(parameter(location, "redirect_uri")).getPath() + "?code=" + code + "&state="
+				+ parameter(location, "state");
 	}
 
 	private static String parameter(String url, String name) {
@@ -86,7 +92,9 @@ final class Issuer implements AutoCloseable {
 	private void serve(String path, Function<String, Object> handler) {
 		this.server.createContext(path, (exchange) -> {
 			try (exchange) {
-				byte[] body = JsonMapper.shared().writeValueAsBytes(handler.apply(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+				byte[] body = JsonMapper.shared()
+					.writeValueAsBytes(handler
+						.apply(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
 				exchange.getResponseHeaders().set("Content-Type", "application/json");
 				exchange.sendResponseHeaders(200, body.length);
 				exchange.getResponseBody().write(body);

@@ -34,7 +34,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @Tag("slow")
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-		properties = { "vr.storage.mode=memory", "management.server.port=0", "management.endpoint.vr.access=unrestricted" })
+		properties = { "vr.storage.mode=memory", "management.server.port=0",
+				"management.endpoint.vr.access=unrestricted" })
 @EmbeddedVr
 @DirtiesContext
 class LocalAccessTests {
@@ -60,8 +61,10 @@ class LocalAccessTests {
 
 	@Test
 	void listensOnLoopbackOnly() throws IOException {
-		List<InetAddress> external = NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses)
-			.filter((address) -> !address.isLoopbackAddress() && !address.isLinkLocalAddress()).toList();
+		List<InetAddress> external = NetworkInterface.networkInterfaces()
+			.flatMap(NetworkInterface::inetAddresses)
+			.filter((address) -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+			.toList();
 		for (InetAddress address : external) {
 			for (int each : List.of(this.port, this.managementPort)) {
 				assertThatExceptionOfType(IOException.class).isThrownBy(() -> new Socket(address, each).close());
@@ -74,17 +77,19 @@ class LocalAccessTests {
 		JsonNode session = Http.json(this.http.get("/api/v1/session"));
 		assertThat(session.propertyNames()).containsExactlyInAnyOrder("notice", "roles", "secrets");
 		assertThat(session.at("/roles/operator/all").asBoolean()).isTrue();
-		assertThat(Http.json(this.management.get("/vr-console/settings.json")).get("notice")).isEqualTo(session.get("notice"));
+		assertThat(Http.json(this.management.get("/vr-console/settings.json")).get("notice"))
+			.isEqualTo(session.get("notice"));
 		assertThat(this.http.put(ENTRY + "open", "1").statusCode()).isEqualTo(201);
 	}
 
 	@Test
 	void foreignHostIsRefused() throws IOException {
-		Map<String, Integer> ports = Map.of("/api/v1/configs", this.port, "/api/v1/watch", this.port, "/v3/api-docs", this.port,
-				"/actuator/vr", this.managementPort, "/vr-console/", this.managementPort);
+		Map<String, Integer> ports = Map.of("/api/v1/configs", this.port, "/api/v1/watch", this.port, "/v3/api-docs",
+				this.port, "/actuator/vr", this.managementPort, "/vr-console/", this.managementPort);
 		for (Map.Entry<String, Integer> path : ports.entrySet()) {
 			for (String host : List.of("example.com", "localhost.example.com:80", "127.0.0.1.example.com")) {
-				assertThat(status(path.getValue(), path.getKey(), "Host: " + host)).as(path + " " + host).isEqualTo(403);
+				assertThat(status(path.getValue(), path.getKey(), "Host: " + host)).as(path + " " + host)
+					.isEqualTo(403);
 			}
 		}
 		for (String host : List.of("localhost", "LOCALHOST:80", "127.0.0.1:80", "[::1]:80")) {
@@ -93,18 +98,21 @@ class LocalAccessTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "Origin, http://example.com", "Origin, http://localhost:1", "Origin, null", "Sec-Fetch-Site, cross-site", "Sec-Fetch-Site, same-site" })
+	@CsvSource({ "Origin, http://example.com", "Origin, http://localhost:1", "Origin, null",
+			"Sec-Fetch-Site, cross-site", "Sec-Fetch-Site, same-site" })
 	void crossSiteWriteIsRefused(String header, String value) {
 		HttpResponse<String> response = this.http.put(ENTRY + "forged", "1", header, value);
 		assertThat(response.statusCode()).isEqualTo(403);
 		assertThat(Http.json(response).get("detail").asString()).contains("another origin");
 		assertThat(this.http.get(ENTRY + "forged").statusCode()).isEqualTo(404);
-		assertThat(this.management.send("POST", "/actuator/vr/backup", null, header, value).statusCode()).isEqualTo(403);
+		assertThat(this.management.send("POST", "/actuator/vr/backup", null, header, value).statusCode())
+			.isEqualTo(403);
 	}
 
 	@Test
 	void sameOriginWriteIsAllowed() {
-		assertThat(this.http.put(ENTRY + "own", "1", "Origin", "http://localhost:" + this.port).statusCode()).isEqualTo(201);
+		assertThat(this.http.put(ENTRY + "own", "1", "Origin", "http://localhost:" + this.port).statusCode())
+			.isEqualTo(201);
 	}
 
 	@ParameterizedTest
@@ -126,7 +134,8 @@ class LocalAccessTests {
 
 	@Test
 	void oidcIsNotConfigured(@Autowired ApplicationContext context) {
-		assertThat(context.getBeanDefinitionNames()).noneMatch((name) -> name.toLowerCase(Locale.ROOT).contains("oauth2"));
+		assertThat(context.getBeanDefinitionNames())
+			.noneMatch((name) -> name.toLowerCase(Locale.ROOT).contains("oauth2"));
 	}
 
 	/**
@@ -134,8 +143,11 @@ class LocalAccessTests {
 	 */
 	private static int status(int port, String path, String... headers) throws IOException {
 		try (Socket socket = new Socket("localhost", port)) {
-			socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\n" + String.join("\r\n", headers) + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
-			return Integer.parseInt(new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII).split(" ")[1]);
+			socket.getOutputStream()
+				.write(("GET " + path + " HTTP/1.1\r\n" + String.join("\r\n", headers) + "\r\n\r\n")
+					.getBytes(StandardCharsets.US_ASCII));
+			return Integer
+				.parseInt(new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII).split(" ")[1]);
 		}
 	}
 

@@ -18,9 +18,10 @@ import org.springframework.boot.test.context.SpringBootTest;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("slow")
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT, properties = { "vr.storage.mode=memory",
-		"spring.config.import=classpath:users.yaml", "config.secrets.keys.test=" + ServiceTest.ENCRYPTION_KEY,
-		"management.endpoint.vr.access=unrestricted" })
+@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
+		properties = { "vr.storage.mode=memory", "spring.config.import=classpath:users.yaml",
+				"config.secrets.keys.test=" + ServiceTest.ENCRYPTION_KEY,
+				"management.endpoint.vr.access=unrestricted" })
 @EmbeddedVr
 @interface SecuredServiceTest {
 

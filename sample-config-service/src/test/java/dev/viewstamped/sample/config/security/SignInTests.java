@@ -69,11 +69,13 @@ class SignInTests {
 		issuer = new Issuer();
 		String client = "--spring.security.oauth2.client.";
 		String jwt = "--spring.security.oauth2.resourceserver.jwt.";
-		context = new SpringApplicationBuilder(ConfigServiceApplication.class).run("--server.port=0", "--management.server.port=0",
-				"--management.server.address=localhost", "--vr.embedded.replicas=2", "--spring.config.import=classpath:users.yaml",
-				"--config.security.roles-claim=realm_access.roles", client + "registration.company.client-id=" + Issuer.AUDIENCE,
-				client + "registration.company.client-secret=secret", client + "registration.company.client-name=<Company>",
-				client + "registration.company.scope=openid", client + "provider.company.issuer-uri=" + issuer.url(),
+		context = new SpringApplicationBuilder(ConfigServiceApplication.class).run("--server.port=0",
+				"--management.server.port=0", "--management.server.address=localhost", "--vr.embedded.replicas=2",
+				"--spring.config.import=classpath:users.yaml", "--config.security.roles-claim=realm_access.roles",
+				client + "registration.company.client-id=" + Issuer.AUDIENCE,
+				client + "registration.company.client-secret=secret",
+				client + "registration.company.client-name=<Company>", client + "registration.company.scope=openid",
+				client + "provider.company.issuer-uri=" + issuer.url(),
 				client + "provider.company.user-name-attribute=preferred_username", jwt + "issuer-uri=" + issuer.url(),
 				jwt + "audiences=" + Issuer.AUDIENCE, jwt + "principal-claim-name=preferred_username");
 		GroupMonitor group = context.getBean(GroupMonitor.class);
@@ -82,7 +84,9 @@ class SignInTests {
 		first = new Http("http://" + members.get(0).address());
 		second = new Http("http://" + members.get(1).address());
 		management = new Http("http://localhost:" + context.getEnvironment().getProperty("local.management.port"));
-		Awaitility.await().atMost(TIMEOUT).until(() -> second.get("/api/v1/configs", AccessTableTests.basic("reader")).statusCode() == 200);
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.until(() -> second.get("/api/v1/configs", AccessTableTests.basic("reader")).statusCode() == 200);
 	}
 
 	@AfterAll
@@ -102,7 +106,8 @@ class SignInTests {
 
 	@Test
 	void signInNeverLeadsToAnotherSite() {
-		assertThat(Http.header(signIn(first, "/login?continue=//example.com/", "reader", "password"), "Location")).isEqualTo("/");
+		assertThat(Http.header(signIn(first, "/login?continue=//example.com/", "reader", "password"), "Location"))
+			.isEqualTo("/");
 	}
 
 	@Test
@@ -124,7 +129,8 @@ class SignInTests {
 	void writeWithCookieNeedsCsrfToken() {
 		signIn(first, "/login", "editor", "password");
 		assertThat(send(second, "PUT", ENTRY + "cookie", "{\"value\":\"1\"}").statusCode()).isEqualTo(403);
-		assertThat(send(second, "PUT", ENTRY + "cookie", "{\"value\":\"1\"}", csrf(first, SESSION)).statusCode()).isEqualTo(201);
+		assertThat(send(second, "PUT", ENTRY + "cookie", "{\"value\":\"1\"}", csrf(first, SESSION)).statusCode())
+			.isEqualTo(201);
 	}
 
 	@Test
@@ -143,7 +149,8 @@ class SignInTests {
 
 	@Test
 	void oidcSignInStartsOnOneReplicaAndEndsOnAnother() throws Exception {
-		assertThat(first.get("/login").body()).contains("href=\"oauth2/authorization/company?continue=/\"", "&lt;Company&gt;");
+		assertThat(first.get("/login").body()).contains("href=\"oauth2/authorization/company?continue=/\"",
+				"&lt;Company&gt;");
 		// The provider's user is not the configured user of the same name
 		String callback = issuer.authorize(startOidc(), issuer.claims("root", "editor:shop", "offline_access"));
 		assertThat(Http.header(send(second, "GET", callback, null), "Location")).isEqualTo("/vr-console/");
@@ -165,7 +172,8 @@ class SignInTests {
 	}
 
 	private String startOidc() {
-		return Http.requiredHeader(send(first, "GET", "/oauth2/authorization/company?continue=/vr-console/", null), "Location");
+		return Http.requiredHeader(send(first, "GET", "/oauth2/authorization/company?continue=/vr-console/", null),
+				"Location");
 	}
 
 	@Test
@@ -175,18 +183,25 @@ class SignInTests {
 		assertThat(written.statusCode()).isEqualTo(201);
 		assertThat(written.headers().allValues("Set-Cookie")).isEmpty();
 		assertThat(first.get(ENTRY + "token/history", "Authorization", bearer).body()).contains("\"pipeline\"");
-		assertThat(first.put("/api/v1/configs/other/prod/token", "1", "Authorization", bearer).statusCode()).isEqualTo(403);
-		assertThat(Http.json(management.get("/actuator/vr", "Authorization", bearer)).get("status").asInt()).isEqualTo(403);
+		assertThat(first.put("/api/v1/configs/other/prod/token", "1", "Authorization", bearer).statusCode())
+			.isEqualTo(403);
+		assertThat(Http.json(management.get("/actuator/vr", "Authorization", bearer)).get("status").asInt())
+			.isEqualTo(403);
 	}
 
 	@Test
 	void bearerTokenThatIsNotValidIsRefused() throws Exception {
 		try (Issuer impostor = new Issuer()) {
 			Instant past = Instant.now().minusSeconds(600);
-			for (String token : List.of(impostor.sign(issuer.claims("a", "reader:*")), issuer.sign(impostor.claims("a", "reader:*")),
+			for (String token : List.of(impostor.sign(issuer.claims("a", "reader:*")),
+					issuer.sign(impostor.claims("a", "reader:*")),
 					issuer.sign(issuer.claims("a", "reader:*").audience("another")),
-					issuer.sign(issuer.claims("a", "reader:*").issueTime(Date.from(past.minusSeconds(1))).expirationTime(Date.from(past))))) {
-				assertThat(Http.json(first.get("/api/v1/configs", "Authorization", "Bearer " + token)).get("status").asInt()).isEqualTo(401);
+					issuer.sign(issuer.claims("a", "reader:*")
+						.issueTime(Date.from(past.minusSeconds(1)))
+						.expirationTime(Date.from(past))))) {
+				assertThat(Http.json(first.get("/api/v1/configs", "Authorization", "Bearer " + token))
+					.get("status")
+					.asInt()).isEqualTo(401);
 			}
 		}
 	}
@@ -195,17 +210,23 @@ class SignInTests {
 	@Order(Integer.MAX_VALUE)
 	@ExtendWith(OutputCaptureExtension.class)
 	void operatorSignsInAndTakesStaleBackupWithoutQuorum(CapturedOutput output) {
-		HttpResponse<String> crash = management.send("POST", "/actuator/vr/demo/crash/1", null, AccessTableTests.basic("root"));
+		HttpResponse<String> crash = management.send("POST", "/actuator/vr/demo/crash/1", null,
+				AccessTableTests.basic("root"));
 		assertThat(crash.statusCode()).as(crash.body()).isLessThan(300);
 		Awaitility.await().atMost(TIMEOUT).until(() -> !context.getBean(GroupMonitor.class).status().available());
 		signIn(management, "/login", "root", "password");
 		assertThat(send(management, "GET", "/actuator/vr", null).statusCode()).isEqualTo(200);
-		assertThat(send(management, "POST", "/actuator/vr/backup?consistency=stale", null, csrf(management, "/vr-console/settings.json")).statusCode()).isEqualTo(200);
-		Awaitility.await().atMost(TIMEOUT).until(() -> output.getAll().contains("Operator action by root: POST /actuator/vr/backup"));
+		assertThat(send(management, "POST", "/actuator/vr/backup?consistency=stale", null,
+				csrf(management, "/vr-console/settings.json"))
+			.statusCode()).isEqualTo(200);
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.until(() -> output.getAll().contains("Operator action by root: POST /actuator/vr/backup"));
 	}
 
 	private HttpResponse<String> signIn(Http replica, String path, String user, String password) {
-		Matcher token = Pattern.compile("name=\"_csrf\" value=\"([^\"]+)\"").matcher(send(replica, "GET", path, null).body());
+		Matcher token = Pattern.compile("name=\"_csrf\" value=\"([^\"]+)\"")
+			.matcher(send(replica, "GET", path, null).body());
 		assertThat(token.find()).isTrue();
 		return form(replica, path, "username=" + user + "&password=" + password + "&_csrf=" + token.group(1));
 	}
@@ -222,13 +243,15 @@ class SignInTests {
 	/**
 	 * Send a request as a browser does, which shares cookies among the ports of a host.
 	 */
-	private HttpResponse<String> send(Http replica, String method, String path, @Nullable String body, String... headers) {
+	private HttpResponse<String> send(Http replica, String method, String path, @Nullable String body,
+			String... headers) {
 		String cookie = this.cookies.entrySet().stream().map(Object::toString).collect(Collectors.joining("; "));
 		HttpResponse<String> response = replica.send(method, path, body,
 				Stream.concat(Stream.of(headers), Stream.of("Cookie", cookie)).toArray(String[]::new));
 		for (String header : response.headers().allValues("Set-Cookie")) {
 			HttpCookie received = HttpCookie.parse(header).get(0);
-			this.cookies.compute(received.getName(), (name, before) -> received.getValue().isEmpty() ? null : received.getValue());
+			this.cookies.compute(received.getName(),
+					(name, before) -> received.getValue().isEmpty() ? null : received.getValue());
 		}
 		return response;
 	}
