@@ -106,6 +106,7 @@ class AccessTableTests {
 			GET    | /actuator/health                                | .*                            | 200
 			GET    | /actuator/health/liveness                       | .*                            | 200
 			GET    | /actuator/health/readiness                      | .*                            | 200
+			GET    | /actuator/prometheus                            | monitor                       | 200
 			GET    | /actuator                                       | -                             | 200
 			GET    | /actuator/info                                  | -                             | 200
 			GET    | /actuator/metrics                               | -                             | 200
