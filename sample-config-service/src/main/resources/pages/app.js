@@ -76,10 +76,10 @@ while (!session) {
 	});
 }
 restoreDraft();
-router(app, (location) => {
-	location.signal.addEventListener('abort', () => build = undefined);
-	page = pageAt(location.path);
-	build = page(location);
+router(app, (route) => {
+	route.signal.addEventListener('abort', () => build = undefined);
+	page = pageAt(route.path);
+	build = page(route);
 	draw();
 });
 watch();

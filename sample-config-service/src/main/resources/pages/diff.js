@@ -26,7 +26,9 @@ export function valueBlock(content, base) {
 	if (!content || content.secret || content.value === '') {
 		return el('.value', !content ? el('span.placeholder', 'No entry') : content.secret ? secretMask() : emptyValue());
 	}
-	const marked = isPlain(base) ? compareWords(base.value, content.value).filter((part) => !part.removed).map(mark) : content.value;
+	// Removed words are shown only where no others take their place
+	const marked = !isPlain(base) ? content.value : compareWords(base.value, content.value)
+		.filter((part, index, parts) => !(part.removed && parts[index + 1]?.added)).map(mark);
 	return el('.value', scrolling(content.value), marked);
 }
 

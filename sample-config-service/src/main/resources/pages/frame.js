@@ -30,8 +30,8 @@ export function status() {
 	const [tone, state] = connection.unreachable ? ['danger', 'no answer'] : connection.stale ? ['warn', 'no quorum']
 		: connection.live ? ['ok', 'live'] : (connection.live === false) ? ['warn', 'reconnecting'] : [];
 	return [
-		connection.member && el('span.replica', { title: 'The replica that answers this page' },
-			el('span.dot', { class: tone }), el('strong', replicaName()), state && el('span', state)),
+		connection.member && el('span.replica', { class: tone, title: 'The replica that answers this page' },
+			el('span.dot'), el('strong', replicaName()), state && el('span', state)),
 		session?.user && el('span.user', icon('user'), el('span', session.user)),
 		session?.logoutUrl && button('Sign out', null, () => signOut().catch((error) => toast(error.message, 'danger')), 'small'),
 	];

@@ -41,6 +41,7 @@ export default function importFile({ query, signal }) {
 	};
 	const dryRun = perform(async (started) => {
 		started.plan = null;
+		redraw();
 		started.content = await readContent();
 		Object.assign(started, { plan: await send(started.content, { dryRun: true }), listing: new Listing(undefined, 50) });
 		redraw();
@@ -60,7 +61,12 @@ function isZip() {
 
 /** The import sends the same bytes as its dry run, even if the file changes on disk. */
 async function readContent() {
-	return input.file?.arrayBuffer().catch(() => Promise.reject(new Error('The file has changed or cannot be read. Remove it and choose it again.'))) ?? input.text;
+	try {
+		return new Blob([await input.file?.arrayBuffer() ?? input.text]);
+	}
+	catch (cause) {
+		throw new Error('The file has changed or cannot be read. Remove it and choose it again.', { cause });
+	}
 }
 
 function send(body, parameters) {
@@ -98,7 +104,7 @@ function inputForm({ busy, error, plan }, change, onsubmit) {
 			isZip() && [optional('only', 'Only these applications', 'shop,billing-*'), optional('applications', 'Applications with a hyphen', 'order-service')])),
 		el('.spread', { key: 'submit' },
 			el('label.check', el('input', { type: 'checkbox', checked: input.replace, onchange: ({ target }) => change({ replace: target.checked }) }), 'Delete keys that are not in the file'),
-			el('button', { class: !plan && 'primary', 'aria-disabled': Boolean(busy) }, 'Dry run')),
+			el('button', { class: !plan && 'primary', 'aria-disabled': Boolean(busy) }, (busy && !plan) ? 'Running…' : 'Dry run')),
 		el('.stack', { key: 'error', role: 'alert' }, error && banner('danger', error.outcomeUnknown ? 'The server did not answer, or the file is too large. Nothing was changed.' : error.message)));
 }
 
@@ -114,7 +120,7 @@ function planView({ plan: { changes, warnings, unchanged }, listing, busy, apply
 		(changes.length > 0) ? rows.map(item) : emptyState('check', 'Nothing to change', 'The service already has these values.')),
 		changes.length > 0 && el('form.card.card-body.stack.tight', { onsubmit },
 			el('.submit-row', commentField({ value: input.comment, oninput: ({ target }) => input.comment = target.value }),
-				el('button.primary', { 'aria-disabled': Boolean(busy) }, `Import ${formatCount(changes.length, 'change')}`)),
+				el('button.primary', { 'aria-disabled': Boolean(busy) }, busy ? 'Importing…' : `Import ${formatCount(changes.length, 'change')}`)),
 			el('.stack', { key: 'error', role: 'alert' }, applyError && banner('danger', applyError.message))),
 	];
 }

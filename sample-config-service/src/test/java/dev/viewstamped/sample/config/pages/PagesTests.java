@@ -117,7 +117,7 @@ class PagesTests {
 	}
 
 	@Test
-	void editSurvivesClosedDialogExpiredSessionAndLostAnswer(Browser browser) {
+	void editSurvivesClosedDialogDeadReplicaExpiredSessionAndLostAnswer(Browser browser) {
 		put("survival", Map.of("timeout", "10s"));
 		open(browser, "editor", "configs/survival/prod");
 		browser.press("Edit timeout");
@@ -126,8 +126,11 @@ class PagesTests {
 		browser.press("Edit timeout");
 		browser.press("Stage change");
 		browser.press("Review and save");
-		browser.driver().manage().deleteAllCookies();
+		browser.script("window.realFetch = fetch; window.fetch = () => Promise.reject(new TypeError('Refused'))");
 		browser.press("Save 1 change");
+		browser.awaitText("Member 0 does not answer");
+		browser.driver().manage().deleteAllCookies();
+		browser.script("window.fetch = realFetch");
 		browser.awaitText("Your session has expired");
 		browser.checkAccessibility("expired");
 		String tab = browser.driver().getWindowHandle();
