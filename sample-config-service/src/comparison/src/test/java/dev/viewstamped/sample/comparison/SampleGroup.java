@@ -63,9 +63,10 @@ class SampleGroup implements AutoCloseable {
 		}
 		String members = this.ports.stream().map((port) -> "localhost:" + port).collect(Collectors.joining(","));
 		for (int port : this.ports) {
-			List<String> command = new ArrayList<>(List.of(
-					Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-					"-jar", System.getProperty("sample.jar"), "--server.port=" + port, "--vr.members=" + members));
+			List<String> command = new ArrayList<>(
+					List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+							"-XX:TieredStopAtLevel=1", "-jar", System.getProperty("sample.jar"),
+							"--server.port=" + port, "--vr.members=" + members, "--vr.storage.mode=memory"));
 			command.addAll(security);
 			this.processes.add(new ProcessBuilder(command).redirectErrorStream(true)
 				.redirectOutput(logs.resolve("sample-" + port + ".log").toFile())
