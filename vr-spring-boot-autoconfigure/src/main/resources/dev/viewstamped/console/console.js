@@ -74,7 +74,7 @@ function drawFrame() {
 	const node = status.data;
 	const health = node && !status.error && healthOf(node);
 	document.title = [currentPage?.label, node?.group, 'Replication console'].filter(Boolean).join(' · ');
-	app.setNavigation([...PAGES, settings.home && { href: settings.home, label: 'Back to the application', icon: 'back', end: true }]);
+	app.setNavigation([...PAGES, settings.home && { href: settings.home, label: 'Application', icon: 'back', end: true }]);
 	app.content.classList.toggle('outdated', !health);
 	patch(app.status, node && [
 		el('span.badge.group-name', node.group),

@@ -20,7 +20,8 @@ const LATENCY = [
 export function activityCard(page, timeline) {
 	const feed = page.poll(loadSamples, { intervalMillis: 1000 });
 	const charts = [
-		new Chart({ title: 'Commands per second', series: COMMANDS, format: formatNumber, signal: page.signal }),
+		new Chart({ title: 'Commands per second', series: COMMANDS, format: formatNumber, signal: page.signal,
+			emptyText: 'Only a replica that serves knows this' }),
 		new Chart({ title: 'Latency of calls on this instance', series: LATENCY, format: formatDuration, signal: page.signal,
 			emptyText: 'No commands were called on this instance' }),
 	];

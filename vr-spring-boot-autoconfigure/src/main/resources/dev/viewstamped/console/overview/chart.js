@@ -8,6 +8,11 @@ const GAP_MILLIS = 5000;
 
 const CLOCK = new Intl.DateTimeFormat('en-US', { timeStyle: 'medium', hourCycle: 'h23' });
 
+/** The indexes of the values that have no neighbour, and that a line would therefore not show. */
+function isolatedPoints({ data }, series) {
+	return data[series].flatMap((value, index, all) => (value != null && all[index - 1] == null && all[index + 1] == null) ? index : []);
+}
+
 /** A uPlot chart of samples over time, with vertical marks. It follows the theme and the width of its card. */
 export class Chart {
 
@@ -86,7 +91,8 @@ export class Chart {
 				{ ...axis, size: 52, space: 24, grid: { width: 1, stroke: () => this.#color('--border') }, values: (plot, ticks) => ticks.map((it) => it && format(it)) },
 			],
 			series: [{}, ...series.map(({ color, filled, dashed }) => ({
-				width: 1.5, points: { show: false }, dash: dashed ? [4, 3].map((length) => length * devicePixelRatio) : undefined,
+				width: 1.5, points: { show: false, filter: isolatedPoints, size: 4, width: 0, fill: () => this.#color(color) },
+				dash: dashed ? [4, 3].map((length) => length * devicePixelRatio) : undefined,
 				stroke: () => this.#color(color), fill: filled ? () => this.#color('--accent-soft') : undefined,
 			}))],
 			hooks: { draw: [(plot) => this.#drawMarks(plot)], setCursor: [() => this.#showValues()] },

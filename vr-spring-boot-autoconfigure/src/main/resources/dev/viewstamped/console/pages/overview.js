@@ -19,7 +19,7 @@ export default function overview(page) {
 			node.condition.message, node.condition.code === 'diverged' && el('.row', el('a.button.small', { href: '#/members' }, 'Go to repair'))),
 		demo.data && node.configuration && demoCard(node, demo.data),
 		isClient(node) ? connectionsCard(node) : node.configuration && groupCard(node, demo.data),
-		el('.overview-history', { key: 'history' }, activity(), timelineCard(timeline)),
+		el('.overview-history', { key: 'history' }, activity(), !isClient(node) && timelineCard(timeline)),
 		node.log && figures(node),
 	];
 }
@@ -44,7 +44,7 @@ function groupCard(node, demo) {
 				{ label: 'State', cell: stateBadge },
 				{ label: 'Contact', class: 'num', cell: contact },
 				// Only the primary knows the lag
-				node.role === 'primary' && { label: 'Lag', class: 'num', cell: ({ lag }) => lag !== undefined && formatCount(lag, 'op') },
+				node.role === 'primary' && rows.length > 1 && { label: 'Lag', class: 'num', cell: ({ lag }) => lag !== undefined && formatCount(lag, 'op') },
 				demo && { label: 'Actions', class: 'actions', cell: (member) => crashButton(member, demo) },
 			],
 		}))));
