@@ -66,7 +66,10 @@ class ConsoleTests {
 		open(browser, group.primary(), "overview", HEALTHY);
 		browser.press("Start writing");
 		browser.awaitText("Stops by itself");
-		awaitLoad(browser, (picture != null) ? 42 : 0);
+		if (picture != null) {
+			// Until the cold start has left the charts
+			awaitLoad(browser, 75);
+		}
 		browser.press("Crash the primary");
 		browser.awaitText("h1", AT_RISK);
 		browser.awaitText(".timeline", "Writes paused");
@@ -96,7 +99,8 @@ class ConsoleTests {
 	private static void awaitLoad(Browser browser, int seconds) {
 		int samples = group.get("/activity").get("samples").size() + seconds;
 		browser.await()
-			.pollInterval(Duration.ofMillis(200))
+			.atMost(Duration.ofMinutes(2))
+			.pollInterval(Duration.ofMillis(500))
 			.until(() -> group.get("/activity").get("samples").size() >= samples);
 	}
 
