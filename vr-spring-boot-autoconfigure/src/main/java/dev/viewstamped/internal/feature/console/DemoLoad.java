@@ -50,7 +50,7 @@ public final class DemoLoad {
 	}
 
 	/**
-	 * Start the load. If it is running, its time starts anew.
+	 * Start the load. If it is running, its time restarts.
 	 */
 	public synchronized void start() {
 		this.deadlineNanos = this.nanoTime.getAsLong() + DURATION.toNanos();
