@@ -11,7 +11,7 @@ import { button, changeItem, commentField, download, iconButton, sameSource, sou
 import { banner, card, dialog, el, emptyState, formatCount, pageHeader, toast } from '../ui.js';
 import { conflictItem } from './conflict.js';
 
-/** The request that is under way or has failed, as { saving } or { error }. It outlives the page. */
+/** The request that is in progress or has failed, as { saving } or { error }. It outlives the page. */
 let attempt = {};
 
 export default function changes({ signal }) {
@@ -86,7 +86,7 @@ async function save(all, signal) {
 	try {
 		const { revision } = await write('POST', url('changes'), { json: requestBody(all) });
 		attempt = {};
-		// The user may have edited a key again while the request was under way
+		// The user may have edited a key again while the request was in progress
 		unstage(...all.filter((change) => staged(change) === change));
 		toast(`Saved ${formatCount(all.length, 'change')} as revision ${revision}.`);
 		if (!signal.aborted) {

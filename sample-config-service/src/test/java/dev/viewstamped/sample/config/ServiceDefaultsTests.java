@@ -53,7 +53,7 @@ class ServiceDefaultsTests {
 					"vr.members=127.0.0.2:9001,127.0.0.3:9002 | 127.0.0.3",
 					"vr.members=ws://[::1]:9001/vr,ws://[::1]:9002/vr | [::1]", "vr.join=127.0.0.1:9001 | 127.0.0.1",
 					"vr.address=[::1]:9002 | [::1]" })
-	void withoutUsersListensOnTheLoopbackAddressThatMembersDial(String property, String address) {
+	void withoutUsersListensOnTheLoopbackAddressThatMembersReach(String property, String address) {
 		Environment environment = with("server.port=9002", "management.server.port=9102", property);
 		assertThat(environment.getProperty("server.address")).isEqualTo(address);
 		assertThat(environment.getProperty("management.server.address")).isEqualTo(address);

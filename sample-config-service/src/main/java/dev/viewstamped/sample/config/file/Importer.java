@@ -42,7 +42,7 @@ import org.springframework.util.PatternMatchUtils;
  * Compares imported files with the stored state, and applies them as one revision. A dry
  * run builds the same command and passes the same checks, but does not send it.
  * <p>
- * The value of a secret is never compared with the stored one. It is encrypted anew and
+ * The value of a secret is never compared with the stored one. It is encrypted again and
  * always counts as a change, so that an import cannot confirm a guess.
  */
 @Component

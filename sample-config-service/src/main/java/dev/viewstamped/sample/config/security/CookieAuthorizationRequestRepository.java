@@ -13,8 +13,8 @@ import org.springframework.security.oauth2.client.web.AuthorizationRequestReposi
 import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
 
 /**
- * Keeps an OpenID Connect sign-in that is under way in a cookie, because the provider may
- * send the browser back to another replica.
+ * Keeps an OpenID Connect sign-in that is in progress in a cookie, because the provider
+ * may send the browser back to another replica.
  */
 class CookieAuthorizationRequestRepository implements AuthorizationRequestRepository<OAuth2AuthorizationRequest> {
 

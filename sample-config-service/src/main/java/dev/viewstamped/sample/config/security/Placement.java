@@ -77,7 +77,7 @@ public final class Placement {
 	}
 
 	/**
-	 * Return the host under which the other members on this machine dial this one. To
+	 * Return the host under which the other members on this machine reach this one. To
 	 * listen on that name works whether it resolves to IPv4 or to IPv6.
 	 */
 	public String ownHost() {

@@ -149,7 +149,7 @@ public final class BackupDirectory {
 
 	/**
 	 * Create the file for a backup, under a hidden name. It shows other replicas that a
-	 * backup is under way.
+	 * backup is in progress.
 	 * @param memberId the ID of the replica, whose earlier draft is replaced
 	 * @return the draft, which the caller must close
 	 * @throws IOException if the file cannot be created
