@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = { "vr.storage.mode=memory", "config.secrets.keys.test=" + ServiceTest.ENCRYPTION_KEY,
 				"config.security.users.reader.password={noop}" + PagesTests.PASSWORD,
-				"config.security.users.reader.roles=reader:*",
+				"config.security.users.reader.roles=reader:browsed,reader:large",
 				"config.security.users.editor.password={noop}" + PagesTests.PASSWORD,
 				"config.security.users.editor.roles=editor:*",
 				"config.security.users.operator.password={noop}" + PagesTests.PASSWORD,
@@ -308,6 +308,8 @@ class PagesTests {
 		browser.awaitText(".versions", "Revision " + first);
 		assertThat(browser.text("main button")).isEmpty();
 		assertThat(browser.text(".shell-nav a")).isEqualTo("Home\nApplications\nSearch\nOpenAPI");
+		browser.open(this.baseUrl + "/#/configs/other/prod");
+		browser.awaitText("You may not see this page");
 		browser.press("Sign out");
 		browser.awaitText("You have signed out");
 		browser.open(this.baseUrl + "/#/configs");
