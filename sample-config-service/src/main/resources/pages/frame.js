@@ -54,7 +54,7 @@ async function signOut() {
 	}
 	draft.typing.clear();
 	unstage(...draft.changes.values());
-	location.assign('login?signed-out');
+	location.assign('login?logout');
 }
 
 /** What keeps the page from working, as { title, tone, details }, or undefined. */
