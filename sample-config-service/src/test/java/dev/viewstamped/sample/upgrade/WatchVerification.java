@@ -30,9 +30,9 @@ class WatchVerification {
 	/** Waiting for a stream would take 30 seconds. */
 	private static final Duration MAX_STOP_DURATION = Duration.ofSeconds(15);
 
-	/** The stalled watcher must not be ended before the stop. */
+	/** Neither the stalled watcher nor a command may time out on a slow machine. */
 	private static final String[] SETTINGS = { "--config.watch.max-duration=1h",
-			"--server.tomcat.connection-timeout=1h" };
+			"--server.tomcat.connection-timeout=1h", "--vr.limits.command-time=1m" };
 
 	private final SampleJar jar = SampleJar.current();
 

@@ -12,8 +12,8 @@ import org.apache.coyote.ActionCode;
 
 /**
  * Lets a stream close its connection without sending what is buffered. The Servlet API
- * has no way to do that: when a request is completed, Tomcat blocks until the client has
- * read the rest of the response, or for a minute.
+ * has no way to do that: a completed request stays in progress until the client has read
+ * the rest of the response, and a graceful shutdown waits for it.
  */
 class AbortValve extends ValveBase {
 

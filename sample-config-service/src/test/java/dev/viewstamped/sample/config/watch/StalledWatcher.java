@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 public class StalledWatcher implements AutoCloseable {
 
-	private static final int KEYS = 300;
+	private static final int KEYS = 50;
 
 	private final Socket socket = new Socket();
 
@@ -48,15 +48,16 @@ public class StalledWatcher implements AutoCloseable {
 			.write("GET /api/v1/watch?application=%s&after=%d HTTP/1.0\r\nHost: %s\r\n\r\n"
 				.formatted(application, after, uri.getAuthority())
 				.getBytes(StandardCharsets.UTF_8));
+		// These names are long in JSON, so that short commands make large events
 		String body = JsonMapper.shared()
 			.writeValueAsString(Map.of("changes",
 					IntStream.range(0, KEYS)
 						.mapToObj((key) -> Map.of("application", application, "profile", "語".repeat(250), "key",
-								"語".repeat(240) + key, "value", ""))
+								"\u0001".repeat(240) + key, "value", ""))
 						.toList()));
 		// A stream that is merely busy is not stalled several times in a row
 		for (int stalled = 0; stalled < 3; stalled = (countStalled(http) > 0) ? stalled + 1 : 0) {
-			assertThat(this.revisions).as("changes without a stall").hasSizeLessThan(100);
+			assertThat(this.revisions).as("changes without a stall").hasSizeLessThan(300);
 			HttpResponse<String> response = http.send("POST", "/api/v1/changes", body);
 			assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
 			this.revisions.add(Long.valueOf(Http.requiredHeader(response, "VR-Op")));
