@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -16,6 +17,7 @@ import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.sample.config.store.AuditRecord;
 import dev.viewstamped.sample.config.store.ChangeLog.ChangePage;
 import dev.viewstamped.sample.config.store.ChangeLog.FindChanges;
 import dev.viewstamped.sample.config.store.FindSources;
@@ -46,7 +48,13 @@ class Watchers {
 	/** A revision that no group reaches. Reading after it yields only the position. */
 	private static final long UNKNOWN = Long.MAX_VALUE - 1;
 
-	private final VrOperations vr;
+	/** A restored group starts at least this far after every revision of the old one. */
+private static final long RESTORE_GAP = 1_000_000_000;
+
+/** Stands for the unknown ID of the group before a restore. */
+private static final UUID EARLIER_GROUP = new UUID(0, 0);
+
+private final VrOperations vr;
 
 	private final GroupMonitor group;
 
@@ -88,10 +96,9 @@ class Watchers {
 	 * position of the group
 	 */
 	void add(ThrowingSupplier<EventStream> open, Selection selection, UnaryOperator<Position> start) {
-		Position latest = findLatest();
-		EventStream stream = open.get();
-		Refusal refusal = (latest != null) ? admit(stream, selection, start.apply(latest), latest)
-				: Refusal.UNAVAILABLE;
+		Range range = findRange(start);
+EventStream stream = open.get();
+Refusal refusal = (range != null) ? admit(stream, selection, range.start(), range.latest()) : Refusal.UNAVAILABLE;
 		if (refusal != null) {
 			refusals(refusal).increment();
 			stream.send(Events.refusal(refusal.message));
@@ -103,12 +110,14 @@ class Watchers {
 	 * Only a linearizable read can tell a revision that this replica has yet to apply
 	 * from one that does not exist. A primary of any release knows this query.
 	 */
-	private @Nullable Position findLatest() {
+	private @Nullable Range findRange(UnaryOperator<Position> start) {
 		if (!this.group.status().available()) {
 			return null;
 		}
 		try {
-			return Position.of(this.vr.queryForResult(new FindSources(List.of()), ReadOptions.linearizable()));
+			Position latest = Position.of(this.vr.queryForResult(new FindSources(List.of()), ReadOptions.linearizable()));
+Position requested = start.apply(latest);
+return new Range(isLostInRestore(requested, latest) ? new Position(EARLIER_GROUP, requested.revision()) : requested, latest);
 		}
 		catch (ReplicaUnavailableException | CommandRejectedException ex) {
 			logger.debug("Refusing a watcher because the group did not respond", ex);
@@ -116,7 +125,21 @@ class Watchers {
 		}
 	}
 
-	private synchronized @Nullable Refusal admit(EventStream stream, Selection selection, Position start,
+	/**
+ * Return whether a revision is among those that a restore has skipped. The watcher may
+ * then have seen changes that the backup lacks. A plain revision names no group, so only
+ * the gap in the change log shows this.
+ */
+private boolean isLostInRestore(Position start, Position latest) {
+long revision = start.revision();
+if (revision == 0 || !latest.includes(start) || latest.revision() - revision < RESTORE_GAP) {
+return false;
+}
+List<AuditRecord> following = this.vr.queryForResult(new FindChanges(revision - 1), ReadOptions.linearizable()).value().records();
+return following.isEmpty() || following.get(0).revision() - revision >= RESTORE_GAP;
+}
+
+private synchronized @Nullable Refusal admit(EventStream stream, Selection selection, Position start,
 			Position latest) {
 		if (!this.accepting) {
 			return Refusal.UNAVAILABLE;
@@ -131,7 +154,7 @@ class Watchers {
 
 	/**
 	 * Run one round. Only one thread at a time may call this method.
-	 * @return whether there is more to do at once
+	 * @return whether there is more to do immediately
 	 */
 	boolean advance() {
 		long nowNanos = this.nanoTime.getAsLong();
@@ -227,7 +250,11 @@ class Watchers {
 		return this.meters.counter("config.watch.refusals", "reason", refusal.name().toLowerCase(Locale.ROOT));
 	}
 
-	private enum Refusal {
+	private record Range(Position start, Position latest) {
+
+}
+
+private enum Refusal {
 
 		UNAVAILABLE("This instance is starting, stopping or without a quorum. Try again, or use another instance"),
 

@@ -73,7 +73,9 @@ class WatchersTests {
 
 	private long missingThrough;
 
-	private int queries;
+	private long skippedByRestore;
+
+private int queries;
 
 	@BeforeEach
 	void setUp() {
@@ -147,6 +149,19 @@ class WatchersTests {
 	}
 
 	@Test
+void plainRevisionThatRestoreHasSkippedIsReset() {
+change("shop", "shop");
+this.skippedByRestore = 2_000_000_000;
+change("shop");
+Client inBackup = watch(ALL, 2);
+Client afterBackup = watch(ALL, 3);
+settle();
+assertThat(inBackup.events()).containsExactly("ready 2", "change 2000000003");
+assertThat(afterBackup.events()).containsExactly("reset 2000000003");
+assertThat(afterBackup.text).contains("other-group");
+}
+
+@Test
 	void heartbeatAdvancesQuietWatcher() {
 		Client client = watch(new Selection(Scope.of(List.of("shop")), Set.of(), Scope.ALL), 0);
 		change("other", "other", "other");
@@ -212,7 +227,7 @@ class WatchersTests {
 
 	private void change(String... applications) {
 		for (String application : applications) {
-			this.log.add(new AuditRecord(this.log.size() + 1, Instant.EPOCH, "alice", "put", null, "because",
+			this.log.add(new AuditRecord(this.skippedByRestore + this.log.size() + 1, Instant.EPOCH, "alice", "put", null, "because",
 					List.of(new KeyChange(application, "prod", "a", KeyChange.Type.CREATED, 0))));
 		}
 	}
@@ -230,9 +245,9 @@ class WatchersTests {
 
 	private QueryResult<?> answer(Query<?> query, ReadOptions options) {
 		this.queries++;
-		int applied = this.log.size() - (options.equals(ReadOptions.stale()) ? this.lag : 0);
+		long applied = this.skippedByRestore + this.log.size() - (options.equals(ReadOptions.stale()) ? this.lag : 0);
 		long after = Math.max(this.missingThrough, (query instanceof FindChanges find) ? find.after() : 0);
-		List<AuditRecord> later = this.log.stream().limit(applied).skip(after).toList();
+		List<AuditRecord> later = this.log.stream().filter((record) -> record.revision() > after && record.revision() <= applied).toList();
 		return new QueryResult<>(
 				new ChangePage(later.stream().limit(PAGE_SIZE).toList(), later.size() > PAGE_SIZE, this.missingThrough),
 				applied, new ReadToken(GROUP, 0, applied).encode());
