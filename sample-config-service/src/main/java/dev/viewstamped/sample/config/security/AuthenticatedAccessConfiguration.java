@@ -52,7 +52,7 @@ class AuthenticatedAccessConfiguration {
 		http.authorizeHttpRequests((requests) -> requests
 			.dispatcherTypeMatchers(DispatcherType.ASYNC, DispatcherType.ERROR)
 			.permitAll()
-			.requestMatchers(transport(vr.transport().path()))
+			.requestMatchers(new TransportMatcher(vr.transport().path()))
 			.permitAll()
 			.requestMatchers(EndpointRequest.to("health"),
 					EndpointRequest.toAdditionalPaths(WebServerNamespace.SERVER, "health"))
@@ -85,15 +85,7 @@ class AuthenticatedAccessConfiguration {
 		return http.build();
 	}
 
-	/**
-	 * Match the connections of members and clients, which then prove that they know the
-	 * transport secret.
-	 */
-	private static RequestMatcher transport(String path) {
-		RequestMatcher endpoints = PathPatternRequestMatcher.pathPattern(HttpMethod.GET,
-				path + "/{endpoint:peer|client}");
-		return (request) -> CrossSiteFilter.isWebSocket(request) && endpoints.matches(request);
-	}
+	
 
 	/**
 	 * Programs send their credentials explicitly, and need no token. A browser that has

@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
+import org.springframework.security.web.util.matcher.RequestMatcher;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -25,9 +26,12 @@ class LocalHostFilter extends OncePerRequestFilter {
 
 	private final Set<String> configuredHosts;
 
-	private final Refusals refusals;
+	private final RequestMatcher transport;
 
-	LocalHostFilter(Set<String> configuredHosts, Refusals refusals) {
+private final Refusals refusals;
+
+	LocalHostFilter(Set<String> configuredHosts, RequestMatcher transport, Refusals refusals) {
+this.transport = transport;
 		this.configuredHosts = configuredHosts;
 		this.refusals = refusals;
 	}
@@ -38,7 +42,7 @@ class LocalHostFilter extends OncePerRequestFilter {
 	 */
 	@Override
 	protected boolean shouldNotFilter(HttpServletRequest request) {
-		return CrossSiteFilter.isWebSocket(request);
+		return this.transport.matches(request);
 	}
 
 	@Override
