@@ -7,6 +7,8 @@ import { LITERAL, sourceName } from './parts.js';
 import { can, session } from './session.js';
 import { announce, banner, dialog, el, field } from './ui.js';
 
+const PROFILES_KEY = /^spring\.profiles\.active(\[\d+])?$/i;
+
 /** Asks for a new entry, and also for its application and profile unless they are given. */
 export function addEntry(source = {}) {
 	const typing = resumed(`new:${source.application ?? ''}/${source.profile ?? ''}`, null, { value: '' });
@@ -66,8 +68,12 @@ function open(typing, { title, fields, identify }) {
 		const { value: _, ...names } = Object.fromEntries(new FormData(value.form));
 		return { ...typing, names, next: { value: withLineBreaksOf(next.value ?? '', value.value), secret: secret.checked } };
 	};
+	const keyWarning = el('.stack', { role: 'status' });
+	const warnAboutKey = (key = '') => keyWarning.replaceChildren(...(PROFILES_KEY.test(key)
+		? [banner('warn', 'This key keeps Spring Cloud Config clients from starting. Set the active profiles in the client instead.')] : []));
 	const oninput = () => {
 		value.required = secret.checked;
+		warnAboutKey(entered().names.key);
 		draft.typing.set(typing.subject, entered());
 	};
 	const forget = () => draft.typing.delete(typing.subject);
@@ -75,7 +81,7 @@ function open(typing, { title, fields, identify }) {
 		title, confirm: 'Stage change', wide: next.value?.length > 200, oncancel: forget,
 		body: el('.stack', { oninput },
 			typing.resumed && banner('info', 'This is what you typed earlier and did not stage. Cancel discards it.'),
-			fields, field('Value', value, base?.secret && 'The current secret is not shown. What you enter replaces it.'),
+			fields, keyWarning, field('Value', value, base?.secret && 'The current secret is not shown. What you enter replaces it.'),
 			el('div', el('label.check', secret, 'Store as a secret'), el('p.hint', { id: 'secret-hint' }, secretHint(base)))),
 		action: async () => {
 			const { names, next: content } = entered();

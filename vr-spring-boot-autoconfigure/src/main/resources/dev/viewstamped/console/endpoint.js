@@ -62,7 +62,7 @@ export function itemPath(...names) {
 	return segments.map(encodeURIComponent).join('/');
 }
 
-/** Loads the token anew, because it changes with the session and when the replica restarts. */
+/** Loads the token again, because it changes with the session and when the replica restarts. */
 async function csrfHeaders() {
 	await loadSettings().catch(explain);
 	return settings.csrf ? { [settings.csrf.header]: settings.csrf.token } : {};

@@ -1,4 +1,4 @@
-// Polling. A feed has one request under way at a time, and sends none while the tab is hidden.
+// Polling. A feed has one request in progress at a time, and sends none while the tab is hidden.
 
 import { RequestError } from './ui.js';
 

@@ -61,9 +61,10 @@ class ServiceDefaultsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "server.address=0.0.0.0", "server.address=::", "server.address=", "management.server.address=", "management.server.address=192.0.2.1",
-			"vr.members=localhost:9001,192.0.2.1:9002", "vr.join=wss://192.0.2.1:9001/vr",
-			"vr.address=192.0.2.1:9001" })
+	@ValueSource(
+			strings = { "server.address=0.0.0.0", "server.address=::", "server.address=", "management.server.address=",
+					"management.server.address=192.0.2.1", "vr.members=localhost:9001,192.0.2.1:9002",
+					"vr.join=wss://192.0.2.1:9001/vr", "vr.address=192.0.2.1:9001" })
 	void addressElsewhereNeedsUsersOrDisabledSecurity(String property) {
 		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> with(property)).satisfies((ex) -> {
 			assertThat(ex.analysis().getDescription()).contains(property.split("=")[0]);

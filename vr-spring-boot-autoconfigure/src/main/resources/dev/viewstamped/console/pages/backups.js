@@ -5,7 +5,7 @@ import { banner, card, codeBlock, dialog, el, emptyState, formatDuration, format
 
 const DESCRIPTION = 'A backup is one file with the whole state. Any replica takes it while it serves.';
 
-/** The bytes of the download that is under way, if any. It continues when the user leaves the page. */
+/** The bytes of the download that is in progress, if any. It continues when the user leaves the page. */
 let receivedBytes;
 
 export default function backups(page) {

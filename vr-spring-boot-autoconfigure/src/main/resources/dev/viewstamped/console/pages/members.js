@@ -20,7 +20,7 @@ export default function members(page) {
 			];
 		}
 		const current = membersOf(node);
-		const busy = change.data && !['none', 'complete'].includes(change.data.state) && 'Another change of the members is under way.';
+		const busy = change.data && !['none', 'complete'].includes(change.data.state) && 'Another change of the members is in progress.';
 		const refusal = busy || (node.status === 'retired' && 'This replica has left the group. Use the console of a current member.');
 		return [
 			pageHeader('Members', description,

@@ -25,7 +25,7 @@ export default function upgrades(page) {
 				{ label: 'Protocol version', value: node.versions.protocol, detail: 'of the library\'s messages and files' },
 				{ label: 'Application level', value: node.versions.level ?? 0, detail: 'from vr.application.level' },
 				{ label: 'Releases running', value: releases.size || 'Unknown', tone: releases.size > 1 && 'warn',
-					detail: ['set vr.application.release', 'the same on all members'][releases.size] ?? 'a deployment is under way' }),
+					detail: ['set vr.application.release', 'the same on all members'][releases.size] ?? 'a deployment is in progress' }),
 			card({ key: 'members' }, table({
 				caption: 'Releases', rows, key: (member) => member.memberId,
 				columns: [

@@ -1,28 +1,21 @@
 package dev.viewstamped.sample.config.api;
 
 import java.util.List;
-import java.util.stream.Stream;
 
-import dev.viewstamped.ReadOptions;
 import dev.viewstamped.sample.config.secret.Secrets;
 import dev.viewstamped.sample.config.security.Permissions;
 import dev.viewstamped.sample.config.security.Role;
 import dev.viewstamped.sample.config.store.ApplyChanges;
 import dev.viewstamped.sample.config.store.Change;
+import dev.viewstamped.sample.config.store.Rollbacks.UndoRevision;
 import dev.viewstamped.sample.config.store.Scope;
-import dev.viewstamped.sample.config.store.Versions.FindUndo;
-import dev.viewstamped.sample.config.store.Versions.Undo;
-import dev.viewstamped.sample.config.web.ApiException;
 import dev.viewstamped.sample.config.web.HttpOperations;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.security.access.AccessDeniedException;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -61,10 +54,12 @@ class ChangesController {
 		List<ChangesBody.Item> items = body.items();
 		items.forEach(
 				(item) -> this.permissions.require(item.writes() ? Role.EDITOR : Role.READER, item.id().application()));
+		items.stream().filter((item) -> item.value() != null).forEach((item) -> KeyWarnings.add(item.id(), response));
 		return Applied.of(this.secrets.encrypting(idempotencyKey, (encryptor) -> {
 			List<Change> changes = items.stream().map((item) -> item.toChange(encryptor)).toList();
-			return this.operations.apply(new ApplyChanges("change", changes, List.of(), body.comment(),
-					this.permissions.user(), idempotencyKey), response);
+			return this.operations.apply(
+					new ApplyChanges("change", changes, body.comment(), this.permissions.user(), idempotencyKey),
+					response);
 		}));
 	}
 
@@ -73,22 +68,9 @@ class ChangesController {
 			description = "Responds with 412 if one of the entries has changed again since.")
 	Applied rollBack(@PathVariable long revision, @RequestParam(required = false) @Nullable String comment,
 			@RequestHeader(name = ConfigController.IDEMPOTENCY_KEY, required = false) @Nullable String idempotencyKey,
-			HttpServletRequest request, HttpServletResponse response) {
+			HttpServletResponse response) {
 		Scope editable = this.permissions.requireForAny(Role.EDITOR);
-		Undo undo = this.operations.query(new FindUndo(revision), ReadOptions.linearizable(), request, response)
-			.orElseThrow(() -> ApiException.of(HttpStatus.NOT_FOUND,
-					"The audit log has no change with the revision " + revision));
-		if (!Stream.concat(undo.changes().stream().map(Change::id), undo.lost().stream())
-			.allMatch((id) -> editable.includes(id.application()))) {
-			throw new AccessDeniedException(
-					"This request requires the role 'editor' for every application that the revision changed");
-		}
-		if (!undo.lost().isEmpty()) {
-			throw ApiException.of(HttpStatus.CONFLICT,
-					"The previous version of '%s' is no longer in the history. Roll back the other entries one by one"
-						.formatted(undo.lost().get(0).path()));
-		}
-		return Applied.of(this.operations.apply(new ApplyChanges("rollback", undo.changes(), List.of(),
+		return Applied.of(this.operations.apply(new UndoRevision(revision, editable,
 				(comment != null) ? comment : "Undo revision " + revision, this.permissions.user(), idempotencyKey),
 				response));
 	}

@@ -75,6 +75,7 @@ class ConfigController {
 		EntryId id = EntryId.of(application, profile, key);
 		this.permissions.require(Role.EDITOR, application);
 		String value = JsonBody.required(body.value(), "value");
+		KeyWarnings.add(id, response);
 		Precondition precondition = EntityTags.precondition(request);
 		String author = this.permissions.user();
 		boolean secret = Boolean.TRUE.equals(body.secret());

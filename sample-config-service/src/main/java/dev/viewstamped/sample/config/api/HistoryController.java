@@ -10,13 +10,13 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.sample.config.secret.Secrets;
 import dev.viewstamped.sample.config.security.Permissions;
 import dev.viewstamped.sample.config.security.Role;
-import dev.viewstamped.sample.config.store.ApplyChanges;
 import dev.viewstamped.sample.config.store.AuditLog.RecordAction;
-import dev.viewstamped.sample.config.store.Change;
 import dev.viewstamped.sample.config.store.Content;
 import dev.viewstamped.sample.config.store.EntryId;
 import dev.viewstamped.sample.config.store.KeyChange;
 import dev.viewstamped.sample.config.store.Names;
+import dev.viewstamped.sample.config.store.Rollbacks.RollBackEntry;
+import dev.viewstamped.sample.config.store.UnknownRevisionException;
 import dev.viewstamped.sample.config.store.Version;
 import dev.viewstamped.sample.config.store.Versions.DeletedEntry;
 import dev.viewstamped.sample.config.store.Versions.FindDeletedEntries;
@@ -97,10 +97,10 @@ class HistoryController {
 		EntryId id = EntryId.of(application, profile, key);
 		this.permissions.require(Role.EDITOR, application);
 		long revision = JsonBody.required(body.revision(), "revision");
-		Change change = Change.restore(id, version(id, revision, request, response), EntityTags.precondition(request));
+
 		String comment = Objects.requireNonNullElse(body.comment(), "Roll back to revision " + revision);
-		return Applied.of(this.operations.apply(new ApplyChanges("rollback", List.of(change), List.of(), comment,
-				this.permissions.user(), idempotencyKey), response));
+		return Applied.of(this.operations.apply(new RollBackEntry(id, revision, EntityTags.precondition(request),
+				comment, this.permissions.user(), idempotencyKey), response));
 	}
 
 	@PostMapping(ENTRY + "/history/{revision}/reveal")
@@ -110,7 +110,10 @@ class HistoryController {
 			@PathVariable long revision, HttpServletRequest request, HttpServletResponse response) {
 		EntryId id = EntryId.of(application, profile, key);
 		this.permissions.require(Role.OPERATOR, application);
-		Content content = version(id, revision, request, response).content();
+		Content content = this.operations
+			.query(new FindVersion(id, revision), ReadOptions.linearizable(), request, response)
+			.orElseThrow(() -> UnknownRevisionException.ofEntry(id, revision))
+			.content();
 		if (content == null) {
 			throw ApiException.of(HttpStatus.NOT_FOUND, "Revision " + revision + " deleted '" + id.path() + "'");
 		}
@@ -118,12 +121,6 @@ class HistoryController {
 		this.operations.execute(new RecordAction(this.permissions.user(), "reveal", application,
 				"Revealed revision " + revision + " of '" + id.path() + "'"), response);
 		return new Revealed(value);
-	}
-
-	private Version version(EntryId id, long revision, HttpServletRequest request, HttpServletResponse response) {
-		return this.operations.query(new FindVersion(id, revision), ReadOptions.linearizable(), request, response)
-			.orElseThrow(() -> ApiException.of(HttpStatus.NOT_FOUND,
-					"The history of '" + id.path() + "' has no revision " + revision));
 	}
 
 	@GetMapping("/deleted/{application}/{profile}")

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.sample.config.cloud.CloudEnvironment.PropertySource;
+import dev.viewstamped.sample.config.store.Names;
 import dev.viewstamped.sample.config.web.ApiException;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +24,6 @@ import org.springframework.util.PropertyPlaceholderHelper;
  * An application's effective properties, merged from its property sources.
  */
 final class EffectiveProperties {
-
-	private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
 	private static final PropertyPlaceholderHelper PLACEHOLDERS = new PropertyPlaceholderHelper("${", "}", ":", '\\',
 			true);
@@ -45,7 +44,7 @@ final class EffectiveProperties {
 		Map<String, PropertySource> owners = new HashMap<>();
 		for (PropertySource source : sources) {
 			source.source().forEach((key, value) -> {
-				String property = INDEX.split(key, 2)[0];
+				String property = Names.withoutIndex(key);
 				if (owners.computeIfAbsent(property, (unowned) -> source) == source) {
 					this.values.put(key, value);
 					if (source.secretKeys().contains(key)) {

@@ -31,7 +31,7 @@ class CipherValues {
 
 	private static final String CIPHER = "{cipher}";
 
-	/** Precedes a plain value that would otherwise be taken for a ciphertext. */
+	/** Precedes a plain value that would otherwise be mistaken for a ciphertext. */
 	private static final String PLAIN = "{plain}";
 
 	private static final Pattern NEEDS_ESCAPE = Pattern.compile("(?:\\{plain})*+\\{cipher}");

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
+import dev.viewstamped.sample.config.store.FindSources;
+
 /**
  * Decides which source a file of a Config Server directory belongs to. The Config Server
  * never has to decide: it serves {@code shop-eu.yml} both to the application
@@ -35,7 +37,7 @@ final class FileNames {
 	FileNames(Set<String> stems, Collection<String> declared) {
 		this.stems = stems;
 		this.declared = new HashSet<>(declared);
-		this.declared.add(SourceName.ALL_APPLICATIONS);
+		this.declared.add(FindSources.ALL_APPLICATIONS);
 		stems.forEach((stem) -> ofDeclared(stem).ifPresent((source) -> this.profiles.add(source.profile())));
 		stems
 			.forEach((stem) -> ofKnownProfile(stem).ifPresent((source) -> this.applications.add(source.application())));

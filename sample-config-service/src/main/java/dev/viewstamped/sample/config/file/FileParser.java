@@ -55,6 +55,9 @@ final class FileParser {
 	private static final Pattern MALFORMED_ESCAPE = Pattern
 		.compile("(?m)^[ \\t\\f]*+[#!].*|\\\\[^u]|(\\\\u(?!\\p{XDigit}{4}))");
 
+	/** Apollo names such a file like its namespace, and it is a valid properties file. */
+	private static final Pattern APOLLO_ITEMS = Pattern.compile("\\s*+\\[\\s*+\\{\\s*+\"");
+
 	private static final String BYTE_ORDER_MARK = "\uFEFF";
 
 	private final Expansion expansion;
@@ -81,6 +84,11 @@ final class FileParser {
 	List<Map<String, Property>> parse(@Nullable String file, PropertyFormat format, byte[] content) {
 		String text = decode(file, content,
 				(format == PropertyFormat.PROPERTIES) ? charsetOfProperties(file, content) : StandardCharsets.UTF_8);
+		if (APOLLO_ITEMS.matcher(text).lookingAt()) {
+			throw Position.of(file)
+				.invalid("this is a JSON list of items, as Apollo exports a namespace. "
+						+ "Convert it to a JSON object of keys and values, and import that with format=json");
+		}
 		List<Map<String, Property>> documents = switch (format) {
 			case PROPERTIES -> parseProperties(file, text);
 			case YAML -> parseYaml(file, text);

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.sample.config.store.FindSources;
@@ -31,8 +30,6 @@ final class ImportedFiles {
 
 	static final String DEFAULT_PROFILE_WARNING = "The profile 'default' applies to all clients here. "
 			+ "The Config Server applies it only to clients without another profile";
-
-	private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
 	private static final String ON_PROFILE = "spring.config.activate.onprofile";
 
@@ -109,18 +106,11 @@ final class ImportedFiles {
 	 * As in Spring Boot, a list is overridden as a whole.
 	 */
 	private static void override(SortedMap<String, Property> entries, Map<String, Property> document) {
-		for (String name : document.keySet().stream().map(ImportedFiles::withoutIndex).collect(Collectors.toSet())) {
+		for (String name : document.keySet().stream().map(Names::withoutIndex).collect(Collectors.toSet())) {
 			entries.remove(name);
-			entries.subMap(name + "[0", name + "[:").keySet().removeIf((key) -> withoutIndex(key).equals(name));
+			entries.subMap(name + "[0", name + "[:").keySet().removeIf((key) -> Names.withoutIndex(key).equals(name));
 		}
 		entries.putAll(document);
-	}
-
-	/**
-	 * Return the name of the list that a key belongs to, or else the key.
-	 */
-	static String withoutIndex(String key) {
-		return INDEX.split(key, 2)[0];
 	}
 
 	/**
@@ -173,7 +163,7 @@ final class ImportedFiles {
 	}
 
 	private static String canonical(String key) {
-		return withoutIndex(key).toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
+		return Names.withoutIndex(key).toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
 	}
 
 	/**
@@ -182,7 +172,7 @@ final class ImportedFiles {
 	 */
 	private void warnAboutChangedPrecedence() {
 		this.sources.forEach((source, entries) -> {
-			SourceName shared = new SourceName(SourceName.ALL_APPLICATIONS, source.profile());
+			SourceName shared = new SourceName(FindSources.ALL_APPLICATIONS, source.profile());
 			Map<String, Property> sharedEntries = this.sources.getOrDefault(shared, Collections.emptySortedMap());
 			entries.forEach((key, property) -> {
 				Property other = sharedEntries.get(key);

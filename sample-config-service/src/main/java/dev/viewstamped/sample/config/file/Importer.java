@@ -29,6 +29,7 @@ import dev.viewstamped.sample.config.store.Imports.Imported;
 import dev.viewstamped.sample.config.store.Imports.Replaced;
 import dev.viewstamped.sample.config.store.Imports.SourceContent;
 import dev.viewstamped.sample.config.store.KeyChange;
+import dev.viewstamped.sample.config.store.Names;
 import dev.viewstamped.sample.config.web.ApiException;
 import dev.viewstamped.sample.config.web.HttpOperations;
 import jakarta.servlet.http.HttpServletRequest;
@@ -160,10 +161,10 @@ class Importer {
 
 	private static void warnAboutLongerLists(SourceName source, Set<String> imported, Set<String> stored,
 			List<Warning> warnings) {
-		Set<String> names = imported.stream().map(ImportedFiles::withoutIndex).collect(Collectors.toSet());
+		Set<String> names = imported.stream().map(Names::withoutIndex).collect(Collectors.toSet());
 		stored.stream()
 			.filter((key) -> !imported.contains(key))
-			.map(ImportedFiles::withoutIndex)
+			.map(Names::withoutIndex)
 			.filter(names::contains)
 			.distinct()
 			.forEach((list) -> warnings.add(new Warning(null, list,

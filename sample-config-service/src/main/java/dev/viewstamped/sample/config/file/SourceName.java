@@ -18,9 +18,6 @@ import dev.viewstamped.sample.config.store.EntryId;
  */
 record SourceName(String application, String profile) implements Comparable<SourceName> {
 
-	/** The application whose entries apply to all applications. */
-	static final String ALL_APPLICATIONS = "application";
-
 	private static final String COMMENT_PREFIX = "# source: ";
 
 	private static final Pattern COMMENT = Pattern.compile(COMMENT_PREFIX + "([^/\\r\\n]{1,500})/([^/\\r\\n]{1,500})");

@@ -78,7 +78,7 @@ class RotationController {
 		String value = this.secrets.reveal(entry.id(), entry.content());
 		Content content = this.secrets.encrypting(null, (encryptor) -> encryptor.encrypt(entry.id(), value));
 		Change change = Change.put(entry.id(), content, Precondition.atRevision(entry.revision()));
-		return this.operations.execute(new ApplyChanges("rotate", List.of(change), List.of(),
+		return this.operations.execute(new ApplyChanges("rotate", List.of(change),
 				"Encrypted with the key '" + activeKey + "'", this.permissions.user(), null), response);
 	}
 

@@ -20,7 +20,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
-import org.springframework.http.HttpMethod;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.observation.SecurityObservationSettings;
@@ -84,8 +83,6 @@ class AuthenticatedAccessConfiguration {
 		http.addFilterAfter(new OperatorAuditFilter(operations, permissions), AuthorizationFilter.class);
 		return http.build();
 	}
-
-	
 
 	/**
 	 * Programs send their credentials explicitly, and need no token. A browser that has

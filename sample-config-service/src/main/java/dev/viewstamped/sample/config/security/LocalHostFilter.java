@@ -28,10 +28,10 @@ class LocalHostFilter extends OncePerRequestFilter {
 
 	private final RequestMatcher transport;
 
-private final Refusals refusals;
+	private final Refusals refusals;
 
 	LocalHostFilter(Set<String> configuredHosts, RequestMatcher transport, Refusals refusals) {
-this.transport = transport;
+		this.transport = transport;
 		this.configuredHosts = configuredHosts;
 		this.refusals = refusals;
 	}

@@ -35,7 +35,8 @@ class OpenAccessConfiguration {
 		List<Filter> filters = new ArrayList<>();
 		filters.add(new SecurityHeaders());
 		if (AccessMode.of(environment) == AccessMode.LOCAL) {
-			filters.add(new LocalHostFilter(new Placement(environment).hosts(), new TransportMatcher(vr.transport().path()), refusals));
+			filters.add(new LocalHostFilter(new Placement(environment).hosts(),
+					new TransportMatcher(vr.transport().path()), refusals));
 		}
 		filters.add(new CrossSiteFilter(refusals));
 		filters.add(new AnonymousAuthenticationFilter("open-access", "anonymous",

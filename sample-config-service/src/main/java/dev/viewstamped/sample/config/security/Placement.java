@@ -22,9 +22,10 @@ import org.springframework.core.env.Environment;
  */
 public final class Placement {
 
-	private static final List<String> SERVER_ADDRESS_PROPERTIES = List.of("server.address", "management.server.address");
+	private static final List<String> SERVER_ADDRESS_PROPERTIES = List.of("server.address",
+			"management.server.address");
 
-private static final List<String> ADDRESS_PROPERTIES = List.of("server.address", "management.server.address",
+	private static final List<String> ADDRESS_PROPERTIES = List.of("server.address", "management.server.address",
 			"vr.address", "vr.members", "vr.join");
 
 	/** Extracts the host from a name, {@code host:port}, or a WebSocket URL. */
@@ -73,13 +74,13 @@ private static final List<String> ADDRESS_PROPERTIES = List.of("server.address",
 	 */
 	public Optional<Map.Entry<String, String>> findExternalAddress() {
 		// An empty value overrides a default, and makes a server listen on all addresses
-Stream<Map.Entry<String, String>> empty = SERVER_ADDRESS_PROPERTIES.stream()
-.filter((property) -> this.binder.bind(property, String.class).map(String::isBlank).orElse(false))
-.map((property) -> Map.entry(property, ""));
-Stream<Map.Entry<String, String>> external = ADDRESS_PROPERTIES.stream()
-.flatMap((property) -> values(property).stream().map((address) -> Map.entry(property, address)))
-.filter((entry) -> !isLoopback(entry.getValue()));
-return Stream.concat(empty, external).findFirst();
+		Stream<Map.Entry<String, String>> empty = SERVER_ADDRESS_PROPERTIES.stream()
+			.filter((property) -> this.binder.bind(property, String.class).map(String::isBlank).orElse(false))
+			.map((property) -> Map.entry(property, ""));
+		Stream<Map.Entry<String, String>> external = ADDRESS_PROPERTIES.stream()
+			.flatMap((property) -> values(property).stream().map((address) -> Map.entry(property, address)))
+			.filter((entry) -> !isLoopback(entry.getValue()));
+		return Stream.concat(empty, external).findFirst();
 	}
 
 	/**

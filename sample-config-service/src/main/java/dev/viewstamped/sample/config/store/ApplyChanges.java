@@ -11,12 +11,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param action the name of the action in the audit log, such as {@code import}
  * @param changes the changes, at most one for each entry
- * @param sources the revisions that whole sources must have
  * @param comment the writer's comment, if any
  * @param author the writer's user name, if known
  * @param idempotencyKey identifies the request across retries, if the caller sent one
  */
-public record ApplyChanges(String action, List<Change> changes, List<Source> sources, @Nullable String comment,
-		@Nullable String author, @IdempotencyKey @Nullable String idempotencyKey) implements Command<ChangeResult> {
+public record ApplyChanges(String action, List<Change> changes, @Nullable String comment, @Nullable String author,
+		@IdempotencyKey @Nullable String idempotencyKey) implements Command<ChangeResult> {
 
 }

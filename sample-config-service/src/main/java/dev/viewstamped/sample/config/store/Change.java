@@ -23,14 +23,6 @@ public record Change(EntryId id, Type type, @Nullable Content content, Precondit
 	}
 
 	/**
-	 * Return the change that gives an entry the value of an earlier version.
-	 */
-	public static Change restore(EntryId id, Version version, Precondition precondition) {
-		Content content = version.content();
-		return (content != null) ? put(id, content, precondition) : delete(id, precondition);
-	}
-
-	/**
 	 * The kinds of change.
 	 */
 	public enum Type {

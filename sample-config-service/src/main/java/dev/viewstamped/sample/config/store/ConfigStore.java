@@ -72,7 +72,7 @@ class ConfigStore {
 	}
 
 	private PutResult put(Change change, @Nullable String comment, @Nullable String author) {
-		ChangeResult result = apply(new ApplyChanges("put", List.of(change), List.of(), comment, author, null));
+		ChangeResult result = apply(new ApplyChanges("put", List.of(change), comment, author, null));
 		ConfigEntry current = get(change.id());
 		if (!result.conflicts().isEmpty()) {
 			return PutResult.preconditionFailed(current);
@@ -89,7 +89,7 @@ class ConfigStore {
 			return new DeleteResult(DeleteResult.Outcome.NOT_FOUND, null);
 		}
 		ChangeResult result = apply(new ApplyChanges("delete", List.of(Change.delete(id, command.precondition())),
-				List.of(), command.comment(), command.author(), null));
+				command.comment(), command.author(), null));
 		return result.conflicts().isEmpty() ? new DeleteResult(DeleteResult.Outcome.DELETED, null)
 				: new DeleteResult(DeleteResult.Outcome.PRECONDITION_FAILED, current.revision());
 	}
@@ -120,12 +120,7 @@ class ConfigStore {
 
 	private List<Conflict> conflicts(ApplyChanges command) {
 		List<Conflict> conflicts = new ArrayList<>();
-		for (Source source : command.sources()) {
-			long revision = revisionOf(source.application(), source.profile());
-			if (revision != source.revision()) {
-				conflicts.add(new Conflict(source.application(), source.profile(), null, revision));
-			}
-		}
+
 		for (Change change : command.changes()) {
 			EntryId id = change.id();
 			ConfigEntry current = get(id);

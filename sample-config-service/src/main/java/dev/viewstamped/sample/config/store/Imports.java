@@ -48,8 +48,8 @@ public class Imports {
 				.toList()));
 		}
 		List<Change> changes = command.differencesFrom(current).stream().map(Difference::toChange).toList();
-		return new Imported(current.latestRevision(), this.store
-			.apply(new ApplyChanges("import", changes, List.of(), command.comment(), command.author(), null)));
+		return new Imported(current.latestRevision(),
+				this.store.apply(new ApplyChanges("import", changes, command.comment(), command.author(), null)));
 	}
 
 	@ReplicatedQuery("config.imported")

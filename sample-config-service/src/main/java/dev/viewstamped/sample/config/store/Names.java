@@ -21,6 +21,8 @@ public final class Names {
 
 	private static final int MAX_KEY_LENGTH = 250;
 
+	private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+
 	private Names() {
 	}
 
@@ -49,6 +51,13 @@ public final class Names {
 			throw new InvalidNameException("The key '%s' is not valid UTF-8. ".formatted(abbreviate(key))
 					+ "Percent-encode its UTF-8 bytes in the path as %XX");
 		}
+	}
+
+	/**
+	 * Return the name of the list that a key belongs to, or else the key.
+	 */
+	public static String withoutIndex(String key) {
+		return INDEX.split(key, 2)[0];
 	}
 
 	private static String abbreviate(String name) {

@@ -74,29 +74,6 @@ public class Versions {
 					deletion.revision(), deletion.author(), deletion.time()));
 	}
 
-	@ReplicatedQuery("history.undo")
-	Optional<Undo> undo(FindUndo query) {
-		AuditRecord record = this.audit.get(query.revision());
-		if (record == null || record.changes().isEmpty()) {
-			return Optional.empty();
-		}
-		List<Change> changes = new ArrayList<>();
-		List<EntryId> lost = new ArrayList<>();
-		for (KeyChange change : record.changes()) {
-			Precondition unchanged = Precondition
-				.atRevision((change.type() != KeyChange.Type.DELETED) ? record.revision() : 0);
-			if (change.type() == KeyChange.Type.CREATED) {
-				changes.add(Change.delete(change.id(), unchanged));
-			}
-			else {
-				version(new FindVersion(change.id(), change.previousRevision())).ifPresentOrElse(
-						(previous) -> changes.add(Change.restore(change.id(), previous, unchanged)),
-						() -> lost.add(change.id()));
-			}
-		}
-		return Optional.of(new Undo(changes, lost));
-	}
-
 	@ReplicatedCommand("history.prune")
 	PruningStep prune(PruneHistory command) {
 		List<String> names = command.names();
@@ -178,27 +155,6 @@ public class Versions {
 	 * @param time the replicated time of the deletion
 	 */
 	public record DeletedEntry(String key, long revision, @Nullable String author, Instant time) {
-
-	}
-
-	/**
-	 * Query for the changes that undo a revision. The result is empty if the audit log
-	 * has no such revision.
-	 *
-	 * @param revision the revision to undo
-	 */
-	public record FindUndo(long revision) implements Query<Optional<Undo>> {
-
-	}
-
-	/**
-	 * Result of {@link FindUndo}.
-	 *
-	 * @param changes the changes, each on the condition that its entry is still as the
-	 * revision left it
-	 * @param lost the entries whose previous version is no longer in the history
-	 */
-	public record Undo(List<Change> changes, List<EntryId> lost) {
 
 	}
 

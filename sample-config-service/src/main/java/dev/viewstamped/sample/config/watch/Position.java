@@ -10,7 +10,8 @@ import dev.viewstamped.ReadToken;
 
 /**
  * A point in the history of a group. Its text is the ID of an event. It names the group,
- * because a new group uses the same revisions again, and a restored one lacks some changes.
+ * because a new group uses the same revisions again, and a restored one lacks some
+ * changes.
  *
  * @param groupId the ID of the group
  * @param revision the op-number

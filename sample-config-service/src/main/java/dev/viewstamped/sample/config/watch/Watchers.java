@@ -49,12 +49,12 @@ class Watchers {
 	private static final long UNKNOWN = Long.MAX_VALUE - 1;
 
 	/** A restored group starts at least this far after every revision of the old one. */
-private static final long RESTORE_GAP = 1_000_000_000;
+	private static final long RESTORE_GAP = 1_000_000_000;
 
-/** Stands for the unknown ID of the group before a restore. */
-private static final UUID EARLIER_GROUP = new UUID(0, 0);
+	/** Stands for the unknown ID of the group before a restore. */
+	private static final UUID EARLIER_GROUP = new UUID(0, 0);
 
-private final VrOperations vr;
+	private final VrOperations vr;
 
 	private final GroupMonitor group;
 
@@ -97,8 +97,9 @@ private final VrOperations vr;
 	 */
 	void add(ThrowingSupplier<EventStream> open, Selection selection, UnaryOperator<Position> start) {
 		Range range = findRange(start);
-EventStream stream = open.get();
-Refusal refusal = (range != null) ? admit(stream, selection, range.start(), range.latest()) : Refusal.UNAVAILABLE;
+		EventStream stream = open.get();
+		Refusal refusal = (range != null) ? admit(stream, selection, range.start(), range.latest())
+				: Refusal.UNAVAILABLE;
 		if (refusal != null) {
 			refusals(refusal).increment();
 			stream.send(Events.refusal(refusal.message));
@@ -115,9 +116,12 @@ Refusal refusal = (range != null) ? admit(stream, selection, range.start(), rang
 			return null;
 		}
 		try {
-			Position latest = Position.of(this.vr.queryForResult(new FindSources(List.of()), ReadOptions.linearizable()));
-Position requested = start.apply(latest);
-return new Range(isLostInRestore(requested, latest) ? new Position(EARLIER_GROUP, requested.revision()) : requested, latest);
+			Position latest = Position
+				.of(this.vr.queryForResult(new FindSources(List.of()), ReadOptions.linearizable()));
+			Position requested = start.apply(latest);
+			return new Range(
+					isLostInRestore(requested, latest) ? new Position(EARLIER_GROUP, requested.revision()) : requested,
+					latest);
 		}
 		catch (ReplicaUnavailableException | CommandRejectedException ex) {
 			logger.debug("Refusing a watcher because the group did not respond", ex);
@@ -126,20 +130,22 @@ return new Range(isLostInRestore(requested, latest) ? new Position(EARLIER_GROUP
 	}
 
 	/**
- * Return whether a revision is among those that a restore has skipped. The watcher may
- * then have seen changes that the backup lacks. A plain revision names no group, so only
- * the gap in the change log shows this.
- */
-private boolean isLostInRestore(Position start, Position latest) {
-long revision = start.revision();
-if (revision == 0 || !latest.includes(start) || latest.revision() - revision < RESTORE_GAP) {
-return false;
-}
-List<AuditRecord> following = this.vr.queryForResult(new FindChanges(revision - 1), ReadOptions.linearizable()).value().records();
-return following.isEmpty() || following.get(0).revision() - revision >= RESTORE_GAP;
-}
+	 * Return whether a revision is among those that a restore has skipped. The watcher
+	 * may then have seen changes that the backup lacks. A plain revision names no group,
+	 * so only the gap in the change log shows this.
+	 */
+	private boolean isLostInRestore(Position start, Position latest) {
+		long revision = start.revision();
+		if (revision == 0 || !latest.includes(start) || latest.revision() - revision < RESTORE_GAP) {
+			return false;
+		}
+		List<AuditRecord> following = this.vr.queryForResult(new FindChanges(revision - 1), ReadOptions.linearizable())
+			.value()
+			.records();
+		return following.isEmpty() || following.get(0).revision() - revision >= RESTORE_GAP;
+	}
 
-private synchronized @Nullable Refusal admit(EventStream stream, Selection selection, Position start,
+	private synchronized @Nullable Refusal admit(EventStream stream, Selection selection, Position start,
 			Position latest) {
 		if (!this.accepting) {
 			return Refusal.UNAVAILABLE;
@@ -252,9 +258,9 @@ private synchronized @Nullable Refusal admit(EventStream stream, Selection selec
 
 	private record Range(Position start, Position latest) {
 
-}
+	}
 
-private enum Refusal {
+	private enum Refusal {
 
 		UNAVAILABLE("This instance is starting, stopping or without a quorum. Try again, or use another instance"),
 

@@ -11,7 +11,6 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.sample.config.store.ApplyChanges;
 import dev.viewstamped.sample.config.store.ChangeResult;
 import dev.viewstamped.sample.config.store.FullState;
 import jakarta.servlet.http.HttpServletRequest;
@@ -55,7 +54,7 @@ public class HttpOperations {
 	 * Apply changes atomically.
 	 * @throws ApiException if a precondition failed
 	 */
-	public ChangeResult apply(ApplyChanges command, HttpServletResponse response) {
+	public ChangeResult apply(Command<ChangeResult> command, HttpServletResponse response) {
 		ChangeResult result = execute(command, response);
 		if (!result.conflicts().isEmpty()) {
 			throw ApiException.conflicts(result.conflicts());

@@ -10,7 +10,9 @@ import dev.viewstamped.InvalidCursorException;
 import dev.viewstamped.InvalidIdempotencyKeyException;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.sample.config.store.InvalidNameException;
+import dev.viewstamped.sample.config.store.OutOfScopeException;
 import dev.viewstamped.sample.config.store.RefusedChangeException;
+import dev.viewstamped.sample.config.store.UnknownRevisionException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -59,6 +61,11 @@ class ProblemHandler extends ResponseEntityExceptionHandler {
 	}
 
 	@ExceptionHandler
+	@Nullable ResponseEntity<Object> unknownRevision(UnknownRevisionException ex, WebRequest request) {
+		return problem(ex, HttpStatus.NOT_FOUND, ex.getMessage(), request);
+	}
+
+	@ExceptionHandler
 	@Nullable ResponseEntity<Object> denied(AccessDeniedException ex, WebRequest request) {
 		return problem(ex, HttpStatus.FORBIDDEN, ex.getMessage(), request);
 	}
@@ -81,6 +88,12 @@ class ProblemHandler extends ResponseEntityExceptionHandler {
 		Throwable cause = ex.getCause();
 		if (cause instanceof RefusedChangeException) {
 			return problem(ex, HttpStatus.CONFLICT, cause.getMessage(), request);
+		}
+		if (cause instanceof UnknownRevisionException unknown) {
+			return unknownRevision(unknown, request);
+		}
+		if (cause instanceof OutOfScopeException) {
+			return problem(ex, HttpStatus.FORBIDDEN, cause.getMessage(), request);
 		}
 		if (cause instanceof IdempotencyKeyReusedException) {
 			return problem(ex, HttpStatus.UNPROCESSABLE_CONTENT,

@@ -112,6 +112,35 @@ class ChangesControllerTests {
 	}
 
 	@Test
+	void rollbackMayRestoreMoreThanFitsIntoOneCommand() {
+		String large = "x".repeat(600_000);
+		put("a", large);
+		put("b", large);
+		String rollback = rollbackOf(apply("k", change("a", "'delete':true"), change("b", "'value':'2'")));
+		assertThat(this.http.send("POST", rollback, null).statusCode()).isEqualTo(200);
+		assertThat(values()).extracting(String::length).containsExactly(large.length(), large.length());
+		this.http.delete(this.source + "/a");
+		this.http.delete(this.source + "/b");
+		this.http.delete("/api/v1/history/" + this.application + "?retain=0");
+	}
+
+	@Test
+	void rollbackOfUnknownRevisionIsNotFound() {
+		assertThat(this.http.send("POST", "/api/v1/changes/-1/rollback", null).statusCode()).isEqualTo(404);
+	}
+
+	@Test
+	void keyThatKeepsClientsFromStartingIsStoredWithWarning() {
+		assertThat(Http.header(this.http.put(this.source + "/spring.profiles.active", "dev"), "Warning"))
+			.startsWith("299 - ")
+			.contains("spring.profiles.active");
+		assertThat(Http.header(apply("k", change("spring.profiles.active[0]", "'value':'dev'")), "Warning"))
+			.isNotNull();
+		assertThat(Http.header(this.http.put(this.source + "/spring.profiles.group.a", "b"), "Warning")).isNull();
+		assertThat(values()).hasSize(3);
+	}
+
+	@Test
 	void rollbackWhenPreviousVersionIsPrunedChangesNothing() {
 		put("a", "1");
 		String rollback = rollbackOf(apply("k", change("a", "'value':'2'"), change("b", "'value':'3'")));

@@ -73,6 +73,16 @@ class HistoryControllerTests {
 	}
 
 	@Test
+	void retriedRollbackIsReplayAlthoughItDiscardedItsOwnVersion() {
+		long oldest = put("a", "v0");
+		IntStream.rangeClosed(1, 20).forEach((i) -> put("a", "v" + i));
+		HttpResponse<String> first = rollBack("a", oldest, "Idempotency-Key", this.application);
+		assertThat(first.statusCode()).isEqualTo(200);
+		assertThat(rollBack("a", oldest).statusCode()).isEqualTo(404);
+		assertThat(rollBack("a", oldest, "Idempotency-Key", this.application).body()).isEqualTo(first.body());
+	}
+
+	@Test
 	void rollbackWhenConditionFailsOrRevisionIsUnknownChangesNothing() {
 		long first = put("a", "1");
 		put("a", "2");

@@ -83,7 +83,9 @@ class ImportedFilesTests {
 			JSON       | {"a":;hunter2}                              | line 2, column 1: this is not valid JSON
 			JSON       | {"a":"hunter2"                              | this is not valid JSON
 			JSON       | {"a":{"b":"hunter2"},"a":{"c":1}}           | the key is defined twice
-			JSON       | [{"key":"a","value":"hunter2"}]             | must be an object
+			JSON       | ["hunter2"]                                 | must be an object
+			JSON       | [{"key":"a","value":"hunter2"}]             | as Apollo exports
+			PROPERTIES | [{"key":"a","value":"hunter2"}]             | as Apollo exports
 			JSON       | {} {"a":"hunter2"}                          | must be a single object
 			JSON       | {"":"hunter2"}                              | a key must have 1 to 250
 			""")

@@ -245,7 +245,10 @@ class PagesTests {
 	void secretIsAddedByKeyboardNeverStoredInBrowserAndRevealed(Browser browser) {
 		open(browser, "operator", "configs/vault/prod");
 		browser.tabTo("Add a key");
-		browser.type(Keys.ENTER, "password", Keys.TAB, "planted-text", Keys.TAB, Keys.SPACE);
+		browser.type(Keys.ENTER, "spring.profiles.active");
+		browser.awaitText("dialog", "keeps Spring Cloud Config clients from starting");
+		browser.fill("Key", "password");
+		browser.type(Keys.TAB, "planted-text", Keys.TAB, Keys.SPACE);
 		browser.checkAccessibility("add");
 		browser.type(Keys.ENTER);
 		browser.tabTo("Review and save");

@@ -93,7 +93,7 @@ class LocalAccessTests {
 			}
 		}
 		assertThat(status(this.port, "/api/v1/configs", "Host: example.com\r\nUpgrade: websocket")).isEqualTo(403);
-for (String host : List.of("localhost", "LOCALHOST:80", "127.0.0.1:80", "[::1]:80")) {
+		for (String host : List.of("localhost", "LOCALHOST:80", "127.0.0.1:80", "[::1]:80")) {
 			assertThat(status(this.managementPort, "/actuator/vr", "Host: " + host)).as(host).isEqualTo(200);
 		}
 	}

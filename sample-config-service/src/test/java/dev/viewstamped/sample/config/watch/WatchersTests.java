@@ -75,7 +75,7 @@ class WatchersTests {
 
 	private long skippedByRestore;
 
-private int queries;
+	private int queries;
 
 	@BeforeEach
 	void setUp() {
@@ -149,19 +149,19 @@ private int queries;
 	}
 
 	@Test
-void plainRevisionThatRestoreHasSkippedIsReset() {
-change("shop", "shop");
-this.skippedByRestore = 2_000_000_000;
-change("shop");
-Client inBackup = watch(ALL, 2);
-Client afterBackup = watch(ALL, 3);
-settle();
-assertThat(inBackup.events()).containsExactly("ready 2", "change 2000000003");
-assertThat(afterBackup.events()).containsExactly("reset 2000000003");
-assertThat(afterBackup.text).contains("other-group");
-}
+	void plainRevisionThatRestoreHasSkippedIsReset() {
+		change("shop", "shop");
+		this.skippedByRestore = 2_000_000_000;
+		change("shop");
+		Client inBackup = watch(ALL, 2);
+		Client afterBackup = watch(ALL, 3);
+		settle();
+		assertThat(inBackup.events()).containsExactly("ready 2", "change 2000000003");
+		assertThat(afterBackup.events()).containsExactly("reset 2000000003");
+		assertThat(afterBackup.text).contains("other-group");
+	}
 
-@Test
+	@Test
 	void heartbeatAdvancesQuietWatcher() {
 		Client client = watch(new Selection(Scope.of(List.of("shop")), Set.of(), Scope.ALL), 0);
 		change("other", "other", "other");
@@ -227,8 +227,8 @@ assertThat(afterBackup.text).contains("other-group");
 
 	private void change(String... applications) {
 		for (String application : applications) {
-			this.log.add(new AuditRecord(this.skippedByRestore + this.log.size() + 1, Instant.EPOCH, "alice", "put", null, "because",
-					List.of(new KeyChange(application, "prod", "a", KeyChange.Type.CREATED, 0))));
+			this.log.add(new AuditRecord(this.skippedByRestore + this.log.size() + 1, Instant.EPOCH, "alice", "put",
+					null, "because", List.of(new KeyChange(application, "prod", "a", KeyChange.Type.CREATED, 0))));
 		}
 	}
 
@@ -247,7 +247,9 @@ assertThat(afterBackup.text).contains("other-group");
 		this.queries++;
 		long applied = this.skippedByRestore + this.log.size() - (options.equals(ReadOptions.stale()) ? this.lag : 0);
 		long after = Math.max(this.missingThrough, (query instanceof FindChanges find) ? find.after() : 0);
-		List<AuditRecord> later = this.log.stream().filter((record) -> record.revision() > after && record.revision() <= applied).toList();
+		List<AuditRecord> later = this.log.stream()
+			.filter((record) -> record.revision() > after && record.revision() <= applied)
+			.toList();
 		return new QueryResult<>(
 				new ChangePage(later.stream().limit(PAGE_SIZE).toList(), later.size() > PAGE_SIZE, this.missingThrough),
 				applied, new ReadToken(GROUP, 0, applied).encode());

@@ -184,7 +184,7 @@ public final class Backups {
 
 	/**
 	 * Reports each write. A large page is written in parts, so that a slow target is not
-	 * taken for one that has stalled.
+	 * mistaken for one that has stalled.
 	 */
 	private static final class ProgressStream extends FilterOutputStream {
 
