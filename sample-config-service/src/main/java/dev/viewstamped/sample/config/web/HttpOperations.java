@@ -108,6 +108,14 @@ public class HttpOperations {
 		try {
 			return this.operations.queryForResult(query, options);
 		}
+		catch (CommandRejectedException ex) {
+			if (ex.getReason() != CommandRejectedException.Reason.TOO_LARGE) {
+				throw ex;
+			}
+			throw ApiException.tooLarge("The requested entries are too large for one read, which is limited to 16 MB. "
+					+ "Export fewer applications with the parameter 'only'. If one profile is too large, "
+					+ "page through it with /api/v1/search, and delete or move entries");
+		}
 		catch (IllegalArgumentException ex) {
 			if (options.consistency() != Consistency.CAUSAL) {
 				throw ex;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
 
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
 import dev.viewstamped.QueryResult;
@@ -19,6 +20,7 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
@@ -49,6 +51,18 @@ class HttpOperationsTests {
 		then(this.vr).should().queryForResult(any(), eq(ReadOptions.linearizable()));
 		then(this.vr).shouldHaveNoMoreInteractions();
 		assertThat(this.response.getHeader("VR-Consistency")).isNull();
+	}
+
+	@Test
+	void resultThatIsTooLargeIsRefusedWithTheFix() {
+		given(this.vr.queryForResult(any(), any()))
+			.willThrow(new CommandRejectedException("Too large", CommandRejectedException.Reason.TOO_LARGE));
+		GroupMonitor node = monitor(1);
+		HttpOperations operations = new HttpOperations(this.vr, new VrHeaders(node), node, new FullState());
+		assertThatExceptionOfType(ApiException.class)
+			.isThrownBy(() -> operations.queryWithStaleFallback(new FindEntries("a", "b"), new MockHttpServletRequest(),
+					this.response))
+			.withMessageContaining("/api/v1/search");
 	}
 
 	private void query(int quorumNeeded) {
