@@ -9,6 +9,7 @@ import java.util.Objects;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.sample.config.store.FullState;
 import jakarta.servlet.DispatcherType;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -47,7 +48,7 @@ class AuthenticatedAccessConfiguration {
 	@Bean
 	SecurityFilterChain authenticatedAccess(HttpSecurity http, ConfiguredUsers users, BrowserSessions sessions,
 			SignInFlow flow, ObjectProvider<SignInPage.Providers> providers, Refusals refusals, VrProperties vr,
-			VrOperations operations, Permissions permissions) {
+			VrOperations operations, FullState fullState, Permissions permissions) {
 		http.authorizeHttpRequests((requests) -> requests
 			.dispatcherTypeMatchers(DispatcherType.ASYNC, DispatcherType.ERROR)
 			.permitAll()
@@ -80,7 +81,7 @@ class AuthenticatedAccessConfiguration {
 				new SignInPage(!users.isEmpty(), providers.getIfAvailable(() -> new SignInPage.Providers(Map.of()))),
 				CsrfFilter.class);
 		http.addFilterAfter(sessions.filter(), LogoutFilter.class);
-		http.addFilterAfter(new OperatorAuditFilter(operations, permissions), AuthorizationFilter.class);
+		http.addFilterAfter(new OperatorAuditFilter(operations, fullState, permissions), AuthorizationFilter.class);
 		return http.build();
 	}
 
@@ -114,8 +115,9 @@ class AuthenticatedAccessConfiguration {
 
 	@Bean
 	BrowserSessions browserSessions(EncryptedCookies cookies, ConfiguredUsers users, VrOperations operations,
-			GroupMonitor group, AccessProperties properties) {
-		return new BrowserSessions(cookies, users, operations, group, properties.sessionTimeout(), Clock.systemUTC());
+			FullState fullState, GroupMonitor group, AccessProperties properties) {
+		return new BrowserSessions(cookies, users, operations, fullState, group, properties.sessionTimeout(),
+				Clock.systemUTC());
 	}
 
 	@Bean

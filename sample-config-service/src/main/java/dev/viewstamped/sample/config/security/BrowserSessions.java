@@ -16,6 +16,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.sample.config.security.SignOuts.IsSignedOut;
 import dev.viewstamped.sample.config.security.SignOuts.SignOut;
+import dev.viewstamped.sample.config.store.FullState;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -60,17 +61,20 @@ class BrowserSessions implements LogoutHandler {
 
 	private final VrOperations operations;
 
+	private final FullState fullState;
+
 	private final GroupMonitor group;
 
 	private final Duration timeout;
 
 	private final Clock clock;
 
-	BrowserSessions(EncryptedCookies cookies, ConfiguredUsers users, VrOperations operations, GroupMonitor group,
-			Duration timeout, Clock clock) {
+	BrowserSessions(EncryptedCookies cookies, ConfiguredUsers users, VrOperations operations, FullState fullState,
+			GroupMonitor group, Duration timeout, Clock clock) {
 		this.cookies = cookies;
 		this.users = users;
 		this.operations = operations;
+		this.fullState = fullState;
 		this.group = group;
 		this.timeout = timeout;
 		this.clock = clock;
@@ -164,8 +168,8 @@ class BrowserSessions implements LogoutHandler {
 		this.cookies.delete(COOKIE, request, response);
 		this.cookies.read(COOKIE, request).ifPresent((session) -> {
 			try {
-				this.operations
-					.execute(new SignOut(session.getSubject(), startMillis(session), this.timeout.toSeconds()));
+				SignOut command = new SignOut(session.getSubject(), startMillis(session), this.timeout.toSeconds());
+				this.fullState.makeRoomFor(() -> this.operations.execute(command));
 			}
 			catch (VrException ex) {
 				logger.warn(session.getSubject()

@@ -5,6 +5,7 @@ import java.util.List;
 
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.sample.config.store.FullState;
 import jakarta.servlet.Filter;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -31,7 +32,7 @@ class OpenAccessConfiguration {
 
 	@Bean
 	SecurityFilterChain openAccess(Environment environment, VrProperties vr, Refusals refusals, VrOperations operations,
-			Permissions permissions) {
+			FullState fullState, Permissions permissions) {
 		List<Filter> filters = new ArrayList<>();
 		filters.add(new SecurityHeaders());
 		if (AccessMode.of(environment) == AccessMode.LOCAL) {
@@ -41,7 +42,7 @@ class OpenAccessConfiguration {
 		filters.add(new CrossSiteFilter(refusals));
 		filters.add(new AnonymousAuthenticationFilter("open-access", "anonymous",
 				AuthorityUtils.createAuthorityList(Role.OPERATOR_OF_ALL)));
-		filters.add(new OperatorAuditFilter(operations, permissions));
+		filters.add(new OperatorAuditFilter(operations, fullState, permissions));
 		return new DefaultSecurityFilterChain(AnyRequestMatcher.INSTANCE, filters);
 	}
 

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.sample.config.store.AuditLog.RecordAction;
+import dev.viewstamped.sample.config.store.FullState;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -28,9 +29,12 @@ class OperatorAuditFilter extends OncePerRequestFilter {
 
 	private final VrOperations operations;
 
+	private final FullState fullState;
+
 	private final Permissions permissions;
 
-	OperatorAuditFilter(VrOperations operations, Permissions permissions) {
+	OperatorAuditFilter(VrOperations operations, FullState fullState, Permissions permissions) {
+		this.fullState = fullState;
 		this.operations = operations;
 		this.permissions = permissions;
 	}
@@ -69,7 +73,7 @@ class OperatorAuditFilter extends OncePerRequestFilter {
 		String action = "Operator action" + ((user != null) ? " by " + user : "") + ": " + description;
 		this.logger.info(action);
 		CompletableFuture.completedFuture(new RecordAction(user, "operate", null, description))
-			.thenCompose(this.operations::submit)
+			.thenCompose((command) -> this.fullState.makeRoomForAsync(() -> this.operations.submit(command)))
 			.whenComplete((result, failure) -> {
 				if (failure != null) {
 					this.logger.warn(action + " may be missing from the audit log: " + failure.getMessage());

@@ -8,6 +8,7 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.sample.config.store.AuditLog;
 
 import org.springframework.stereotype.Component;
 
@@ -20,12 +21,16 @@ class SignOuts {
 
 	private final ReplicatedMap<String, Long> sessionStartMillis;
 
-	SignOuts(ReplicatedState state) {
+	private final AuditLog audit;
+
+	SignOuts(ReplicatedState state, AuditLog audit) {
+		this.audit = audit;
 		this.sessionStartMillis = state.map("sign-outs", String.class, Long.class);
 	}
 
 	@ReplicatedCommand("security.sign-out")
 	void signOut(SignOut command) {
+		this.audit.makeRoom();
 		long latest = Math.max(command.startMillis(), this.sessionStartMillis.getOrDefault(command.user(), 0L));
 		this.sessionStartMillis.put(command.user(), latest, Duration.ofSeconds(command.timeoutSeconds()));
 	}

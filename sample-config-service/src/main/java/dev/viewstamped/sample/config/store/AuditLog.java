@@ -1,5 +1,6 @@
 package dev.viewstamped.sample.config.store;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -43,6 +44,12 @@ public class AuditLog {
 	/** Limits the size of a page and the work of a query. */
 	private static final int MAX_SCANNED_BYTES = 2 * 1024 * 1024;
 
+	/**
+	 * Enough for a remembered idempotency key or a sign-out, and for errors of the
+	 * estimates.
+	 */
+	private static final int ROOM_BYTES = 1024;
+
 	private final ReplicatedMap<Long, AuditRecord> records;
 
 	private final ReplicatedValue<Extent> extent;
@@ -64,6 +71,7 @@ public class AuditLog {
 
 	@ReplicatedCommand("audit.record")
 	void record(RecordAction command) {
+		makeRoom();
 		append(command.author(), command.action(), command.application(), command.description(), List.of());
 	}
 
@@ -91,9 +99,25 @@ public class AuditLog {
 			this.completeFrom.set(added.revision());
 		}
 		Extent before = this.extent.get();
-		long limitBytes = FullState.isReported(this.context) ? Math.min(before.sizeBytes(), this.maxBytes)
-				: Math.max(sizeOf(added), this.maxBytes);
+		boolean full = FullState.isReported(this.context);
+		long limitBytes = full ? Math.min(before.sizeBytes(), this.maxBytes) : this.maxBytes;
+		// An action without changes leaves no other trace, so it never loses its own
+		// record
+		if (!full || changes.isEmpty()) {
+			limitBytes = Math.max(limitBytes, sizeOf(added));
+		}
 		this.extent.set(evict(new Extent(before.sizeBytes() + sizeOf(added), before.discardedThrough()), limitBytes));
+	}
+
+	/**
+	 * Discard a few of the oldest records if the {@linkplain FullState state is full}.
+	 * Call this in the handler of a small command that must succeed at the quota.
+	 */
+	public void makeRoom() {
+		if (FullState.isReported(this.context)) {
+			Extent before = this.extent.get();
+			this.extent.set(evict(before, Math.max(0, before.sizeBytes() - ROOM_BYTES)));
+		}
 	}
 
 	private Extent evict(Extent extent, long limitBytes) {
@@ -111,7 +135,8 @@ public class AuditLog {
 	}
 
 	static long sizeOf(AuditRecord record) {
-		long bytes = RECORD_BYTES + lengthOf(record.author()) + lengthOf(record.comment());
+		long bytes = RECORD_BYTES + lengthOf(record.author()) + lengthOf(record.application())
+				+ lengthOf(record.comment());
 		for (KeyChange change : record.changes()) {
 			bytes += CHANGE_BYTES + change.application().length() + change.profile().length() + change.key().length();
 		}
@@ -119,7 +144,7 @@ public class AuditLog {
 	}
 
 	private static int lengthOf(@Nullable String text) {
-		return (text != null) ? text.length() : 0;
+		return (text != null) ? text.getBytes(StandardCharsets.UTF_8).length : 0;
 	}
 
 	@Nullable AuditRecord get(long revision) {

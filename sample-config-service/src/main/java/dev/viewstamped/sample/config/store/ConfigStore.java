@@ -113,6 +113,9 @@ class ConfigStore {
 		if (!applied.isEmpty()) {
 			applied.forEach((change) -> this.revisions.put(EntryId.prefix(change.application(), change.profile()),
 					this.context.opNumber()));
+			if (applied.stream().allMatch((change) -> change.type() == KeyChange.Type.DELETED)) {
+				this.audit.makeRoom();
+			}
 			this.audit.append(command.author(), command.action(), null, command.comment(), applied);
 		}
 		return ChangeResult.applied(this.context.opNumber(), applied);

@@ -1,11 +1,14 @@
 package dev.viewstamped.sample.config.store;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 import dev.viewstamped.CallInterceptor;
 import dev.viewstamped.CallerContext;
 import dev.viewstamped.CommandRejectedException;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
 
@@ -36,10 +39,30 @@ public class FullState implements CallInterceptor {
 			return send.get();
 		}
 		catch (CommandRejectedException ex) {
-			if (ex.getReason() != CommandRejectedException.Reason.STATE_FULL) {
+			if (!isRefusalByQuota(ex)) {
 				throw ex;
 			}
+			return sendAgain(send);
 		}
+	}
+
+	/**
+	 * Submit a command, and submit it again if the quota refuses it.
+	 * @param submit submits the command, possibly on another thread the second time
+	 */
+	public <R> CompletableFuture<R> makeRoomForAsync(Supplier<CompletableFuture<R>> submit) {
+		return submit.get()
+			.exceptionallyCompose((failure) -> isRefusalByQuota(
+					(failure instanceof CompletionException) ? failure.getCause() : failure) ? sendAgain(submit)
+							: CompletableFuture.failedFuture(failure));
+	}
+
+	private static boolean isRefusalByQuota(@Nullable Throwable failure) {
+		return failure instanceof CommandRejectedException rejected
+				&& rejected.getReason() == CommandRejectedException.Reason.STATE_FULL;
+	}
+
+	private <R> R sendAgain(Supplier<R> send) {
 		this.retrying.set(true);
 		try {
 			return send.get();

@@ -25,7 +25,7 @@ class History {
 	/** Approximate size of a version, without its path and its texts. */
 	private static final int OVERHEAD_BYTES = 350;
 
-	/** Limits the work of one command after the bound has been lowered. */
+	/** Limits the additional work of one change after the bound has been lowered. */
 	private static final int MAX_EVICTIONS = 200;
 
 	private final ReplicatedMap<VersionKey, Replaced> versions;
@@ -56,9 +56,10 @@ class History {
 	 * @param previous the entry before the change, or {@code null} if it did not exist
 	 */
 	void record(String path, @Nullable ConfigEntry previous, Version current) {
+		long bytesBefore = this.sizeBytes.get();
 		Version deletion = this.deletions.get(path);
 		if (deletion != null) {
-			this.deletions.remove(path);
+			removeDeletion(path, deletion);
 			add(path, deletion, current.revision());
 		}
 		if (previous != null) {
@@ -66,10 +67,12 @@ class History {
 		}
 		if (current.content() == null) {
 			this.deletions.put(path, current);
+			this.sizeBytes.set(this.sizeBytes.get() + sizeOf(path, current));
 		}
 		if (deletion != null || previous != null) {
 			trim(path, this.maxVersions);
-			evict();
+			evict(Math.max(this.maxBytes, bytesBefore), Long.MAX_VALUE);
+			evict(this.maxBytes, MAX_EVICTIONS);
 		}
 	}
 
@@ -79,11 +82,11 @@ class History {
 		this.sizeBytes.set(this.sizeBytes.get() + sizeOf(path, version));
 	}
 
-	private void evict() {
-		if (this.sizeBytes.get() > this.maxBytes) {
+	private void evict(long limitBytes, long maxEvictions) {
+		if (this.sizeBytes.get() > limitBytes) {
 			this.ages.keys()
-				.limit(MAX_EVICTIONS)
-				.takeWhile((age) -> this.sizeBytes.get() > this.maxBytes)
+				.limit(maxEvictions)
+				.takeWhile((age) -> this.sizeBytes.get() > limitBytes)
 				.forEach((age) -> remove(new VersionKey(age.path(), age.revision())));
 		}
 	}
@@ -119,10 +122,15 @@ class History {
 		this.versions.remove(key);
 		this.ages.remove(new Age(replaced.replacedAt(), key.path(), key.revision()));
 		this.sizeBytes.set(this.sizeBytes.get() - sizeOf(key.path(), replaced.version()));
-		if (this.deletions.containsKey(key.path())
-				&& this.versions.startingWith(key.path()).keys().findAny().isEmpty()) {
-			this.deletions.remove(key.path());
+		Version deletion = this.deletions.get(key.path());
+		if (deletion != null && this.versions.startingWith(key.path()).keys().findAny().isEmpty()) {
+			removeDeletion(key.path(), deletion);
 		}
+	}
+
+	private void removeDeletion(String path, Version deletion) {
+		this.deletions.remove(path);
+		this.sizeBytes.set(this.sizeBytes.get() - sizeOf(path, deletion));
 	}
 
 	private static long sizeOf(String path, Version version) {

@@ -99,8 +99,11 @@ class HistoryControllerTests {
 		put("b", "1");
 		this.http.delete(this.source + "/a");
 		this.http.delete(this.source + "/b");
-		String cursor = Http.json(this.http.get("/api/v1/deleted/" + this.application + "/prod?size=1")).get("nextCursor").stringValue();
-		assertThat(Http.json(this.http.get("/api/v1/deleted/z" + this.application + "/prod?cursor=" + cursor)).findValues("key")).isEmpty();
+		String cursor = Http.json(this.http.get("/api/v1/deleted/" + this.application + "/prod?size=1"))
+			.get("nextCursor")
+			.stringValue();
+		assertThat(Http.json(this.http.get("/api/v1/deleted/z" + this.application + "/prod?cursor=" + cursor))
+			.findValues("key")).isEmpty();
 	}
 
 	@Test

@@ -2,9 +2,15 @@ package dev.viewstamped.sample.config.store;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.viewstamped.sample.config.ConfigServiceApplication;
 import dev.viewstamped.sample.config.Http;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,6 +18,8 @@ import tools.jackson.databind.JsonNode;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,21 +44,97 @@ class FullStateTests {
 	void spaceCanBeFreedAtAndBeyondTheQuota() {
 		try (ConfigurableApplicationContext context = start("400KB")) {
 			Http http = http(context);
+			largeValuesAndCommentsDoNotExceedTheBoundOfTheHistory(http);
 			historyAndAuditLogStayWithinTheirBounds(http);
+			assertThat(change(http, "tiny", 40, "'value':''").statusCode()).isEqualTo(200);
 			int count = fill(http);
 			pruningFreesSpace(http);
 			fill(http);
 			deletingFreesSpace(http, count);
 			fill(http);
 		}
-		try (ConfigurableApplicationContext context = start("50KB")) {
-			Http http = http(context);
+		try (ConfigurableApplicationContext context = start("50KB",
+				"--config.security.users.admin.password={noop}password",
+				"--config.security.users.admin.roles=operator:*", "--management.endpoint.vr.access=unrestricted")) {
+			Http http = http(context, "Authorization",
+					"Basic " + HttpHeaders.encodeBasicAuth("admin", "password", null));
 			fill(http);
+			smallEntriesCanBeDeletedWithIdempotencyKeys(http);
+			actionsAreStillAudited(http);
+			signOutStillEndsTheSession(http(context));
 			for (String key : Http.json(http.get("/api/v1/configs/shop/prod")).get("entries").propertyNames()) {
 				assertThat(http.delete(SOURCE + key).statusCode()).isEqualTo(204);
 			}
 			assertThat(http.put(SOURCE + "new", "1").statusCode()).isEqualTo(201);
 		}
+	}
+
+	private void largeValuesAndCommentsDoNotExceedTheBoundOfTheHistory(Http http) {
+		String large = "x".repeat(110_000);
+		change(http, "small", 240, "'value':''");
+		change(http, "small", 240, "'value':''");
+		http.put(SOURCE + "large", large);
+		assertThat(http.put(SOURCE + "large", "").statusCode()).isEqualTo(200);
+		assertThat(versions(http, "large")).isEqualTo(1);
+		http.delete("/api/v1/history?retain=0");
+		assertThat(http
+			.postJson("/api/v1/changes",
+					"{'comment':'" + large
+							+ "','changes':[{'application':'shop','profile':'prod','key':'large','delete':true}]}")
+			.statusCode()).isEqualTo(200);
+		assertThat(versions(http, "large")).isZero();
+		change(http, "small", 240, "'delete':true");
+		http.delete("/api/v1/history?retain=0");
+	}
+
+	private void smallEntriesCanBeDeletedWithIdempotencyKeys(Http http) {
+		for (int i = 0; i < 20; i++) {
+			assertThat(
+					http.delete(SOURCE + "tiny" + i + "?comment=" + "c".repeat(25 * i), "Idempotency-Key", "tiny" + i)
+						.statusCode())
+				.isEqualTo(204);
+		}
+		assertThat(change(http, "tiny", 22, "'delete':true").statusCode()).isEqualTo(200);
+	}
+
+	private void actionsAreStillAudited(Http http) {
+		assertThat(http.send("POST", "/actuator/vr/backup", null).statusCode()).isEqualTo(200);
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(60))
+			.until(() -> http.get("/api/v1/audit?size=1").body().contains("POST /actuator/vr/backup"));
+		long revision = Http.json(http.get(SOURCE + "tiny39")).get("revision").longValue();
+		assertThat(http.send("POST", SOURCE + "tiny39/history/" + revision + "/reveal", null).statusCode())
+			.isEqualTo(200);
+		assertThat(Http.json(http.get("/api/v1/audit?size=1")).findValuesAsString("action")).containsExactly("reveal");
+	}
+
+	private void signOutStillEndsTheSession(Http browser) {
+		HttpResponse<String> page = browser.get("/login");
+		String form = page.body().replaceAll("(?s).*name=\"_csrf\" value=\"(.*?)\".*", "_csrf=$1");
+		String type = MediaType.APPLICATION_FORM_URLENCODED_VALUE;
+		String token = cookie(page, "XSRF-TOKEN");
+		String session = cookie(browser.send("POST", "/login", form + "&username=admin&password=password",
+				"Content-Type", type, "Cookie", token), "config-session");
+		assertThat(browser.get("/api/v1/session", "Cookie", session).statusCode()).isEqualTo(200);
+		assertThat(browser.send("POST", "/logout", form, "Content-Type", type, "Cookie", token + "; " + session)
+			.statusCode()).isEqualTo(302);
+		assertThat(browser.get("/api/v1/session", "Cookie", session).statusCode()).isEqualTo(401);
+	}
+
+	private static String cookie(HttpResponse<?> response, String name) {
+		return response.headers()
+			.allValues("Set-Cookie")
+			.stream()
+			.filter((cookie) -> cookie.startsWith(name + "="))
+			.findFirst()
+			.orElseThrow()
+			.split(";")[0];
+	}
+
+	private static HttpResponse<String> change(Http http, String prefix, int count, String change) {
+		return http.postJson("/api/v1/changes", IntStream.range(0, count)
+			.mapToObj((i) -> "{'application':'shop','profile':'prod','key':'%s%s',%s}".formatted(prefix, i, change))
+			.collect(Collectors.joining(",", "{'changes':[", "]}")));
 	}
 
 	private void historyAndAuditLogStayWithinTheirBounds(Http http) {
@@ -101,15 +185,27 @@ class FullStateTests {
 		return Http.json(http.get(SOURCE + key + "/history")).get("versions").size();
 	}
 
-	private ConfigurableApplicationContext start(String quota) {
-		return SpringApplication.run(ConfigServiceApplication.class, "--server.port=0", "--vr.embedded.replicas=0",
-				"--vr.storage.mode=durable", "--vr.storage.directory=" + this.directory,
-				"--vr.timing.request-timeout=60s", "--vr.limits.state-size=" + quota, "--config.history.max-size=100KB",
-				"--config.audit.max-size=40KB");
+	private ConfigurableApplicationContext start(String quota, String... arguments) {
+		return SpringApplication.run(ConfigServiceApplication.class,
+				Stream
+					.concat(Stream.of(arguments),
+							Stream.of("--server.port=0", "--vr.embedded.replicas=0", "--vr.storage.mode=durable",
+									"--vr.storage.directory=" + this.directory, "--vr.timing.request-timeout=60s",
+									"--vr.limits.state-size=" + quota, "--config.history.max-size=100KB",
+									"--config.audit.max-size=40KB", "--vr.idempotency.max-size=100KB"))
+					.toArray(String[]::new));
 	}
 
-	private static Http http(ConfigurableApplicationContext context) {
-		return new Http("http://localhost:" + context.getEnvironment().getRequiredProperty("local.server.port"));
+	private static Http http(ConfigurableApplicationContext context, String... always) {
+		return new Http("http://localhost:" + context.getEnvironment().getRequiredProperty("local.server.port")) {
+
+			@Override
+			public HttpResponse<String> send(String method, String path, @Nullable String body, String... headers) {
+				return super.send(method, path, body,
+						Stream.of(always, headers).flatMap(Stream::of).toArray(String[]::new));
+			}
+
+		};
 	}
 
 }
