@@ -134,7 +134,7 @@ class DurableGroupTests {
 				assertThat(condition.code()).isEqualTo(Code.STATE_LOST);
 				assertThat(ConditionMessages.of(condition)).contains(directory)
 					.contains("journal-1 is damaged")
-					.contains("remove vr.storage.directory");
+					.contains("move vr.storage.directory away");
 			});
 		}
 	}
@@ -165,7 +165,7 @@ class DurableGroupTests {
 		assertThat(alone.report().condition()).isNotNull().satisfies((condition) -> {
 			assertThat(condition.code()).isEqualTo(Code.STATE_LOST);
 			assertThat(ConditionMessages.of(condition)).contains("/data/0: journal-1 is damaged")
-				.contains("remove vr.storage.directory");
+				.contains("move vr.storage.directory away");
 		});
 	}
 
