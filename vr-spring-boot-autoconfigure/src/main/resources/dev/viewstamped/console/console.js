@@ -60,12 +60,18 @@ function openPage({ path: [name = 'overview', ...path], query, signal }) {
 			}
 		}
 	};
+	// Several feeds report in one task
+	let redrawing;
+	const redrawOnce = () => redrawing ??= Promise.resolve().then(() => {
+		redrawing = undefined;
+		redraw();
+	});
 	const poll = (source, { intervalMillis = 2000, query: parameters } = {}) => new Feed({
 		load: (typeof source === 'string') ? () => read(source, { query: parameters, signal }) : source,
-		intervalMillis, signal, onupdate: redraw,
+		intervalMillis, signal, onupdate: redrawOnce,
 	});
 	currentPage = page;
-	build = page.open({ path, query, signal, poll, redraw, followStatus: () => onStatus(redraw, signal) });
+	build = page.open({ path, query, signal, poll, redraw, followStatus: () => onStatus(redrawOnce, signal) });
 	redraw();
 	drawFrame();
 }

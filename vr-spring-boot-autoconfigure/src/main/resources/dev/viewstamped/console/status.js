@@ -8,7 +8,7 @@ const listeners = new Set();
 let connected = false;
 
 export const status = new Feed({
-	intervalMillis: 500,
+	intervalMillis: 1000,
 	refusals: [401, 403],
 	async load() {
 		if (!connected) {
