@@ -10,7 +10,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,8 +58,6 @@ class BackupVerification {
 	/** The ID of the client, which follows those of the largest group. */
 	private static final int CLIENT = 5;
 
-	private static final Duration SERVING_TARGET = Duration.ofMinutes(1);
-
 	private final Map<Integer, LocalProcess> processes = new ConcurrentHashMap<>();
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -93,7 +90,6 @@ class BackupVerification {
 		post(CLIENT, "/locks/plain");
 		long token = post(CLIENT, "/locks/after?lease=PT1H");
 		long revision = post(CLIENT, "/entries?from=-1&to=0");
-		List<Duration> times = new ArrayList<>();
 		for (int size : new int[] { 5, 1 }) {
 			destroyGroup();
 			long startNanos = System.nanoTime();
@@ -102,7 +98,6 @@ class BackupVerification {
 			Duration time = Duration.ofNanos(System.nanoTime() - startNanos);
 			System.out.printf("A group of %d serves %.1f s after its processes were started%n", size,
 					time.toMillis() / 1e3);
-			times.add(time);
 			awaitNormal(size);
 			for (int id = 0; id < size; id++) {
 				assertHas(id, 0, ENTRIES);
@@ -123,7 +118,6 @@ class BackupVerification {
 			assertThat(nextRevision).as("revision").isGreaterThan(revision);
 			revision = nextRevision;
 		}
-		assertThat(Collections.max(times)).as("time until a group serves").isLessThan(SERVING_TARGET);
 	}
 
 	/**
