@@ -28,6 +28,9 @@ class ConfiguredUsers {
 	private static final Pattern PASSWORD = Pattern
 		.compile("\\{bcrypt}\\$2[aby]\\$(0[4-9]|1\\d)\\$[./A-Za-z0-9]{53}|\\{noop}.+");
 
+	/** Spring Boot binds a placeholder that it cannot resolve as literal text. */
+	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]+}");
+
 	private static final Log logger = LogFactory.getLog(ConfiguredUsers.class);
 
 	private final Map<String, AccessProperties.User> users;
@@ -39,6 +42,10 @@ class ConfiguredUsers {
 
 	private static void check(String name, AccessProperties.User user) {
 		String prefix = "config.security.users." + name;
+		if (PLACEHOLDER.matcher(user.password()).find()) {
+			throw new FailureAnalyzedException("'" + prefix + ".password' has a placeholder that was not resolved.",
+					"Set the environment variable or property that it names.");
+		}
 		if (!PASSWORD.matcher(user.password()).matches()) {
 			throw new FailureAnalyzedException("'" + prefix + ".password' is missing or has no valid format.",
 					"Set it to {bcrypt} followed by a hash with a cost of 4 to 19, or to {noop} followed by the password. In YAML, put the value in quotes.");

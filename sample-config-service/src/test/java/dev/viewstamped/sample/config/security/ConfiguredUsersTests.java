@@ -26,7 +26,7 @@ import static org.mockito.Mockito.mock;
 class ConfiguredUsersTests {
 
 	@ParameterizedTest
-	@ValueSource(strings = { "", "hunter2", "{noop}", "{bcrypt}hunter2", "{MD5}hunter2" })
+	@ValueSource(strings = { "", "hunter2", "{noop}", "{bcrypt}hunter2", "{MD5}hunter2", "{noop}${NO_SUCH_VARIABLE}" })
 	void badPasswordFailsWithoutBeingQuoted(String password) {
 		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> users(password, List.of("reader:*")))
 			.satisfies(

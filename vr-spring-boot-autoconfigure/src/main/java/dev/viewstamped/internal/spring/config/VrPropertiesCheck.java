@@ -53,6 +53,9 @@ public final class VrPropertiesCheck {
 
 	private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._~-]+)+");
 
+	/** Spring Boot binds a placeholder that it cannot resolve as literal text. */
+	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]+}");
+
 	private static final String DURATION_ACTION = "Use a positive duration such as '100ms' or '5s'.";
 
 	private static final String NUMBER_ACTION = "Use a number in this range, or remove the property to use its default.";
@@ -246,6 +249,10 @@ public final class VrPropertiesCheck {
 		if (secret != null && secret.isBlank()) {
 			throw StartupException.ofProperty(property, "", "the secret is empty",
 					"Set the same secret on " + where + ", or remove the property " + unless + ".");
+		}
+		if (secret != null && PLACEHOLDER.matcher(secret).matches()) {
+			throw StartupException.ofProperty(property, secret, "the placeholder was not resolved",
+					"Set the environment variable or property that it names.");
 		}
 	}
 

@@ -75,6 +75,15 @@ class VrPropertiesCheckTests {
 					"Property 'vr.address' has the value 'here:0': the port is not between 1 and 65535"));
 	}
 
+	@Test
+	void secretThatIsAnUnresolvedPlaceholderIsRejected() {
+		for (String property : List.of("vr.transport.secret", "vr.client.secret")) {
+			assertStartupFails(
+					"Property '" + property + "' has the value '${NO_SUCH_VARIABLE}': the placeholder was not resolved",
+					"Set the environment variable or property that it names.", property + "=${NO_SUCH_VARIABLE}");
+		}
+	}
+
 	private WebApplicationContextRunner run(String... properties) {
 		List<String> all = new ArrayList<>(Arrays.asList(properties));
 		all.add("vr.join=a:1,b:2");
