@@ -9,6 +9,7 @@ const VOTING = ['normal', 'view-change', 'transitioning'];
 const STATES = {
 	primary: { label: 'Primary', tone: 'info' },
 	backup: { label: 'Backup', tone: 'ok' },
+	member: { label: 'Member', tone: 'ok' },
 	standby: { label: 'Standby' },
 	'view-change': { label: 'View change', tone: 'warn' },
 	recovering: { label: 'Recovering', tone: 'warn' },
@@ -41,7 +42,8 @@ function describe(node, member, standby) {
 	const peer = node.peers?.find((it) => it.memberId === member.memberId) ?? {};
 	const { status = 'normal', build } = self ? node : peer;
 	const reachable = self || Boolean(peer.reachable && peer.connected);
-	const role = (member.memberId === node.primary?.memberId) ? 'primary' : 'backup';
+	// A retired replica does not learn which member is the primary
+	const role = (node.status === 'retired') ? 'member' : (member.memberId === node.primary?.memberId) ? 'primary' : 'backup';
 	const state = !reachable ? 'unreachable' : standby ? 'standby' : (status === 'normal') ? role : status;
 	return {
 		...peer, ...member, self, standby, build, reachable, state,

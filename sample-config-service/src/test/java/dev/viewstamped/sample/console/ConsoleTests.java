@@ -168,6 +168,8 @@ class ConsoleTests {
 			.until(() -> browser.script("return document.activeElement.closest('main') !== null"),
 					Boolean.TRUE::equals);
 		browser.checkAccessibility("members");
+		open(browser, 2, "overview", "Retired: this replica has left the group");
+		assertThat(browser.text(".picture")).doesNotContain("Backup");
 	}
 
 	@Test

@@ -50,7 +50,7 @@ function mapTable(caption, rows, withActions) {
 function drop(map) {
 	confirmAndPerform({
 		title: `Drop ${map.name}?`, confirm: 'Drop', danger: true, typeToConfirm: map.name, action: () => write('DELETE', itemPath('maps', map.name)),
-		body: `This removes ${formatCount(map.entries, 'entry', 'entries')} with their indexes, and cannot be undone. Do not drop a map during a deployment.`,
+		body: `This removes ${formatCount(map.entries, 'entry', 'entries')} and the map's indexes, and cannot be undone. Do not drop a map during a deployment.`,
 	});
 }
 

@@ -62,7 +62,8 @@ export function joinInstructions(node) {
 	const quoted = /^[\w.,:/-]+$/.test(join) ? join : `'${join.replaceAll('\'', '\'\\\'\'')}'`;
 	return [
 		el('p', 'To get a standby, start your application with ', el('code', 'vr.join'), ' instead of ', el('code', 'vr.members'),
-			`. It needs the same group name and secret${(node.storage === 'durable') ? ', and an empty storage directory' : ''}.`),
+			`. It needs the same group name and secret${(node.storage === 'durable') ? ', and an empty storage directory' : ''}.`,
+			host === 'localhost' && [' If you set ', el('code', 'management.server.port'), ', it needs a free one too.']),
 		codeBlock(`java -jar app.jar --server.port=${port} \\\n  --vr.address=${host}:${port} \\\n  --vr.join=${quoted}`),
 	];
 }

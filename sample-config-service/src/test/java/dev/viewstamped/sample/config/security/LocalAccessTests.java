@@ -83,6 +83,12 @@ class LocalAccessTests {
 	}
 
 	@Test
+	void rootDoesNotLinkToConsoleOnAnotherPort() {
+		assertThat(this.http.get("/").body()).doesNotContain("href=\"vr-console/\"")
+			.contains("<code>/vr-console/</code> on the Actuator's port");
+	}
+
+	@Test
 	void foreignHostIsRefused() throws IOException {
 		Map<String, Integer> ports = Map.of("/api/v1/configs", this.port, "/api/v1/watch", this.port, "/v3/api-docs",
 				this.port, "/actuator/vr", this.managementPort, "/vr-console/", this.managementPort);
