@@ -93,7 +93,7 @@ function drawFrame() {
 		health && health.tone === 'danger' && currentPage?.open !== overview && banner('danger', el('strong', `${health.sentence}. `), health.explanation),
 		settings.notice && el('p.notice', icon('info'), settings.notice));
 	const message = health ? [health.sentence, node.primary && `member ${node.primary.memberId} is the primary`].filter(Boolean).join('; ')
-		: 'The replica does not answer';
+		: [401, 403].includes(status.error?.status) ? 'You no longer have access' : 'The replica does not answer';
 	if (announced && message !== announced) {
 		announce(message);
 	}
