@@ -100,8 +100,8 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- Most of the time is spent on the first start of a process -->
-					<forkCount>1</forkCount>
+					<!-- The browser tests often wait, but each further process pays for a first start -->
+					<forkCount>2</forkCount>
 				</configuration>
 				<executions>
 					<execution>
