@@ -107,7 +107,7 @@ class MutationTests {
 					"EXACTLY-ONCE"),
 			Mutation.of("loses replies of a large window",
 					NaiveRule.replace("while (reply.requestNumber() - this.low > this.replies.length) { grow(); }", ""),
-					"EXACTLY-ONCE"),
+					"EXACTLY-ONCE", "SAME-CLIENT-TABLE"),
 			Mutation.of("uses the time of its own clock", NaiveRule
 				.replace(
 						"Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos())",
