@@ -165,7 +165,7 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 		}
 		if (in.read() >= 0) {
 			throw new InvalidBackupException(("The file has more data after the end of the backup, which is %s bytes "
-					+ "long. Something was appended to it. Use another copy")
+					+ "long. Something was appended to it. Use another file")
 				.formatted(sizeBytes(header)));
 		}
 		return header;
@@ -247,18 +247,18 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 	}
 
 	private static InvalidBackupException endsInHeader() {
-		return new InvalidBackupException("The backup is incomplete: it ends within its header. Use another copy");
+		return new InvalidBackupException("The backup is incomplete: it ends within its header. Use another file");
 	}
 
 	private static InvalidBackupException incomplete(BackupHeader header, long missingBytes) {
 		long size = sizeBytes(header);
 		return new InvalidBackupException(
-				"The backup is incomplete: it has %s of %s bytes. A download or copy was cut short. Use another copy"
+				"The backup is incomplete: it has %s of %s bytes. Its transfer was cut short. Use another file"
 					.formatted(size - missingBytes, size));
 	}
 
 	private static InvalidBackupException damaged(String reason) {
-		return new InvalidBackupException("The backup is damaged: " + reason + ". Use another copy");
+		return new InvalidBackupException("The backup is damaged: " + reason + ". Use another file");
 	}
 
 	/**
