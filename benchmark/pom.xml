@@ -20,6 +20,7 @@
 		<module>jgroups-raft</module>
 		<module>aeron</module>
 		<module>ratis</module>
+		<module>etcd</module>
 		<module>locks</module>
 		<module>micro</module>
 		<module>run</module>

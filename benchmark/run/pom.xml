@@ -13,14 +13,18 @@
 	<name>Viewstamped Replication for Spring Boot: benchmark, run</name>
 
 	<properties>
-		<bench.rows>floor,echo,rest-empty,rest,in-process,client,sofajraft,jgroups-raft,aeron,ratis</bench.rows>
-		<bench.clients>1,16,64,256,1024</bench.clients>
+		<bench.rows>memory,features,values,durable,order-cost</bench.rows>
+		<bench.clients>1,64,256</bench.clients>
+		<bench.turns>5</bench.turns>
 		<bench.rounds>3</bench.rounds>
-		<bench.seconds>10</bench.seconds>
-		<bench.warmup>12</bench.warmup>
-		<bench.burnin>60</bench.burnin>
+		<bench.seconds>2</bench.seconds>
+		<bench.warmup>1</bench.warmup>
+		<bench.burnin>40</bench.burnin>
+		<bench.max-burnin>48</bench.max-burnin>
 		<bench.port>21000</bench.port>
 		<bench.flags/>
+		<bench.redraw/>
+		<bench.publish>false</bench.publish>
 		<bench.skip>false</bench.skip>
 	</properties>
 
@@ -28,6 +32,23 @@
 		<dependency>
 			<groupId>dev.viewstamped.benchmark</groupId>
 			<artifactId>vr-benchmark-load</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.jfree</groupId>
+			<artifactId>jfreechart</artifactId>
+			<version>1.5.6</version>
+		</dependency>
+		<dependency>
+			<groupId>org.apache.xmlgraphics</groupId>
+			<artifactId>batik-svggen</artifactId>
+			<version>1.19</version>
+			<exclusions>
+				<exclusion>
+					<!-- Part of the JDK. -->
+					<groupId>xml-apis</groupId>
+					<artifactId>xml-apis</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 	</dependencies>
 
@@ -47,7 +68,9 @@
 						<configuration>
 							<skip>${bench.skip}</skip>
 							<executable>${java.home}/bin/java</executable>
+							<workingDirectory>${project.basedir}/../..</workingDirectory>
 							<arguments>
+								<argument>-Djava.awt.headless=true</argument>
 								<argument>-Dbench.rows=${bench.rows}</argument>
 								<argument>-Dbench.clients=${bench.clients}</argument>
 								<argument>-Dbench.rounds=${bench.rounds}</argument>
@@ -56,6 +79,10 @@
 								<argument>-Dbench.burnin=${bench.burnin}</argument>
 								<argument>-Dbench.port=${bench.port}</argument>
 								<argument>-Dbench.flags=${bench.flags}</argument>
+								<argument>-Dbench.turns=${bench.turns}</argument>
+								<argument>-Dbench.max-burnin=${bench.max-burnin}</argument>
+								<argument>-Dbench.redraw=${bench.redraw}</argument>
+								<argument>-Dbench.publish=${bench.publish}</argument>
 								<argument>-Dbench.systems=${project.basedir}/..</argument>
 								<argument>-Dbench.output=${project.build.directory}</argument>
 								<argument>-classpath</argument>

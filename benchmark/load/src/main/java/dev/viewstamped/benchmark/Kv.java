@@ -34,6 +34,16 @@ public interface Kv extends AutoCloseable {
 		throw new UnsupportedOperationException("The benchmark does not measure reads for this system");
 	}
 
+	/**
+	 * Return whether this instance stays open for later loads, which then continue with
+	 * the same connections and keys. It must serve any number of lanes, and do no work
+	 * between loads.
+	 * @return {@code false} to be closed after one load
+	 */
+	default boolean isReusable() {
+		return false;
+	}
+
 	@Override
 	default void close() throws IOException {
 	}

@@ -4,15 +4,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /**
  * A closed-loop client. It owns its keys, so each reply must equal the number of its
  * earlier puts of that key.
  */
 final class Lane {
-
-	private static final int KEYS = 16;
 
 	/** Marks a key whose last put may or may not have taken effect. */
 	private static final long UNKNOWN = -1;
@@ -21,32 +18,18 @@ final class Lane {
 
 	private final Load load;
 
-	private final int number;
+	private final Keys keys;
 
-	private final Operation[] operations = new Operation[KEYS];
+	private final long[] expected;
 
-	private final long[] expected = new long[KEYS];
-
-	private int index;
+	private Operation operation;
 
 	private long sentNanos;
 
-	Lane(Load load, String run, int number, String value) {
+	Lane(Load load, Keys keys) {
 		this.load = load;
-		this.number = number;
-		for (int i = 0; i < KEYS; i++) {
-			this.operations[i] = Operation.of(run, number, i, value);
-		}
-	}
-
-	/**
-	 * Put each key once.
-	 */
-	void seed(Function<Operation, CompletableFuture<Long>> put) {
-		for (int i = 0; i < KEYS; i++) {
-			put.apply(this.operations[i]).join();
-			this.expected[i] = 1;
-		}
+		this.keys = keys;
+		this.expected = keys.puts();
 	}
 
 	/**
@@ -60,8 +43,8 @@ final class Lane {
 
 	private void operate() {
 		while (!this.load.isStopping()) {
-			this.index = (this.index + 1) % KEYS;
-			CompletableFuture<Long> reply = this.load.call(this.operations[this.index]);
+			this.operation = this.keys.next();
+			CompletableFuture<Long> reply = this.load.call(this.operation);
 			if (!reply.isDone()) {
 				reply.whenComplete(this::resume);
 				return;
@@ -81,16 +64,17 @@ final class Lane {
 	}
 
 	private boolean done(Long version, Throwable failure) {
+		int index = this.operation.index();
 		if (version == null) {
-			this.expected[this.index] = this.load.reads() ? this.expected[this.index] : UNKNOWN;
+			this.expected[index] = this.load.reads() ? this.expected[index] : UNKNOWN;
 			this.load.failed((failure instanceof CompletionException) ? failure.getCause() : failure);
 			PAUSE.execute(this::run);
 			return false;
 		}
-		long wanted = this.expected[this.index];
+		long wanted = this.expected[index];
 		long nowNanos = System.nanoTime();
-		this.load.acknowledged(this.number, this.sentNanos, nowNanos, wanted == UNKNOWN || wanted == version);
-		this.expected[this.index] = this.load.reads() ? wanted : version + 1;
+		this.load.acknowledged(this.operation.lane(), this.sentNanos, nowNanos, wanted == UNKNOWN || wanted == version);
+		this.expected[index] = this.load.reads() ? wanted : version + 1;
 		// The next operation follows immediately
 		this.sentNanos = nowNanos;
 		return true;

@@ -8,16 +8,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.IntStream;
 
 /**
  * A closed-loop load with several lanes, and its measurements.
  */
 final class Load {
-
-	private static final long READY_NANOS = TimeUnit.SECONDS.toNanos(180);
-
-	private static final long REPLICATION_MILLIS = 1000;
 
 	private final Kv kv;
 
@@ -37,13 +32,10 @@ final class Load {
 
 	private volatile boolean stopping;
 
-	Load(Kv kv, LoadSpec spec) {
-		this.kv = kv;
+	Load(Workload workload, LoadSpec spec) throws Exception {
+		this.kv = workload.kv();
 		this.spec = spec;
-		String value = "v".repeat(spec.valueBytes());
-		this.lanes = IntStream.range(spec.firstLane(), spec.firstLane() + spec.lanes())
-			.mapToObj((number) -> new Lane(this, spec.run(), number, value))
-			.toList();
+		this.lanes = workload.prepare(spec).stream().map((keys) -> new Lane(this, keys)).toList();
 		this.running = new CountDownLatch(spec.lanes());
 	}
 
@@ -51,12 +43,7 @@ final class Load {
 	 * Run the load.
 	 * @param measuring called when the measurement starts
 	 */
-	LoadResult run(Runnable measuring) throws Exception {
-		awaitReady();
-		if (this.spec.reads()) {
-			this.lanes.forEach((lane) -> lane.seed(this.kv::put));
-			Thread.sleep(REPLICATION_MILLIS);
-		}
+	LoadResult run(Runnable measuring) throws InterruptedException {
 		ExecutorService starters = Executors.newCachedThreadPool();
 		this.lanes.forEach((lane) -> starters.execute(lane::run));
 		Thread.sleep(1000L * this.spec.warmupSeconds());
@@ -82,26 +69,6 @@ final class Load {
 		return new LoadResult(acknowledgements.latency(), acknowledgements.elapsedSeconds(), replicaCpu, loadCpu,
 				this.errors.sum(), this.violations.sum(), drained, acknowledgements.perSecond(),
 				acknowledgements.gap());
-	}
-
-	private void awaitReady() throws Exception {
-		Operation probe = Operation.of(this.spec.run(), 0xFFFF, this.spec.firstLane(),
-				"v".repeat(this.spec.valueBytes()));
-		long deadline = System.nanoTime() + READY_NANOS;
-		while (true) {
-			try {
-				this.kv.connect();
-				this.kv.put(new Operation(0, 0, probe.key(), probe.value(), probe.keyBytes(), probe.valueBytes()))
-					.get(5, TimeUnit.SECONDS);
-				return;
-			}
-			catch (Exception ex) {
-				if (System.nanoTime() > deadline) {
-					throw ex;
-				}
-				Thread.sleep(300);
-			}
-		}
 	}
 
 	boolean reads() {

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -24,6 +26,8 @@ public final class LoadAgent {
 	private final Supplier<String> role;
 
 	private final PrintStream out;
+
+	private final Map<String, Workload> reusable = new HashMap<>();
 
 	/**
 	 * Create an agent.
@@ -68,13 +72,30 @@ public final class LoadAgent {
 	}
 
 	private void load(LoadSpec spec) {
-		try (Kv kv = this.kvs.create(spec.kv(), spec.lanes())) {
-			LoadResult result = new Load(kv, spec).run(() -> emit("measuring"));
-			emit("result " + result.format());
+		try {
+			emit("result " + measure(spec).format());
 		}
 		catch (Exception ex) {
 			ex.printStackTrace();
 			emit("failed " + ex);
+		}
+	}
+
+	private LoadResult measure(LoadSpec spec) throws Exception {
+		Workload workload = this.reusable.remove(spec.workload());
+		if (workload == null) {
+			workload = new Workload(this.kvs.create(spec.kv(), spec.lanes()), spec);
+		}
+		try {
+			return new Load(workload, spec).run(() -> emit("measuring"));
+		}
+		finally {
+			if (workload.kv().isReusable()) {
+				this.reusable.put(spec.workload(), workload);
+			}
+			else {
+				workload.kv().close();
+			}
 		}
 	}
 

@@ -1,6 +1,7 @@
 package dev.viewstamped.benchmark;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
 /**
  * An operation of a lane, which always uses the same value with one of its own keys. The
@@ -21,9 +22,17 @@ public record Operation(int lane, int index, String key, String value, byte[] ke
 	public static final int KEY_BYTES = 16;
 
 	static Operation of(String run, int lane, int index, String value) {
-		String key = "%s%04x%04x".formatted(run, lane, index);
+		String key = run + HexFormat.of().toHexDigits(lane << Short.SIZE | index);
 		return new Operation(lane, index, key, value, key.getBytes(StandardCharsets.ISO_8859_1),
 				value.getBytes(StandardCharsets.ISO_8859_1));
+	}
+
+	/**
+	 * Return the same operation on another key.
+	 */
+	Operation withKey(int otherIndex, String otherKey) {
+		return new Operation(this.lane, otherIndex, otherKey, this.value,
+				otherKey.getBytes(StandardCharsets.ISO_8859_1), this.valueBytes);
 	}
 
 	/**

@@ -10,6 +10,12 @@ import java.util.stream.IntStream;
  */
 public final class Settings {
 
+	/**
+	 * The number of connections over which the client of another system spreads its
+	 * lanes.
+	 */
+	public static final int CONNECTIONS = 4;
+
 	private Settings() {
 	}
 
@@ -54,15 +60,6 @@ public final class Settings {
 	 */
 	public static Path data() {
 		return Path.of(System.getProperty("bench.data", "data")).toAbsolutePath();
-	}
-
-	/**
-	 * Return the number of connections to open when lanes share connections.
-	 * @param lanes the number of lanes
-	 * @return the number of connections
-	 */
-	public static int connections(int lanes) {
-		return Math.min(lanes, 4);
 	}
 
 }

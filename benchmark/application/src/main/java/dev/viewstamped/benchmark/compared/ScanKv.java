@@ -35,6 +35,11 @@ final class ScanKv implements Kv {
 	}
 
 	@Override
+	public boolean isReusable() {
+		return true;
+	}
+
+	@Override
 	public void connect() {
 		for (int first = 0; first < ENTRIES; first += ENTRIES_PER_COMMAND) {
 			this.operations.execute(PutEntries.of(first, 1, ENTRIES_PER_COMMAND));

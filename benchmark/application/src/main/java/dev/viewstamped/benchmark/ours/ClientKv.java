@@ -20,8 +20,6 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 public class ClientKv implements Kv {
 
-	private final ConfigurableApplicationContext application;
-
 	private final Kv operations;
 
 	/**
@@ -41,10 +39,7 @@ public class ClientKv implements Kv {
 	 * @param use creates the workload from the client's operations
 	 */
 	protected ClientKv(Function<VrOperations, Kv> use) {
-		this.application = new SpringApplicationBuilder(Client.class).web(WebApplicationType.NONE)
-			.run("--vr.mode=client", "--vr.members=" + String.join(",", Settings.addresses()),
-					"--vr.group=" + GroupMember.GROUP, "--spring.main.banner-mode=off");
-		this.operations = use.apply(this.application.getBean(VrOperations.class));
+		this.operations = use.apply(Running.APPLICATION.getBean(VrOperations.class));
 	}
 
 	@Override
@@ -58,8 +53,20 @@ public class ClientKv implements Kv {
 	}
 
 	@Override
-	public void close() {
-		this.application.close();
+	public boolean isReusable() {
+		return true;
+	}
+
+	/**
+	 * The one client application of this process, which all workloads share.
+	 */
+	private static final class Running {
+
+		static final ConfigurableApplicationContext APPLICATION = new SpringApplicationBuilder(Client.class)
+			.web(WebApplicationType.NONE)
+			.run("--vr.mode=client", "--vr.members=" + String.join(",", Settings.addresses()),
+					"--vr.group=" + GroupMember.GROUP, "--spring.main.banner-mode=off");
+
 	}
 
 	@EnableAutoConfiguration

@@ -68,6 +68,11 @@ public class OperationsKv implements Kv {
 		});
 	}
 
+	@Override
+	public boolean isReusable() {
+		return true;
+	}
+
 	private ReadOptions options(Operation operation) {
 		return switch (this.consistency) {
 			case LINEARIZABLE -> ReadOptions.linearizable();

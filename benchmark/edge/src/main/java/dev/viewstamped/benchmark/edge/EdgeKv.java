@@ -42,7 +42,7 @@ public final class EdgeKv implements Kv {
 	 * @param lanes the number of lanes
 	 */
 	public EdgeKv(int lanes) {
-		this.channels = new Channel[Settings.connections(lanes)];
+		this.channels = new Channel[Settings.CONNECTIONS];
 	}
 
 	@Override
@@ -86,6 +86,11 @@ public final class EdgeKv implements Kv {
 			.writeBytes(operation.valueBytes());
 		channel.writeAndFlush(frame, channel.voidPromise());
 		return reply;
+	}
+
+	@Override
+	public boolean isReusable() {
+		return true;
 	}
 
 	@Override

@@ -5,14 +5,17 @@ import java.io.IOException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.benchmark.FreeLocks;
 import dev.viewstamped.benchmark.LoadAgent;
+import dev.viewstamped.benchmark.orders.OrderBook;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
 
 /**
  * A replica that can also generate load in its own process on request.
  */
 @SpringBootApplication
+@Import(OrderBook.class)
 public class BenchmarkReplica {
 
 	/**

@@ -30,7 +30,7 @@ public final class RatisKv implements Kv {
 	public RatisKv(int lanes) {
 		RaftProperties properties = new RaftProperties();
 		RaftClientConfigKeys.Async.setOutstandingRequestsMax(properties, MAX_OUTSTANDING);
-		this.clients = new RaftClient[Settings.connections(lanes)];
+		this.clients = new RaftClient[Settings.CONNECTIONS];
 		for (int i = 0; i < this.clients.length; i++) {
 			this.clients[i] = RaftClient.newBuilder()
 				.setProperties(properties)
@@ -49,6 +49,11 @@ public final class RatisKv implements Kv {
 			}
 			return reply.getMessage().getContent().asReadOnlyByteBuffer().getLong();
 		});
+	}
+
+	@Override
+	public boolean isReusable() {
+		return true;
 	}
 
 	@Override

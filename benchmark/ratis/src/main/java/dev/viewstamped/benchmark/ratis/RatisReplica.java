@@ -26,7 +26,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * A Ratis server that uses gRPC and an in-memory log.
+ * A Ratis server that uses gRPC.
  */
 public final class RatisReplica {
 
@@ -42,7 +42,8 @@ public final class RatisReplica {
 
 	/**
 	 * Start a server.
-	 * @param args the server ID
+	 * @param args the server ID, optionally followed by {@code durable} for the segmented
+	 * log, which syncs, instead of a log in memory
 	 * @throws IOException if the server cannot start
 	 */
 	public static void main(String[] args) throws IOException {
@@ -51,7 +52,10 @@ public final class RatisReplica {
 		RaftProperties properties = new RaftProperties();
 		GrpcConfigKeys.Server.setPort(properties, Settings.port(id));
 		RaftServerConfigKeys.setStorageDir(properties, List.of(Settings.data().resolve("member-" + id).toFile()));
-		RaftServerConfigKeys.Log.setUseMemory(properties, true);
+		RaftServerConfigKeys.Log.setUseMemory(properties, !List.of(args).contains("durable"));
+		// Otherwise every advance of the commit index is another entry to replicate and
+		// sync
+		RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
 		RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
 		RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.valueOf(2, TimeUnit.SECONDS));
 		RaftServer.newBuilder()

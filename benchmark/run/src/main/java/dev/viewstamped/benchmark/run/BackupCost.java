@@ -1,5 +1,6 @@
 package dev.viewstamped.benchmark.run;
 
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -40,7 +41,7 @@ final class BackupCost {
 			figures.add("in an idle group, s", (System.nanoTime() - start) / NANOS_PER_SECOND, Limit.NONE);
 			Cluster cluster = group.cluster();
 			cluster.use(Trials.row(NAME, "ours.OperationsKv", "").place(Place.REPLICAS));
-			cluster.burnIn();
+			cluster.burnIn(List.of(CLIENTS));
 			for (int turn = 0; turn < TURNS; turn++) {
 				LoadResult without = Trials.checkedLoad(cluster, CLIENTS, options.warmupSeconds(), SECONDS);
 				LoadResult with = loadDuringBackups(cluster, primary, options.warmupSeconds());

@@ -2,123 +2,204 @@ package dev.viewstamped.benchmark.run;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.benchmark.LoadResult;
+import dev.viewstamped.benchmark.run.Turns.Turn;
 
 /**
- * Measures the rows in alternating rounds, each time with freshly started processes, and
- * prints the medians.
+ * Measures the selected rows, and writes the raw figures, a report and charts.
  */
 public final class Benchmark {
 
+	private static final String RAW_FIGURES = "turns.csv";
+
+	private static final String FAULTS = "faults";
+
 	private static final int FAULT_CLIENTS = 64;
+
+	private static final int FAULT_SECONDS = 8;
 
 	private static final int MILLIS_BEFORE_FAULT = 2000;
 
+	private static final double MICROS_PER_MILLI = 1000;
+
 	private final Options options;
 
-	private final List<Row> rows;
-
-	private final Map<String, Cell> cells = new LinkedHashMap<>();
-
-	private final Map<String, FaultCell> faults = new LinkedHashMap<>();
+	private final Results results;
 
 	private final List<String> failures = new ArrayList<>();
 
-	private Benchmark(Options options) {
+	private final long startNanos = System.nanoTime();
+
+	private Benchmark(Options options, Results results) {
 		this.options = options;
-		this.rows = new Rows().find(options.rows());
+		this.results = results;
 	}
 
 	/**
-	 * Run the benchmark.
+	 * Run the benchmark. The exit status is 1 if a row failed, or had an error or a wrong
+	 * result.
 	 * @param args ignored; see {@link Options}
 	 * @throws Exception if the benchmark cannot run
 	 */
 	public static void main(String[] args) throws Exception {
-		Benchmark benchmark = new Benchmark(Options.fromSystemProperties());
-		String machine = Machine.describe();
-		benchmark.run();
-		benchmark.report(machine);
+		Options options = Options.fromSystemProperties();
+		String earlier = System.getProperty("bench.redraw", "");
+		Benchmark benchmark = new Benchmark(options,
+				earlier.isEmpty() ? new Results(describe(options)) : Results.read(Path.of(earlier)));
+		if (earlier.isEmpty()) {
+			benchmark.run(new Plan(options));
+		}
+		List<Path> files = benchmark.report();
 		if (!benchmark.failures.isEmpty()) {
 			System.exit(1);
 		}
+		if (Boolean.getBoolean("bench.publish")) {
+			Path images = Files.createDirectories(options.systems().resolve("../docs/images/benchmark"));
+			for (Path file : files) {
+				Files.copy(file, images.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+			}
+		}
 	}
 
-	private void run() throws InterruptedException {
+	private static String describe(Options options) throws IOException {
+		return "%s. Machine: %s. Durable rows write to %s. Burn-in at least %d s, then %d turns of %d s, each after a warm-up of %d s."
+			.formatted(LocalDate.now(), Machine.describe(), Files.getFileStore(options.output()).type(),
+					options.burnInSeconds(), options.turns(), options.seconds(), options.warmupSeconds());
+	}
+
+	private void run(Plan plan) throws IOException, InterruptedException {
+		plan.checkInstalled();
+		try (Clusters clusters = new Clusters()) {
+			for (Lineup lineup : plan.lineups()) {
+				if (!attempt(lineup.name(), () -> measure(lineup, clusters))) {
+					clusters.retain(List.of());
+				}
+			}
+		}
 		for (int round = 1; round <= this.options.rounds(); round++) {
-			for (Row row : this.rows) {
-				System.out.printf("round %d of %d: %s%n", round, this.options.rounds(), row.name());
-				try (Cluster cluster = new Cluster(row, this.options)) {
-					cluster.burnIn();
-					measure(row, cluster);
-				}
-				catch (IOException | RuntimeException ex) {
-					this.failures.add("Round %d of %s failed: %s".formatted(round, row.name(), ex.getMessage()));
-					System.out.println(this.failures.get(this.failures.size() - 1));
-				}
+			int number = round;
+			for (Row row : plan.faults()) {
+				attempt(row.name(), () -> measureFault(row, number));
 			}
+		}
+		if (plan.hasOrderCost()) {
+			attempt(OrderCost.NAME, () -> OrderCost.measure(this.options, this.results));
 		}
 	}
 
-	private void measure(Row row, Cluster cluster) throws InterruptedException {
-		if (row.fault() != Fault.NONE) {
-			measureFault(row, cluster);
-			return;
+	/**
+	 * Run a step and save the figures so far. A failure does not end the run.
+	 * @return whether the step succeeded
+	 */
+	private boolean attempt(String name, Step step) throws IOException, InterruptedException {
+		progress(name);
+		try {
+			step.run();
+			return true;
 		}
-		for (int clients : this.options.clients()) {
-			if (clients <= row.maxClients()) {
-				LoadResult result = cluster.load(clients, this.options.warmupSeconds(), this.options.seconds(), () -> {
-				});
-				Cell cell = this.cells.computeIfAbsent(row.name() + " " + clients,
-						(key) -> new Cell(row.name(), clients));
-				cell.add(result);
-				System.out.println("  " + cell);
-			}
+		catch (IOException | RuntimeException ex) {
+			this.failures.add("**`%s` failed**: %s".formatted(name, ex));
+			ex.printStackTrace(System.out);
+			return false;
+		}
+		finally {
+			this.results.write(this.options.output().resolve(RAW_FIGURES));
 		}
 	}
 
-	private void measureFault(Row row, Cluster cluster) throws InterruptedException {
-		Child primary = cluster.find(Place.PRIMARY);
-		long[] faultMicros = new long[1];
-		LoadResult result = cluster.load(FAULT_CLIENTS, this.options.warmupSeconds(), this.options.seconds(), () -> {
-			Thread.sleep(MILLIS_BEFORE_FAULT);
-			faultMicros[0] = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
-			switch (row.fault()) {
-				case KILL -> primary.kill();
-				case FREEZE -> primary.freeze();
-				case TERMINATE -> primary.terminate();
-				case NONE -> throw new IllegalStateException("Row " + row.name() + " makes no progress");
-			}
-		});
-		this.faults.computeIfAbsent(row.name(), (name) -> new FaultCell(name, FAULT_CLIENTS))
-			.add(result, faultMicros[0]);
+	private void measure(Lineup lineup, Clusters clusters) throws IOException, InterruptedException {
+		clusters.retain(lineup.rows());
+		Turns turns = new Turns(this.options);
+		for (Row row : lineup.rows()) {
+			progress("  preparing " + row.name());
+			List<Integer> clients = lineup.clients().get(row);
+			turns.add(clusters.warm(row, this.options, clients), row, clients,
+					(turn) -> add(new Series(lineup.name(), row.name(), turn.clients()), turn));
+		}
+		turns.take();
 	}
 
-	private void report(String machine) throws IOException {
-		StringBuilder page = new StringBuilder();
-		page.append("Machine: %s.%n%n".formatted(machine));
-		page.append("Rounds: %d. Burn-in at least %d s, warm-up %d s, measured %d s; medians (min..max).%n%n".formatted(
-				this.options.rounds(), this.options.burnInSeconds(), this.options.warmupSeconds(),
-				this.options.seconds()));
-		if (!this.cells.isEmpty()) {
-			page.append(new Table(Cell.HEADINGS, this.cells.values().stream().map(Cell::texts).toList())).append("\n");
+	private void add(Series series, Turn turn) {
+		LoadResult result = turn.result();
+		add(series, turn.number(), result,
+				Map.of(Metric.P50, result.micros(50), Metric.P99, result.micros(99), Metric.P999, result.micros(99.9),
+						Metric.REPLICA_CPU, result.replicaCpuMillisPerThousand(), Metric.SLOWEST_SECOND,
+						(double) Collections.min(result.perSecond()), Metric.IDLE_CPU, 100 * turn.idleCores()));
+	}
+
+	private void measureFault(Row row, int round) throws IOException, InterruptedException {
+		try (Cluster cluster = new Cluster(row, this.options)) {
+			cluster.burnIn(List.of(FAULT_CLIENTS));
+			Child primary = cluster.find(Place.PRIMARY);
+			long[] faultMicros = new long[1];
+			LoadResult result = cluster.load(FAULT_CLIENTS, this.options.warmupSeconds(),
+					Math.max(FAULT_SECONDS, this.options.seconds()), () -> {
+						Thread.sleep(MILLIS_BEFORE_FAULT);
+						faultMicros[0] = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
+						switch (row.fault()) {
+							case KILL -> primary.kill();
+							case FREEZE -> primary.freeze();
+							case TERMINATE -> primary.terminate();
+							case NONE -> throw new IllegalStateException("Row " + row.name() + " has no fault");
+						}
+					});
+			add(new Series(FAULTS, row.name(), FAULT_CLIENTS), round, result, Map.of(Metric.GAP, result.gap().millis(),
+					Metric.RECOVERY, Math.max(0, result.gap().endMicros() - faultMicros[0]) / MICROS_PER_MILLI));
 		}
-		if (!this.faults.isEmpty()) {
-			page.append(new Table(FaultCell.HEADINGS, this.faults.values().stream().map(FaultCell::texts).toList()))
-				.append("\n");
+	}
+
+	private void add(Series series, int turn, LoadResult result, Map<Metric, Double> more) {
+		long wrong = result.violations() + (result.drained() ? 0 : 1);
+		this.results.add(series, turn, Metric.THROUGHPUT, result.throughput());
+		this.results.add(series, turn, Metric.ERRORS, result.errors());
+		this.results.add(series, turn, Metric.WRONG, wrong);
+		more.forEach((metric, value) -> this.results.add(series, turn, metric, value));
+		progress(String.format(Locale.ROOT, "  turn %d, clients: %d, %s: %,.0f ops/s, %d errors, %d wrong", turn,
+				series.clients(), series.row(), result.throughput(), result.errors(), wrong));
+	}
+
+	private void progress(String text) {
+		Duration elapsed = Duration.ofNanos(System.nanoTime() - this.startNanos);
+		System.out.printf("%2d:%02d %s%n", elapsed.toMinutes(), elapsed.toSecondsPart(), text);
+	}
+
+	/**
+	 * Print and save the report, and draw the charts.
+	 * @return the charts and the raw figures
+	 */
+	private List<Path> report() throws IOException {
+		if (this.results.hasFailures()) {
+			this.failures.add("**Some operations failed or had a wrong result.** The logs are in "
+					+ this.options.output().resolve("logs"));
 		}
-		page.append(new Table(List.of("row", "settings"),
-				this.rows.stream().map((row) -> List.of(row.name(), row.settings())).toList()));
+		StringBuilder page = new StringBuilder(new Report(this.results).toString());
 		this.failures.forEach((failure) -> page.append("\n").append(failure).append("\n"));
 		System.out.println();
 		System.out.println(page);
 		Files.writeString(this.options.output().resolve("benchmark.md"), page);
+		Path rawFigures = this.options.output().resolve(RAW_FIGURES);
+		this.results.write(rawFigures);
+		List<Path> files = new ArrayList<>(new Charts(this.results).draw(this.options.output().resolve("charts")));
+		files.add(rawFigures);
+		return files;
+	}
+
+	@FunctionalInterface
+	private interface Step {
+
+		void run() throws IOException, InterruptedException;
+
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import dev.viewstamped.benchmark.LoadAgent;
 
@@ -76,6 +77,13 @@ final class Child implements AutoCloseable {
 		return this.process.pid();
 	}
 
+	/**
+	 * Return the IDs of this process and of those that it started.
+	 */
+	Stream<Long> pids() {
+		return Stream.concat(Stream.of(pid()), this.process.descendants().map(ProcessHandle::pid));
+	}
+
 	void checkAlive() {
 		if (!this.process.isAlive()) {
 			throw new IllegalStateException(
@@ -136,7 +144,9 @@ final class Child implements AutoCloseable {
 
 	@Override
 	public void close() {
+		List<ProcessHandle> descendants = this.process.descendants().toList();
 		kill();
+		descendants.forEach(ProcessHandle::destroyForcibly);
 		this.process.onExit().join();
 	}
 

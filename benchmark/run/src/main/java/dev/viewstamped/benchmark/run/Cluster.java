@@ -1,6 +1,5 @@
 package dev.viewstamped.benchmark.run;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,20 +9,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
+import dev.viewstamped.benchmark.CpuTime;
 import dev.viewstamped.benchmark.LoadAgent;
 import dev.viewstamped.benchmark.LoadResult;
 import dev.viewstamped.benchmark.LoadSpec;
 
 /**
- * The processes of one row: freshly started replicas and the load generators.
+ * The processes of one system: freshly started replicas and the load generators.
  */
 final class Cluster implements AutoCloseable {
 
-	/**
-	 * Flags for all JVMs: the same heap size, backed by huge pages. Without huge pages,
-	 * memory reads are several times slower on some virtual machines.
-	 */
-	private static final List<String> FLAGS = List.of("-Xmx1g", "-XX:+UseTransparentHugePages");
+	/** The distance between the first ports of clusters that run simultaneously. */
+	static final int PORTS = 200;
 
 	private static final int START_SECONDS = 180;
 
@@ -31,9 +28,20 @@ final class Cluster implements AutoCloseable {
 
 	private static final int FEW_CLIENTS = 64;
 
-	private static final int LEAST_BURN_INS = 5;
+	private static final int BURN_IN_PARTS = 5;
 
-	private static final int MOST_BURN_INS = 20;
+	/**
+	 * Processes that have had a burn-in only need to compile the code of the new
+	 * workload.
+	 */
+	private static final int LATER_BURN_IN_PARTS = 2;
+
+	private static final int IDLE_MILLIS = 200;
+
+	private static final int IDLE_ATTEMPTS = 10;
+
+	/** The CPU time within {@link #IDLE_MILLIS} below which a cluster counts as idle. */
+	private static final double IDLE_CPU_SECONDS = 0.035;
 
 	/** The CPU share above which the JIT compilers count as busy. */
 	private static final double COMPILING = 0.05;
@@ -47,6 +55,8 @@ final class Cluster implements AutoCloseable {
 	private final List<Child> replicas = new ArrayList<>();
 
 	private final List<Child> loads = new ArrayList<>();
+
+	private final List<String> flags = new ArrayList<>();
 
 	private int runs;
 
@@ -64,6 +74,10 @@ final class Cluster implements AutoCloseable {
 	}
 
 	private void start() throws IOException, InterruptedException {
+		this.flags.addAll(this.row.flags());
+		if (this.row.isTls()) {
+			this.flags.addAll(Tls.flags(this.data));
+		}
 		for (int id = 0; id < this.row.replicas(); id++) {
 			this.replicas.add(startReplica(id, "replica-" + id));
 		}
@@ -111,7 +125,7 @@ final class Cluster implements AutoCloseable {
 	 * Verify that no process has exited unexpectedly.
 	 */
 	void checkAlive() {
-		Stream.concat(this.replicas.stream(), this.loads.stream()).forEach(Child::checkAlive);
+		processes().forEach(Child::checkAlive);
 	}
 
 	/**
@@ -123,16 +137,11 @@ final class Cluster implements AutoCloseable {
 	}
 
 	private List<String> command(List<String> extraFlags) throws IOException {
-		Path target = this.options.systems().resolve(this.row.module()).resolve("target");
-		String classPath = target.resolve("classes") + File.pathSeparator
-				+ Files.readString(target.resolve("class-path"));
-		List<String> command = new ArrayList<>();
-		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-		command.addAll(FLAGS);
-		command.addAll(this.row.flags());
+		List<String> command = Jvm.command(this.options.systems().resolve(this.row.module()));
+		command.addAll(this.flags);
 		command.addAll(extraFlags);
 		command.addAll(List.of("-Dbench.port=" + this.options.port(), "-Dbench.replicas=" + this.row.replicas(),
-				"-Dbench.data=" + this.data, "-cp", classPath));
+				"-Dbench.data=" + this.data));
 		return command;
 	}
 
@@ -150,49 +159,83 @@ final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Generate load until the JIT compilers are mostly idle. The burn-in consists of
-	 * several runs, because otherwise clients that connect and disconnect would
-	 * deoptimize the compiled code when the measurement starts. The runs alternate
-	 * between a few clients and the maximum number, because large and small batches take
-	 * different code paths. All runs use the same keys so that large values fit in the
-	 * replicas' memory, which makes their counts of wrong results meaningless.
+	 * Generate load until the JIT compilers are mostly idle, within the configured
+	 * bounds. The burn-in consists of several loads with different numbers of clients,
+	 * because large and small batches take different code paths. Operations may fail
+	 * while the code is cold, but no result may be wrong.
+	 * @param clients the numbers of clients that will be measured
 	 */
-	void burnIn() throws IOException, InterruptedException {
-		int seconds = this.options.burnInSeconds() / LEAST_BURN_INS;
-		int few = Math.min(FEW_CLIENTS, this.row.maxClients());
-		int most = (this.row.fault() != Fault.NONE) ? few
-				: Math.min(Collections.max(this.options.clients()), this.row.maxClients());
-		Compilers compilers = new Compilers(
-				Stream.concat(this.replicas.stream(), this.loads.stream()).map(Child::pid).distinct().toList());
+	void burnIn(List<Integer> clients) throws IOException, InterruptedException {
+		int seconds = this.options.burnInSeconds() / BURN_IN_PARTS;
+		if (seconds == 0) {
+			return;
+		}
+		int least = (this.runs == 0) ? BURN_IN_PARTS : LATER_BURN_IN_PARTS;
+		int most = least + (this.options.maxBurnInSeconds() - this.options.burnInSeconds()) / seconds;
+		List<Integer> numbers = Stream.concat(clients.stream(), Stream.of(FEW_CLIENTS))
+			.map((number) -> Math.min(number, this.row.maxClients()))
+			.distinct()
+			.sorted(Comparator.reverseOrder())
+			.toList();
+		Compilers compilers = new Compilers(processes().map(Child::pid).toList());
 		boolean compiling = true;
-		for (int i = 0; seconds > 0 && (i < LEAST_BURN_INS || compiling && i < MOST_BURN_INS); i++) {
-			load(0, (i % 2 == 0) ? few : most, seconds - 1, 1, () -> {
-			});
+		for (int i = 0; i < least || compiling && i < most; i++) {
+			long wrong = load(numbers.get(i % numbers.size()), 0, seconds).violations();
+			if (wrong > 0) {
+				throw new IllegalStateException(
+						"%d wrong results in the burn-in of '%s'".formatted(wrong, this.row.name()));
+			}
 			compiling = compilers.takenSeconds() > COMPILING * seconds;
+		}
+		awaitIdle();
+	}
+
+	/**
+	 * Wait for a short time until the work that a load leaves behind, such as compilation
+	 * and compaction, is done.
+	 */
+	void awaitIdle() throws InterruptedException {
+		List<Long> pids = pids();
+		for (int i = 0; i < IDLE_ATTEMPTS; i++) {
+			double before = CpuTime.seconds(pids);
+			Thread.sleep(IDLE_MILLIS);
+			if (CpuTime.seconds(pids) - before < IDLE_CPU_SECONDS) {
+				return;
+			}
 		}
 	}
 
 	/**
-	 * Generate load on a fresh set of keys and measure it.
+	 * Return the IDs of all processes, including the load generator.
+	 */
+	List<Long> pids() {
+		return processes().flatMap(Child::pids).toList();
+	}
+
+	private Stream<Child> processes() {
+		return Stream.concat(this.replicas.stream(), this.loads.stream()).distinct();
+	}
+
+	LoadResult load(int clients, int warmupSeconds, int seconds) throws InterruptedException {
+		return load(clients, warmupSeconds, seconds, () -> {
+		});
+	}
+
+	/**
+	 * Generate load and measure it.
 	 * @param clients the number of closed-loop clients
 	 * @param warmupSeconds the duration of the warm-up
 	 * @param seconds the duration of the measurement
 	 * @param meanwhile an action to run once the measurement has started
 	 */
 	LoadResult load(int clients, int warmupSeconds, int seconds, Meanwhile meanwhile) throws InterruptedException {
-		this.runs++;
-		return load(this.runs, clients, warmupSeconds, seconds, meanwhile);
-	}
-
-	private LoadResult load(int number, int clients, int warmupSeconds, int seconds, Meanwhile meanwhile)
-			throws InterruptedException {
-		String run = "%08x".formatted(number);
 		List<Child> used = this.loads.subList(0, Math.min(clients, this.loads.size()));
 		int first = 0;
 		for (int i = 0; i < used.size(); i++) {
 			int lanes = (clients - first) / (used.size() - i);
-			LoadSpec spec = new LoadSpec(this.row.kv(), run, first, lanes, this.row.valueBytes(), this.row.isReads(),
-					warmupSeconds, seconds, pids(i));
+			String run = "%08x".formatted(++this.runs);
+			LoadSpec spec = new LoadSpec(this.row.kv(), run, first, lanes, this.row.valueBytes(), this.row.keys(),
+					this.row.isReads(), warmupSeconds, seconds, replicaPids(i));
 			used.get(i).tell(spec.format());
 			first += lanes;
 		}
@@ -211,8 +254,8 @@ final class Cluster implements AutoCloseable {
 	 * Return the processes whose CPU time a load generator reports. If the generators run
 	 * inside the replicas, the first one reports for all.
 	 */
-	private List<Long> pids(int load) {
-		return (load == 0) ? this.replicas.stream().map(Child::pid).toList() : List.of();
+	private List<Long> replicaPids(int load) {
+		return (load == 0) ? this.replicas.stream().flatMap(Child::pids).toList() : List.of();
 	}
 
 	/**

@@ -41,7 +41,9 @@ final class ComparedFigure {
 			this.unpaired = value;
 		}
 		else {
-			this.ratios.add((build == Build.AFTER) ? value / this.unpaired : this.unpaired / value);
+			double ratio = (build == Build.AFTER) ? value / this.unpaired : this.unpaired / value;
+			// Two counts of zero are equal, too
+			this.ratios.add((value == this.unpaired) ? 1 : ratio);
 			this.unpaired = Double.NaN;
 		}
 	}

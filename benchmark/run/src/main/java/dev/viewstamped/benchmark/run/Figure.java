@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The values of one metric across all rounds.
+ * The values of one metric across all turns or rounds.
  */
 final class Figure {
 
@@ -20,6 +20,18 @@ final class Figure {
 		return this.values.isEmpty();
 	}
 
+	double min() {
+		return this.values.get(0);
+	}
+
+	double max() {
+		return this.values.get(this.values.size() - 1);
+	}
+
+	double sum() {
+		return this.values.stream().mapToDouble(Double::doubleValue).sum();
+	}
+
 	double median() {
 		int middle = this.values.size() / 2;
 		return (this.values.size() % 2 == 1) ? this.values.get(middle)
@@ -27,8 +39,8 @@ final class Figure {
 	}
 
 	/**
-	 * Return the median, followed by the minimum and maximum in parentheses if there are
-	 * several values.
+	 * Return the median, followed by the minimum and maximum in parentheses if they
+	 * differ.
 	 */
 	@Override
 	public String toString() {
@@ -36,8 +48,7 @@ final class Figure {
 			return "";
 		}
 		String median = text(median());
-		return (this.values.size() == 1) ? median : "%s (%s..%s)".formatted(median, text(this.values.get(0)),
-				text(this.values.get(this.values.size() - 1)));
+		return (min() == max()) ? median : "%s (%s..%s)".formatted(median, text(min()), text(max()));
 	}
 
 	private static String text(double value) {

@@ -225,12 +225,12 @@ final class LargeGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Stop all replicas and restart them.
+	 * Kill all replicas without warning and restart them.
 	 * @return the seconds until they serve a linearizable read
 	 */
-	double restart() throws Exception {
+	double crashAndRestart() throws Exception {
 		for (int id = 0; id < this.endpoints.size(); id++) {
-			this.cluster.replica(id).terminate();
+			this.cluster.replica(id).kill();
 		}
 		for (int id = 0; id < this.endpoints.size(); id++) {
 			this.cluster.replica(id).awaitEnd(TIMEOUT_SECONDS);

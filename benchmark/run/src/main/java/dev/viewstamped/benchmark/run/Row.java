@@ -1,6 +1,10 @@
 package dev.viewstamped.benchmark.run;
 
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One workload for one system. By default, a separate process writes 128-byte values to
@@ -28,7 +32,15 @@ final class Row {
 
 	private boolean onDisk;
 
+	private boolean tls;
+
 	private boolean reads;
+
+	private int keys;
+
+	private String program = "";
+
+	private String debianPackage = "";
 
 	private int valueBytes = VALUE_BYTES;
 
@@ -104,6 +116,66 @@ final class Row {
 	Row onDisk() {
 		this.onDisk = true;
 		return this;
+	}
+
+	boolean isTls() {
+		return this.tls;
+	}
+
+	/**
+	 * Encrypt all connections.
+	 */
+	Row tls() {
+		this.tls = true;
+		return this;
+	}
+
+	int keys() {
+		return this.keys;
+	}
+
+	/**
+	 * Create a number of keys first, and spread the load over them at random.
+	 */
+	Row keys(int number) {
+		this.keys = number;
+		return this;
+	}
+
+	/**
+	 * Name a program that must be on the path, and the Debian package that contains it.
+	 */
+	Row needs(String executable, String packageName) {
+		this.program = executable;
+		this.debianPackage = packageName;
+		return this;
+	}
+
+	/**
+	 * Verify that the program that this row needs, if any, is installed.
+	 */
+	void checkInstalled() {
+		if (!this.program.isEmpty() && Stream.of(System.getenv("PATH").split(File.pathSeparator))
+			.noneMatch((directory) -> Files.isExecutable(Path.of(directory, this.program)))) {
+			throw new IllegalStateException(
+					"The row '%s' needs '%s' on the path. Install it with 'apt-get install %s', or choose other rows with 'bench.rows'"
+						.formatted(this.name, this.program, this.debianPackage));
+		}
+	}
+
+	/**
+	 * Return a value that is equal for rows that can use the same processes.
+	 */
+	Object setup() {
+		return List.of(this.module, this.replica, this.replicas, this.place, this.onDisk, this.tls, this.keys,
+				this.arguments, this.flags);
+	}
+
+	/**
+	 * Return those numbers of clients that this row supports.
+	 */
+	List<Integer> supported(List<Integer> clients) {
+		return clients.stream().filter((number) -> number <= this.maxClients).toList();
 	}
 
 	boolean isReads() {

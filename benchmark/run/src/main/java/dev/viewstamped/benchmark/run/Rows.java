@@ -36,25 +36,12 @@ final class Rows {
 		faults();
 	}
 
-	/**
-	 * Look up rows by name.
-	 * @param names the row names, or {@code all} for every row
-	 * @return the rows, in the given order
-	 */
-	List<Row> find(List<String> names) {
-		if (names.equals(List.of("all"))) {
-			return List.copyOf(this.rows.values());
-		}
-		return names.stream().map(this::find).toList();
+	List<String> names() {
+		return List.copyOf(this.rows.keySet());
 	}
 
-	private Row find(String name) {
-		Row row = this.rows.get(name);
-		if (row == null) {
-			throw new IllegalArgumentException(
-					"There is no row '%s'. 'bench.rows' may list %s, or be 'all'".formatted(name, this.rows.keySet()));
-		}
-		return row;
+	Row get(String name) {
+		return this.rows.get(name);
 	}
 
 	private void limits() {
@@ -98,6 +85,13 @@ final class Rows {
 			.maxClients(MAX_CLIENTS_WITH_LARGE_VALUES);
 		ours("client-listeners", "ClientKv", "client, with 50 event listeners at each replica, and a slow one")
 			.arguments("--benchmark.listeners=50");
+		ours("client-tls", "ClientKv", "client, with TLS on all connections").tls();
+		ours("client-1m", "ClientKv", "client, at random over 1,000,000 keys; heaps of 2 GB").keys(1_000_000)
+			.flags("-Xmx2g");
+		row("order-record", "ours", "ours.BenchmarkReplica", "orders.OrderKv",
+				"client, replacing one of eight lines of an order that is a record");
+		row("order-class", "ours", "ours.BenchmarkReplica", "orders.OrderKv$InPlace",
+				"order-record, with a mutable class that is changed in place");
 	}
 
 	private void reads(String kind, String nested) {
@@ -121,6 +115,18 @@ final class Rows {
 					"--add-opens=java.base/java.util.zip=ALL-UNNAMED");
 		row("ratis", "ratis", "ratis.RatisReplica", "ratis.RatisKv",
 				"Ratis 3.3.0; gRPC, log in memory; 4 ordered asynchronous clients");
+		row("etcd", "etcd", "etcd.EtcdReplica", "etcd.EtcdKv",
+				"the installed etcd with its defaults, which sync; jetcd 0.8.7, 4 connections to the leader")
+			.needs("etcd", "etcd-server")
+			.onDisk();
+		row("ratis-durable", "ratis", "ratis.RatisReplica", "ratis.RatisKv",
+				"Ratis 3.3.0; gRPC, segmented log that syncs; 4 ordered asynchronous clients")
+			.arguments("durable")
+			.onDisk();
+		row("sofajraft-durable", "sofajraft", "sofajraft.JRaftReplica", "sofajraft.JRaftKv",
+				"SOFAJRaft 1.3.15.bugfix; RocksDB log, sync=true; its RPC client, one connection")
+			.arguments("rocksdb", "sync")
+			.onDisk();
 	}
 
 	private void locks() {
@@ -139,6 +145,7 @@ final class Rows {
 				"Spring Integration 7.2.0 on an in-memory H2 table in the load generator's process");
 		locks("redis", 1, "RedisServer", "RedisLocks",
 				"Spring Integration 7.2.0 on a Redis server without persistence");
+		List.of("locks-redis", "lock-passed-redis").forEach((name) -> get(name).needs("redis-server", "redis-server"));
 		locks("zookeeper", 3, "ZooKeeperReplica", "CuratorLocks", "Curator 5.9.0 on ZooKeeper 3.9.3");
 	}
 

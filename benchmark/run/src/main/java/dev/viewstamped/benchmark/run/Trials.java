@@ -3,18 +3,19 @@ package dev.viewstamped.benchmark.run;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 import dev.viewstamped.benchmark.LoadResult;
 import dev.viewstamped.benchmark.run.LargeGroup.Taken;
 import dev.viewstamped.benchmark.run.Trial.Figures;
+import dev.viewstamped.benchmark.run.Turns.Turn;
 
 /**
  * All rows of the comparison, by name.
  */
 final class Trials {
 
-	/** Measured only for the new build, because the old one would need a larger heap. */
+	/** Measured only for the new build. */
 	static final String MOST_ENTRIES = "heap-10m";
 
 	private static final int LARGE = 64 << 10;
@@ -24,6 +25,8 @@ final class Trials {
 	 * overload, and a normal load again.
 	 */
 	private static final int[] STORM = { 64, 256, 4096, 65 };
+
+	private static final int STORM_SECONDS = 5;
 
 	private static final int STOPS = 50;
 
@@ -46,10 +49,11 @@ final class Trials {
 		this.trials.put(MOST_ENTRIES, Trial.ofEach(this::mostEntries));
 		this.trials.put("restart", Trial.ofEach(this::restart));
 		this.trials.put("durable-start", Trial.ofEach(this::durableStart));
-		this.trials.put(CommandsInTurns.NAME, CommandsInTurns::measure);
+		this.trials.put("commands", this::commands);
 		this.trials.put(BackupCost.NAME, Trial.ofEach(BackupCost::measure));
-		this.trials.put("large-value", Trial.ofEach(this::largeValue));
-		this.trials.put("reads", Trial.ofEach(this::reads));
+		this.trials.put("large-value", this::largeValue);
+		this.trials.put("scan", this::scan);
+		this.trials.put("reads", this::reads);
 		this.trials.put("storm", Trial.ofEach(this::storm));
 		this.trials.put("stops", Trial.ofEach(this::stops));
 	}
@@ -82,18 +86,19 @@ final class Trials {
 	 * @return the duration in seconds
 	 */
 	long seconds(String name, Options options) {
-		long burnIn = START_SECONDS + 2L * options.burnInSeconds();
+		long burnIn = START_SECONDS + options.maxBurnInSeconds();
+		long laterBurnIn = options.maxBurnInSeconds() / 2;
 		long load = options.warmupSeconds() + options.seconds();
 		return switch (name) {
 			case MOST_ENTRIES -> START_SECONDS + this.mostEntries / ENTRIES_IN_SECOND;
-			case CommandsInTurns.NAME -> burnIn + (long) CommandsInTurns.TURNS * options.clients().size()
-					* (CommandsInTurns.WARMUP_SECONDS + CommandsInTurns.SECONDS);
+			case "commands" -> burnIn + options.turns() * options.clients().size() * load;
 			case BackupCost.NAME -> burnIn + BackupCost.ENTRIES / ENTRIES_IN_SECOND
 					+ 2L * BackupCost.TURNS * (options.warmupSeconds() + BackupCost.SECONDS);
-			case "large-value" -> 2 * (burnIn + load);
-			case "reads" -> 5 * (burnIn + load);
+			case "large-value" -> burnIn + laterBurnIn + 2 * options.turns() * load;
+			case "scan" -> burnIn + options.turns() * load;
+			case "reads" -> burnIn + 3 * laterBurnIn + 4 * options.turns() * load;
 			case "stops" -> START_SECONDS + STOPS * STOP_SECONDS;
-			case "storm" -> burnIn + STORM.length * load;
+			case "storm" -> burnIn + STORM.length * STORM_SECONDS;
 			default -> 2 * START_SECONDS + this.entries / ENTRIES_IN_SECOND;
 		};
 	}
@@ -111,7 +116,7 @@ final class Trials {
 
 	private void heap(LargeGroup group, String role, long emptyBytes, Figures figures) throws Exception {
 		double bytes = group.heapBytes(role) - emptyBytes;
-		figures.add(role + ", bytes per entry", bytes / this.entries, Limit.atMost(0.45));
+		figures.add(role + ", bytes per entry", bytes / this.entries, Limit.atMost(1));
 		figures.add(role + ", bytes per entry without the log", (bytes - group.logBytes(role)) / this.entries,
 				Limit.NONE);
 	}
@@ -131,39 +136,58 @@ final class Trials {
 			Taken empty = group.restartBackup();
 			group.fill();
 			Taken taken = group.restartBackup();
-			figures.add("s", taken.seconds(), Limit.atMost(0.35));
-			figures.add("CPU s", taken.cpuSeconds(), Limit.atMost(0.35));
+			figures.add("s", taken.seconds(), Limit.atMost(1));
+			figures.add("CPU s", taken.cpuSeconds(), Limit.atMost(1));
 			figures.add("without entries, s", empty.seconds(), Limit.NONE);
 			figures.add("without entries, CPU s", empty.cpuSeconds(), Limit.NONE);
 		}
 	}
 
 	private void durableStart(Options options, Figures figures) throws Exception {
-		try (LargeGroup group = new LargeGroup(options, "durable-start", this.entries, "--vr.storage.mode=durable",
-				"--vr.drain.timeout=0s")) {
+		try (LargeGroup group = new LargeGroup(options, "durable-start", this.entries, "--vr.storage.mode=durable")) {
 			group.fill();
-			figures.add("s", group.restart(), Limit.atMost(0.4));
+			figures.add("s", group.crashAndRestart(), Limit.atMost(1));
 		}
 	}
 
-	private void largeValue(Options options, Figures figures) throws Exception {
-		List<Row> rows = List.of(row("large-value", "compared.TextKv$Edits", "edit").valueBytes(LARGE),
-				row("large-value", "compared.TextKv", "whole text").valueBytes(LARGE));
-		load(options, rows, (row, result) -> {
-			figures.add(row.settings() + ", replica CPU ms/1,000", result.replicaCpuMillisPerThousand(),
-					Limit.atMost(0.2));
-			figures.add(row.settings() + ", ops/s", result.throughput(), Limit.NONE);
+	private void commands(Map<Build, Options> builds, Function<Build, Figures> figures) throws Exception {
+		inTurns(builds, List.of(row("commands", "ours.ClientKv", "")), builds.values().iterator().next().clients(),
+				(build, row, turn) -> {
+					String clients = "clients: " + turn.clients();
+					figures.apply(build).add(clients + ", ops/s", turn.result().throughput(), Limit.atLeast(1));
+					figures.apply(build).add(clients + ", p50 us", turn.result().micros(50), Limit.atMost(1));
+					figures.apply(build)
+						.add(clients + ", replica CPU ms/1,000", turn.result().replicaCpuMillisPerThousand(),
+								Limit.atMost(1));
+				});
+	}
+
+	private void largeValue(Map<Build, Options> builds, Function<Build, Figures> figures) throws Exception {
+		Row edit = row("large-value", "compared.TextKv$Edits", "edit").valueBytes(LARGE);
+		Row whole = row("large-value", "compared.TextKv", "whole text").valueBytes(LARGE);
+		inTurns(builds, List.of(edit, whole), List.of(CLIENTS), (build, row, turn) -> {
+			figures.apply(build)
+				.add(row.settings() + ", ops/s", turn.result().throughput(), Limit.atLeast((row == edit) ? 2 : 1));
+			figures.apply(build)
+				.add(row.settings() + ", replica CPU ms/1,000", turn.result().replicaCpuMillisPerThousand(),
+						Limit.NONE);
 		});
 	}
 
-	private void reads(Options options, Figures figures) throws Exception {
-		List<Row> rows = List.of(row("reads", "compared.ScanKv", "1,000 entries, stale"),
-				row("reads", "ours.OperationsKv-stale", "128 characters, stale"),
+	private void scan(Map<Build, Options> builds, Function<Build, Figures> figures) throws Exception {
+		inTurns(builds, List.of(row("scan", "compared.ScanKv", "").reads().place(Place.REPLICAS)), List.of(CLIENTS),
+				(build, row, turn) -> figures.apply(build)
+					.add("1,000 entries, ops/s", turn.result().throughput(), Limit.atLeast(2)));
+	}
+
+	private void reads(Map<Build, Options> builds, Function<Build, Figures> figures) throws Exception {
+		List<Row> rows = List.of(row("reads", "ours.OperationsKv-stale", "128 characters, stale"),
 				row("reads", "ours.OperationsKv-linearizable", "128 characters, linearizable"),
 				row("reads", "ours.OperationsKv-stale", "64 KB, stale").valueBytes(LARGE),
 				row("reads", "ours.OperationsKv-linearizable", "64 KB, linearizable").valueBytes(LARGE));
 		rows.forEach((row) -> row.reads().place(Place.REPLICAS));
-		load(options, rows, (row, result) -> figures.add(row.settings() + ", ops/s", result.throughput(), Limit.NONE));
+		inTurns(builds, rows, List.of(CLIENTS), (build, row, turn) -> figures.apply(build)
+			.add(row.settings() + ", ops/s", turn.result().throughput(), Limit.NONE));
 	}
 
 	/**
@@ -176,11 +200,10 @@ final class Trials {
 			.flags("-Xmx3g", "-XX:+ExitOnOutOfMemoryError", "-Dvr.timing.request-timeout=5s",
 					"-Dvr.limits.state-size=2500MB");
 		try (Cluster cluster = new Cluster(row, options)) {
-			cluster.burnIn();
+			cluster.burnIn(List.of(CLIENTS));
 			double few = 0;
 			for (int callers : STORM) {
-				LoadResult result = cluster.load(callers, 0, options.seconds(), () -> {
-				});
+				LoadResult result = cluster.load(callers, 0, Math.max(STORM_SECONDS, options.seconds()));
 				cluster.checkAlive();
 				few = (few != 0) ? few : result.throughput();
 				figures.add(callers + " callers, lists/s", result.throughput(), Limit.atLeast(1));
@@ -198,7 +221,7 @@ final class Trials {
 			for (int i = 0; i < STOPS; i++) {
 				unanswered += stops.stop(i % 3);
 			}
-			figures.add(STOPS + " stops, writes without a response", unanswered, Limit.atMost(0));
+			figures.add(STOPS + " stops, writes without a response", unanswered, Limit.atMost(1));
 		}
 	}
 
@@ -216,15 +239,21 @@ final class Trials {
 	}
 
 	/**
-	 * Run several workloads in sequence against the same processes.
+	 * Start a group of each build, and let the groups take turns with each workload.
 	 */
-	private static void load(Options options, List<Row> rows, BiConsumer<Row, LoadResult> results) throws Exception {
-		try (Cluster cluster = new Cluster(rows.get(0), options)) {
+	private static void inTurns(Map<Build, Options> builds, List<Row> rows, List<Integer> clients, TurnResults results)
+			throws Exception {
+		try (Clusters clusters = new Clusters()) {
+			Turns turns = new Turns(builds.values().iterator().next());
 			for (Row row : rows) {
-				cluster.use(row);
-				cluster.burnIn();
-				results.accept(row, checkedLoad(cluster, CLIENTS, options.warmupSeconds(), options.seconds()));
+				for (Build build : builds.keySet()) {
+					turns.add(clusters.warm(row, builds.get(build), clients), row, clients, (turn) -> {
+						check(turn.result(), turn.clients());
+						results.add(build, row, turn);
+					});
+				}
 			}
+			turns.take();
 		}
 	}
 
@@ -234,14 +263,24 @@ final class Trials {
 	 */
 	static LoadResult checkedLoad(Cluster cluster, int clients, int warmupSeconds, int seconds)
 			throws InterruptedException {
-		LoadResult result = cluster.load(clients, warmupSeconds, seconds, () -> {
-		});
+		LoadResult result = cluster.load(clients, warmupSeconds, seconds);
 		cluster.checkAlive();
+		check(result, clients);
+		return result;
+	}
+
+	private static void check(LoadResult result, int clients) {
 		if (result.errors() + result.violations() > 0 || !result.drained()) {
 			throw new IllegalStateException("%d errors, %d wrong results%s, with %d clients".formatted(result.errors(),
 					result.violations(), result.drained() ? "" : ", some without a result", clients));
 		}
-		return result;
+	}
+
+	@FunctionalInterface
+	private interface TurnResults {
+
+		void add(Build build, Row row, Turn turn);
+
 	}
 
 }

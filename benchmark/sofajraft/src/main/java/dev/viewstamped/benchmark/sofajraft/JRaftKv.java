@@ -7,7 +7,6 @@ import com.alipay.sofa.jraft.RouteTable;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.CliOptions;
 import com.alipay.sofa.jraft.rpc.impl.cli.CliClientServiceImpl;
-
 import dev.viewstamped.benchmark.Kv;
 import dev.viewstamped.benchmark.Operation;
 
@@ -54,6 +53,11 @@ public final class JRaftKv implements Kv {
 			reply.completeExceptionally(ex);
 		}
 		return reply;
+	}
+
+	@Override
+	public boolean isReusable() {
+		return true;
 	}
 
 	@Override

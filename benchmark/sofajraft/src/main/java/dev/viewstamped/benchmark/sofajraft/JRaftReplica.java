@@ -19,12 +19,11 @@ import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.storage.LogStorage;
-
 import dev.viewstamped.benchmark.Parent;
 import dev.viewstamped.benchmark.Settings;
 
 /**
- * A SOFAJRaft node that never calls fsync.
+ * A SOFAJRaft node.
  */
 public final class JRaftReplica {
 
@@ -44,7 +43,7 @@ public final class JRaftReplica {
 	/**
 	 * Start a node.
 	 * @param args the node ID, optionally followed by {@code rocksdb} to store the log in
-	 * RocksDB instead of in memory
+	 * RocksDB instead of in memory, and by {@code sync} to sync it
 	 * @throws IOException if the node's directory cannot be created
 	 */
 	public static void main(String[] args) throws IOException {
@@ -52,7 +51,7 @@ public final class JRaftReplica {
 		int id = Integer.parseInt(args[0]);
 		Path data = Files.createDirectories(Settings.data().resolve("member-" + id));
 		PeerId self = PeerId.parsePeer(Settings.address(id));
-		NodeOptions options = options(data, List.of(args).contains("rocksdb"));
+		NodeOptions options = options(data, List.of(args).contains("rocksdb"), List.of(args).contains("sync"));
 		RpcServer server = RaftRpcServerFactory.createRaftRpcServer(self.getEndpoint());
 		RaftGroupService group = new RaftGroupService(GROUP, self, options, server);
 		Processor processor = new Processor();
@@ -60,9 +59,9 @@ public final class JRaftReplica {
 		processor.node = group.start();
 	}
 
-	private static NodeOptions options(Path data, boolean rocksdb) {
+	private static NodeOptions options(Path data, boolean rocksdb, boolean sync) {
 		RaftOptions raft = new RaftOptions();
-		raft.setSync(false);
+		raft.setSync(sync);
 		NodeOptions options = new NodeOptions();
 		options.setRaftOptions(raft);
 		options.setElectionTimeoutMs(ELECTION_MILLIS);

@@ -1,0 +1,122 @@
+package dev.viewstamped.benchmark.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import dev.viewstamped.benchmark.run.BarChart.Bar;
+import dev.viewstamped.benchmark.run.BarChart.Panel;
+
+/**
+ * The charts of the standard lineups.
+ */
+final class Charts {
+
+	private static final String OURS = "This library";
+
+	private static final String PLAIN = "client";
+
+	private static final Map<String, String> LABELS = Map.ofEntries(Map.entry(PLAIN, OURS),
+			Map.entry("client-durable", OURS), Map.entry("sofajraft", "SOFAJRaft"),
+			Map.entry("sofajraft-durable", "SOFAJRaft"), Map.entry("ratis-durable", "Ratis"),
+			Map.entry("client-tls", "TLS"), Map.entry("client-listeners", "50 listeners and a slow one"),
+			Map.entry("client-1m", "1,000,000 keys"), Map.entry("order-record", "Order as a record"),
+			Map.entry("order-class", "Order as a mutable class"), Map.entry(OrderCost.FLOOR, "Plain Jackson"),
+			Map.entry("record", "Order as a record"), Map.entry("class", "Order as a mutable class"));
+
+	private final Results results;
+
+	Charts(Results results) {
+		this.results = results;
+	}
+
+	/**
+	 * Draw every chart for which there are results.
+	 * @return the SVG files
+	 */
+	List<Path> draw(Path directory) throws IOException {
+		List<Panel> memory = throughput(Plan.MEMORY, "In memory");
+		List<Panel> durable = throughput(Plan.DURABLE, "Synced to disk");
+		Map<String, BarChart> charts = Map.of("overview",
+				new BarChart("Commands per second on three replicas (more is better)", List.of(memory, durable)),
+				"memory", new BarChart("Commands per second in memory mode (more is better)", List.of(memory)),
+				"durable", new BarChart("Commands per second in durable mode (more is better)", List.of(durable)),
+				"production",
+				new BarChart("Throughput with the features and values of production (more is better)",
+						List.of(production())),
+				OrderCost.NAME,
+				new BarChart("CPU time to replace a line of an order (less is better)", List.of(orderCost())));
+		List<Path> files = new ArrayList<>();
+		for (Map.Entry<String, BarChart> chart : charts.entrySet()) {
+			Path file = Files.createDirectories(directory).resolve(chart.getKey() + ".svg");
+			Files.deleteIfExists(file);
+			if (chart.getValue().columns().stream().noneMatch(List::isEmpty)) {
+				chart.getValue().write(file);
+				files.add(file);
+			}
+		}
+		return files;
+	}
+
+	private List<Panel> throughput(String lineup, String mode) {
+		Map<Integer, List<Bar>> bars = new TreeMap<>();
+		for (Series series : this.results.series(lineup)) {
+			bars.computeIfAbsent(series.clients(), (clients) -> new ArrayList<>())
+				.add(new Bar(label(series), this.results.figure(series, Metric.THROUGHPUT),
+						label(series).equals(OURS)));
+		}
+		return bars.entrySet()
+			.stream()
+			.map((entry) -> new Panel(mode + ", " + clients(entry.getKey()), entry.getValue()))
+			.toList();
+	}
+
+	private List<Panel> production() {
+		List<Bar> bars = Stream.of(Plan.FEATURES, Plan.VALUES)
+			.flatMap((lineup) -> this.results.series(lineup).stream().sorted(Comparator.comparing(Charts::label)))
+			.filter((series) -> !series.row().equals(PLAIN))
+			.map((series) -> new Bar(label(series) + ", " + clients(series.clients()),
+					this.results.ratio(series, List.of(PLAIN), Metric.THROUGHPUT), true))
+			.filter((bar) -> !bar.figure().isEmpty())
+			.toList();
+		if (bars.isEmpty()) {
+			return List.of();
+		}
+		Figure one = new Figure();
+		one.add(1);
+		return List.of(new Panel("Commands per second, relative to the plain setup with as many clients",
+				Stream.concat(Stream.of(new Bar("Plain setup", one, false)), bars.stream()).toList()));
+	}
+
+	private List<Panel> orderCost() {
+		List<Series> all = this.results.series(OrderCost.NAME);
+		if (all.isEmpty()) {
+			return List.of();
+		}
+		return List.of(costs("Microseconds per command", all, (series) -> this.results.figure(series, Metric.COST)),
+				costs("Relative to plain Jackson in the same turn", all,
+						(series) -> this.results.ratio(series, List.of(OrderCost.FLOOR), Metric.COST)));
+	}
+
+	private static Panel costs(String title, List<Series> all, Function<Series, Figure> figure) {
+		return new Panel(title, all.stream()
+			.map((series) -> new Bar(label(series), figure.apply(series), !series.row().equals(OrderCost.FLOOR)))
+			.toList());
+	}
+
+	private static String label(Series series) {
+		return LABELS.getOrDefault(series.row(), series.row());
+	}
+
+	private static String clients(int number) {
+		return number + ((number == 1) ? " client" : " clients");
+	}
+
+}

@@ -1,0 +1,61 @@
+package dev.viewstamped.benchmark.run;
+
+/**
+ * A quantity that the benchmark records for each turn.
+ */
+enum Metric {
+
+	/** Operations per second. */
+	THROUGHPUT("ops/s"),
+
+	/** The CPU time of one command. */
+	COST("CPU us per command"),
+
+	/** The median latency. */
+	P50("p50 us"),
+
+	/** The 99th percentile of the latency. */
+	P99("p99 us"),
+
+	/** The 99.9th percentile of the latency. */
+	P999("p99.9 us"),
+
+	/** The CPU time of all replicas. */
+	REPLICA_CPU("replica CPU ms/1,000"),
+
+	/** The operations in the slowest second. */
+	SLOWEST_SECOND("slowest second"),
+
+	/** The CPU that the waiting clusters used. */
+	IDLE_CPU("idle clusters % of a core"),
+
+	/** The time from a fault to the end of the longest gap. */
+	RECOVERY("fault to end of the gap ms"),
+
+	/** The longest time without an acknowledgement. */
+	GAP("longest gap ms"),
+
+	/** The operations that failed. */
+	ERRORS("errors"),
+
+	/** The wrong or missing results. */
+	WRONG("wrong");
+
+	private final String heading;
+
+	Metric(String heading) {
+		this.heading = heading;
+	}
+
+	String heading() {
+		return this.heading;
+	}
+
+	/**
+	 * Return whether this metric counts failures, whose sum must be 0.
+	 */
+	boolean countsFailures() {
+		return this == ERRORS || this == WRONG;
+	}
+
+}

@@ -1,0 +1,121 @@
+package dev.viewstamped.benchmark.run;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What a run measures, as selected by {@code bench.rows}.
+ */
+final class Plan {
+
+	static final String MEMORY = "memory";
+
+	static final String FEATURES = "features";
+
+	static final String VALUES = "values";
+
+	static final String DURABLE = "durable";
+
+	/** More clusters than this might not fit in memory. */
+	private static final int MAX_CLUSTERS = 4;
+
+	private final Rows rows = new Rows();
+
+	private final List<Lineup> lineups = new ArrayList<>();
+
+	private final List<Row> faults = new ArrayList<>();
+
+	private boolean orderCost;
+
+	Plan(Options options) {
+		Map<String, Lineup> standard = standardLineups(options.clients());
+		List<Row> selected = new ArrayList<>();
+		for (String name : options.rows().equals(List.of("all")) ? all() : options.rows()) {
+			Row row = this.rows.get(name);
+			if (row != null) {
+				((row.fault() != Fault.NONE) ? this.faults : selected).add(row);
+			}
+			else if (standard.containsKey(name)) {
+				this.lineups.add(standard.get(name));
+			}
+			else if (name.equals(OrderCost.NAME)) {
+				this.orderCost = true;
+			}
+			else {
+				throw new IllegalArgumentException(
+						"There is no row '%s'. 'bench.rows' may list the lineups %s and the rows %s, or be 'all'"
+							.formatted(name, standard.keySet(), all()));
+			}
+		}
+		lineUp(selected, options.clients());
+	}
+
+	private List<String> all() {
+		return Stream.concat(this.rows.names().stream(), Stream.of(OrderCost.NAME)).toList();
+	}
+
+	private Map<String, Lineup> standardLineups(List<Integer> clients) {
+		List<Integer> listening = List.of(6, 64);
+		List<Integer> both = Stream.concat(clients.stream(), listening.stream()).distinct().toList();
+		Map<String, Lineup> standard = new LinkedHashMap<>();
+		Stream
+			.of(lineup(MEMORY, clients, "client", "jgroups-raft", "sofajraft"),
+					lineup(FEATURES, both, "client").with(this.rows.get("client-tls"), clients)
+						.with(this.rows.get("client-listeners"), listening),
+					lineup(VALUES, List.of(64), "client", "order-record", "order-class", "client-1m"),
+					lineup(DURABLE, clients, "client-durable", "etcd", "ratis-durable", "sofajraft-durable"))
+			.forEach((lineup) -> standard.put(lineup.name(), lineup));
+		return standard;
+	}
+
+	private Lineup lineup(String name, List<Integer> clients, String... names) {
+		Lineup lineup = new Lineup(name);
+		Stream.of(names).forEach((row) -> lineup.with(this.rows.get(row), clients));
+		return lineup;
+	}
+
+	/**
+	 * Put rows into as few lineups as possible, each of which starts with the first row.
+	 */
+	private void lineUp(List<Row> selected, List<Integer> clients) {
+		Lineup lineup = null;
+		int number = 0;
+		for (Row row : selected) {
+			if (lineup == null || Stream.concat(lineup.rows().stream(), Stream.of(row))
+				.map(Row::setup)
+				.distinct()
+				.count() > MAX_CLUSTERS) {
+				lineup = new Lineup("selected-" + ++number).with(selected.get(0), clients);
+				this.lineups.add(lineup);
+			}
+			lineup.with(row, clients);
+		}
+	}
+
+	List<Lineup> lineups() {
+		return this.lineups;
+	}
+
+	/**
+	 * Return the rows that inject a fault, which need fresh processes for each
+	 * measurement.
+	 */
+	List<Row> faults() {
+		return this.faults;
+	}
+
+	boolean hasOrderCost() {
+		return this.orderCost;
+	}
+
+	/**
+	 * Verify that the programs that the rows need are installed.
+	 */
+	void checkInstalled() {
+		this.lineups.forEach((lineup) -> lineup.rows().forEach(Row::checkInstalled));
+	}
+
+}
