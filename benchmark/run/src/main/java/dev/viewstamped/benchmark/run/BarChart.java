@@ -47,7 +47,7 @@ import org.w3c.dom.Element;
  */
 record BarChart(String title, List<List<Panel>> columns) {
 
-	private static final String NOTE = "Bars are medians. Lines and parentheses show the range of the turns.";
+	private static final String NOTE = "Bars are medians. Lines and parentheses show the range of the turns. Each panel has its own scale.";
 
 	private static final Font FONT = new Font(Font.SANS_SERIF, Font.PLAIN, 12);
 

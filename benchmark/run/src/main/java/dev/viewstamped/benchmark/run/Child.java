@@ -102,9 +102,21 @@ final class Child implements AutoCloseable {
 	 * @return the rest of the line
 	 */
 	String await(String word, int timeoutSeconds) throws InterruptedException {
-		String line = this.said.poll(timeoutSeconds, TimeUnit.SECONDS);
-		if (READY.equals(line) && !word.equals(READY)) {
-			line = this.said.poll(timeoutSeconds, TimeUnit.SECONDS);
+		return await(word, timeoutSeconds, () -> {
+		});
+	}
+
+	/**
+	 * Wait for a line of output, and run a check after every second of silence.
+	 */
+	String await(String word, int timeoutSeconds, Runnable check) throws InterruptedException {
+		String line = null;
+		for (int second = 0; line == null && second < timeoutSeconds; second++) {
+			line = this.said.poll(1, TimeUnit.SECONDS);
+			if (line == null || READY.equals(line) && !word.equals(READY)) {
+				line = null;
+				check.run();
+			}
 		}
 		if (line == null || !line.startsWith(word)) {
 			throw new IllegalStateException("Process %d printed '%s' instead of '%s'; its log is %s".formatted(pid(),

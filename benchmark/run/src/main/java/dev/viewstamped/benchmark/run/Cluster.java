@@ -240,7 +240,7 @@ final class Cluster implements AutoCloseable {
 			first += lanes;
 		}
 		for (Child load : used) {
-			load.await("measuring", MARGIN_SECONDS + warmupSeconds);
+			load.await("measuring", MARGIN_SECONDS + warmupSeconds, this::checkAlive);
 		}
 		meanwhile.run();
 		List<LoadResult> results = new ArrayList<>();
