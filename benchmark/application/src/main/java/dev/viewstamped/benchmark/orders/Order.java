@@ -3,9 +3,9 @@ package dev.viewstamped.benchmark.orders;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
@@ -35,9 +35,12 @@ public record Order(UUID id, long revision, Status status, Instant placedAt, Lis
 	 * @return the order
 	 */
 	public static Order of(String key) {
+		Map<String, String> attributes = new LinkedHashMap<>();
+		attributes.put("channel", "web");
+		attributes.put("currency", "EUR");
+		attributes.put("delivery", "express");
 		return new Order(UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)), 0, Status.OPEN, PLACED_AT,
-				IntStream.range(0, LINES).mapToObj(Line::of).toList(),
-				new TreeMap<>(Map.of("channel", "web", "currency", "EUR", "delivery", "express")));
+				IntStream.range(0, LINES).mapToObj(Line::of).toList(), attributes);
 	}
 
 	/**
