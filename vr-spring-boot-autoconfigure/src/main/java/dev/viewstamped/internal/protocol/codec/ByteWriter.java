@@ -276,6 +276,16 @@ public class ByteWriter {
 		}
 	}
 
+	/**
+	 * Make room for further bytes, without any spare capacity if the array must grow.
+	 * @param bytes the number of bytes
+	 */
+	protected final void reserveExactly(int bytes) {
+		if (bytes > this.buffer.length - this.position) {
+			this.buffer = Arrays.copyOf(this.buffer, Math.addExact(this.position, bytes));
+		}
+	}
+
 	private void ensure(int bytes) {
 		long needed = (long) this.position + bytes;
 		if (needed > this.buffer.length) {

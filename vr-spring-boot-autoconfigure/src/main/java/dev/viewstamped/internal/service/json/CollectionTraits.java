@@ -11,6 +11,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,6 +52,12 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 
 	private static final CollectionTraits UNORDERED = new CollectionTraits("", null, false);
 
+	/** The most common classes, all of whose instances have the same traits. */
+	private static final Map<Class<?>, CollectionTraits> COMMON = Map.of(ArrayList.class, ORDERED, List.of().getClass(),
+			ORDERED, List.of(0).getClass(), ORDERED, LinkedHashSet.class, ORDERED, HashSet.class, UNORDERED,
+			HashMap.class, UNORDERED, Set.of().getClass(), UNORDERED, Set.of(0).getClass(), UNORDERED,
+			Map.of().getClass(), UNORDERED, Map.of(0, 0).getClass(), UNORDERED);
+
 	private static final Pattern WRAPPER = Pattern.compile("Unmodifiable|Synchronized|Checked|SetFromMap");
 
 	private static final int MAX_WRAPPER_PARTS = 8;
@@ -73,7 +81,11 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 	};
 
 	static CollectionTraits of(Object container) {
-		if (container.getClass() == ArrayList.class) {
+		CollectionTraits common = COMMON.get(container.getClass());
+		if (common != null) {
+			return common;
+		}
+		if (container.getClass() == LinkedHashMap.class && !isInAccessOrder((LinkedHashMap<?, ?>) container)) {
 			return ORDERED;
 		}
 		if (container instanceof SortedMap<?, ?> map) {

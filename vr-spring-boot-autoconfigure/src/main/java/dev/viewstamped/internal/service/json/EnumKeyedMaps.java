@@ -32,9 +32,23 @@ final class EnumKeyedMaps extends SimpleDeserializers {
 	public @Nullable ValueDeserializer<?> findMapDeserializer(MapType type, DeserializationConfig config,
 			BeanDescription.Supplier description, KeyDeserializer keys, TypeDeserializer valueTypes,
 			ValueDeserializer<?> values) {
-		return (type.hasRawClass(Map.class) && type.getKeyType().isEnumType()) ? new InStoredOrder(
+		return appliesTo(type) ? new InStoredOrder(
 				config.getTypeFactory().constructMapType(LinkedHashMap.class, type.getKeyType(), type.getContentType()),
 				null) : null;
+	}
+
+	static boolean appliesTo(JavaType type) {
+		return type.hasRawClass(Map.class) && type.getKeyType().isEnumType();
+	}
+
+	/**
+	 * Convert a map to an {@link EnumMap} if that does not change its order.
+	 */
+	@SuppressWarnings({ "rawtypes", "unchecked" })
+	static Map<?, ?> arrange(Map<?, ?> stored, Class<?> keyType) {
+		Map sorted = new EnumMap(keyType);
+		sorted.putAll(stored);
+		return List.copyOf(sorted.keySet()).equals(List.copyOf(stored.keySet())) ? sorted : stored;
 	}
 
 	private static final class InStoredOrder extends ValueDeserializer<Object> {
@@ -55,12 +69,9 @@ final class EnumKeyedMaps extends SimpleDeserializers {
 		}
 
 		@Override
-		@SuppressWarnings({ "rawtypes", "unchecked" })
 		public Object deserialize(JsonParser parser, DeserializationContext context) {
-			Map stored = (Map) Objects.requireNonNull(this.linked).deserialize(parser, context);
-			Map sorted = new EnumMap(this.linkedType.getKeyType().getRawClass());
-			sorted.putAll(stored);
-			return List.copyOf(sorted.keySet()).equals(List.copyOf(stored.keySet())) ? sorted : stored;
+			return arrange((Map<?, ?>) Objects.requireNonNull(this.linked).deserialize(parser, context),
+					this.linkedType.getKeyType().getRawClass());
 		}
 
 		@Override

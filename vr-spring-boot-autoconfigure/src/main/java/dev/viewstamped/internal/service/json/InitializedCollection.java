@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.service.json;
 
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -63,7 +64,7 @@ final class InitializedCollection extends SettableBeanProperty.Delegating {
 		if (initial == null || parser.hasToken(JsonToken.VALUE_NULL)) {
 			this.delegate.deserializeAndSet(parser, context, instance);
 		}
-		else if (!Modifier.isFinal(this.field.getModifiers()) || !(getMember() instanceof AnnotatedField)) {
+		else if (!isFinalField()) {
 			this.delegate.deserializeAndSet(parser, context, instance);
 			restoreBehaviour(initial, instance);
 		}
@@ -73,6 +74,43 @@ final class InitializedCollection extends SettableBeanProperty.Delegating {
 		else {
 			fill(initial, parser, context, instance);
 		}
+	}
+
+	/**
+	 * Variant of {@link #deserializeAndSet} for a {@link DirectCodec}.
+	 * @param read the deserialized collection
+	 * @param setter sets the property
+	 * @return {@code false} if the property is to be set like any other
+	 * @throws NotDirectException if a final field does not start with an empty collection
+	 * of its own
+	 */
+	@SuppressWarnings("unchecked")
+	boolean set(Object instance, @Nullable Object read, MethodHandle setter) throws Throwable {
+		Object initial = this.field.get(instance);
+		if (initial == null || read == null) {
+			return false;
+		}
+		if (!isFinalField()) {
+			setter.invokeExact(instance, read);
+			restoreBehaviour(initial, instance);
+			return true;
+		}
+		NotDirectException
+			.require(elementsOf(initial).isEmpty() && !IMMUTABLE.get(initial.getClass()) && !isView(initial, instance));
+		if (initial instanceof Map<?, ?> map) {
+			((Map<Object, Object>) map).putAll((Map<?, ?>) read);
+		}
+		else {
+			((Collection<Object>) initial).addAll((Collection<?>) read);
+		}
+		return true;
+	}
+
+	/**
+	 * Return whether the elements are added to the collection that the field already has.
+	 */
+	boolean isFinalField() {
+		return Modifier.isFinal(this.field.getModifiers()) && getMember() instanceof AnnotatedField;
 	}
 
 	private void fill(Object initial, JsonParser parser, DeserializationContext context, Object instance) {

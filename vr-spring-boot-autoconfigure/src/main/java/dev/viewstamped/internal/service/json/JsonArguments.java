@@ -33,8 +33,6 @@ import org.springframework.util.Assert;
  */
 public final class JsonArguments implements MessageJson {
 
-	private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
-
 	private static final int EXPECTED_BYTES = 256;
 
 	/** The empty value of each optional type. */
@@ -48,19 +46,17 @@ public final class JsonArguments implements MessageJson {
 
 	private final Map<String, Integer> indexes = new HashMap<>();
 
-	private final @Nullable PlainRecord plain;
-
 	/**
 	 * Create a codec.
 	 * @throws IllegalArgumentException if a name needs escaping or is used twice
 	 */
 	public JsonArguments(JsonMapper mapper, List<Parameter> parameters) {
 		this.mapper = mapper;
-		List<PlainRecord.Property> properties = new ArrayList<>();
+
 		for (Parameter parameter : parameters) {
 			int index = this.arguments.size();
 			String name = parameter.name();
-			Assert.isTrue(PlainString.bytesOf(name) != null,
+			Assert.isTrue(JsonStrings.unescapedBytes(name) != null,
 					() -> "the parameter name '%s' contains a quote, a backslash or a control character"
 						.formatted(name));
 			addName(name, index);
@@ -68,13 +64,7 @@ public final class JsonArguments implements MessageJson {
 			JsonType type = JsonType.boxing(mapper, parameter.type());
 			this.arguments.add(new Argument(parameter, ('"' + name + "\":").getBytes(StandardCharsets.UTF_8), type,
 					type.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)));
-			PlainType plainType = type.plain();
-			if (plainType != null) {
-				properties.add(new PlainRecord.Property(name, plainType, !parameter.type().isPrimitive(), index));
-			}
 		}
-		this.plain = (properties.size() == parameters.size()) ? new PlainRecord(new ArrayComponents(), properties)
-				: null;
 	}
 
 	private void addName(String name, int index) {
@@ -98,14 +88,9 @@ public final class JsonArguments implements MessageJson {
 
 	@Override
 	public byte[] writeLossless(byte[] prefix, Object value, RoundTripCheck.Purpose purpose) {
-		if (this.plain != null) {
-			ByteWriter out = startWith(prefix);
-			if (this.plain.write(value, out)) {
-				return out.toByteArray();
-			}
-		}
 		@Nullable Object[] values = (@Nullable Object[]) value;
-		ByteWriter out = startWith(prefix);
+		ByteWriter out = new ByteWriter(EXPECTED_BYTES);
+		out.writeRaw(prefix);
 		out.writeByte('{');
 		for (int i = 0; i < values.length; i++) {
 			if (i > 0) {
@@ -117,26 +102,34 @@ public final class JsonArguments implements MessageJson {
 		return out.toByteArray();
 	}
 
-	private static ByteWriter startWith(byte[] prefix) {
-		ByteWriter out = new ByteWriter(EXPECTED_BYTES);
-		out.writeRaw(prefix);
-		return out;
-	}
-
 	/**
 	 * {@inheritDoc}
 	 * @throws UnreadableJsonException if a required argument is missing
 	 */
 	@Override
 	public Object read(byte[] bytes, int start) {
-		if (this.plain != null) {
-			PlainInput in = new PlainInput(bytes, start);
-			Object values = this.plain.read(in);
-			if (values != PlainType.UNSUPPORTED && in.isAtEnd()) {
-				return values;
-			}
+		try {
+			return readDirect(new JsonInput(bytes, start, bytes.length));
 		}
-		return readWithJackson(bytes, start, null);
+		catch (Exception | StackOverflowError ex) {
+			return readWithJackson(bytes, start, null);
+		}
+	}
+
+	private @Nullable Object[] readDirect(JsonInput in) throws Exception {
+		@Nullable Object[] values = new @Nullable Object[this.arguments.size()];
+		in.open('{');
+		for (int i = 0; i < values.length; i++) {
+			Argument argument = this.arguments.get(i);
+			DirectCodec codec = argument.type.direct();
+			if (codec == null || !in.separate() || !in.take(argument.label)) {
+				throw new NotDirectException();
+			}
+			values[i] = argument.parameter.type().isPrimitive() ? codec.read(in) : codec.readNullable(in);
+		}
+		in.close('}');
+		in.expectEnd();
+		return values;
 	}
 
 	/**
@@ -198,7 +191,7 @@ public final class JsonArguments implements MessageJson {
 		void write(@Nullable Object value, RoundTripCheck.Purpose purpose, ByteWriter out) {
 			out.writeRaw(this.label);
 			try {
-				out.writeRaw((value != null) ? this.type.writeLossless(NO_PREFIX, value, purpose) : NULL);
+				out.writeRaw((value != null) ? this.type.writeLossless(NO_PREFIX, value, purpose) : JsonOutput.NULL);
 			}
 			catch (UnwritableJsonException ex) {
 				throw new IllegalArgumentException("The argument '%s' cannot be written as JSON: %s"
@@ -229,25 +222,6 @@ public final class JsonArguments implements MessageJson {
 							.formatted(this.parameter.name()));
 			}
 			return empty;
-		}
-
-	}
-
-	private static final class ArrayComponents implements Components {
-
-		@Override
-		public @Nullable Object get(Object value, int index) {
-			return ((@Nullable Object[]) value)[index];
-		}
-
-		@Override
-		public Object create(@Nullable Object[] components) {
-			return components;
-		}
-
-		@Override
-		public boolean retains(@Nullable Object[] components) {
-			return true;
 		}
 
 	}

@@ -2,10 +2,8 @@ package dev.viewstamped.internal.service.json;
 
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.service.json.RoundTripCheck.Purpose;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -22,15 +20,11 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * JSON codec for one Java type, which uses a fast path for simple values and falls back
- * to Jackson.
+ * JSON codec for one Java type. Its {@link DirectCodec} does the work. Jackson takes over
+ * for what that does not handle: JSON in another form than this release writes, types
+ * with custom serialization, and all errors.
  */
 public final class JsonType implements MessageJson {
-
-	/** Extra capacity for a value that is slightly larger than the previous one. */
-	private static final int SPARE_BYTES = 32;
-
-	private static final int MAX_EXPECTED_BYTES = 512;
 
 	private final JavaType type;
 
@@ -38,24 +32,15 @@ public final class JsonType implements MessageJson {
 
 	private final ObjectReader reader;
 
-	private final @Nullable PlainType plain;
-
-	private final Supplier<Predicate<Object>> lossless;
+	private final @Nullable DirectCodec direct;
 
 	private final Supplier<Boolean> untyped;
-
-	/**
-	 * The expected size of a serialized value. This field is only a sizing hint, so data
-	 * races are harmless.
-	 */
-	private int expectedBytes;
 
 	public JsonType(JsonMapper mapper, JavaType type) {
 		this.type = type;
 		this.writer = mapper.writerFor(type);
 		this.reader = mapper.readerFor(type);
-		this.plain = new PlainTypes(mapper).of(type.getRawClass());
-		this.lossless = SingletonSupplier.of(() -> new LosslessValues(mapper).of(type))::obtain;
+		this.direct = DirectCodecs.find(mapper, type);
 		this.untyped = SingletonSupplier.of(() -> new JsonCheck(mapper).findsObjectIn(type))::obtain;
 	}
 
@@ -78,10 +63,10 @@ public final class JsonType implements MessageJson {
 	}
 
 	/**
-	 * Return the fast-path codec, or {@code null} if the type requires Jackson.
+	 * Return the direct codec, or {@code null} if the type requires Jackson.
 	 */
-	@Nullable PlainType plain() {
-		return this.plain;
+	@Nullable DirectCodec direct() {
+		return this.direct;
 	}
 
 	ObjectReader reader() {
@@ -94,16 +79,11 @@ public final class JsonType implements MessageJson {
 	}
 
 	/**
-	 * Serialize a value.
+	 * Serialize a value without verifying the result.
 	 * @param prefix the bytes that precede the JSON
 	 * @return those bytes, followed by the JSON
 	 */
 	byte[] write(byte[] prefix, Object value) {
-		byte[] plainJson = writePlain(prefix, value);
-		return (plainJson != null) ? plainJson : writeWithJackson(prefix, value);
-	}
-
-	private byte[] writeWithJackson(byte[] prefix, Object value) {
 		byte[] json = this.writer.writeValueAsBytes(value);
 		if (prefix.length == 0) {
 			return json;
@@ -116,24 +96,12 @@ public final class JsonType implements MessageJson {
 
 	@Override
 	public byte[] writeLossless(byte[] prefix, Object value, Purpose purpose) {
-		byte[] plainJson = writePlain(prefix, value);
-		return (plainJson != null) ? plainJson : translatingFailures(() -> {
-			byte[] bytes = writeWithJackson(prefix, value);
-			checkWritten(value, bytes, prefix.length, purpose);
+		byte[] json = writeDirect(prefix, value, purpose);
+		return (json != null) ? json : translatingFailures(() -> {
+			byte[] bytes = write(prefix, value);
+			check(value, bytes, prefix.length, purpose);
 			return bytes;
 		});
-	}
-
-	/**
-	 * Verify the output of {@link #write}, unless the value is known to be lossless.
-	 * @throws IllegalArgumentException if the output would deserialize to a different
-	 * value
-	 */
-	void checkWritten(Object value, byte[] bytes, int start, Purpose purpose) {
-		if (!this.lossless.get().test(value)) {
-			check(value, bytes, start,
-					(purpose == Purpose.READ && this.untyped.get()) ? Purpose.READ_UNTYPED : purpose);
-		}
 	}
 
 	/**
@@ -141,10 +109,15 @@ public final class JsonType implements MessageJson {
 	 * @throws IllegalArgumentException if it deserializes to a different value
 	 */
 	void check(Object value, byte[] bytes, int start, Purpose purpose) {
-		Difference difference = RoundTripCheck.compare(value, read(bytes, start), purpose);
+		Difference difference = compare(value, read(bytes, start), purpose);
 		if (difference != null) {
 			throw new UnwritableJsonException(this, difference.toString(), null);
 		}
+	}
+
+	private @Nullable Difference compare(Object value, @Nullable Object read, Purpose purpose) {
+		return (value == read) ? null : RoundTripCheck.compare(value, read,
+				(purpose == Purpose.READ && this.untyped.get()) ? Purpose.READ_UNTYPED : purpose);
 	}
 
 	/**
@@ -162,49 +135,53 @@ public final class JsonType implements MessageJson {
 	}
 
 	/**
-	 * Serialize a value on the fast path, which is always lossless.
+	 * Serialize a value with the direct codec, and verify that it survives the round
+	 * trip.
 	 * @param prefix the bytes that precede the JSON
-	 * @return those bytes followed by the JSON, or {@code null} if the value requires
-	 * Jackson
+	 * @return those bytes followed by the JSON, or {@code null} if Jackson must serialize
+	 * the value or explain what is wrong with it
 	 */
-	byte @Nullable [] writePlain(byte[] prefix, Object value) {
-		PlainType plainType = plainTypeOf(value);
-		if (plainType == null) {
+	byte @Nullable [] writeDirect(byte[] prefix, Object value, Purpose purpose) {
+		if (this.direct == null) {
 			return null;
 		}
-		ByteWriter out = new ByteWriter(this.expectedBytes);
-		out.writeRaw(prefix);
-		if (!plainType.write(value, out)) {
+		JsonOutput out = new JsonOutput(prefix);
+		try {
+			return (compare(value, this.direct.write(value, out), purpose) == null) ? out.finish() : null;
+		}
+		catch (Exception | StackOverflowError ex) {
 			return null;
 		}
-		if (out.position() > this.expectedBytes) {
-			this.expectedBytes = Math.min(MAX_EXPECTED_BYTES, out.position() + SPARE_BYTES);
-		}
-		return out.toByteArray();
-	}
-
-	private @Nullable PlainType plainTypeOf(Object value) {
-		return (value.getClass() == this.type.getRawClass()) ? this.plain : null;
 	}
 
 	@Override
 	public @Nullable Object read(byte[] bytes, int start) {
-		Object value = readPlain(bytes, start);
-		return (value != null) ? value : this.reader.readValue(bytes, start, bytes.length - start);
+		Object value = readDirect(bytes, start, bytes.length);
+		return (value != null) ? value : readWithJackson(bytes, start, bytes.length);
+	}
+
+	@Nullable Object readWithJackson(byte[] bytes, int start, int end) {
+		return this.reader.readValue(bytes, start, end - start);
 	}
 
 	/**
-	 * Deserialize a value on the fast path.
-	 * @return the value, or {@code null} if the JSON differs from what the fast path
-	 * writes, for example because it has additional properties
+	 * Deserialize a value with the direct codec.
+	 * @return the value, or {@code null} if Jackson must read the JSON, for example
+	 * because it has additional properties
 	 */
-	@Nullable Object readPlain(byte[] bytes, int start) {
-		if (this.plain == null) {
+	@Nullable Object readDirect(byte[] bytes, int start, int end) {
+		if (this.direct == null) {
 			return null;
 		}
-		PlainInput in = new PlainInput(bytes, start);
-		Object value = this.plain.read(in);
-		return (value != PlainType.UNSUPPORTED && in.isAtEnd()) ? value : null;
+		JsonInput in = new JsonInput(bytes, start, end);
+		try {
+			Object value = this.direct.readNullable(in);
+			in.expectEnd();
+			return value;
+		}
+		catch (Exception | StackOverflowError ex) {
+			return null;
+		}
 	}
 
 	@Override

@@ -44,6 +44,15 @@ public final class RoundTripCheck {
 	private static final List<Class<?>> KINDS = List.of(SortedMap.class, Map.class, SortedSet.class, Set.class,
 			List.class, Queue.class, Collection.class, Map.Entry.class, JsonNode.class);
 
+	private static final ClassValue<Class<?>> KIND = new ClassValue<>() {
+
+		@Override
+		protected Class<?> computeValue(Class<?> type) {
+			return KINDS.stream().filter((kind) -> kind.isAssignableFrom(type)).findFirst().orElse(type);
+		}
+
+	};
+
 	/**
 	 * The fields of each application class, or empty for a class that can be compared
 	 * only with its own {@code equals}.
@@ -57,12 +66,14 @@ public final class RoundTripCheck {
 
 	};
 
+	private static final int EXPECTED_OBJECTS = 4;
+
 	private static final int FINGERPRINT_DEPTH = 3;
 
 	private static final int MAX_COMPARATOR_PARTS = 256;
 
 	/** Tracks the objects already compared, so that reference cycles terminate. */
-	private final Map<Object, Object> compared = new IdentityHashMap<>();
+	private final Map<Object, Object> compared = new IdentityHashMap<>(EXPECTED_OBJECTS);
 
 	private final Purpose purpose;
 
@@ -105,12 +116,16 @@ public final class RoundTripCheck {
 			return difference(reference.get(), other.get());
 		}
 		Class<?> type = written.getClass();
-		if (!kindOf(written).isInstance(read) && !isEquivalentForReading(written, read)) {
+		if (type != read.getClass() && !KIND.get(type).isInstance(read) && !isEquivalentForReading(written, read)) {
 			return Difference.ofClass(type, read.getClass());
 		}
 		Optional<List<Field>> fields = FIELDS.get(type);
 		if (fields.isEmpty()) {
 			return areEqual(written, read) ? null : Difference.ofValue(written, read);
+		}
+		if (fields.get().isEmpty()) {
+			// Only an object with fields has an identity to preserve
+			return compareContents(written, read);
 		}
 		Object earlier = this.compared.put(written, read);
 		for (RoundTripCheck scope = this.outer; earlier == null && scope != null; scope = scope.outer) {
@@ -143,15 +158,6 @@ public final class RoundTripCheck {
 		}
 		return this.purpose.isReadOnly()
 				&& ((written instanceof Map && read instanceof Map) || (written instanceof Set && read instanceof Set));
-	}
-
-	private static Class<?> kindOf(Object object) {
-		for (Class<?> kind : KINDS) {
-			if (kind.isInstance(object)) {
-				return kind;
-			}
-		}
-		return object.getClass();
 	}
 
 	private static boolean areEqual(Object written, Object read) {

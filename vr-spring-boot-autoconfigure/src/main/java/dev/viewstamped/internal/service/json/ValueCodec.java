@@ -67,10 +67,21 @@ public final class ValueCodec<V> {
 	 * @throws IllegalArgumentException if the JSON cannot be deserialized into this
 	 * release's class
 	 */
-	@SuppressWarnings("unchecked")
 	public V decode(byte[] bytes) {
+		return decode(bytes, 0, bytes.length);
+	}
+
+	/**
+	 * Variant of {@link #decode(byte[])} for a range of an array.
+	 */
+	@SuppressWarnings("unchecked")
+	public V decode(byte[] bytes, int start, int end) {
+		Object direct = this.type.readDirect(bytes, start, end);
+		if (direct != null) {
+			return (V) direct;
+		}
 		try {
-			Object value = this.type.read(bytes, 0);
+			Object value = this.type.readWithJackson(bytes, start, end);
 			Assert.notNull(value, () -> "null is not a valid " + this.type);
 			return (V) value;
 		}
@@ -84,18 +95,12 @@ public final class ValueCodec<V> {
 	}
 
 	/**
-	 * Decode a value on the fast path, which succeeds only if there are no unknown
-	 * properties.
+	 * Decode a value if its JSON has exactly the properties that this release writes.
 	 * @return a new value, or {@code null} if {@link #decode} is required
 	 */
 	@SuppressWarnings("unchecked")
-	public @Nullable V decodePlain(byte[] bytes) {
-		try {
-			return (V) this.type.readPlain(bytes, 0);
-		}
-		catch (StackOverflowError ex) {
-			return null;
-		}
+	public @Nullable V decodeExact(byte[] bytes) {
+		return (V) this.type.readDirect(bytes, 0, bytes.length);
 	}
 
 	/**
@@ -153,9 +158,7 @@ public final class ValueCodec<V> {
 	}
 
 	private byte[] update(byte[] before, V value, boolean rewrite) {
-		if (decodePlain(before) != null) {
-			return updatePlain(before, value);
-		}
+
 		V original = decode(before);
 		return this.type.translatingFailures(() -> {
 			byte[] known = this.type.write(NO_PREFIX, original);
@@ -164,7 +167,7 @@ public final class ValueCodec<V> {
 					|| differsOnlyInForm(original, known, value, json))) {
 				return before;
 			}
-			this.type.checkWritten(value, json, 0, Purpose.STORE);
+			this.type.check(value, json, 0, Purpose.STORE);
 			// The properties of a different class have a different meaning
 			boolean sameClass = original.getClass() == value.getClass();
 			return sameClass ? withUnknownProperties(before, known, value, json) : json;
@@ -192,11 +195,26 @@ public final class ValueCodec<V> {
 	}
 
 	/**
-	 * Variant of {@link #update} for an old value that {@link #decodePlain} could decode.
+	 * Variant of {@link #update} and {@link #replace} for an old value that
+	 * {@link #decodeExact} could decode. There are no unknown properties to preserve, so
+	 * one serialization usually suffices.
+	 * @param set whether the command has set the value explicitly
 	 */
-	public byte[] updatePlain(byte[] before, V value) {
-		byte[] json = encode(value);
-		return Arrays.equals(json, before) ? before : json;
+	public byte[] updateExact(byte[] before, V value, boolean set) {
+		byte[] json = this.type.writeDirect(NO_PREFIX, value, Purpose.STORE);
+		if (json == null) {
+			return update(before, value);
+		}
+		if (Arrays.equals(json, before)) {
+			return before;
+		}
+		// The class may have normalized or reordered what it read
+		boolean mayBeUnchanged = !set || (!isImmutable(value) && isPermutation(json, before));
+		return (mayBeUnchanged && isUnchanged(before, value)) ? before : json;
+	}
+
+	private boolean isUnchanged(byte[] before, V value) {
+		return RoundTripCheck.compare(value, decode(before), Purpose.DIRTY_CHECK) == null;
 	}
 
 	private byte[] withUnknownProperties(byte[] before, byte[] known, V value, byte[] json) {
@@ -224,6 +242,13 @@ public final class ValueCodec<V> {
 
 	private static boolean isPermutation(byte[] first, byte[] second) {
 		if (first.length != second.length) {
+			return false;
+		}
+		int sum = 0;
+		for (int i = 0; i < first.length; i++) {
+			sum += first[i] - second[i];
+		}
+		if (sum != 0) {
 			return false;
 		}
 		int[] counts = new int[1 << Byte.SIZE];

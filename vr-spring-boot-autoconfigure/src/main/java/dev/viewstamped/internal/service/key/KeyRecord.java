@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.service.json.RecordAccess;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

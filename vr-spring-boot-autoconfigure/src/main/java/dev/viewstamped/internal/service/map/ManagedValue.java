@@ -44,10 +44,10 @@ final class ManagedValue<V> {
 	 */
 	static <V> ManagedValue<V> read(byte @Nullable [] stored, byte[] readFrom, ValueCodec<V> codec) {
 		ManagedValue<V> managed = new ManagedValue<>(stored);
-		V plain = codec.decodePlain(readFrom);
+		V exact = codec.decodeExact(readFrom);
 		managed.readFrom = readFrom;
-		managed.fullyKnown = plain != null;
-		managed.value = (plain != null) ? plain : codec.decode(readFrom);
+		managed.fullyKnown = exact != null;
+		managed.value = (exact != null) ? exact : codec.decode(readFrom);
 		return managed;
 	}
 
@@ -140,7 +140,7 @@ final class ManagedValue<V> {
 		if (this.migrated && !this.fullyKnown) {
 			return codec.rewrite(before, current);
 		}
-		byte[] after = this.fullyKnown ? codec.updatePlain(before, current)
+		byte[] after = this.fullyKnown ? codec.updateExact(before, current, this.set)
 				: this.set ? codec.replace(before, current) : codec.update(before, current);
 		return (after == before && !this.set) ? this.stored : after;
 	}

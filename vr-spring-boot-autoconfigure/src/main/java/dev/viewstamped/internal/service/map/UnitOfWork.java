@@ -156,8 +156,8 @@ public final class UnitOfWork extends StateView {
 		if (known == null) {
 			// A command may scan a whole map, so track only values that are mutable or
 			// have unknown properties
-			V plain = map.valueCodec().decodePlain(stored);
-			return (plain != null && map.valueCodec().isImmutable(plain)) ? plain : manage(map, key, stored, stored);
+			V exact = map.valueCodec().decodeExact(stored);
+			return (exact != null && map.valueCodec().isImmutable(exact)) ? exact : manage(map, key, stored, stored);
 		}
 		V current = known.value();
 		return (current != null && !known.isSet()) ? current : decode(map, key, stored);

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
@@ -27,7 +26,6 @@ import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.service.json.ExactJson;
-import dev.viewstamped.internal.service.json.LosslessValues;
 import dev.viewstamped.internal.service.json.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.service.json.ValueCodec;
 import org.junit.jupiter.api.Test;
@@ -124,13 +122,7 @@ class ValueBehaviourTests {
 	}
 
 	@Test
-	void onlyValuesThatMayDifferAreReadBack() {
-		Predicate<Object> lossless = new LosslessValues(MAPPER).of(MAPPER.constructType(Found.class));
-		assertThat(lossless).accepts(new Found(Map.of("a", new byte[1]), List.of(new Release1("a", null))))
-			.rejects(new Found(new TreeMap<>(String.CASE_INSENSITIVE_ORDER), List.of()),
-					new Found(Map.of(), List.of(new Release1("\ud800", ""))));
-		assertThat(new LosslessValues(MAPPER).of(MAPPER.constructType(Couple.class)))
-			.rejects(new Couple(new Person(), null));
+	void constructorThatChangesItsArgumentIsRefused() {
 		assertThatIllegalArgumentException().isThrownBy(() -> roundTrip(new Growing(List.of())))
 			.withMessageContaining("lines is '[more]'");
 	}

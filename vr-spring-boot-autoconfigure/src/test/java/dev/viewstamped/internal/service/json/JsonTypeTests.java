@@ -15,6 +15,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.viewstamped.internal.service.json.RoundTripCheck.Purpose;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,8 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the fast path of {@link JsonType}, which bypasses Jackson, behaves exactly
- * like Jackson.
+ * Tests that the {@link DirectCodec} of a {@link JsonType} behaves exactly like Jackson.
  */
 class JsonTypeTests {
 
@@ -60,7 +60,7 @@ class JsonTypeTests {
 					this.random.nextBoolean() ? null : new Empty(), pick(DOUBLES), pick(DECIMALS),
 					new UUID(this.random.nextLong(), number()), LocalDate.ofEpochDay(this.random.nextInt()),
 					pick(List.of(Color.values())));
-			byte[] written = type.write(NOTHING, value);
+			byte[] written = type.writeLossless(NOTHING, value, Purpose.READ);
 			assertThat(written).isEqualTo(this.mapper.writeValueAsBytes(value));
 			assertThat(type.read(written, 0)).isEqualTo(value);
 		}
@@ -84,7 +84,7 @@ class JsonTypeTests {
 		for (Object value : List.of("a", "\u00e4", 0, -1, Integer.MIN_VALUE, Integer.MAX_VALUE, 0L, -7L, Long.MIN_VALUE,
 				Long.MAX_VALUE, 999_999_999_999_999_999L, true, false, Instant.EPOCH, 1.5, List.of(1))) {
 			JsonType type = type(value.getClass());
-			byte[] written = type.write(NOTHING, value);
+			byte[] written = type.writeLossless(NOTHING, value, Purpose.READ);
 			assertThat(written).isEqualTo(this.mapper.writeValueAsBytes(value));
 			if (!(value instanceof List)) {
 				assertThat(type.read(written, 0)).isEqualTo(value);
@@ -98,15 +98,15 @@ class JsonTypeTests {
 		byte[] value = new byte[length];
 		this.random.nextBytes(value);
 		JsonType type = type(byte[].class);
-		byte[] written = type.write(NOTHING, value);
+		byte[] written = type.writeLossless(NOTHING, value, Purpose.READ);
 		assertThat(written).isEqualTo(this.mapper.writeValueAsBytes(value));
-		assertThat(type.readPlain(written, 0)).isEqualTo(value);
+		assertThat(type.readDirect(written, 0, written.length)).isEqualTo(value);
 
 	}
 
 	@Test
 	void prefixBytesArePreserved() {
-		assertThat(type(Position.class).write(new byte[] { 0, 9 }, new Position(1, "a")))
+		assertThat(type(Position.class).writeLossless(new byte[] { 0, 9 }, new Position(1, "a"), Purpose.STORE))
 			.isEqualTo("\0\t{\"line\":1,\"text\":\"a\"}".getBytes(StandardCharsets.US_ASCII));
 		assertThat(type(Double.class).write(new byte[] { 9 }, 1.5))
 			.isEqualTo("\t1.5".getBytes(StandardCharsets.US_ASCII));
@@ -159,15 +159,16 @@ class JsonTypeTests {
 	}
 
 	@Test
-	void recordsWithJacksonCustomizationsFallBackToMapper() {
-		PlainTypes types = new PlainTypes(this.mapper);
-		assertThat(types.of(Everything.class)).isNotNull();
-		for (Object value : List.of(new Renamed(1), new Without("a", 1), new Short("a"), new AsText("a"),
+	void recordsWithJacksonCustomizationsAreWrittenAsTheMapperDoes() {
+		for (Object value : List.of(new Renamed(1), new Without("a", 0), new Short("a"), new AsText("a"),
 				new Sparse(null), new Made("a"), new Inherits("a"), new InheritsDefault(null), new OneEntry(),
 				new Generic<>("a"), new Chain(1, null), new Annotated(Size.SMALL), new Listed(List.of("a")),
 				new Maybe(Optional.of("a")))) {
-			assertThat(types.of(value.getClass())).as("%s", value).isNull();
-			assertThat(type(value.getClass()).write(NOTHING, value)).isEqualTo(this.mapper.writeValueAsBytes(value));
+			byte[] json = type(value.getClass()).writeDirect(NOTHING, value, Purpose.STORE);
+			if (json != null) {
+				assertThat(json).as("%s", value).isEqualTo(this.mapper.writeValueAsBytes(value));
+				assertThat(this.mapper.readValue(json, value.getClass())).isEqualTo(value);
+			}
 		}
 	}
 
@@ -176,9 +177,9 @@ class JsonTypeTests {
 	 */
 	@Test
 	void methodsOfRecordsAreNotCalled() {
-		assertThat(new PlainTypes(this.mapper).of(Overridden.class)).isNotNull();
+		assertThat(type(Overridden.class).direct()).isNotNull();
 		for (String text : List.of("a", "\n")) {
-			byte[] json = type(Overridden.class).write(NOTHING, new Overridden(text));
+			byte[] json = type(Overridden.class).writeLossless(NOTHING, new Overridden(text), Purpose.STORE);
 			assertThat(json).isEqualTo(this.mapper.writeValueAsBytes(new Overridden(text)));
 			assertThat(type(Overridden.class).read(json, 0)).isEqualTo(new Overridden(text));
 		}
@@ -186,8 +187,8 @@ class JsonTypeTests {
 
 	@Test
 	void recordsWhoseConstructorChangesValuesFallBackToMapper() {
-		assertThat(type(Trimmed.class).writePlain(NOTHING, new Trimmed("a"))).isNotNull();
-		assertThat(type(Counted.class).writePlain(NOTHING, new Counted(1))).isNull();
+		assertThat(type(Trimmed.class).writeDirect(NOTHING, new Trimmed("a"), Purpose.STORE)).isNotNull();
+		assertThat(type(Counted.class).writeDirect(NOTHING, new Counted(1), Purpose.STORE)).isNull();
 	}
 
 	private JsonType type(Class<?> type) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * characters), to determine whether they can bypass Jackson. Processes eight UTF-8 bytes
  * at a time.
  */
-final class PlainString {
+final class JsonStrings {
 
 	private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
@@ -28,7 +28,7 @@ final class PlainString {
 
 	private static final long QUESTION_MARKS = '?' * ONES;
 
-	private PlainString() {
+	private JsonStrings() {
 	}
 
 	/**
@@ -36,13 +36,13 @@ final class PlainString {
 	 * @return the bytes, or {@code null} if the string needs escaping or has an unpaired
 	 * surrogate
 	 */
-	static byte @Nullable [] bytesOf(String string) {
+	static byte @Nullable [] unescapedBytes(String string) {
 		byte[] bytes = string.getBytes(StandardCharsets.UTF_8);
-		int index = scan(QUESTION_MARKS, bytes, 0, bytes.length);
+		int index = scan(QUESTION_MARKS, 0, bytes, 0, bytes.length);
 		// An unpaired surrogate is encoded as a question mark
-		boolean plain = index == bytes.length || (plainUntil(bytes, index, bytes.length) == bytes.length
+		boolean unescaped = index == bytes.length || (unescapedUntil(bytes, index, bytes.length) == bytes.length
 				&& string.equals(new String(bytes, StandardCharsets.UTF_8)));
-		return plain ? bytes : null;
+		return unescaped ? bytes : null;
 	}
 
 	/**
@@ -50,30 +50,37 @@ final class PlainString {
 	 * @return the index of the first byte that needs escaping, or {@code end} if there is
 	 * none
 	 */
-	static int plainUntil(byte[] bytes, int from, int end) {
-		return scan(QUOTES, bytes, from, end);
+	static int unescapedUntil(byte[] bytes, int from, int end) {
+		return scan(QUOTES, 0, bytes, from, end);
 	}
 
 	/**
-	 * Return the index of the first byte that needs escaping or equals the additional
-	 * search byte. Subtracting a limit from a smaller byte sets its high bit through the
-	 * borrow. The same happens when one is subtracted from a byte that the XOR has
-	 * zeroed. The borrow may also flag later bytes, which is harmless because only the
-	 * first match counts.
+	 * Variant of {@link #unescapedUntil} that also stops at a byte that is not ASCII.
 	 */
-	private static int scan(long others, byte[] bytes, int from, int end) {
+	static int asciiUntil(byte[] bytes, int from, int end) {
+		return scan(QUOTES, HIGH_BITS, bytes, from, end);
+	}
+
+	/**
+	 * Return the index of the first byte that needs escaping, equals the additional
+	 * search byte, or has a stop bit. Subtracting a limit from a smaller byte sets its
+	 * high bit through the borrow. The same happens when one is subtracted from a byte
+	 * that the XOR has zeroed. The borrow may also flag later bytes, which is harmless
+	 * because only the first match counts.
+	 */
+	private static int scan(long others, long stopBits, byte[] bytes, int from, int end) {
 		int index = from;
 		for (; index <= end - Long.BYTES; index += Long.BYTES) {
 			long word = (long) WORD.get(bytes, index);
 			long borrows = (word - SPACES) | ((word ^ QUOTES) - ONES) | ((word ^ BACKSLASHES) - ONES)
 					| ((word ^ others) - ONES);
-			long found = borrows & ~word & HIGH_BITS;
+			long found = (borrows & ~word & HIGH_BITS) | (word & stopBits);
 			if (found != 0) {
 				return index + Long.numberOfTrailingZeros(found) / Byte.SIZE;
 			}
 		}
 		while (index < end && (bytes[index] & 0xff) >= ' ' && bytes[index] != '"' && bytes[index] != '\\'
-				&& bytes[index] != (byte) others) {
+				&& bytes[index] != (byte) others && (bytes[index] & (byte) stopBits) == 0) {
 			index++;
 		}
 		return index;

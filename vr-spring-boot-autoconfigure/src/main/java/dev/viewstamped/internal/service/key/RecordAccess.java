@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.service.json;
+package dev.viewstamped.internal.service.key;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -7,7 +7,6 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
-import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and constructs records of one class through method handles, at a fraction of the
  * cost of reflection.
  */
-public final class RecordAccess implements Components {
+final class RecordAccess {
 
 	/** Takes an array of all components and returns a record. */
 	private final MethodHandle constructor;
@@ -23,7 +22,7 @@ public final class RecordAccess implements Components {
 	/** Each getter takes a record and returns one component. */
 	private final MethodHandle[] getters;
 
-	public RecordAccess(Class<?> type) throws ReflectiveOperationException {
+	RecordAccess(Class<?> type) throws ReflectiveOperationException {
 		RecordComponent[] components = type.getRecordComponents();
 		Constructor<?> canonical = type
 			.getDeclaredConstructor(Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
@@ -47,7 +46,7 @@ public final class RecordAccess implements Components {
 	 * Return the field of a component. The accessor is not used, because it may return a
 	 * value that the constructor does not accept.
 	 */
-	static Field field(RecordComponent component) {
+	private static Field field(RecordComponent component) {
 		try {
 			return component.getDeclaringRecord().getDeclaredField(component.getName());
 		}
@@ -56,8 +55,7 @@ public final class RecordAccess implements Components {
 		}
 	}
 
-	@Override
-	public Object create(@Nullable Object[] components) throws Exception {
+	Object create(@Nullable Object[] components) throws Exception {
 		try {
 			return (Object) this.constructor.invokeExact(components);
 		}
@@ -69,29 +67,10 @@ public final class RecordAccess implements Components {
 		}
 	}
 
-	@Override
-	public boolean retains(@Nullable Object[] components) {
-		Object created;
-		try {
-			created = create(components);
-		}
-		catch (Exception ex) {
-			// Fall back to Jackson, which reports the failure with its path
-			return false;
-		}
-		for (int i = 0; i < components.length; i++) {
-			if (!Objects.equals(get(created, i), components[i])) {
-				return false;
-			}
-		}
-		return true;
-	}
-
 	/**
 	 * Read a component from its field.
 	 */
-	@Override
-	public @Nullable Object get(Object value, int index) {
+	@Nullable Object get(Object value, int index) {
 		try {
 			return (Object) this.getters[index].invokeExact(value);
 		}

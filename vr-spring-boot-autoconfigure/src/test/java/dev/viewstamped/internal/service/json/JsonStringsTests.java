@@ -9,23 +9,23 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link PlainString}.
+ * Tests for {@link JsonStrings}.
  */
-class PlainStringTests {
+class JsonStringsTests {
 
 	private final JsonMapper mapper = ExactJson.mapper();
 
 	@Test
-	void stringIsPlainIfMapperDoesNotEscapeIt() {
+	void stringIsUnescapedIfMapperDoesNotEscapeIt() {
 		for (int character = 0; character <= Character.MAX_VALUE; character++) {
 			for (String before : new String[] { "", "1234", "12345678?" }) {
 				String text = before + (char) character + "after";
-				byte[] bytes = PlainString.bytesOf(text);
+				byte[] bytes = JsonStrings.unescapedBytes(text);
 				assertThat(bytes != null).as("character %x", character).isEqualTo(isWrittenUnescaped(text));
 				assertThat(bytes).isIn(text.getBytes(StandardCharsets.UTF_8), null);
 			}
 		}
-		assertThat(PlainString.bytesOf("")).isEmpty();
+		assertThat(JsonStrings.unescapedBytes("")).isEmpty();
 	}
 
 	private boolean isWrittenUnescaped(String text) {
@@ -39,15 +39,15 @@ class PlainStringTests {
 	}
 
 	@Test
-	void plainRunEndsAtFirstSpecialCharacter() {
+	void unescapedRunEndsAtFirstSpecialCharacter() {
 		for (byte other : new byte[] { '"', '\\', 0, 31 }) {
 			for (int length = 0; length < 40; length++) {
 				byte[] bytes = "!~ az[]{}#0ä你\u00a0\u00a1\ud83d\ude00 ".repeat(3).getBytes(StandardCharsets.UTF_8);
-				assertThat(PlainString.plainUntil(bytes, 3, 3 + length)).isEqualTo(3 + length);
+				assertThat(JsonStrings.unescapedUntil(bytes, 3, 3 + length)).isEqualTo(3 + length);
 				bytes[3 + length] = other;
 				bytes[4 + length] = '"';
-				assertThat(PlainString.plainUntil(bytes, 3, bytes.length)).isEqualTo(3 + length);
-				assertThat(PlainString.plainUntil(bytes, 3, 3 + length)).isEqualTo(3 + length);
+				assertThat(JsonStrings.unescapedUntil(bytes, 3, bytes.length)).isEqualTo(3 + length);
+				assertThat(JsonStrings.unescapedUntil(bytes, 3, 3 + length)).isEqualTo(3 + length);
 			}
 		}
 	}
