@@ -74,6 +74,26 @@ public final class Cursor {
 		return PageBytes.value(this.page, this.index);
 	}
 
+	/**
+	 * Decode the key of the current entry.
+	 * @param <T> the decoded type
+	 * @param decoder the decoder
+	 * @return the key
+	 */
+	public <T> T key(RangeDecoder<T> decoder) {
+		return PageBytes.key(this.page, this.index, decoder);
+	}
+
+	/**
+	 * Decode the value of the current entry.
+	 * @param <T> the decoded type
+	 * @param decoder the decoder
+	 * @return the value
+	 */
+	public <T> T value(RangeDecoder<T> decoder) {
+		return PageBytes.value(this.page, this.index, decoder);
+	}
+
 	private boolean nextLeaf() {
 		for (int height = 1; height < this.path.length; height++) {
 			int next = this.childIndexes[height] + this.step;

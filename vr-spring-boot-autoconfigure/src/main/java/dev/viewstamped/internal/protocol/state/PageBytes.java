@@ -118,6 +118,14 @@ final class PageBytes {
 		return string(page, width(page) + index);
 	}
 
+	static <T> T key(byte[] page, int index, RangeDecoder<T> decoder) {
+		return decoder.decode(page, offset(page, index), offset(page, index + 1));
+	}
+
+	static <T> T value(byte[] page, int index, RangeDecoder<T> decoder) {
+		return key(page, width(page) + index, decoder);
+	}
+
 	static int valueLength(byte[] page, int index) {
 		int string = width(page) + index;
 		return offset(page, string + 1) - offset(page, string);

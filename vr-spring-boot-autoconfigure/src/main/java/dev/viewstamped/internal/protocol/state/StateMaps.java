@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.protocol.state;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -11,7 +13,7 @@ import java.util.TreeMap;
  */
 public final class StateMaps {
 
-	private final SortedMap<String, StateMap> maps = new TreeMap<>();
+	private final Map<String, StateMap> maps = new HashMap<>();
 
 	/** The maps that count towards the quota. */
 	private final List<CountedMap> counted = new ArrayList<>();
@@ -28,11 +30,13 @@ public final class StateMaps {
 	 * @return the map, which is the same instance for the lifetime of this state
 	 */
 	public StateMap map(String name) {
-		return this.maps.computeIfAbsent(name, this::create);
+		StateMap map = this.maps.get(name);
+		return (map != null) ? map : create(name);
 	}
 
 	private StateMap create(String name) {
 		StateMap map = new StateMap();
+		this.maps.put(name, map);
 		StateArea area = StateArea.of(name);
 		if (area != null) {
 			this.counted.add(new CountedMap(area, map));

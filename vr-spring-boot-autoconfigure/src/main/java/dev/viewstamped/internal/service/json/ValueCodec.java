@@ -4,6 +4,7 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Set;
 
+import dev.viewstamped.internal.protocol.state.RangeDecoder;
 import dev.viewstamped.internal.service.json.RoundTripCheck.Purpose;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -18,7 +19,7 @@ import org.springframework.util.Assert;
  * not survive the round trip, with a message that gives the JSON path and a fix.
  * Otherwise the value might turn out to be unreadable only weeks later, after a failover.
  */
-public final class ValueCodec<V> {
+public final class ValueCodec<V> implements RangeDecoder<V> {
 
 	private static final byte[] NO_PREFIX = {};
 
@@ -74,6 +75,7 @@ public final class ValueCodec<V> {
 	/**
 	 * Variant of {@link #decode(byte[])} for a range of an array.
 	 */
+	@Override
 	@SuppressWarnings("unchecked")
 	public V decode(byte[] bytes, int start, int end) {
 		Object direct = this.type.readDirect(bytes, start, end);

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.state.RangeDecoder;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -18,7 +19,7 @@ import org.springframework.util.ClassUtils;
  * component, with {@code null} first. All integral types share one format, so that a
  * later release can widen an {@code int} to a {@code long}.
  */
-public final class KeyCodec<K> {
+public final class KeyCodec<K> implements RangeDecoder<K> {
 
 	private final Class<K> type;
 
@@ -96,11 +97,16 @@ public final class KeyCodec<K> {
 	 * because an enum constant was removed
 	 */
 	public K decode(byte[] bytes) {
+		return decode(bytes, 0, bytes.length);
+	}
+
+	@Override
+	public K decode(byte[] bytes, int start, int end) {
 		if (this.type == String.class) {
-			return this.type.cast(new String(bytes, StandardCharsets.UTF_8));
+			return this.type.cast(new String(bytes, start, end - start, StandardCharsets.UTF_8));
 		}
 		try {
-			KeyInput in = new KeyInput(bytes);
+			KeyInput in = new KeyInput(bytes, start, end);
 			K key = this.format.read(in);
 			Assert.isTrue(in.isAtEnd(), "it had more components");
 			return key;

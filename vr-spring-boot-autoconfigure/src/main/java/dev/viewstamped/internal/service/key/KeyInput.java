@@ -17,8 +17,8 @@ final class KeyInput {
 
 	private final ByteBuffer in;
 
-	KeyInput(byte[] bytes) {
-		this.in = ByteBuffer.wrap(bytes);
+	KeyInput(byte[] bytes, int start, int end) {
+		this.in = ByteBuffer.wrap(bytes, start, end - start);
 	}
 
 	boolean isAtEnd() {

@@ -2,7 +2,7 @@ package dev.viewstamped.internal.service.map;
 
 import java.util.Objects;
 
-import dev.viewstamped.internal.service.key.KeyRange;
+import dev.viewstamped.internal.service.key.KeyCodec;
 
 /**
  * Iterates over the unexpired entries in a range of a map or an index, including the
@@ -20,8 +20,6 @@ final class EntryScan<V> {
 
 	private final ExpiryTimes expiry;
 
-	private byte[] key = KeyRange.MIN_KEY;
-
 	/**
 	 * Create a scan.
 	 * @param throughIndex whether the cursor iterates over the positions of an
@@ -38,13 +36,7 @@ final class EntryScan<V> {
 	boolean next() {
 		this.map.handlers().requireSame(this.view, this.map.name());
 		while (this.cursor.next()) {
-			PendingEntry<V> pending = this.cursor.pending();
-			if (pending != null) {
-				this.key = pending.key();
-				return true;
-			}
-			this.key = this.throughIndex ? IndexTree.keyAt(position(), this.cursor.stored()) : position();
-			if (!this.expiry.isExpired(this.key)) {
+			if (this.cursor.pending() != null || this.expiry.count() == 0 || !this.expiry.isExpired(key())) {
 				return true;
 			}
 		}
@@ -59,7 +51,15 @@ final class EntryScan<V> {
 	}
 
 	byte[] key() {
-		return this.key;
+		PendingEntry<V> pending = this.cursor.pending();
+		if (pending != null) {
+			return pending.key();
+		}
+		return this.throughIndex ? IndexTree.keyAt(position(), this.cursor.stored()) : position();
+	}
+
+	<K> K key(KeyCodec<K> codec) {
+		return this.throughIndex ? codec.decode(key()) : this.cursor.key(codec);
 	}
 
 	V value() {
@@ -67,9 +67,12 @@ final class EntryScan<V> {
 		if (pending != null) {
 			return pending.value();
 		}
-		byte[] stored = this.throughIndex ? this.view.tree(this.map.name()).get(this.key) : this.cursor.stored();
-		return this.view.valueOf(this.map, this.key,
-				Objects.requireNonNull(stored, "An index refers to a missing entry"));
+		if (!this.throughIndex) {
+			return this.view.valueAt(this.map, this.cursor);
+		}
+		byte[] key = key();
+		return this.view.valueOf(this.map, key,
+				Objects.requireNonNull(this.view.tree(this.map.name()).get(key), "An index refers to a missing entry"));
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.RangeDecoder;
 import dev.viewstamped.internal.service.key.KeyRange;
 import org.jspecify.annotations.Nullable;
 
@@ -24,15 +25,16 @@ final class MergedCursor<T> {
 
 	private final int direction;
 
-	/** The key at which the stored cursor stands, or {@code null} at its end. */
-	private byte @Nullable [] storedKey;
+	/** Whether the stored cursor stands at an entry. */
+	private boolean hasStored;
 
 	private Map.@Nullable Entry<byte[], @Nullable T> nextChange;
 
 	/** Whether the stored cursor must advance before it is examined again. */
 	private boolean consumed = true;
 
-	private byte[] key = KeyRange.MIN_KEY;
+	/** The key of the current entry, or {@code null} if it has not been extracted. */
+	private byte @Nullable [] key = KeyRange.MIN_KEY;
 
 	private @Nullable T pending;
 
@@ -52,17 +54,16 @@ final class MergedCursor<T> {
 	boolean next() {
 		while (true) {
 			if (this.consumed) {
-				this.storedKey = this.stored.next() ? this.stored.key() : null;
+				this.hasStored = this.stored.next();
 			}
-			byte[] candidate = this.storedKey;
 			Map.@Nullable Entry<byte[], @Nullable T> change = this.nextChange;
 			int order = (change == null) ? -1
-					: (candidate == null) ? 1 : this.direction * Arrays.compareUnsigned(candidate, change.getKey());
+					: !this.hasStored ? 1 : this.direction * Arrays.compareUnsigned(this.stored.key(), change.getKey());
 			this.consumed = order <= 0;
 			if (change == null || order < 0) {
-				this.key = (candidate != null) ? candidate : this.key;
+				this.key = null;
 				this.pending = null;
-				return candidate != null;
+				return this.hasStored;
 			}
 			this.nextChange = this.changes.hasNext() ? this.changes.next() : null;
 			this.key = change.getKey();
@@ -74,7 +75,17 @@ final class MergedCursor<T> {
 	}
 
 	byte[] key() {
-		return this.key;
+		byte[] known = this.key;
+		if (known == null) {
+			known = this.stored.key();
+			this.key = known;
+		}
+		return known;
+	}
+
+	<K> K key(RangeDecoder<K> decoder) {
+		byte[] known = this.key;
+		return (known != null) ? decoder.decode(known, 0, known.length) : this.stored.key(decoder);
 	}
 
 	/**
@@ -83,6 +94,10 @@ final class MergedCursor<T> {
 	 */
 	@Nullable T pending() {
 		return this.pending;
+	}
+
+	<V> V stored(RangeDecoder<V> decoder) {
+		return this.stored.value(decoder);
 	}
 
 	byte[] stored() {

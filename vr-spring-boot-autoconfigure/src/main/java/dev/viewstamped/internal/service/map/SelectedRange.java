@@ -59,12 +59,12 @@ record SelectedRange<K, V>(TypedMap<K, V> map, KeyRange range,
 		while (content.size() < size && scan.next()) {
 			content.add(element.apply(key(scan), scan.value()));
 		}
-		byte[] last = scan.position();
-		return new CursorPage<>(content, (content.size() == size && scan.next()) ? KeyRange.position(last) : null);
+		byte[] last = (content.size() == size) ? scan.position() : null;
+		return new CursorPage<>(content, (last != null && scan.next()) ? KeyRange.position(last) : null);
 	}
 
 	private K key(EntryScan<V> scan) {
-		return this.map.keyCodec().decode(scan.key());
+		return scan.key(this.map.keyCodec());
 	}
 
 	private <T> Stream<T> stream(Function<EntryScan<V>, T> element) {

@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import dev.viewstamped.CallerContext;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -142,19 +141,31 @@ public class StateView {
 		return decode(map, key, value);
 	}
 
-	public static <V> V decode(TypedMap<?, V> map, byte[] key, byte[] value) {
-		return read(map, key, () -> map.valueCodec().decode(value));
-	}
-
-	static <T> T read(TypedMap<?, ?> map, byte[] key, Supplier<T> reading) {
+	/**
+	 * Variant of {@link #valueOf} for the stored entry at a cursor.
+	 */
+	<V> V valueAt(TypedMap<?, V> map, MergedCursor<?> cursor) {
 		try {
-			return reading.get();
+			return cursor.stored(map.valueCodec());
 		}
 		catch (IllegalArgumentException ex) {
-			throw new IllegalStateException(("The value of key '%s' in '%s' cannot be read: %s. "
-					+ "The value is still stored, and a release with compatible classes can read it")
-				.formatted(map.keyCodec().decode(key), map.name(), ex.getMessage()), ex);
+			throw unreadable(map, cursor.key(), ex);
 		}
+	}
+
+	public static <V> V decode(TypedMap<?, V> map, byte[] key, byte[] value) {
+		try {
+			return map.valueCodec().decode(value);
+		}
+		catch (IllegalArgumentException ex) {
+			throw unreadable(map, key, ex);
+		}
+	}
+
+	static IllegalStateException unreadable(TypedMap<?, ?> map, byte[] key, IllegalArgumentException cause) {
+		return new IllegalStateException(("The value of key '%s' in '%s' cannot be read: %s. "
+				+ "The value is still stored, and a release with compatible classes can read it")
+			.formatted(map.keyCodec().decode(key), map.name(), cause.getMessage()), cause);
 	}
 
 	/**

@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 public final class UnitOfWork extends StateView {
 
 	/** A command uses few maps, so a linear search is fast. */
-	private final List<ManagedMap<?>> maps = new ArrayList<>();
+	private final List<ManagedMap<?>> maps = new ArrayList<>(2);
 
 	/**
 	 * The source bytes of values that may have unknown properties. If such a value is put
 	 * under another key, its unknown properties move with it.
 	 */
-	private final Map<Object, Origin> origins = new IdentityHashMap<>(0);
+	private @Nullable Map<Object, Origin> origins;
 
 	private @Nullable PendingTrees trees;
 
@@ -63,7 +63,7 @@ public final class UnitOfWork extends StateView {
 	 */
 	public void clear() {
 		this.maps.clear();
-		this.origins.clear();
+		this.origins = null;
 		this.trees = null;
 	}
 
@@ -96,7 +96,9 @@ public final class UnitOfWork extends StateView {
 		PendingTrees direct = this.trees;
 		this.trees = (direct != null) ? direct.copy() : null;
 		try {
-			this.maps.forEach((map) -> map.addTo(record, this::trees));
+			for (ManagedMap<?> map : this.maps) {
+				map.addTo(record, this::trees);
+			}
 			if (this.trees != null) {
 				this.trees.addTo(record);
 			}
@@ -111,11 +113,12 @@ public final class UnitOfWork extends StateView {
 
 	@Override
 	<V> @Nullable V get(TypedMap<?, V> map, byte[] key) {
-		ManagedValue<V> known = managed(map).touched(key);
+		ManagedMap<V> managed = managed(map);
+		ManagedValue<V> known = managed.touched(key);
 		if (known != null) {
 			return known.value();
 		}
-		byte[] stored = managed(map).stored(key);
+		byte[] stored = managed.stored(key);
 		return (stored != null) ? manage(map, key, stored, stored) : null;
 	}
 
@@ -163,6 +166,11 @@ public final class UnitOfWork extends StateView {
 		return (current != null && !known.isSet()) ? current : decode(map, key, stored);
 	}
 
+	@Override
+	<V> V valueAt(TypedMap<?, V> map, MergedCursor<?> cursor) {
+		return valueOf(map, cursor.key(), cursor.stored());
+	}
+
 	/**
 	 * Set a value and its expiry time.
 	 * @param timeToLive the time to live, or {@code null} if the entry does not expire
@@ -179,8 +187,7 @@ public final class UnitOfWork extends StateView {
 	 * Set a value without changing the expiry time.
 	 */
 	<V> ManagedValue<V> replace(TypedMap<?, V> map, byte[] key, V value) {
-		// Avoid computing an identity hash code, which would dominate the cost
-		Origin origin = this.origins.isEmpty() ? null : this.origins.get(value);
+		Origin origin = (this.origins != null) ? this.origins.get(value) : null;
 		return managed(map).put(key, value,
 				(origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null);
 	}
@@ -194,11 +201,18 @@ public final class UnitOfWork extends StateView {
 	}
 
 	private <V> V manage(TypedMap<?, V> map, byte[] key, byte @Nullable [] stored, byte[] readFrom) {
-		ManagedValue<V> managed = read(map, key, () -> ManagedValue.read(stored, readFrom, map.valueCodec()));
+		ManagedValue<V> managed;
+		try {
+			managed = ManagedValue.read(stored, readFrom, map.valueCodec());
+		}
+		catch (IllegalArgumentException ex) {
+			throw unreadable(map, key, ex);
+		}
 		managed(map).read(key, managed);
 		V value = Objects.requireNonNull(managed.value());
 		byte[] origin = managed.unknownOrigin();
 		if (origin != null) {
+			this.origins = (this.origins != null) ? this.origins : new IdentityHashMap<>();
 			this.origins.put(value, new Origin(origin, map.valueCodec()));
 		}
 		return value;
