@@ -5,6 +5,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -105,7 +106,7 @@ final class DirectCodecs {
 	private DirectCodec of(JavaType type) throws Exception {
 		Class<?> raw = ClassUtils.resolvePrimitiveIfNecessary(type.getRawClass());
 		DirectCodec scalar = (raw == String.class) ? new StringCodec(new DelegatingCodec(this.mapper, type))
-				: ScalarCodec.of(raw);
+				: (raw == Instant.class) ? new InstantCodec() : ScalarCodec.of(raw);
 		if (scalar != null) {
 			return scalar;
 		}
@@ -174,7 +175,7 @@ final class DirectCodecs {
 			return new ContainerCodecs.OfNumericKey(codec);
 		}
 		NotDirectException.require(codec instanceof StringCodec || codec instanceof EnumCodec || codec == ScalarCodec.ID
-				|| codec == ScalarCodec.DATE || codec == ScalarCodec.INSTANT);
+				|| codec == ScalarCodec.DATE);
 		return codec;
 	}
 

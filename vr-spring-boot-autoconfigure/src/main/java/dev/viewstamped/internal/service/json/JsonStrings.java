@@ -38,7 +38,7 @@ final class JsonStrings {
 	 */
 	static byte @Nullable [] unescapedBytes(String string) {
 		byte[] bytes = string.getBytes(StandardCharsets.UTF_8);
-		int index = scan(QUESTION_MARKS, 0, bytes, 0, bytes.length);
+		int index = scan(QUESTION_MARKS, bytes, 0, bytes.length);
 		// An unpaired surrogate is encoded as a question mark
 		boolean unescaped = index == bytes.length || (unescapedUntil(bytes, index, bytes.length) == bytes.length
 				&& string.equals(new String(bytes, StandardCharsets.UTF_8)));
@@ -51,36 +51,48 @@ final class JsonStrings {
 	 * none
 	 */
 	static int unescapedUntil(byte[] bytes, int from, int end) {
-		return scan(QUOTES, 0, bytes, from, end);
+		return scan(QUOTES, bytes, from, end);
 	}
 
 	/**
 	 * Variant of {@link #unescapedUntil} that also stops at a byte that is not ASCII.
 	 */
 	static int asciiUntil(byte[] bytes, int from, int end) {
-		return scan(QUOTES, HIGH_BITS, bytes, from, end);
+		int index = from;
+		for (; index <= end - Long.BYTES; index += Long.BYTES) {
+			long word = (long) WORD.get(bytes, index);
+			long found = (word | (word - SPACES) | ((word ^ QUOTES) - ONES) | ((word ^ BACKSLASHES) - ONES))
+					& HIGH_BITS;
+			if (found != 0) {
+				return index + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+			}
+		}
+		while (index < end && bytes[index] >= ' ' && bytes[index] != '"' && bytes[index] != '\\') {
+			index++;
+		}
+		return index;
 	}
 
 	/**
-	 * Return the index of the first byte that needs escaping, equals the additional
-	 * search byte, or has a stop bit. Subtracting a limit from a smaller byte sets its
-	 * high bit through the borrow. The same happens when one is subtracted from a byte
-	 * that the XOR has zeroed. The borrow may also flag later bytes, which is harmless
-	 * because only the first match counts.
+	 * Return the index of the first byte that needs escaping or equals the additional
+	 * search byte. Subtracting a limit from a smaller byte sets its high bit through the
+	 * borrow. The same happens when one is subtracted from a byte that the XOR has
+	 * zeroed. The borrow may also flag later bytes, which is harmless because only the
+	 * first match counts.
 	 */
-	private static int scan(long others, long stopBits, byte[] bytes, int from, int end) {
+	private static int scan(long others, byte[] bytes, int from, int end) {
 		int index = from;
 		for (; index <= end - Long.BYTES; index += Long.BYTES) {
 			long word = (long) WORD.get(bytes, index);
 			long borrows = (word - SPACES) | ((word ^ QUOTES) - ONES) | ((word ^ BACKSLASHES) - ONES)
 					| ((word ^ others) - ONES);
-			long found = (borrows & ~word & HIGH_BITS) | (word & stopBits);
+			long found = borrows & ~word & HIGH_BITS;
 			if (found != 0) {
 				return index + Long.numberOfTrailingZeros(found) / Byte.SIZE;
 			}
 		}
 		while (index < end && (bytes[index] & 0xff) >= ' ' && bytes[index] != '"' && bytes[index] != '\\'
-				&& bytes[index] != (byte) others && (bytes[index] & (byte) stopBits) == 0) {
+				&& bytes[index] != (byte) others) {
 			index++;
 		}
 		return index;

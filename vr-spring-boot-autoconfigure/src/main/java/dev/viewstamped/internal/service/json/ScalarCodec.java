@@ -2,7 +2,6 @@ package dev.viewstamped.internal.service.json;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Base64;
@@ -81,18 +80,6 @@ enum ScalarCodec implements DirectCodec {
 			String text = in.readUnescaped();
 			NotDirectException.require(text.length() == UUID_LENGTH);
 			return UUID.fromString(text);
-		}
-	},
-
-	INSTANT(Instant.class) {
-		@Override
-		void format(Object value, JsonOutput out) {
-			out.writeQuoted(ascii(value));
-		}
-
-		@Override
-		public Object read(JsonInput in) throws NotDirectException {
-			return Instant.parse(in.readUnescaped());
 		}
 	},
 

@@ -66,6 +66,18 @@ class JsonTypeTests {
 		}
 	}
 
+	@Test
+	void instantsAreWrittenAndReadDirectlyAsTheMapperDoes() {
+		JsonType type = type(Instant.class);
+		for (int i = 0; i < 2000; i++) {
+			Instant instant = Instant.ofEpochSecond(this.random.nextLong(-100_000_000_000L, 400_000_000_000L),
+					this.random.nextInt(1000) * (long) pick(List.of(0, 1, 1000, 1_000_000, 999_999)));
+			byte[] json = this.mapper.writeValueAsBytes(instant);
+			assertThat(type.writeDirect(NOTHING, instant, Purpose.STORE)).isEqualTo(json);
+			assertThat(type.readDirect(json, 0, json.length)).isEqualTo(instant);
+		}
+	}
+
 	private @Nullable String text() {
 		return this.random.nextInt(8) == 0 ? null : pick(STRINGS);
 	}
