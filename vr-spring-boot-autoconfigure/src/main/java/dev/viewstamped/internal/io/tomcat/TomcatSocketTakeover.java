@@ -12,8 +12,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Takes over non-TLS sockets from Tomcat. It declines with any other web server. If the
- * Tomcat version turns out to be incompatible, it declines all later requests.
+ * Takes over sockets from Tomcat. It declines with any other web server. If the Tomcat
+ * version turns out to be incompatible, it declines all later requests.
  */
 public final class TomcatSocketTakeover implements SocketTakeover {
 
@@ -25,8 +25,7 @@ public final class TomcatSocketTakeover implements SocketTakeover {
 
 	@Override
 	public boolean takeOver(HttpServletRequest request, Consumer<ByteSocket> onSocket, Runnable onFailure) {
-		if (!this.compatible.get() || request.isSecure()
-				|| !request.getServletContext().getServerInfo().startsWith(TOMCAT)) {
+		if (!this.compatible.get() || !request.getServletContext().getServerInfo().startsWith(TOMCAT)) {
 			return false;
 		}
 		try {

@@ -6,8 +6,11 @@ import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 
+import javax.net.ssl.SSLEngine;
+
 import dev.viewstamped.internal.io.websocket.ByteSocket;
 import dev.viewstamped.internal.io.websocket.ChannelSocket;
+import dev.viewstamped.internal.io.websocket.TlsSocket;
 import jakarta.servlet.http.WebConnection;
 import org.apache.coyote.http11.upgrade.InternalHttpUpgradeHandler;
 import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
@@ -77,15 +80,35 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 
 	private static ByteSocket open(SocketWrapperBase<?> socketWrapper) throws IOException {
 		Object socket = socketWrapper.getSocket();
-		if (!(socket instanceof NioChannel channel) || channel instanceof SecureNioChannel) {
+		if (!(socket instanceof NioChannel channel)) {
 			throw new IllegalStateException("Unsupported Tomcat socket type: " + socket.getClass());
 		}
 		// Get the lock now, so that an incompatible Tomcat fails while a fallback is
 		// still possible
 		Lock lock = socketWrapper.getLock();
+		if (channel instanceof SecureNioChannel secure) {
+			SSLEngine engine = jdkEngineOf(secure);
+			// Reading through Tomcat could leave half of a record in its buffer. Nothing
+			// is in
+			// there yet, because a client waits for the response to its upgrade request
+			return new TlsSocket(
+					new ChannelSocket(channel.getIOChannel(), ChannelSocket.EMPTY, () -> close(socketWrapper, lock)),
+					engine);
+		}
 		ByteBuffer prefetched = ByteBuffer.allocate(PREFETCH_BYTES);
 		socketWrapper.read(false, prefetched);
 		return new ChannelSocket(channel.getIOChannel(), copy(prefetched.flip()), () -> close(socketWrapper, lock));
+	}
+
+	/**
+	 * Tomcat frees the native memory of an OpenSSL engine regardless of who else uses it.
+	 */
+	private static SSLEngine jdkEngineOf(SecureNioChannel channel) {
+		SSLEngine engine = channel.getSslEngine();
+		if (engine.getClass().getModule() != SSLEngine.class.getModule()) {
+			throw new IllegalStateException("Unsupported TLS engine: " + engine.getClass());
+		}
+		return engine;
 	}
 
 	private static ByteBuffer copy(ByteBuffer prefetched) {

@@ -18,7 +18,8 @@ public interface ByteSocket extends Closeable {
 	int read(ByteBuffer buffer) throws IOException;
 
 	/**
-	 * Write as many bytes as possible without blocking, which may be none.
+	 * Write as many bytes as possible without blocking, which may be none. The next write
+	 * must start with the bytes that remain.
 	 */
 	void offer(ByteBuffer bytes) throws IOException;
 
