@@ -74,6 +74,12 @@ final class Branch extends Page {
 	}
 
 	@Override
+	Page put(byte[] key, ValueDelta delta, PageOwner owner) {
+		int index = childFor(key);
+		return changed(index, this.children[index].put(key, delta, owner), owner);
+	}
+
+	@Override
 	Page remove(byte[] key, PageOwner owner) {
 		int index = childFor(key);
 		return changed(index, this.children[index].remove(key, owner), owner);

@@ -122,8 +122,12 @@ public final class Cursor {
 			page = branch.child(child);
 		}
 		this.page = ((Leaf) page).pack();
-		this.start = (this.fromInclusive != null) ? ceiling(this.fromInclusive) : 0;
-		this.end = (this.toExclusive != null) ? ceiling(this.toExclusive) : PageBytes.width(this.page);
+		int width = PageBytes.width(this.page);
+		// A search is needed only in the leaves in which the range starts and ends
+		this.start = (this.fromInclusive != null && width > 0
+				&& PageBytes.compare(this.page, 0, this.fromInclusive) < 0) ? ceiling(this.fromInclusive) : 0;
+		this.end = (this.toExclusive != null && width > 0
+				&& PageBytes.compare(this.page, width - 1, this.toExclusive) >= 0) ? ceiling(this.toExclusive) : width;
 		this.index = (this.step > 0) ? this.start - 1 : this.end;
 	}
 

@@ -61,6 +61,10 @@ final class Leaf extends Page {
 	@Override
 	Page put(byte[] key, byte[] value, PageOwner owner) {
 		LeafBuffer changed = this.buffer;
+		if (changed != null && changed.hasDelta()) {
+			pack();
+			changed = null;
+		}
 		if (this.chunks != null || value.length >= ChunkedBytes.MIN_BYTES) {
 			// A write buffer would retain large arrays until the next checkpoint
 			LeafBuffer merged = (changed != null) ? changed.copy() : new LeafBuffer(bytes());
@@ -77,6 +81,30 @@ final class Leaf extends Page {
 		leaf.buffer = changed;
 		boolean grownAtEnd = put(changed, key, value, owner);
 		return leaf.isTooLarge() ? new Leaf(changed.encode(), null, owner).fit(grownAtEnd, owner) : leaf;
+	}
+
+	/**
+	 * {@inheritDoc} A large value has a leaf of its own, which only records the delta.
+	 */
+	@Override
+	Page put(byte[] key, ValueDelta delta, PageOwner owner) {
+		if (this.chunks != null || delta.length() >= ChunkedBytes.MIN_BYTES || width() != 1 || !contains(key)) {
+			return put(key, delta.applyTo(get(key)), owner);
+		}
+		LeafBuffer changed = this.buffer;
+		if (changed != null && !changed.hasDelta()) {
+			pack();
+			changed = null;
+		}
+		int length = length();
+		byte[] page = bytes();
+		if (!delta.fits(length - PageBytes.lastValueStart(page))) {
+			throw ValueDelta.mismatch();
+		}
+		Leaf leaf = belongsTo(owner) ? this : new Leaf(page, null, owner);
+		leaf.buffer = LeafBuffer.withDelta(page, changed, delta);
+		owner.added(0, leaf.length() - length);
+		return leaf;
 	}
 
 	private static boolean put(LeafBuffer buffer, byte[] key, byte[] value, PageOwner owner) {

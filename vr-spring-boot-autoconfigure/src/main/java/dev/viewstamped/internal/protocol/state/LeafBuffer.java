@@ -31,6 +31,12 @@ final class LeafBuffer {
 
 	private byte[][] values = new byte[0][];
 
+	/**
+	 * The change to the only value of the page. If there is one, the buffer has no other
+	 * changes.
+	 */
+	private @Nullable ValueDelta delta;
+
 	private int added;
 
 	private int length;
@@ -38,6 +44,25 @@ final class LeafBuffer {
 	LeafBuffer(byte[] page) {
 		this.page = page;
 		this.length = page.length;
+	}
+
+	/**
+	 * Return a buffer in which the only value of a page has a further change. The value
+	 * is not assembled until it is needed, which on a backup is usually at the next
+	 * checkpoint.
+	 * @param buffer the page's current buffer, which has no changes other than a delta
+	 */
+	static LeafBuffer withDelta(byte[] page, @Nullable LeafBuffer buffer, ValueDelta next) {
+		ValueDelta earlier = (buffer != null) ? buffer.delta : null;
+		LeafBuffer changed = new LeafBuffer((buffer != null) ? buffer.page : page);
+		int start = PageBytes.lastValueStart(changed.page);
+		changed.delta = (earlier != null) ? earlier.andThen(next, changed.page, start) : next;
+		changed.length = start + next.length();
+		return changed;
+	}
+
+	boolean hasDelta() {
+		return this.delta != null;
 	}
 
 	LeafBuffer copy() {
@@ -72,6 +97,9 @@ final class LeafBuffer {
 
 	byte @Nullable [] get(byte[] key) {
 		int index = PageBytes.find(this.page, key);
+		if (index >= 0 && this.delta != null) {
+			return this.delta.applyTo(this.page, PageBytes.lastValueStart(this.page));
+		}
 		if (index >= 0) {
 			byte[] value = replaced(index);
 			return (value != null) ? value : PageBytes.value(this.page, index);
@@ -142,6 +170,9 @@ final class LeafBuffer {
 	 * Encode the page with all buffered changes.
 	 */
 	byte[] encode() {
+		if (this.delta != null) {
+			return PageBytes.withLastValue(this.page, this.delta);
+		}
 		return PageBytes.merge(this.page, this.replaced, this.length, this.added, this.insertionPoints, this.keys,
 				this.values);
 	}

@@ -44,6 +44,13 @@ abstract sealed class Page permits Leaf, Branch {
 	abstract Page put(byte[] key, byte[] value, PageOwner owner);
 
 	/**
+	 * Change a part of the value of a key. The resulting pages are the same as after a
+	 * {@link #put(byte[], byte[], PageOwner) put} of the whole value.
+	 * @throws IllegalArgumentException if the key has no value that the delta fits
+	 */
+	abstract Page put(byte[] key, ValueDelta delta, PageOwner owner);
+
+	/**
 	 * Remove a key.
 	 * @return this page if the key is absent or the page was modified in place, otherwise
 	 * a new page

@@ -68,7 +68,7 @@ final class PageBytes {
 		int high = width(page) - 1;
 		while (low <= high) {
 			int middle = (low + high) >>> 1;
-			int order = compare(page, offset(page, middle), offset(page, middle + 1), key);
+			int order = compare(page, middle, key);
 			if (order == 0) {
 				return middle;
 			}
@@ -83,10 +83,13 @@ final class PageBytes {
 	}
 
 	/**
-	 * Equivalent to {@link Arrays#compareUnsigned}, whose setup alone costs more than
-	 * this method does for a typical key.
+	 * Compare the key at an index with another key. Equivalent to
+	 * {@link Arrays#compareUnsigned}, whose setup alone costs more than this method does
+	 * for a typical key.
 	 */
-	private static int compare(byte[] page, int from, int to, byte[] key) {
+	static int compare(byte[] page, int index, byte[] key) {
+		int from = offset(page, index);
+		int to = offset(page, index + 1);
 		int common = Math.min(to - from, key.length);
 		if (common < Long.BYTES) {
 			for (int at = 0; at < common; at++) {
@@ -218,6 +221,20 @@ final class PageBytes {
 		}
 		writer.copy(page, copied, 2 * width);
 		return writer.page;
+	}
+
+	/**
+	 * Change the value of the last entry.
+	 */
+	static byte[] withLastValue(byte[] page, ValueDelta delta) {
+		byte[] changed = new ValueDelta(lastValueStart(page) + delta.prefix(), delta.middle(), delta.suffix())
+			.applyTo(page);
+		INT.set(changed, Integer.BYTES * (2 * width(page) + 1), changed.length);
+		return changed;
+	}
+
+	static int lastValueStart(byte[] page) {
+		return offset(page, 2 * width(page) - 1);
 	}
 
 	/**

@@ -33,6 +33,14 @@ public final class StateMap {
 	}
 
 	/**
+	 * Change a part of the value of a key.
+	 * @throws IllegalArgumentException if the key has no value that the delta fits
+	 */
+	void put(byte[] key, ValueDelta delta) {
+		setRoot(this.root.put(key, delta, this.owner));
+	}
+
+	/**
 	 * Remove a key if it is present.
 	 * @param key the key
 	 */

@@ -95,7 +95,9 @@ public final class WriteSet {
 	void applyTo(StateMaps maps, @Nullable ChangeObserver observer) {
 		List<Change> decoded = this.changes;
 		if (decoded != null) {
-			decoded.forEach((change) -> change.applyTo(maps, observer));
+			for (Change change : decoded) {
+				change.applyTo(maps, observer);
+			}
 			return;
 		}
 		try {
@@ -127,44 +129,48 @@ public final class WriteSet {
 
 	private Change readChange(ByteReader in, String map, StateMaps maps) throws MalformedDataException {
 		byte[] key = in.readBytes();
-		return new Change(map, key, switch (in.readNumber(Integer.MAX_VALUE)) {
-			case WriteSetWriter.REMOVED -> null;
-			case WriteSetWriter.VALUE -> in.readBytes();
-			case WriteSetWriter.DELTA -> readDelta(in, maps.map(map).entries().get(key));
+		return switch (in.readNumber(Integer.MAX_VALUE)) {
+			case WriteSetWriter.REMOVED -> new Change(map, key, null, null);
+			case WriteSetWriter.VALUE -> new Change(map, key, in.readBytes(), null);
+			case WriteSetWriter.DELTA -> {
+				ValueDelta delta = readDelta(in);
+				// A small value is assembled once, for both the speculative and the
+				// applied state
+				yield (delta.length() > Page.MAX_LENGTH) ? new Change(map, key, null, delta)
+						: new Change(map, key, delta.applyTo(maps.entries(map).get(key)), null);
+			}
 			default -> throw new MalformedDataException("A change has an unknown type");
-		});
+		};
 	}
 
-	private byte[] readDelta(ByteReader in, byte @Nullable [] before) throws MalformedDataException {
+	private static ValueDelta readDelta(ByteReader in) throws MalformedDataException {
 		int prefix = in.readNumber(Integer.MAX_VALUE);
 		int suffix = in.readNumber(Integer.MAX_VALUE);
-		int middle = in.readNumber(Integer.MAX_VALUE);
-		int start = in.skip(middle);
-		if (before == null || (long) prefix + suffix > before.length) {
-			throw new MalformedDataException("A partial update does not match the existing value");
-		}
-		byte[] value = Arrays.copyOf(before, Math.addExact(prefix + suffix, middle));
-		System.arraycopy(this.payload, start, value, prefix, middle);
-		System.arraycopy(before, before.length - suffix, value, prefix + middle, suffix);
-		return value;
+		return new ValueDelta(prefix, in.readBytes(), suffix);
 	}
 
-	private static IllegalArgumentException malformed(MalformedDataException ex) {
+	static IllegalArgumentException malformed(MalformedDataException ex) {
 		return new IllegalArgumentException("The log entry of a command is corrupt, or was written by an incompatible "
 				+ "version of vr-spring-boot: " + ex.getMessage(), ex);
 	}
 
 	/**
-	 * A key and its new value, which is {@code null} if the key was removed.
+	 * A key and either its new value or a delta. Both are {@code null} if the key was
+	 * removed.
 	 */
-	private record Change(String map, byte[] key, byte @Nullable [] value) {
+	private record Change(String map, byte[] key, byte @Nullable [] value, @Nullable ValueDelta delta) {
 
 		private void applyTo(StateMaps maps, @Nullable ChangeObserver observer) {
 			StateMap changed = maps.map(this.map);
 			if (observer != null && observer.observes(this.map)) {
-				observer.onChange(this.map, this.key, changed.entries().get(this.key), this.value);
+				byte[] before = changed.entries().get(this.key);
+				observer.onChange(this.map, this.key, before,
+						(this.delta != null) ? this.delta.applyTo(before) : this.value);
 			}
-			if (this.value != null) {
+			if (this.delta != null) {
+				changed.put(this.key, this.delta);
+			}
+			else if (this.value != null) {
 				changed.put(this.key, this.value);
 			}
 			else {
