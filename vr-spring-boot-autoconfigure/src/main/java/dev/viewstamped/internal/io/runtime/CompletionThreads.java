@@ -26,7 +26,7 @@ final class CompletionThreads {
 	static final int MAX_THREADS = 64;
 
 	/** The time for which a thread collects calls before it wakes the loop. */
-	static final long BATCH_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+	static final long BATCH_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
 	private final Queue<Runnable> pending = new ConcurrentLinkedQueue<>();
 

@@ -18,9 +18,11 @@ final class EventLoop {
 	static final long TICK_NANOS = 5_000_000;
 
 	/**
-	 * The default for {@link Handler#batchSize()}.
+	 * The number of events after which to flush, so that other processes can work on the
+	 * output while this loop continues. Without this limit, all in-flight work ends up
+	 * moving through the group as a single batch, and CPU cores wait for each other.
 	 */
-	static final int DEFAULT_BATCH_SIZE = 128;
+	static final int BATCH_SIZE = 128;
 
 	/**
 	 * The batch size when the loop has a backlog. It is bounded so that messages from
@@ -139,7 +141,7 @@ final class EventLoop {
 	 */
 	boolean round() {
 		boolean behind = this.unfinished || this.mailbox.size() > MAX_BATCH_SIZE;
-		int limit = behind ? MAX_BATCH_SIZE : this.handler.batchSize();
+		int limit = behind ? MAX_BATCH_SIZE : BATCH_SIZE;
 		int events = 0;
 		while (events < limit && !this.mailbox.isEmpty()) {
 			if (readClock()) {
@@ -187,17 +189,6 @@ final class EventLoop {
 		 * @param event the event
 		 */
 		void handle(LoopEvent event);
-
-		/**
-		 * Return the number of events after which to flush, so that other replicas can
-		 * process the output while this loop continues. Without this limit, all in-flight
-		 * work ends up moving through the group as a single batch, and CPU cores wait for
-		 * each other.
-		 * @return the number of events per batch
-		 */
-		default int batchSize() {
-			return DEFAULT_BATCH_SIZE;
-		}
 
 		/**
 		 * Called every few milliseconds.

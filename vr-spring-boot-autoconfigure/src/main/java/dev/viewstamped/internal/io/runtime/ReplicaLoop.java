@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicaLoop implements EventLoop.Handler {
 
-	private static final int BATCH_SIZE = 256;
-
 	private final Context context;
 
 	private final ClientOptions clientOptions;
@@ -109,15 +107,6 @@ final class ReplicaLoop implements EventLoop.Handler {
 	public void handle(LoopEvent event) {
 		current().handle(event);
 		startNext();
-	}
-
-	/**
-	 * Larger than a client's batch, because each frame from a member costs time on all
-	 * members.
-	 */
-	@Override
-	public int batchSize() {
-		return BATCH_SIZE;
 	}
 
 	@Override

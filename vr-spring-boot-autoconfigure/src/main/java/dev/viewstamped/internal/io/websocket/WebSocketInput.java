@@ -212,7 +212,7 @@ public final class WebSocketInput {
 		 * Maximum size of one read. The JDK retains an off-heap buffer of this size for
 		 * each reading thread.
 		 */
-		private static final int READ_BYTES = 1 << 14;
+		private static final int READ_BYTES = 1 << 16;
 
 		private final Source source;
 

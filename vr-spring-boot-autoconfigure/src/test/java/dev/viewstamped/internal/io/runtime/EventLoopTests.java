@@ -35,19 +35,11 @@ class EventLoopTests {
 
 	@Test
 	void roundFlushesAfterFullBatch() {
-		putMany(EventLoop.DEFAULT_BATCH_SIZE + 1);
+		putMany(EventLoop.BATCH_SIZE + 1);
 		assertThat(this.loop.round()).isTrue();
-		assertThat(this.handler.calls).hasSize(EventLoop.DEFAULT_BATCH_SIZE + 1).endsWith("flush");
+		assertThat(this.handler.calls).hasSize(EventLoop.BATCH_SIZE + 1).endsWith("flush");
 		assertThat(this.loop.round()).isFalse();
-		assertThat(this.handler.calls).endsWith("flush", "event " + EventLoop.DEFAULT_BATCH_SIZE, "flush");
-	}
-
-	@Test
-	void roundUsesBatchSizeOfHandler() {
-		this.handler.batch = 2;
-		put("a", "b", "c");
-		assertThat(this.loop.round()).isTrue();
-		assertThat(this.handler.calls).containsExactly("a", "b", "flush");
+		assertThat(this.handler.calls).endsWith("flush", "event " + EventLoop.BATCH_SIZE, "flush");
 	}
 
 	@Test

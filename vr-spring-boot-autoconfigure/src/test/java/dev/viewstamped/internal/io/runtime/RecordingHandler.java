@@ -25,8 +25,6 @@ class RecordingHandler implements EventLoop.Handler {
 	volatile Runnable onGap = () -> {
 	};
 
-	int batch = EventLoop.DEFAULT_BATCH_SIZE;
-
 	boolean more;
 
 	long gapNanos;
@@ -41,11 +39,6 @@ class RecordingHandler implements EventLoop.Handler {
 	public void handle(LoopEvent event) {
 		this.calls.add(((NamedCall) event).name());
 		this.onHandle.run();
-	}
-
-	@Override
-	public int batchSize() {
-		return this.batch;
 	}
 
 	@Override
