@@ -18,10 +18,25 @@ final class ChangeRecord {
 
 	private final Change<?, ?> change;
 
+	/** Repeated here, so that dispatching and dropping a change need not load it. */
+	private final String map;
+
+	private final int bytes;
+
 	private volatile @Nullable List<Published> events;
 
 	ChangeRecord(Change<?, ?> change) {
 		this.change = change;
+		this.map = change.map();
+		this.bytes = change.bytes();
+	}
+
+	String map() {
+		return this.map;
+	}
+
+	int bytes() {
+		return this.bytes;
 	}
 
 	Change<?, ?> change() {

@@ -62,12 +62,12 @@ final class ChangeRing {
 	void add(Change<?, ?> change) {
 		long position = this.end;
 		ChangeRecord added = new ChangeRecord(change);
-		this.bytes += change.bytes();
+		this.bytes += added.bytes();
 		while (this.start < position
 				&& (this.bytes > this.maxBytes || position - this.start == this.slots.length() || isFirstObsolete())) {
 			dropFirst();
 		}
-		this.slots.set(slot(position), added);
+		this.slots.setRelease(slot(position), added);
 		this.end = position + 1;
 		this.signal.raise();
 	}
@@ -118,12 +118,12 @@ final class ChangeRing {
 		long first = this.start;
 		ChangeRecord dropped = this.slots.get(slot(first));
 		if (dropped != null) {
-			this.bytes -= dropped.change().bytes();
+			this.bytes -= dropped.bytes();
 			this.droppedNumber = dropped.change().opNumber();
 		}
 		// Advance before modifying the slot, so that readers can detect the drop
 		this.start = first + 1;
-		this.slots.set(slot(first), null);
+		this.slots.setRelease(slot(first), null);
 	}
 
 	/**

@@ -180,7 +180,7 @@ final class Subscriber implements Runnable {
 	}
 
 	private void deliver(ChangeRecord changeRecord) {
-		String map = changeRecord.change().map();
+		String map = changeRecord.map();
 		if (!map.equals(this.lastMap)) {
 			// Cache the lookup, because this is a hot path and consecutive changes
 			// usually affect the same map
