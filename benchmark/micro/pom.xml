@@ -38,6 +38,10 @@
 			<artifactId>vr-spring-boot-autoconfigure</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>dev.viewstamped.benchmark</groupId>
+			<artifactId>vr-benchmark-application</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.openjdk.jmh</groupId>
 			<artifactId>jmh-core</artifactId>
 			<version>1.37</version>
