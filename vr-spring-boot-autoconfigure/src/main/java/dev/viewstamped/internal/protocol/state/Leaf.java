@@ -65,7 +65,7 @@ final class Leaf extends Page {
 			pack();
 			changed = null;
 		}
-		if (this.chunks != null || value.length >= ChunkedBytes.MIN_BYTES) {
+		if (isOrBecomesLarge(key, value.length)) {
 			// A write buffer would retain large arrays until the next checkpoint
 			LeafBuffer merged = (changed != null) ? changed.copy() : new LeafBuffer(bytes());
 			boolean grownAtEnd = put(merged, key, value, owner);
@@ -88,7 +88,7 @@ final class Leaf extends Page {
 	 */
 	@Override
 	Page put(byte[] key, ValueDelta delta, PageOwner owner) {
-		if (this.chunks != null || delta.length() >= ChunkedBytes.MIN_BYTES || width() != 1 || !contains(key)) {
+		if (isOrBecomesLarge(key, delta.length()) || width() != 1 || !contains(key)) {
 			return put(key, delta.applyTo(get(key)), owner);
 		}
 		LeafBuffer changed = this.buffer;
@@ -105,6 +105,16 @@ final class Leaf extends Page {
 		leaf.buffer = LeafBuffer.withDelta(page, changed, delta);
 		owner.added(0, leaf.length() - length);
 		return leaf;
+	}
+
+	/**
+	 * Return whether this page, or a page with only the given entry, is too large for a
+	 * write buffer. The page counts and not the value, because a buffer on chunks would
+	 * be lost.
+	 */
+	private boolean isOrBecomesLarge(byte[] key, int valueLength) {
+		long alone = (long) PageBytes.EMPTY_LENGTH + PageBytes.ENTRY_LENGTH + key.length + valueLength;
+		return Math.max(length(), alone) >= ChunkedBytes.MIN_BYTES;
 	}
 
 	private static boolean put(LeafBuffer buffer, byte[] key, byte[] value, PageOwner owner) {

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.state;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 class StateMapsTests {
 
 	private final StateMaps maps = Entries.maps(100);
+
+	@Test
+	void valueWhosePageIsJustLargeEnoughToBeChunkedSurvivesCheckpoints() {
+		byte[] key = { 1 };
+		for (int length = ChunkedBytes.MIN_BYTES - 20; length <= ChunkedBytes.MIN_BYTES; length++) {
+			StateMap map = new StateMaps().map("values");
+			for (int version = 1; version <= 3; version++) {
+				byte[] value = new byte[length];
+				value[0] = (byte) version;
+				map.put(key, value);
+				map.share().root().seal(new Digester());
+				assertThat(Objects.requireNonNull(map.entries().get(key))[0]).as("length %s", length)
+					.isEqualTo(value[0]);
+			}
+		}
+	}
 
 	@Test
 	void largeValuesAreReadReplacedAndRemovedLikeSmallOnes() {
