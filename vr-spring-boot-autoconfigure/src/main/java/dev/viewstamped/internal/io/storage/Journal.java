@@ -31,6 +31,8 @@ final class Journal {
 
 	private long fullBytes;
 
+	private boolean hasDropped;
+
 	private Journal(JournalContext context, SegmentHeader first, PersistentState persistentState) throws IOException {
 		this.context = context;
 		this.persistentState = persistentState;
@@ -115,6 +117,15 @@ final class Journal {
 		mark();
 	}
 
+	/**
+	 * Return whether the next segment must be allocated now. Once checkpoints free
+	 * segments, that waits until the active one is mostly full, because reusing a segment
+	 * saves writing the zeros.
+	 */
+	boolean needsSpareSoon() {
+		return !this.hasDropped || this.active.position() >= this.context.options().segmentBytes() / 4 * 3;
+	}
+
 	void append(Entry entry) throws IOException {
 		this.active.append(entry);
 	}
@@ -176,6 +187,7 @@ final class Journal {
 			dropped.add(SegmentHeader.fileName(first.number()));
 			this.fullBytes -= first.bytes();
 			this.full.removeFirst();
+			this.hasDropped = true;
 			first = this.full.peekFirst();
 		}
 		updateMeter();

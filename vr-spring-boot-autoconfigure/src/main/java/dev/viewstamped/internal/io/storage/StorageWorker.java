@@ -131,7 +131,9 @@ final class StorageWorker {
 			Journal journal = this.files.journal();
 			if (journal != null) {
 				journal.reserve(batch.bytes());
-				prepareSpare();
+				if (journal.needsSpareSoon()) {
+					prepareSpare();
+				}
 			}
 			for (StorageQueue.Task task : batch.tasks()) {
 				perform(task);
