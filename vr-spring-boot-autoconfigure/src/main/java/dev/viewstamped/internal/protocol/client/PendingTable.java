@@ -175,9 +175,14 @@ class PendingTable<T extends PendingOperation<?>> {
 	 * @param action the action
 	 */
 	void forEach(Consumer<T> action) {
-		long first = this.lastNumber + 1;
-		for (int i = 0; this.size > 0 && i < this.slots.length; i++) {
-			T pending = at(first + i);
+		// Most slots are empty, and the entries usually have the latest numbers
+		int span = 0;
+		for (int found = 0; found < this.size && span < this.slots.length; span++) {
+			found += (at(this.lastNumber - span) != null) ? 1 : 0;
+		}
+		long last = this.lastNumber;
+		for (long number = last - span + 1; number <= last; number++) {
+			T pending = at(number);
 			if (pending != null) {
 				action.accept(pending);
 			}

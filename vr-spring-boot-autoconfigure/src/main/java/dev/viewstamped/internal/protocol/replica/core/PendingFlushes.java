@@ -168,6 +168,9 @@ final class PendingFlushes {
 	 * Stop the replica if the disk has stalled for too long or the backlog is too large.
 	 */
 	void tick() {
+		if (this.flushes.isEmpty()) {
+			return;
+		}
 		long stalledNanos = stalledNanos();
 		long waitingBytes = this.flushes.stream().mapToLong((flush) -> flush.bytes).sum();
 		if (stalledNanos > this.limitNanos || waitingBytes > MAX_WAITING_BYTES) {
