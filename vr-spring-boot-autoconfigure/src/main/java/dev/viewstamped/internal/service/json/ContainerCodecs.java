@@ -44,7 +44,7 @@ final class ContainerCodecs {
 			out.open('[');
 			for (Object element : (Collection<?>) value) {
 				out.separate();
-				read.add(this.elements.writeNullable(element, out));
+				NotDirectException.require(read.add(this.elements.writeNullable(element, out)));
 			}
 			out.close(']');
 			return read;
@@ -55,7 +55,8 @@ final class ContainerCodecs {
 			Collection<@Nullable Object> read = this.factory.get();
 			in.open('[');
 			while (in.separate()) {
-				read.add(this.elements.readNullable(in));
+				// The field may have a set that tells these elements apart
+				NotDirectException.require(read.add(this.elements.readNullable(in)));
 			}
 			in.close(']');
 			return read;

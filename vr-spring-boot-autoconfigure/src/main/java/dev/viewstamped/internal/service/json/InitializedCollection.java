@@ -97,11 +97,13 @@ final class InitializedCollection extends SettableBeanProperty.Delegating {
 		}
 		NotDirectException
 			.require(elementsOf(initial).isEmpty() && !IMMUTABLE.get(initial.getClass()) && !isView(initial, instance));
+		// Add one element at a time as Jackson does, because a subclass may override only
+		// that
 		if (initial instanceof Map<?, ?> map) {
-			((Map<Object, Object>) map).putAll((Map<?, ?>) read);
+			((Map<?, ?>) read).forEach(((Map<Object, Object>) map)::put);
 		}
 		else {
-			((Collection<Object>) initial).addAll((Collection<?>) read);
+			((Collection<?>) read).forEach(((Collection<Object>) initial)::add);
 		}
 		return true;
 	}

@@ -154,6 +154,25 @@ public final class JsonType implements MessageJson {
 		}
 	}
 
+	/**
+	 * Read and write JSON with the direct codec.
+	 * @return the JSON of an untouched value, or {@code null} if that requires Jackson
+	 */
+	byte @Nullable [] normalizeDirect(byte[] json) {
+		Object value = readDirect(json, 0, json.length);
+		if (value == null || this.direct == null) {
+			return null;
+		}
+		JsonOutput out = new JsonOutput(new byte[0]);
+		try {
+			this.direct.write(value, out);
+			return out.finish();
+		}
+		catch (Exception | StackOverflowError ex) {
+			return null;
+		}
+	}
+
 	@Override
 	public @Nullable Object read(byte[] bytes, int start) {
 		Object value = readDirect(bytes, start, bytes.length);

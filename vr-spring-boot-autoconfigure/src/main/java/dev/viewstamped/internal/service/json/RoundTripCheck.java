@@ -123,10 +123,7 @@ public final class RoundTripCheck {
 		if (fields.isEmpty()) {
 			return areEqual(written, read) ? null : Difference.ofValue(written, read);
 		}
-		if (fields.get().isEmpty()) {
-			// Only an object with fields has an identity to preserve
-			return compareContents(written, read);
-		}
+
 		Object earlier = this.compared.put(written, read);
 		for (RoundTripCheck scope = this.outer; earlier == null && scope != null; scope = scope.outer) {
 			earlier = scope.compared.get(written);

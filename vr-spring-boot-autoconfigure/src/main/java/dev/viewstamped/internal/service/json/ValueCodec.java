@@ -210,13 +210,11 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 		if (Arrays.equals(json, before)) {
 			return before;
 		}
-		// The class may have normalized or reordered what it read
-		boolean mayBeUnchanged = !set || (!isImmutable(value) && isPermutation(json, before));
-		return (mayBeUnchanged && isUnchanged(before, value)) ? before : json;
-	}
-
-	private boolean isUnchanged(byte[] before, V value) {
-		return RoundTripCheck.compare(value, decode(before), Purpose.DIRTY_CHECK) == null;
+		// A constructor or getter may normalize the value, which is not a change by the
+		// command
+		byte[] known = set ? before : this.type.normalizeDirect(before);
+		boolean mayBeUnchanged = known == null || (!isImmutable(value) && isPermutation(known, json));
+		return mayBeUnchanged ? update(before, value) : json;
 	}
 
 	private byte[] withUnknownProperties(byte[] before, byte[] known, V value, byte[] json) {

@@ -145,6 +145,33 @@ class DirectCodecsTests {
 	}
 
 	@Test
+	void changeToATransientFieldWithAccessorsIsWrittenBack() {
+		ValueCodec<Bean> codec = ValueCodec.of(Bean.class, MAPPER);
+		byte[] stored = codec.encode(new Bean());
+		Bean value = Objects.requireNonNull(codec.decodeExact(stored));
+		value.setCount(5);
+		assertThat(codec.decode(codec.updateExact(stored, value, false)).getCount()).isEqualTo(5);
+	}
+
+	@Test
+	void lazyInitializationByAGetterIsNotAChange() {
+		ValueCodec<Bean> codec = ValueCodec.of(Bean.class, MAPPER);
+		byte[] stored = text(codec.encode(new Bean())).replace("[]", "null").getBytes(StandardCharsets.UTF_8);
+		assertThat(codec.updateExact(stored, Objects.requireNonNull(codec.decodeExact(stored)), false))
+			.isSameAs(stored);
+	}
+
+	@Test
+	void initializedCollectionReceivesEachElementEvenIfTheyAreEqual() {
+		ValueCodec<Auction> codec = ValueCodec.of(Auction.class, MAPPER);
+		Auction auction = new Auction();
+		auction.prices.add(2);
+		assertThat(((Total) codec.decode(codec.encode(auction)).prices).sum).isEqualTo(2);
+		auction.bids.addAll(List.of(new Bid("ann", 1), new Bid("ann", 2)));
+		assertThat(codec.decode(codec.encode(auction)).bids).hasSize(2);
+	}
+
+	@Test
 	void largeStringIsWrittenAfterItsPrefix() {
 		String text = "x".repeat(100_000);
 		assertThat(typeOf(text).writeDirect(new byte[] { 'p' }, text, Purpose.STORE)).asString()
@@ -264,6 +291,62 @@ class DirectCodecsTests {
 		public void setNotes(Set<String> notes) {
 			this.notes = notes;
 		}
+
+	}
+
+	static class Bean {
+
+		private transient int count;
+
+		private @Nullable List<String> tags;
+
+		public int getCount() {
+			return this.count;
+		}
+
+		public void setCount(int count) {
+			this.count = count;
+		}
+
+		public List<String> getTags() {
+			this.tags = (this.tags != null) ? this.tags : new ArrayList<>();
+			return this.tags;
+		}
+
+	}
+
+	record Bid(String bidder, int price) {
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Bid bid && bid.bidder.equals(this.bidder);
+		}
+
+		@Override
+		public int hashCode() {
+			return this.bidder.hashCode();
+		}
+
+	}
+
+	@SuppressWarnings("serial")
+	static class Total extends ArrayList<Integer> {
+
+		private transient int sum;
+
+		@Override
+		public boolean add(Integer price) {
+			this.sum += price;
+			return super.add(price);
+		}
+
+	}
+
+	static class Auction {
+
+		private final Set<Bid> bids = new TreeSet<>(Comparator.comparingInt(Bid::price));
+
+		private final List<Integer> prices = new Total();
 
 	}
 
