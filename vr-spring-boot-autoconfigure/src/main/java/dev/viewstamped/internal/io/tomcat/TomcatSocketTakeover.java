@@ -21,29 +21,33 @@ public final class TomcatSocketTakeover implements SocketTakeover {
 
 	private static final String TOMCAT = "Apache Tomcat";
 
-	private final AtomicBoolean compatible = new AtomicBoolean(true);
+	private final AtomicBoolean plainCompatible = new AtomicBoolean(true);
+
+	/** Separate, because the TLS engine alone may be incompatible. */
+	private final AtomicBoolean tlsCompatible = new AtomicBoolean(true);
 
 	@Override
 	public boolean takeOver(HttpServletRequest request, Consumer<ByteSocket> onSocket, Runnable onFailure) {
-		if (!this.compatible.get() || !request.getServletContext().getServerInfo().startsWith(TOMCAT)) {
+		AtomicBoolean compatible = request.isSecure() ? this.tlsCompatible : this.plainCompatible;
+		if (!compatible.get() || !request.getServletContext().getServerInfo().startsWith(TOMCAT)) {
 			return false;
 		}
 		try {
 			request.upgrade(TomcatUpgrade.class).onTakeover(onSocket, (reason) -> {
-				failed(reason);
+				failed(compatible, reason);
 				onFailure.run();
 			});
 			return true;
 		}
 		catch (IOException | ServletException | RuntimeException | LinkageError ex) {
-			failed(ex);
+			failed(compatible, ex);
 			return false;
 		}
 	}
 
-	private void failed(Throwable reason) {
+	private static void failed(AtomicBoolean compatible, Throwable reason) {
 		// An IOException means that the remote side disconnected, not that Tomcat changed
-		if (!(reason instanceof IOException) && this.compatible.getAndSet(false)) {
+		if (!(reason instanceof IOException) && compatible.getAndSet(false)) {
 			logger.info("Cannot take over sockets from this Tomcat; falling back to its WebSocket implementation: "
 					+ reason);
 		}

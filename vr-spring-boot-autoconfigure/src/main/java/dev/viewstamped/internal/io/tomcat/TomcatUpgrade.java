@@ -88,9 +88,8 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 		Lock lock = socketWrapper.getLock();
 		if (channel instanceof SecureNioChannel secure) {
 			SSLEngine engine = jdkEngineOf(secure);
-			// Reading through Tomcat could leave half of a record in its buffer. Nothing
-			// is in
-			// there yet, because a client waits for the response to its upgrade request
+			// Reading through Tomcat could leave half of a record in its buffer.
+			// The buffer is empty now, because a client waits for the response
 			return new TlsSocket(
 					new ChannelSocket(channel.getIOChannel(), ChannelSocket.EMPTY, () -> close(socketWrapper, lock)),
 					engine);

@@ -109,8 +109,11 @@ public final class TlsSocket implements ByteSocket {
 		this.writeLock.lock();
 		try {
 			this.socket.write(this.encrypted);
-			encrypt(ByteBuffer.allocate(0));
-			this.socket.write(this.encrypted);
+			// A writer may have sent them in the meantime
+			if (this.engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+				encrypt(ByteBuffer.allocate(0));
+				this.socket.write(this.encrypted);
+			}
 		}
 		finally {
 			this.writeLock.unlock();
