@@ -162,8 +162,7 @@ public final class TlsSocket implements ByteSocket {
 	}
 
 	/**
-	 * Fill the empty output with records, which are at least one of the protocol or of
-	 * data.
+	 * Encrypt at least one record into the output, which must be empty.
 	 */
 	private void encrypt(ByteBuffer bytes) throws IOException {
 		int recordBytes = this.engine.getSession().getPacketBufferSize();

@@ -8,7 +8,8 @@ import java.util.Arrays;
 
 /**
  * {@link DirectCodec} for {@link Instant}. The JDK's general formatter would take a third
- * of the time of a typical value, so it only handles years that do not have four digits.
+ * of the time of a typical value, so that formatter handles only years that do not have
+ * four digits.
  */
 final class InstantCodec implements DirectCodec {
 

@@ -175,8 +175,12 @@ public final class JsonType implements MessageJson {
 
 	@Override
 	public @Nullable Object read(byte[] bytes, int start) {
-		Object value = readDirect(bytes, start, bytes.length);
-		return (value != null) ? value : readWithJackson(bytes, start, bytes.length);
+		return read(bytes, start, bytes.length);
+	}
+
+	@Nullable Object read(byte[] bytes, int start, int end) {
+		Object value = readDirect(bytes, start, end);
+		return (value != null) ? value : readWithJackson(bytes, start, end);
 	}
 
 	@Nullable Object readWithJackson(byte[] bytes, int start, int end) {

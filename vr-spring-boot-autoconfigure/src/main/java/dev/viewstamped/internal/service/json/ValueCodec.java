@@ -78,12 +78,9 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 	@Override
 	@SuppressWarnings("unchecked")
 	public V decode(byte[] bytes, int start, int end) {
-		Object direct = this.type.readDirect(bytes, start, end);
-		if (direct != null) {
-			return (V) direct;
-		}
+
 		try {
-			Object value = this.type.readWithJackson(bytes, start, end);
+			Object value = this.type.read(bytes, start, end);
 			Assert.notNull(value, () -> "null is not a valid " + this.type);
 			return (V) value;
 		}
@@ -244,6 +241,7 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 		if (first.length != second.length) {
 			return false;
 		}
+		// Most changes alter the sum, which is cheaper than counting
 		int sum = 0;
 		for (int i = 0; i < first.length; i++) {
 			sum += first[i] - second[i];
