@@ -54,7 +54,9 @@ public record GroupStatus(String group, boolean available, @Nullable GroupCondit
 	 * @param epoch the epoch, which increases with every reconfiguration (VR Revisited
 	 * §7)
 	 * @param members the voting members in that epoch
-	 * @param hasQuorum whether a quorum of those members is reachable
+	 * @param hasQuorum whether enough of those members are reachable to serve: a
+	 * replication quorum that includes the primary, or else a view-change quorum. By
+	 * default, both are a majority
 	 */
 	public record Replica(@Nullable UUID groupId, int memberId, Role role, long view, @Nullable Member primary,
 			long epoch, List<Member> members, boolean hasQuorum) {

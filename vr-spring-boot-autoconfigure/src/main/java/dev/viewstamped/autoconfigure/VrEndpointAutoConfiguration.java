@@ -9,7 +9,7 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.spring.actuate.ConsoleUrls;
-import dev.viewstamped.internal.spring.actuate.JsonListAdvice;
+import dev.viewstamped.internal.spring.actuate.ReconfigurationBodyAdvice;
 import dev.viewstamped.internal.spring.actuate.VrEndpoint;
 import dev.viewstamped.internal.spring.actuate.VrEndpointWebExtension;
 import tools.jackson.databind.json.JsonMapper;
@@ -65,8 +65,8 @@ public final class VrEndpointAutoConfiguration {
 	static class WebMvcConfiguration {
 
 		@Bean
-		JsonListAdvice vrJsonListAdvice() {
-			return new JsonListAdvice();
+		ReconfigurationBodyAdvice vrReconfigurationBodyAdvice() {
+			return new ReconfigurationBodyAdvice();
 		}
 
 	}

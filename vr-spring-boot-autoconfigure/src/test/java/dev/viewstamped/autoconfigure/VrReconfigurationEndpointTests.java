@@ -83,6 +83,24 @@ class VrReconfigurationEndpointTests {
 	}
 
 	@Test
+	void replicationQuorumMaxIsSetRemovedOrRefused() throws Exception {
+		this.node.reply(Outcome.ACCEPTED, "", 77);
+		String request = "{\"expectedEpoch\":1,\"replicationQuorumMax\":%s}";
+		for (String value : List.of("1", "0", "-2", "2.5", "\"two\"", "\"\"", "true", "{}", "[2]", "99999999999")) {
+			HttpResponse<String> response = post("/reconfiguration", request.formatted(value));
+			assertThat(response.statusCode()).as(value).isEqualTo(422);
+			assertThat(response.body()).contains("must be a whole number of at least 2", "set it to null");
+		}
+		assertThat(post("/reconfiguration", request.formatted("2,\"members\":[]")).body()).contains("members is empty");
+		assertThat(post("/reconfiguration", request.formatted("2")).body())
+			.isEqualTo(post("/reconfiguration", VALID).body());
+		post("/reconfiguration", request.formatted("null,\"members\":[\"a:1\"]"));
+		assertThat(this.node.requests()).containsExactly("RECONFIGURE 1 [] limit 2 PT1M",
+				"RECONFIGURE 0 [localhost:8080, localhost:8083, localhost:8084] PT1M",
+				"RECONFIGURE 1 [a:1] limit 0 PT1M");
+	}
+
+	@Test
 	void rejectionsHaveStatusAndMessage() throws Exception {
 		this.node.reply(Outcome.CONFLICT, "epoch is 1", 0);
 		HttpResponse<String> conflict = post("/reconfiguration", VALID);

@@ -16,7 +16,7 @@ final class ActiveGroups {
 
 	private final Cluster cluster;
 
-	private final Set<List<String>> requested = new LinkedHashSet<>();
+	private final Set<Request> requested = new LinkedHashSet<>();
 
 	private long requestedEpoch;
 
@@ -28,14 +28,15 @@ final class ActiveGroups {
 	 * Record an operator's reconfiguration request.
 	 * @param expectedEpoch the epoch that the request would end
 	 * @param addresses the addresses of the new members
+	 * @param limit the new limit of the replication quorum, or 0 for none
 	 */
-	void request(long expectedEpoch, List<String> addresses) {
+	void request(long expectedEpoch, List<String> addresses, int limit) {
 		if (expectedEpoch >= this.requestedEpoch) {
 			if (expectedEpoch > this.requestedEpoch) {
 				this.requested.clear();
 			}
 			this.requestedEpoch = expectedEpoch;
-			this.requested.add(List.copyOf(addresses));
+			this.requested.add(new Request(List.copyOf(addresses), limit));
 		}
 	}
 
@@ -50,22 +51,26 @@ final class ActiveGroups {
 	 * Return the members of the latest epoch.
 	 */
 	List<SimulatedReplica> latest() {
+		return latestGroup().members();
+	}
+
+	Group latestGroup() {
 		return of(this.cluster.epochs().configuration(this.cluster.epochs().latest()));
 	}
 
 	/**
 	 * Return all active member sets.
 	 */
-	List<List<SimulatedReplica>> all() {
-		List<List<SimulatedReplica>> result = new ArrayList<>();
+	List<Group> all() {
+		List<Group> result = new ArrayList<>();
 		GroupEpochs epochs = this.cluster.epochs();
 		long epoch = epochs.latest();
-		result.add(latest());
+		result.add(latestGroup());
 		if (epoch > 0 && !epochs.isChecked(epoch)) {
 			result.add(of(epochs.configuration(epoch - 1)));
 		}
 		if (isRequested()) {
-			this.requested.forEach((addresses) -> result.add(at(addresses)));
+			this.requested.forEach((request) -> result.add(at(request.addresses(), request.limit())));
 		}
 		return result;
 	}
@@ -75,36 +80,59 @@ final class ActiveGroups {
 	 * @param victim the replica
 	 */
 	boolean mayLose(SimulatedReplica victim) {
-		return all().stream().allMatch((group) -> !group.contains(victim) || down(group) < (group.size() - 1) / 2);
+		return all().stream().allMatch((group) -> !group.members().contains(victim) || group.spare() > 0);
 	}
 
 	/**
 	 * Return whether a member set has no more failures than it can tolerate.
 	 * @param addresses the addresses of the members
+	 * @param limit the limit of the replication quorum, or 0 for none
 	 */
-	boolean isSafe(List<String> addresses) {
-		List<SimulatedReplica> group = at(addresses);
-		return group.size() == addresses.size() && down(group) <= (group.size() - 1) / 2;
+	boolean isSafe(List<String> addresses, int limit) {
+		Group group = at(addresses, limit);
+		return group.members().size() == addresses.size() && group.spare() >= 0;
 	}
 
-	private static long down(List<SimulatedReplica> group) {
-		return group.stream().filter((replica) -> replica.memberState().isDown()).count();
-	}
-
-	private List<SimulatedReplica> of(@org.jspecify.annotations.Nullable Configuration configuration) {
+	private Group of(@org.jspecify.annotations.Nullable Configuration configuration) {
 		if (configuration == null) {
-			return this.cluster.replicas().subList(0, this.cluster.options().replicas());
+			return new Group(this.cluster.replicas().subList(0, this.cluster.options().replicas()), 0);
 		}
-		return configuration.members()
+		List<SimulatedReplica> members = configuration.members()
 			.stream()
 			.map((member) -> this.cluster.find(member.memberId()))
 			.filter(Objects::nonNull)
 			.map(Objects::requireNonNull)
 			.toList();
+		return new Group(members, configuration.replicationQuorumMax());
 	}
 
-	private List<SimulatedReplica> at(List<String> addresses) {
-		return this.cluster.present().stream().filter((replica) -> addresses.contains(replica.address())).toList();
+	private Group at(List<String> addresses, int limit) {
+		return new Group(
+				this.cluster.present().stream().filter((replica) -> addresses.contains(replica.address())).toList(),
+				limit);
+	}
+
+	/**
+	 * A member set and the limit of its replication quorum, which is 0 if there is none.
+	 */
+	record Group(List<SimulatedReplica> members, int limit) {
+
+		ExpectedQuorums quorums() {
+			return new ExpectedQuorums(this.members.size(), this.limit);
+		}
+
+		/**
+		 * Return how many more members may lose their state.
+		 */
+		long spare() {
+			return quorums().toleratedFailures()
+					- this.members.stream().filter((replica) -> replica.memberState().isDown()).count();
+		}
+
+	}
+
+	private record Request(List<String> addresses, int limit) {
+
 	}
 
 }

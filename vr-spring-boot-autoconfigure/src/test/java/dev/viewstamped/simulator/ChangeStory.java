@@ -20,8 +20,8 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 
 	private static final long MAX_TIMEOUTS = 40;
 
-	ChangeStory(SimulatorOptions options) {
-		super(options);
+	ChangeStory(SimulatorOptions options, boolean newestProtocol) {
+		super(options, newestProtocol);
 	}
 
 	/**
@@ -67,6 +67,16 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 	public S reconfigureAt(int via, int... ids) {
 		return perform(() -> this.simulator.operator()
 			.requestReconfiguration(Arrays.stream(ids).mapToObj((id) -> replica(id).address()).toList(), replica(via)));
+	}
+
+	/**
+	 * Have an operator request a limit of the replication quorum for the same members,
+	 * retrying until a reply arrives.
+	 * @param replicationQuorumMax the limit
+	 * @param via the member that receives the first request
+	 */
+	public S limitReplicationQuorum(int replicationQuorumMax, int via) {
+		return perform(() -> this.simulator.operator().requestLimit(replicationQuorumMax, replica(via)));
 	}
 
 	/**

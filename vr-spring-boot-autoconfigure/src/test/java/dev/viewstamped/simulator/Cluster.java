@@ -314,11 +314,10 @@ public final class Cluster {
 	}
 
 	/**
-	 * Return the quorum size of the latest epoch.
-	 * @return the quorum size
+	 * Return the quorum sizes of the latest epoch.
 	 */
-	int quorum() {
-		return members().size() / 2 + 1;
+	ExpectedQuorums quorums() {
+		return this.groups.latestGroup().quorums();
 	}
 
 	/**

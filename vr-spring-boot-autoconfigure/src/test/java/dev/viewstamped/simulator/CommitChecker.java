@@ -193,8 +193,9 @@ final class CommitChecker {
 	}
 
 	/**
-	 * Check that a quorum of its epoch holds the last committed entry. The entry that
-	 * ends an epoch may be held by a quorum of the next epoch instead.
+	 * Check that a replication quorum of its epoch holds the last committed entry. The
+	 * entry that ends an epoch may be held by a view-change quorum of the next epoch
+	 * instead.
 	 */
 	private void checkHeld(UUID groupId, CommittedLog canon) {
 		if (canon.entries().isEmpty()) {
@@ -204,16 +205,13 @@ final class CommitChecker {
 		long epoch = last.entry().epoch();
 		Configuration ended = this.epochs.configuration(groupId, epoch);
 		Configuration next = this.epochs.configuration(groupId, epoch + 1);
-		if (ended == null || (next != null && holders(next, groupId, canon) >= quorum(next))) {
+		if (ended == null || (next != null && holders(next, groupId, canon) >= ExpectedQuorums.of(next).viewChange())) {
 			return;
 		}
 		int count = holders(ended, groupId, canon);
-		check(count >= quorum(ended), "S2-HELD-BY-QUORUM",
-				"only %d members hold %s or lost it in a crash, but a quorum is %d", count, last, quorum(ended));
-	}
-
-	private static int quorum(Configuration configuration) {
-		return configuration.size() / 2 + 1;
+		int quorum = ExpectedQuorums.of(ended).replication();
+		check(count >= quorum, "S2-HELD-BY-QUORUM", "only %d members hold %s or lost it in a crash, but a quorum is %d",
+				count, last, quorum);
 	}
 
 	private int holders(Configuration configuration, UUID groupId, CommittedLog canon) {

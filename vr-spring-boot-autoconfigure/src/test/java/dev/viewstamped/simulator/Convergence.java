@@ -55,7 +55,7 @@ final class Convergence {
 	 */
 	@Nullable Shortfall oneView() {
 		SimulatedReplica first = null;
-		if (this.cluster.healed().requiredToConverge().size() < this.cluster.quorum()) {
+		if (this.cluster.healed().requiredToConverge().size() < this.cluster.quorums().replication()) {
 			return new Shortfall("L1-LIVENESS-ONE-VIEW", "the primary cannot reach a quorum");
 		}
 		for (SimulatedReplica replica : this.cluster.healed().requiredToConverge()) {
@@ -78,7 +78,7 @@ final class Convergence {
 	@Nullable Excuse excuse() {
 		long withState = this.cluster.members().stream().filter(this::hasState).count();
 		boolean bootstrapped = withState > 0 || this.cluster.maxView() > 0 || this.cluster.recoveries() > 0;
-		return (bootstrapped && withState < this.cluster.quorum()) ? Excuse.STATE_LOST : null;
+		return (bootstrapped && withState < this.cluster.quorums().viewChange()) ? Excuse.STATE_LOST : null;
 	}
 
 	/**
@@ -183,7 +183,7 @@ final class Convergence {
 
 		/**
 		 * In memory mode, more members lost their state simultaneously than the group
-		 * tolerates, so the members that still have it do not form a quorum.
+		 * tolerates, so the members that still have it do not form a view-change quorum.
 		 */
 		STATE_LOST
 

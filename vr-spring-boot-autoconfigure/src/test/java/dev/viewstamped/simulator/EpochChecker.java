@@ -194,14 +194,14 @@ final class EpochChecker {
 
 	private static void checkSame(int id, GroupEpochs epochs, Configuration reported) {
 		Configuration known = epochs.configuration(reported.epoch());
-		check(known == null || hasSameIds(known, reported), "S12-ONE-CONFIGURATION",
+		check(known == null || hasSameIdsAndQuorums(known, reported), "S12-ONE-CONFIGURATION",
 				"member %d reports %s, but others report %s", id, reported, known);
 	}
 
 	/**
-	 * Check that a quorum of the new members reported to the replica that they have the
-	 * state, and that the new group has checked its epoch. Reports from incarnations that
-	 * the replica knows to be superseded do not count.
+	 * Check that a view-change quorum of the new members reported to the replica that
+	 * they have the state, and that the new group has checked its epoch. Reports from
+	 * incarnations that the replica knows to be superseded do not count.
 	 */
 	private void checkRetired(Incarnation process, ReplicaInternals inside, ReplicaReport report, GroupEpochs epochs) {
 		long latest = epochs.latest();
@@ -217,7 +217,7 @@ final class EpochChecker {
 					.map(Sender::memberId)
 					.distinct()
 					.count();
-				done |= confirmations >= members.size() / 2 + 1;
+				done |= confirmations >= ExpectedQuorums.of(members).viewChange();
 			}
 		}
 		check(done, "S12-RETIRED-EARLY", "member %d has retired; the epochs are %s, and it received %s",
@@ -259,11 +259,11 @@ final class EpochChecker {
 		}
 	}
 
-	static boolean hasSameIds(Configuration one, Configuration other) {
+	static boolean hasSameIdsAndQuorums(Configuration one, Configuration other) {
 		if (one == other) {
 			return true;
 		}
-		boolean same = one.size() == other.size();
+		boolean same = one.size() == other.size() && one.replicationQuorumMax() == other.replicationQuorumMax();
 		for (int i = 0; same && i < one.size(); i++) {
 			same = one.members().get(i).memberId() == other.members().get(i).memberId();
 		}

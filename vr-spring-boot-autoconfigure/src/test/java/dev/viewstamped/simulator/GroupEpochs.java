@@ -150,7 +150,7 @@ final class GroupEpochs {
 		Configuration members = this.configurations.get(announced.epoch());
 		check(members != null && announced.epoch() == start.header().epoch(), "S12-EFFECT-AT-COMMIT",
 				"%s was sent, but the latest epoch is %d", start, latest());
-		check(members == null || EpochChecker.hasSameIds(members, announced), "S12-ONE-CONFIGURATION",
+		check(members == null || EpochChecker.hasSameIdsAndQuorums(members, announced), "S12-ONE-CONFIGURATION",
 				"%s was sent, but the members are %s", start, members);
 		Long op = this.starts.get(announced.epoch());
 		check(announced.epoch() == 0 || (op != null && start.history().opNumber() == op

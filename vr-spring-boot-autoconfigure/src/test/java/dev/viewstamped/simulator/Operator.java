@@ -2,6 +2,7 @@ package dev.viewstamped.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -14,7 +15,6 @@ import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.ClientConnections.ClientEndpoint;
-
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.InvariantViolation.check;
@@ -166,6 +166,10 @@ final class Operator implements ClientEndpoint {
 			case 2 -> members.add("nobody:8080");
 			default -> epoch += this.random.nextBoolean() ? 1 : -1;
 		}
+		if (this.cluster.options().changesQuorums() && this.random.nextInt(4) == 0) {
+			send(new OperatorRequest(this.client, ++this.lastNumber, OperatorCommand.RECONFIGURE,
+					this.cluster.epochs().latest(), List.of(), 1));
+		}
 		send(new OperatorRequest(this.client, ++this.lastNumber, OperatorCommand.RECONFIGURE, Math.max(0, epoch),
 				members));
 	}
@@ -175,10 +179,31 @@ final class Operator implements ClientEndpoint {
 			return;
 		}
 		List<String> target = target();
-		if (target.size() >= MIN_MEMBERS && target.size() <= MAX_MEMBERS
+		boolean changesQuorums = this.cluster.options().changesQuorums();
+		// In a group of three, every quorum is a majority
+		int minMembers = (changesQuorums && this.random.nextInt(4) > 0) ? MIN_MEMBERS + 1 : MIN_MEMBERS;
+		if (target.size() >= minMembers && target.size() <= MAX_MEMBERS
 				&& !new TreeSet<>(target).equals(new TreeSet<>(addresses(this.cluster.members())))) {
-			requestReconfiguration(target);
+			request(target, (changesQuorums && this.random.nextInt(4) == 0) ? QuorumChanges.anyLimit(this.random)
+					: OperatorRequest.INHERIT, null);
 		}
+	}
+
+	/**
+	 * Request another limit of the replication quorum for the same members, retrying
+	 * until there is a reply.
+	 * @param limit the limit, or 0 for none
+	 * @param first the replica to try first, or {@code null} for any
+	 */
+	void requestLimit(int limit, @Nullable SimulatedReplica first) {
+		request(List.of(), limit, first);
+	}
+
+	/**
+	 * Return whether the latest reconfiguration request is still being retried.
+	 */
+	boolean isWaiting() {
+		return this.pending != null;
 	}
 
 	/**
@@ -196,14 +221,22 @@ final class Operator implements ClientEndpoint {
 	 * @param first the replica to try first, or {@code null} for any
 	 */
 	void requestReconfiguration(List<String> addresses, @Nullable SimulatedReplica first) {
+		request(addresses, OperatorRequest.INHERIT, first);
+	}
+
+	private void request(List<String> named, int requestedLimit, @Nullable SimulatedReplica first) {
 		long epoch = this.cluster.epochs().latest();
-		if (epoch < 0 || !this.cluster.groups().isSafe(addresses)) {
+		List<String> addresses = named.isEmpty() ? addresses(this.cluster.members()) : named;
+		int limit = (requestedLimit != OperatorRequest.INHERIT) ? requestedLimit : this.cluster.quorums().limit();
+		if (epoch < 0 || !this.cluster.groups().isSafe(addresses, limit)) {
 			return;
 		}
-		this.cluster.groups().request(epoch, addresses);
+		this.cluster.groups().request(epoch, addresses, limit);
 		OperatorRequest request = new OperatorRequest(this.client, ++this.lastNumber, OperatorCommand.RECONFIGURE,
-				epoch, addresses);
-		this.cluster.log().note("the operator asks for " + addresses + " after epoch " + epoch);
+				epoch, named, requestedLimit);
+		this.cluster.log()
+			.note("the operator asks for " + addresses + ((limit != 0) ? " with limit " + limit : "") + " after epoch "
+					+ epoch);
 		this.pending = request;
 		this.lastReply = null;
 		this.attempts = 0;
@@ -331,10 +364,17 @@ final class Operator implements ClientEndpoint {
 		long epoch = request.expectedEpoch() + 1;
 		Configuration members = epochs.configuration(epoch);
 		Long start = epochs.start(epoch);
-		check(members != null && start != null && start == reply.opNumber()
-				&& new TreeSet<>(members.members().stream().map((member) -> member.address()).toList())
-					.equals(new TreeSet<>(request.members())),
+		Configuration before = epochs.configuration(request.expectedEpoch());
+		check(members != null && before != null && start != null && start == reply.opNumber()
+				&& addresses(members)
+					.equals(request.members().isEmpty() ? addresses(before) : new TreeSet<>(request.members()))
+				&& members.replicationQuorumMax() == ((request.replicationQuorumMax() != OperatorRequest.INHERIT)
+						? request.replicationQuorumMax() : before.replicationQuorumMax()),
 				"S12-ACCEPTED", "%s was accepted as %s, but the epochs are %s", request, reply, epochs);
+	}
+
+	private static Set<String> addresses(Configuration configuration) {
+		return new TreeSet<>(configuration.members().stream().map((member) -> member.address()).toList());
 	}
 
 }

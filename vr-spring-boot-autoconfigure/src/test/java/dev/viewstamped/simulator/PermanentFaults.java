@@ -8,9 +8,9 @@ import dev.viewstamped.simulator.FaultInjector.Kind;
 
 /**
  * Chooses the members that are healed when the faults stop, which include at least a
- * quorum that can make progress. Each of the others stays crashed, paused, isolated,
- * unable to receive, unable to send, or connected to only one member until the end of the
- * run. The healed members must manage without them.
+ * view-change quorum that can make progress. Each of the others stays crashed, paused,
+ * isolated, unable to receive, unable to send, or connected to only one member until the
+ * end of the run. The healed members must manage without them.
  */
 final class PermanentFaults {
 
@@ -39,7 +39,7 @@ final class PermanentFaults {
 	void choose() {
 		List<SimulatedReplica> core = new ArrayList<>(this.cluster.present());
 		List<SimulatedReplica> faulty = new ArrayList<>();
-		int maxDown = (this.cluster.members().size() - 1) / 2;
+		int maxDown = this.cluster.quorums().toleratedFailures();
 		int attempts = (maxDown == 0 || this.random.nextInt(4) == 0) ? 0 : this.random.nextInt(1, maxDown + 1);
 		for (int i = 0; i < attempts; i++) {
 			List<SimulatedReplica> members = core.stream().filter(this.cluster.members()::contains).toList();
@@ -48,7 +48,7 @@ final class PermanentFaults {
 			if (this.cluster.groups()
 				.all()
 				.stream()
-				.allMatch((group) -> countWithState(group, core) > group.size() / 2)) {
+				.allMatch((group) -> countWithState(group.members(), core) >= group.quorums().viewChange())) {
 				faulty.add(one);
 			}
 			else {

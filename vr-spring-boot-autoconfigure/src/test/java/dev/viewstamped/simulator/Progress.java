@@ -5,9 +5,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.TransferReport;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +38,7 @@ final class Progress {
 				(now.membership().restoredFrom() != null && before.membership().restoredFrom() == null) ? 1 : 0);
 		count(Kind.EPOCH_STARTED, now.configuration().epoch() - before.configuration().epoch());
 		count(Kind.RETIRED, (now.status() == Status.RETIRED && before.status() != Status.RETIRED) ? 1 : 0);
+		countQuorums(before, now);
 		TransferReport last = before.statistics().transfer();
 		TransferReport transfer = now.statistics().transfer();
 		if (transfer != null && last == null) {
@@ -46,6 +47,27 @@ final class Progress {
 		else if (transfer != null && last != null) {
 			count(Kind.TRANSFER_MOVED, (transfer.opNumber() != last.opNumber()) ? 1 : 0);
 			count(Kind.PAGE_FETCHED, Math.max(0, transfer.pages() - last.pages()));
+		}
+	}
+
+	/**
+	 * Count each event once, at the primary that it leads to.
+	 */
+	private void countQuorums(ReplicaReport before, ReplicaReport now) {
+		if (now.role() != Role.PRIMARY) {
+			return;
+		}
+		ExpectedQuorums quorums = ExpectedQuorums.of(now.configuration());
+		int old = before.configuration().replicationQuorumMax();
+		if (old != quorums.limit()) {
+			count((old == 0) ? Kind.QUORUM_LIMIT_SET
+					: (quorums.limit() == 0) ? Kind.QUORUM_LIMIT_REMOVED : Kind.QUORUM_LIMIT_CHANGED, 1);
+		}
+		else if (old != 0 && before.configuration().epoch() != now.configuration().epoch()) {
+			count(Kind.QUORUM_LIMIT_INHERITED, 1);
+		}
+		else if (before.status() == Status.VIEW_CHANGE && quorums.replication() < quorums.majority()) {
+			count(Kind.VIEW_WITH_SMALL_QUORUM, 1);
 		}
 	}
 
@@ -69,7 +91,9 @@ final class Progress {
 		COMMAND_ABORTED, COMMAND_OVER_QUOTA, UPGRADE_STARTED, ALARM_OBSERVED, LOCK_TAKEN, INDEX_READ,
 		WRITE_WITHOUT_INDEX, ENTRY_REINDEXED, INDEX_REBUILT, REFUSED_WHILE_INDEXING, DUPLICATE_REFUSED,
 		EXPIRED_ENTRY_HIDDEN, EXPIRED_ENTRY_REMOVED, RESTORED_MAP_READ, ENTRY_MIGRATED, CALL_REPLAYED, RETRY_REPLAYED,
-		EXPIRED_KEY_REUSED, REFUSED_BEFORE_UPGRADE, BACKUP_TAKEN, BACKUP_RESTORED;
+		EXPIRED_KEY_REUSED, REFUSED_BEFORE_UPGRADE, BACKUP_TAKEN, BACKUP_RESTORED, QUORUM_LIMIT_SET,
+		QUORUM_LIMIT_CHANGED, QUORUM_LIMIT_REMOVED, QUORUM_LIMIT_INHERITED, VIEW_WITH_SMALL_QUORUM,
+		RUN_WITH_SMALL_QUORUM;
 
 		String text() {
 			return name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -54,9 +54,9 @@ public final class Releases {
 		this.checker = new UpgradeChecker(cluster);
 		this.mixed = cluster.options().mixesReleases();
 		this.soakNanos = this.mixed ? this.random.nextLong(2 * cluster.options().viewChangeTimeoutNanos())
-				: UpgradeOptions.NEVER;
-		// The first release cannot restore a backup
-		this.mixed |= cluster.options().restores();
+				: cluster.options().changesQuorums() ? 0 : UpgradeOptions.NEVER;
+		// The first release can neither restore a backup nor change the quorums
+		this.mixed |= cluster.options().restores() || cluster.options().changesQuorums();
 	}
 
 	/**
@@ -89,7 +89,8 @@ public final class Releases {
 		return this.byMember.computeIfAbsent(memberId, (id) -> {
 			int oldest = this.cluster.options().startsWithNewestProtocol() ? 1 : 0;
 			Versions any = ALL
-				.get(this.cluster.options().mixesReleases() ? oldest + this.random.nextInt(ALL.size() - oldest) : 0);
+				.get(this.cluster.options().mixesReleases() ? oldest + this.random.nextInt(ALL.size() - oldest)
+						: this.cluster.options().changesQuorums() ? 1 : 0);
 			return any.cover(this.checker.raised()) ? any : NEWEST;
 		});
 	}

@@ -62,6 +62,8 @@ final class Simulator {
 
 	private final Rollout rollout;
 
+	private final QuorumChanges quorumChanges;
+
 	private final BackupTaker backups;
 
 	private final HistorySample sample = new HistorySample();
@@ -91,6 +93,7 @@ final class Simulator {
 		this.faults = new FaultInjector(this.cluster, this.workload, random.split());
 		this.operator = new Operator(this.cluster, new SplittableRandom(options.seed() * 47));
 		this.rollout = new Rollout(this.cluster, this.faults);
+		this.quorumChanges = new QuorumChanges(this.cluster, this.operator);
 		this.backups = new BackupTaker(this.cluster);
 		this.convergence = new Convergence(this.cluster, this.history);
 	}
@@ -115,10 +118,12 @@ final class Simulator {
 				this.operator.start(this.options.operatorNanos());
 			}
 			this.rollout.start();
+			this.quorumChanges.start();
 			this.backups.start();
 			runFor(this.options.faultNanos());
 			this.operator.stop();
 			this.rollout.stop();
+			this.quorumChanges.stop();
 			this.faults.stop();
 			awaitConvergence();
 			if (this.excuse == null) {

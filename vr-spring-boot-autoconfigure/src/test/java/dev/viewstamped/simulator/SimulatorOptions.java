@@ -301,7 +301,15 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * Return whether the first release of each member has the newest protocol version.
 	 */
 	boolean startsWithNewestProtocol() {
-		return runsMaps() && random(this.seed, 14).nextInt(4) != 0;
+		return (runsMaps() || changesQuorums()) && random(this.seed, 14).nextInt(4) != 0;
+	}
+
+	/**
+	 * Return whether an operator sets, changes and removes the limit of the replication
+	 * quorum. It makes no difference to a group of up to three.
+	 */
+	boolean changesQuorums() {
+		return this.faultNanos > 0 && this.replicas > 3 && random(this.seed, 20).nextInt(3) != 0;
 	}
 
 	/**

@@ -35,6 +35,8 @@ class SimulatorTests {
 
 	private static final int RUNS_PER_RARE_EVENT = 100;
 
+	private static final int RUNS_PER_SMALL_QUORUM = 6;
+
 	@Test
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	void everyRunIsSafeAndConverges() {
@@ -96,6 +98,8 @@ class SimulatorTests {
 			int runsPerEvent = RARE.contains(kind) ? RUNS_PER_RARE_EVENT : RUNS_PER_FAULT;
 			assertThat(total.progress(kind)).as("%s", kind).isGreaterThanOrEqualTo(total.runs() / runsPerEvent);
 		}
+		assertThat(total.progress(Progress.Kind.RUN_WITH_SMALL_QUORUM))
+			.isGreaterThanOrEqualTo(total.runs() / RUNS_PER_SMALL_QUORUM);
 		assertThat(total.views()).isPositive();
 		assertThat(total.recoveries()).isPositive();
 		assertThat(total.commits()).isPositive();

@@ -277,8 +277,10 @@ final class StateChecker {
 		check(report.appliedNumber() <= report.commitNumber() && report.commitNumber() <= report.opNumber(),
 				"S4-EXECUTED-COMMIT-OP", "member %d has applied %d, commit %d, op %d", id, report.appliedNumber(),
 				report.commitNumber(), report.opNumber());
-		check(report.quorum().needed() == report.configuration().size() / 2 + 1, "S2-QUORUM",
-				"member %d uses a quorum of %d out of %d", id, report.quorum().needed(), report.configuration().size());
+		ExpectedQuorums quorums = ExpectedQuorums.of(report.configuration());
+		check(report.quorum().replication() == quorums.replication()
+				&& report.quorum().viewChange() == quorums.viewChange(), "S2-QUORUM", "member %d uses %s with %s", id,
+				report.quorum(), quorums);
 		ReplicaInternals inside = incarnation.inside();
 		check(inside == null || inside.lastNormalView() <= report.view(), "S4-LOG-VIEW",
 				"member %d is in view %d with a later view's log", id, report.view());

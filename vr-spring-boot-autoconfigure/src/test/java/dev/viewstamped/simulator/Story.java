@@ -39,7 +39,26 @@ public final class Story extends ChangeStory<Story> {
 	private @Nullable Invocation last;
 
 	private Story(SimulatorOptions options) {
-		super(options);
+		this(options, false);
+	}
+
+	private Story(SimulatorOptions options, boolean newestProtocol) {
+		super(options, newestProtocol);
+	}
+
+	/**
+	 * Start a story with a bootstrapped group that has agreed on the newest protocol
+	 * version, and in which no commit is announced early.
+	 * @param replicas the group size
+	 * @param durable whether the members are in durable mode
+	 * @return the story
+	 */
+	public static Story withNewestProtocol(int replicas, boolean durable) {
+		SimulatorOptions options = SimulatorOptions.quiet(1, replicas);
+		return new Story(durable ? options.with(DiskOptions.quiet()) : options.withLeases(), true)
+			.eventuallyBootstrapped(replicas)
+			.writes(1)
+			.later(1);
 	}
 
 	/**

@@ -70,6 +70,7 @@ final class ViewChecker {
 	 * @param message the message
 	 */
 	void delivered(Incarnation incarnation, PeerMessage message) {
+
 		if (message instanceof DoViewChange doViewChange) {
 			Header header = doViewChange.header();
 			this.doViewChangeSenders
@@ -162,6 +163,7 @@ final class ViewChecker {
 			check(before == null || before < inside.incarnation() || (resumed && before == inside.incarnation()),
 					"S4-MONOTONE-INCARNATION", "member %d has incarnation %d after %d", id, inside.incarnation(),
 					before);
+
 		}
 		// The first view of an epoch needs no DoViewChange messages
 		if (report.role() == Role.PRIMARY && report.view() > 0 && incarnation.last() != null
@@ -190,7 +192,7 @@ final class ViewChecker {
 				members.add(sender.memberId());
 			}
 		}
-		check(members.size() >= report.quorum().needed(), "S15-FORGOTTEN-PROMISE",
+		check(members.size() >= ExpectedQuorums.of(report.configuration()).viewChange(), "S15-FORGOTTEN-PROMISE",
 				"member %d starts %s with valid "
 						+ "view change messages from %s only; the other senders have restarted since",
 				report.memberId(), view, members);

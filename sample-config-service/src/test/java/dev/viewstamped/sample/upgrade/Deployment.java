@@ -46,6 +46,9 @@ final class Deployment implements AutoCloseable {
 
 	private final List<SampleProcess> clients = new CopyOnWriteArrayList<>();
 
+	/** The processes that have joined, but to which no request is routed. */
+	private final List<SampleProcess> joined = new CopyOnWriteArrayList<>();
+
 	private final ScheduledExecutorService probes = Executors.newSingleThreadScheduledExecutor();
 
 	private int started;
@@ -74,7 +77,7 @@ final class Deployment implements AutoCloseable {
 	 * Start an application that is only a client of the group but also serves requests.
 	 */
 	void startClient(SampleJar jar) throws IOException {
-		this.clients.add(run(jar, this.firstPort + this.size, "client", List.of("--vr.mode=client")));
+		this.clients.add(run(jar, this.firstPort + this.size, "client", List.of("--vr.mode=client", firstMembers())));
 		awaitReady();
 	}
 
@@ -87,8 +90,35 @@ final class Deployment implements AutoCloseable {
 		return next;
 	}
 
+	/**
+	 * Start a process that joins the group, and wait until it is a standby.
+	 */
+	SampleProcess join(SampleJar jar, String... settings) throws IOException {
+		int index = this.size + 1 + this.joined.size();
+		String address = "localhost:" + (this.firstPort + index);
+		SampleProcess process = launch(index, jar,
+				List.of("--vr.address=" + address, "--vr.join=" + member(0).address()), settings);
+		this.joined.add(process);
+		await(process + " to be a standby",
+				() -> member(primary()).node().path("standbys").findValuesAsString("address").contains(address));
+		return process;
+	}
+
+	/**
+	 * Route requests to a process that has joined and has become a member.
+	 */
+	void promote(SampleProcess process) {
+		this.members.add(process);
+		awaitReady();
+	}
+
 	private SampleProcess launch(int id, SampleJar jar, String... settings) throws IOException {
-		List<String> arguments = new ArrayList<>(List.of("--vr.member-id=" + id, "--vr.checkpoint.interval=1000"));
+		return launch(id, jar, List.of("--vr.member-id=" + id, firstMembers()), settings);
+	}
+
+	private SampleProcess launch(int id, SampleJar jar, List<String> identity, String... settings) throws IOException {
+		List<String> arguments = new ArrayList<>(identity);
+		arguments.add("--vr.checkpoint.interval=1000");
 		if (this.durable) {
 			arguments.add("--vr.storage.mode=durable");
 			arguments.add("--vr.storage.directory=" + this.folder.resolve("data-" + id));
@@ -103,12 +133,20 @@ final class Deployment implements AutoCloseable {
 	private SampleProcess run(SampleJar jar, int port, String name, List<String> arguments) throws IOException {
 		List<String> all = new ArrayList<>(arguments);
 		all.add("--vr.timing.request-timeout=" + REQUEST_TIMEOUT);
-		all.add("--vr.members=" + IntStream.range(0, this.size)
-			.mapToObj((id) -> "localhost:" + (this.firstPort + id))
-			.collect(Collectors.joining(",")));
+
 		this.started++;
 		Path log = Files.createDirectories(this.folder).resolve("%02d-%s.log".formatted(this.started, name));
 		return new SampleProcess(jar, port, log, all);
+	}
+
+	private String firstMembers() {
+		return "--vr.members=" + IntStream.range(0, this.size)
+			.mapToObj((id) -> "localhost:" + (this.firstPort + id))
+			.collect(Collectors.joining(","));
+	}
+
+	List<SampleProcess> members() {
+		return List.copyOf(this.members);
 	}
 
 	SampleProcess member(int id) {
@@ -148,7 +186,7 @@ final class Deployment implements AutoCloseable {
 	}
 
 	private @Nullable Integer findPrimary() {
-		for (int id = 0; id < this.size; id++) {
+		for (int id = 0; id < this.members.size(); id++) {
 			if (member(id).node().path("role").asString("").equals("primary")) {
 				return id;
 			}
@@ -195,6 +233,7 @@ final class Deployment implements AutoCloseable {
 	public void close() {
 		this.probes.shutdownNow();
 		all().forEach(SampleProcess::kill);
+		this.joined.forEach(SampleProcess::kill);
 	}
 
 }

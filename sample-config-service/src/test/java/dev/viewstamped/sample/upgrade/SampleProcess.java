@@ -63,6 +63,10 @@ final class SampleProcess {
 		return this.url;
 	}
 
+	String address() {
+		return URI.create(this.url).getAuthority();
+	}
+
 	SampleJar jar() {
 		return this.jar;
 	}

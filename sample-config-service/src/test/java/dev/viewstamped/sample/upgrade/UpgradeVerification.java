@@ -23,7 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Upgrades a group from one build to another, rolls it back, and upgrades it again, while
- * clients write and read. See {@code CONTRIBUTING.md}.
+ * clients write and read. The group then gains a witness and a smaller replication
+ * quorum. See {@code CONTRIBUTING.md}.
  */
 class UpgradeVerification {
 
@@ -40,7 +41,14 @@ class UpgradeVerification {
 
 	private static final long PAUSE_MILLIS = 100;
 
+	/** The protocol version that introduced witnesses and smaller quorums. */
+	private static final int WITNESS_PROTOCOL = 15;
+
+	private static final int FULL_MEMBERS_BESIDE_WITNESS = 4;
+
 	private static final String EARLY_ENTRY = "/api/v1/configs/early/prod/paths%5B%2Fapi%2F**%5D";
+
+	private static final String RECONFIGURATION = "/actuator/vr/reconfiguration";
 
 	private static SampleJar from = SampleJar.current();
 
@@ -83,6 +91,10 @@ class UpgradeVerification {
 			step("nothing", () -> TimeUnit.SECONDS.sleep(2));
 			JsonNode before = group.awaitSame("/build/protocol");
 			roll(group, order, to, crash, "--vr.upgrade.soak=never");
+			boolean hasWitnesses = group.awaitSame("/build/protocol").asInt(0) >= WITNESS_PROTOCOL;
+			if (hasWitnesses && before.asInt(0) < WITNESS_PROTOCOL) {
+				verifyRefused(group, group.members(), 2, "POST /actuator/vr/upgrade");
+			}
 			roll(group, order, from, false);
 			roll(group, order, to, false, "--vr.upgrade.soak=0s");
 			JsonNode after = group.awaitSame("/build/protocol");
@@ -92,18 +104,83 @@ class UpgradeVerification {
 						mode.equals("durable") ? "was written in format" : "is not compatible with this group");
 			}
 			verifyEarlyEntry(new Http(group.member(1).url()), early);
+			if (hasWitnesses) {
+				addWitnessAndLimitQuorum(group);
+			}
 			// While writes continue, all members take the same checkpoints
 			System.out.println("All replicas have the same state: " + group.awaitSame("/checkpoint/digest"));
 			List<String> errors = clients.stop();
 			System.out.println(this.history.summary());
-			for (int id = 0; id < MEMBERS; id++) {
-				clients.readAll(group.member(id).url());
+			for (SampleProcess member : group.members()) {
+				clients.readAll(member.url());
 			}
 			assertThat(this.history.violations()).isEmpty();
 			assertThat(errors).isEmpty();
 			assertThat(clients.unanswered()).hasSizeLessThanOrEqualTo(crash ? WRITERS : 0);
 			assertThat(this.tooLong).isEmpty();
 		}
+	}
+
+	/**
+	 * Grow the group to four full members and a witness, with a replication quorum of
+	 * two, in one reconfiguration.
+	 */
+	private void addWitnessAndLimitQuorum(Deployment group) throws Exception {
+		List<SampleProcess> added = new ArrayList<>();
+		while (MEMBERS + added.size() < FULL_MEMBERS_BESIDE_WITNESS) {
+			step("a standby joins", () -> added.add(group.join(to)));
+		}
+		List<SampleProcess> next = new ArrayList<>(group.members());
+		next.addAll(added);
+		step("a witness joins", () -> next.add(group.join(to, "--vr.mode=witness")));
+		SampleProcess witness = next.get(next.size() - 1);
+		step("refuse two witnesses and a quorum of one", () -> {
+			SampleProcess second = group.join(to, "--vr.mode=witness");
+			verifyRefused(group, Stream.concat(next.stream(), Stream.of(second)).toList(), 2, "one witness");
+			second.stop();
+			verifyRefused(group, next, 1, "at least 2");
+		});
+		step("add a witness, limit the quorum to 2", () -> {
+			HttpResponse<String> response = reconfigure(group, next, 2);
+			assertThat(response.statusCode()).as(response.body()).isEqualTo(202);
+			added.forEach(group::promote);
+			group.await("the new epoch",
+					() -> next.stream()
+						.map(SampleProcess::node)
+						.allMatch((node) -> node.path("epoch").asInt(0) == 1
+								&& node.path("status").asString("").equals("normal")));
+			long acknowledged = this.gaps.acknowledgedSoFar();
+			group.await("more writes", () -> this.gaps.acknowledgedSoFar() > acknowledged + 10 * WRITERS);
+		});
+		assertThat(witness.node().path("role").asString("")).isEqualTo("witness");
+		assertThat(group.awaitSame("/quorum/replication").asInt(0)).isEqualTo(2);
+		assertThat(group.awaitSame("/quorum/viewChange").asInt(0)).isEqualTo(next.size() - 1);
+	}
+
+	/**
+	 * Verify that a reconfiguration is refused with its fix, and changes nothing.
+	 */
+	private static void verifyRefused(Deployment group, List<SampleProcess> members, int replicationQuorumMax,
+			String fix) {
+		HttpResponse<String> response = reconfigure(group, members, replicationQuorumMax);
+		System.out.println("Refused: " + response.body());
+		assertThat(response.statusCode()).as(response.body()).isEqualTo(422);
+		assertThat(response.body()).contains(fix);
+		assertThat(group.awaitSame("/epoch").asInt(-1)).isZero();
+		assertThat(group.awaitSame("/quorum/replication").asInt(0)).isEqualTo(MEMBERS / 2 + 1);
+		assertThat(Http.json(new Http(group.member(0).url()).get(RECONFIGURATION)).path("state").asString(""))
+			.isEqualTo("none");
+	}
+
+	/**
+	 * Request the first reconfiguration through a backup.
+	 */
+	private static HttpResponse<String> reconfigure(Deployment group, List<SampleProcess> members,
+			int replicationQuorumMax) {
+		String addresses = members.stream().map(SampleProcess::address).collect(Collectors.joining("','", "['", "']"));
+		return new Http(group.member((group.primary() + 1) % MEMBERS).url()).postJson(RECONFIGURATION,
+				"{'expectedEpoch':0,'members':%s,'replicationQuorumMax':%s}".formatted(addresses,
+						replicationQuorumMax));
 	}
 
 	/**

@@ -24,9 +24,19 @@ class MutationTests {
 
 	static final List<Mutation> MUTATIONS = List.of(
 			Mutation.of("commits with one acknowledgement too few",
-					NaiveRule.replace("values[values.length - needed()]",
-							"values[Math.min(values.length - needed() + 1, values.length - 1)]"),
+					NaiveRule.replace("reachedBy(this.replication, values)",
+							"reachedBy(Math.max(1, this.replication - 1), values)"),
 					"HELD-BY-QUORUM", "VIEW-HAS-COMMITTED", "SAME-COMMITTED", "AGREEMENT", "NOT-STOPPED"),
+			Mutation.of("commits with one member too few under a limited replication quorum",
+					withLimit("configuration.replicationQuorum() - 1, configuration.viewChangeQuorum()"),
+					"HELD-BY-QUORUM", "LINEARIZABLE-READ"),
+			Mutation.of("changes the view with one member too few under a limited replication quorum",
+					withLimit("configuration.replicationQuorum(), configuration.viewChangeQuorum() - 1"),
+					"FORGOTTEN-PROMISE", "VIEW-HAS-COMMITTED"),
+			Mutation.of("recovers from one member too few under a limited replication quorum", NaiveRule.replace(
+					"Math.min((this.size + 1) / 2, this.size - 1)",
+					"Math.min((this.size + 1) / 2 - ((this.replication < this.majority) ? 1 : 0), this.size - 1)"),
+					"S4-MONOTONE-INCARNATION", "FORGOTTEN-PROMISE", "NO-ACK-AFTER-PROMISE"),
 			Mutation.of("acknowledges entries that it has not appended",
 					NaiveRule.replace("append(prepare.parent(), prepare.entries());", """
 							append(prepare.parent(), prepare.entries());
@@ -250,6 +260,19 @@ class MutationTests {
 							"KeyRange.ALL.cursor(work.tree(job.map()))"),
 					"S24-MIGRATED-ONCE")
 				.from(128));
+
+	/**
+	 * Use other quorum sizes where the replication quorum is limited, but report the
+	 * correct ones, so that the checks must detect the effect.
+	 */
+	private static NaiveRule withLimit(String sizes) {
+		return NaiveRule.replace("this.quorums = new Quorums(newConfiguration);", """
+				Configuration configuration = newConfiguration;
+				this.quorums = (configuration.replicationQuorumMax() == 0) ? new Quorums(configuration)
+						: new Quorums(configuration.size(), %s, configuration.majority());""".formatted(sizes))
+			.and("new QuorumReport(this.state.quorums().replication(), this.state.quorums().viewChange(),",
+					"new QuorumReport(this.state.configuration().replicationQuorum(), this.state.configuration().viewChangeQuorum(),");
+	}
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")

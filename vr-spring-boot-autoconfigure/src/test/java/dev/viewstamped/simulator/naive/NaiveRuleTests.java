@@ -19,8 +19,8 @@ class NaiveRuleTests {
 
 	}
 
-	private static final NaiveRule HARMLESS = NaiveRule.replace("record Quorums(int size) {",
-			"record Quorums(int size) { private static final int HARMLESS = 0; ");
+	private static final NaiveRule HARMLESS = NaiveRule.replace("public Quorums(Configuration configuration) {",
+			"private static final int HARMLESS = 0; public Quorums(Configuration configuration) {");
 
 	@Test
 	void mutationThatPassesTheTestIsNotCaught() {
@@ -36,7 +36,8 @@ class NaiveRuleTests {
 
 	@Test
 	void undersizedQuorumIsDetectedByRandomRuns() {
-		NaiveRule.replace("return this.size / 2 + 1;", "return (this.size + 1) / 2;").isFoundBySeeds(1, 100, "QUORUM");
+		NaiveRule.replace("configuration.replicationQuorum(),", "(configuration.size() + 1) / 2,")
+			.isFoundBySeeds(1, 100, "QUORUM");
 	}
 
 	@Test
@@ -55,7 +56,7 @@ class NaiveRuleTests {
 
 	@Test
 	void mutationThatDoesNotCompileIsRejected() {
-		NaiveRule rule = NaiveRule.replace("record Quorums(int size) {", "final klass Quorums {");
+		NaiveRule rule = NaiveRule.replace("record Quorums(", "klass Quorums(");
 		assertThatExceptionOfType(IllegalArgumentException.class).isThrownBy(() -> rule.failureOfSeeds(1, 1))
 			.withMessageContaining("does not compile");
 	}

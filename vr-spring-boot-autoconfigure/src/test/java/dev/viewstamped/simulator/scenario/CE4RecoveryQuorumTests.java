@@ -39,7 +39,7 @@ class CE4RecoveryQuorumTests {
 
 	@Test
 	void recoveryQuorumThatCountsTheMemberItselfIsCaught() {
-		NaiveRule.replace("Math.min(this.size - needed() + 1, this.size - 1)", "needed() - 1")
+		NaiveRule.replace("Math.min((this.size + 1) / 2, this.size - 1)", "this.majority - 1")
 			.isCaughtBy(CE4RecoveryQuorumTests.class, "memberOfThreeRecoversFromBothOthers", "VIEW-HAS-COMMITTED");
 	}
 

@@ -138,7 +138,7 @@ class D17LostStateTests {
 
 	@Test
 	void recoveringFromLastSurvivorIsCaught() {
-		NaiveRule.replace("Math.min(this.size - needed() + 1, this.size - 1)", "1")
+		NaiveRule.replace("Math.min((this.size + 1) / 2, this.size - 1)", "1")
 			.isCaughtBy(getClass(), "membersDoNotRecoverFromLastSurvivor", "RECOVERED-VIEW");
 	}
 

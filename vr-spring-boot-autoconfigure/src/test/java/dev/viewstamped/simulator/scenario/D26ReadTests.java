@@ -31,7 +31,7 @@ class D26ReadTests {
 	private static final int C = 2;
 
 	private static final NaiveRule NO_CONFIRMATION = NaiveRule
-		.replace("if (this.confirmedBy.size() + 1 >= this.state.quorums().needed())", "if (true)");
+		.replace("if (this.confirmedBy.size() + 1 >= this.state.quorums().replication())", "if (true)");
 
 	/**
 	 * B and C commit a command in view 1 while A is still the primary of view 0.

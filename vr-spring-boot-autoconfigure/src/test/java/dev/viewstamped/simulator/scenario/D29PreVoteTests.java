@@ -46,7 +46,7 @@ class D29PreVoteTests {
 	@Test
 	void followingSingleVoteIsCaught() {
 		NaiveRule
-			.replace("return isRecent(this.state.self()) && votes >=" + " this.state.quorums().needed();",
+			.replace("return isRecent(this.state.self()) && votes >=" + " this.state.quorums().viewChange();",
 					"return votes >= 1;")
 			.isCaughtBy(getClass(), "backupThatCannotReceiveCausesNoViewChange", "no view was started");
 	}

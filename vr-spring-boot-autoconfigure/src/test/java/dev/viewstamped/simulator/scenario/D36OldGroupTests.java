@@ -162,7 +162,7 @@ class D36OldGroupTests {
 	@Test
 	void acceptingUnknownPeersOnlyDuringRecoveryIsCaught() {
 		NaiveRule
-			.replace("if (recovering || this.failureDetector.reachable() < this.state.quorums().needed()) {",
+			.replace("if (recovering || this.failureDetector.reachable() < this.state.quorums().viewChange()) {",
 					"if (recovering) {")
 			.isCaughtBy(getClass(), "memberThatKnowsNoCurrentMemberAcceptsUnknownPeers", "LIVENESS");
 	}

@@ -72,7 +72,7 @@ class D37CheckEpochTests {
 	@Test
 	void refusingChangesWithoutAQuorumIsCaught() {
 		NaiveRule
-			.replace("if (this.failureDetector.reachable() < this.state.quorums().needed()) {",
+			.replace("if (this.failureDetector.reachable() < this.state.quorums().replication()) {",
 					"if (this.failureDetector.reachable() < 0) {")
 			.isCaughtBy(getClass(), "primaryWithoutQuorumDoesNotRefuseReconfiguration", "STORY");
 	}

@@ -20,20 +20,23 @@ import static dev.viewstamped.simulator.scenario.Members.D;
  * view, which is correct only for groups of 2f + 1. With four members, f is 1, so A and B
  * can commit x while C and D start a view without it.
  * <p>
- * Our rule: a quorum is more than half of the members, whatever the group size.
+ * Our rule: by default, a quorum is more than half of the members, whatever the group
+ * size.
  */
 class D5EvenGroupTests {
 
-	private static final NaiveRule F_PLUS_ONE = NaiveRule.replace("return this.size / 2 + 1;",
-			"return (this.size - 1) / 2 + 1;");
+	private static final NaiveRule F_PLUS_ONE = NaiveRule.replace(
+			"configuration.replicationQuorum(), configuration.viewChangeQuorum(),",
+			"(configuration.size() - 1) / 2 + 1, (configuration.size() - 1) / 2 + 1,");
 
 	/**
 	 * A replica's report includes its quorum size, which would expose the mutation
 	 * immediately. This variant reports the correct size, so that the effect of the wrong
 	 * one becomes visible.
 	 */
-	private static final NaiveRule HIDDEN = F_PLUS_ONE.and("new QuorumReport(this.state.quorums().needed(),",
-			"new QuorumReport(this.state.configuration().size() / 2 + 1,");
+	private static final NaiveRule HIDDEN = F_PLUS_ONE.and(
+			"new QuorumReport(this.state.quorums().replication(), this.state.quorums().viewChange(),",
+			"new QuorumReport(this.state.quorums().majority(), this.state.quorums().majority(),");
 
 	/**
 	 * Half of the members do not form a quorum, either to commit or to start a view.

@@ -132,7 +132,7 @@ class ForwardedCommandReplyTests {
 
 	@Test
 	void treatingTwoOfFiveAsQuorumIsCaught() {
-		NaiveRule.replace("state.quorums().needed() <= 2 &&", "")
+		NaiveRule.replace("state.quorums().replication() <= 2 &&", "")
 			.isCaughtBy(getClass(), "backupInGroupOfFiveWaitsForPrimary", "HELD-BY-QUORUM");
 	}
 

@@ -116,7 +116,8 @@ class ReadIndexTests {
 	@Test
 	void treatingRequestAsQuorumIsCaught() {
 		NaiveRule
-			.replace("from != this.state.self() && this.state.quorums().needed() <= 2", "from != this.state.self()")
+			.replace("from != this.state.self() && this.state.quorums().replication() <= 2",
+					"from != this.state.self()")
 			.isCaughtBy(getClass(), "twoOfFiveDoNotConfirmAView", "LINEARIZABLE-READ");
 	}
 

@@ -124,7 +124,7 @@ class SharedReadTests {
 
 	@Test
 	void readingWithoutConfirmedViewIsCaught() {
-		NaiveRule.replace("if (this.confirmedBy.size() + 1 >= this.state.quorums().needed())", "if (true)")
+		NaiveRule.replace("if (this.confirmedBy.size() + 1 >= this.state.quorums().replication())", "if (true)")
 			.isCaughtBy(getClass(), "callersAtDeposedPrimaryAreNotServed", "LINEARIZABLE-READ");
 	}
 

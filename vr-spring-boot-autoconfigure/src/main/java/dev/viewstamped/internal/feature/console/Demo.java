@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -141,8 +142,9 @@ public final class Demo {
 		if (others.isEmpty()) {
 			return "Member " + memberId + " is the last replica that can serve the console. Restart another one first.";
 		}
-		// A replica without a disk recovers its state from a quorum of the others
-		int needed = members.size() / 2 + 1;
+		// A replica without a disk recovers from the others, who may have to change the
+		// view
+		int needed = configuration().map(Configuration::viewChangeQuorum).orElse(members.size());
 		long withState = others.stream().filter(Demo::hasState).count();
 		if (others.get(0).storage() == null && withState < needed) {
 			return ("The state is kept in memory only, and would be lost: %s of the other members must have it, but only %s can confirm that. "
@@ -162,13 +164,16 @@ public final class Demo {
 	 * Return the members of the latest configuration that a replica of this JVM knows.
 	 */
 	private List<Integer> members() {
+		return configuration().map((configuration) -> configuration.members().stream().map(Member::memberId).toList())
+			.orElseGet(() -> IntStream.range(0, this.replicas.size()).boxed().toList());
+	}
+
+	private Optional<Configuration> configuration() {
 		return IntStream.range(0, this.replicas.size())
 			.mapToObj(this.replicas::node)
 			.filter(Objects::nonNull)
 			.map((node) -> Objects.requireNonNull(node.report().replica()).configuration())
-			.max(Comparator.comparingLong(Configuration::epoch))
-			.map((configuration) -> configuration.members().stream().map(Member::memberId).toList())
-			.orElseGet(() -> IntStream.range(0, this.replicas.size()).boxed().toList());
+			.max(Comparator.comparingLong(Configuration::epoch));
 	}
 
 	private synchronized Map<Integer, VrNode> running() {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * When a StatefulSet is scaled down, Kubernetes stops the surplus pods immediately, so
  * the reconfiguration must succeed without them. A step therefore removes at most two
- * members, which leaves a quorum of the old group for any odd size of five or more. With
- * the target annotation, the group shrinks first and the StatefulSet follows.
+ * members, which leaves a replication quorum of the old group for any odd size of five or
+ * more. With the target annotation, the group shrinks first and the StatefulSet follows.
  */
 final class MembershipReconciler {
 
@@ -138,7 +138,7 @@ final class MembershipReconciler {
 		if (this.unhealthySinceNanos == NEVER) {
 			this.unhealthySinceNanos = nowNanos;
 		}
-		if (size - absent < size / 2 + 1) {
+		if (size - absent < view.viewChangeQuorum(size)) {
 			return new ReconcilerAction.Wait("no-quorum-after", "Of the " + size + " members after the change, "
 					+ absent + " would not be in normal status " + unhealthy + ". Restore them first");
 		}

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.feature.kubernetes;
 
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
@@ -36,6 +37,14 @@ record MembershipView(ReplicaReport report, HealthThresholds thresholds) {
 
 	List<String> addresses() {
 		return members().stream().map(Member::address).toList();
+	}
+
+	/**
+	 * Return the size of a view-change quorum after the group is resized. It inherits the
+	 * limit of the replication quorum.
+	 */
+	int viewChangeQuorum(int size) {
+		return Configuration.viewChangeQuorum(size, this.report.configuration().replicationQuorumMax());
 	}
 
 	int self() {

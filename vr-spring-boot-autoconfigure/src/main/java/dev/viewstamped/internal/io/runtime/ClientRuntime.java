@@ -111,7 +111,7 @@ public final class ClientRuntime implements NodeRuntime {
 	 */
 	@Override
 	public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
-			Duration timeout) {
+			int replicationQuorumMax, Duration timeout) {
 		return CompletableFuture.completedFuture(REFUSAL);
 	}
 

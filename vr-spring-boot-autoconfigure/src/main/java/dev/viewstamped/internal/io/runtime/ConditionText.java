@@ -105,6 +105,12 @@ final class ConditionText {
 								+ " and serves only stale reads. Save its state with POST /actuator/vr/backup?consistency=stale",
 						this.durable ? "move their data directories away, " : "");
 		}
+		if (condition instanceof Condition.CannotRecover it) {
+			return ("This replica cannot recover, because that needs %s members with state and only %s have it. If "
+					+ "one of them is still the primary, no command is lost: reconfigure the group to those members and "
+					+ "this one, and then add the others again. Otherwise, follow the condition that those members report")
+				.formatted(it.needed(), it.withState());
+		}
 		if (condition instanceof Condition.BootstrapRefused it) {
 			return bootstrapRefused(it);
 		}

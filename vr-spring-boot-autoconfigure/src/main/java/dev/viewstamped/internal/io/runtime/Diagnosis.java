@@ -71,8 +71,8 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable)
 						.filter((it) -> it.memberId() == replica.primary() && it.problem() != null)
 						.toList());
 		}
-		int missing = replica.quorum().needed() - replica.quorum().reachable();
-		if (missing <= 0) {
+		int missing = replica.quorum().missing();
+		if (missing == 0) {
 			return (own != null) ? new Diagnosis(own) : null;
 		}
 		return new Diagnosis((own != null) ? own : new Condition.NoQuorum(missing, replica.configuration().size()),

@@ -12,7 +12,8 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 
 /**
  * Graceful shutdown policy. Decides whether a stopping replica must transfer leadership,
- * must wait for other members, or may exit.
+ * must wait for other members, or may exit. It waits for a view-change quorum, because
+ * the others must be able to replace their primary without it.
  */
 final class DrainRule {
 
@@ -57,14 +58,15 @@ final class DrainRule {
 		List<Integer> others = others(report, replica, missing);
 		// Members that are in contact but have no state do not count
 		int normal = Math.min(others.size(), replica.quorum().reachable() - 1);
-		int needed = Math.min(replica.quorum().needed(), replica.configuration().size() - 1);
+		int needed = Math.min(replica.quorum().viewChange(), replica.configuration().size() - 1);
 		boolean allStopping = areAllStopping(replica);
 		// Latch the result, so that members that stop together do not wait for each other
 		this.othersSuffice |= normal >= needed || allStopping;
 		if (!this.othersSuffice && !canBeReplaced(replica, others.size(), needed)) {
 			return Step.done("the members needed for a quorum without it are not expected to return");
 		}
-		if (replica.role() == Role.PRIMARY && !others.isEmpty() && !allStopping) {
+		boolean canTransfer = !others.isEmpty() && (this.othersSuffice || replica.quorum().canChangeView());
+		if (replica.role() == Role.PRIMARY && canTransfer && !allStopping) {
 			return new Step(Kind.TRANSFER_LEADERSHIP, "until another member is the primary");
 		}
 		if (this.othersSuffice) {
@@ -93,7 +95,8 @@ final class DrainRule {
 	 * waiting for this member to stop.
 	 */
 	private static boolean canBeReplaced(ReplicaReport replica, int others, int needed) {
-		return replica.quorum().reachable() >= needed && (others >= needed || !isOnOneMachine(replica.configuration()));
+		boolean enoughRemain = replica.quorum().hasQuorum() || replica.quorum().reachable() >= needed;
+		return enoughRemain && (others >= needed || !isOnOneMachine(replica.configuration()));
 	}
 
 	private static boolean isOnOneMachine(Configuration configuration) {

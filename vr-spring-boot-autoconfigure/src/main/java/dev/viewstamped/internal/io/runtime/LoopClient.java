@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.client.Completion;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.replica.port.Time;
@@ -97,13 +98,15 @@ final class LoopClient implements VrClient {
 	 * @param command the command
 	 * @param expectedEpoch the epoch that a reconfiguration is expected to end
 	 * @param members the member addresses of the new configuration
+	 * @param replicationQuorumMax see {@link OperatorRequest#replicationQuorumMax()}
 	 * @param timeout the maximum time to wait
 	 * @return a future for the reply
 	 */
 	CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
-			Duration timeout) {
+			int replicationQuorumMax, Duration timeout) {
 		List<String> copy = List.copyOf(members);
-		return put(0, timeout, (session, nanos, call) -> session.operate(command, expectedEpoch, copy, nanos, call));
+		return put(0, timeout, (session, nanos, call) -> session.operate(command, expectedEpoch, copy,
+				replicationQuorumMax, nanos, call));
 	}
 
 	private void complete(Runnable completion) {

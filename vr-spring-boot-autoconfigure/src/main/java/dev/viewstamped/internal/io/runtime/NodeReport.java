@@ -76,7 +76,7 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 		return new GroupStatus.Replica(replica.groupId().equals(Header.NO_GROUP) ? null : replica.groupId(),
 				replica.memberId(), GroupStatus.Role.valueOf(replica.role().name()), replica.view(),
 				members.stream().filter((member) -> member.memberId() == replica.primary()).findFirst().orElse(null),
-				replica.configuration().epoch(), members, replica.quorum().reachable() >= replica.quorum().needed());
+				replica.configuration().epoch(), members, replica.quorum().hasQuorum());
 	}
 
 	/**

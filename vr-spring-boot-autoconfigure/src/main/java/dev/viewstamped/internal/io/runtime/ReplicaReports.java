@@ -116,7 +116,7 @@ final class ReplicaReports {
 			}
 			members.add(new Member(member.memberId(), address));
 		}
-		return report.withConfiguration(new Configuration(report.configuration().epoch(), members));
+		return report.withConfiguration(report.configuration().withMembers(members));
 	}
 
 }

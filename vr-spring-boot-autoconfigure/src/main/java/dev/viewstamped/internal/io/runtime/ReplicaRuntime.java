@@ -322,8 +322,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	@Override
 	public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
-			Duration timeout) {
-		return this.client.operate(command, expectedEpoch, members, timeout);
+			int replicationQuorumMax, Duration timeout) {
+		return this.client.operate(command, expectedEpoch, members, replicationQuorumMax, timeout);
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.internal.io.runtime.TimelineEvent.Type;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -102,7 +103,7 @@ final class Timeline {
 	}
 
 	private void acceptQuorum(ReplicaReport replica) {
-		boolean quorum = replica.quorum().reachable() >= replica.quorum().needed();
+		boolean quorum = replica.quorum().hasQuorum();
 		if (this.hasQuorum != null && this.hasQuorum != quorum) {
 			add(quorum ? Type.QUORUM_RESTORED : Type.QUORUM_LOST, replica,
 					quorum ? "This replica is in contact with a quorum again."
@@ -134,8 +135,7 @@ final class Timeline {
 			return;
 		}
 		if (before.configuration().epoch() != replica.configuration().epoch()) {
-			add(Type.RECONFIGURATION, replica, "The members changed from %s to %s. Member %s is the primary."
-				.formatted(memberIds(before), memberIds(replica), replica.primary()));
+			add(Type.RECONFIGURATION, replica, describeChange(before, replica));
 		}
 		// Neither the first entry of a new group nor the replay of an old entry is an
 		// upgrade
@@ -143,6 +143,16 @@ final class Timeline {
 		if (before.available() && before.appliedNumber() > 0 && !before.membership().versions().equals(versions)) {
 			add(Type.UPGRADE, replica, "The group upgraded to " + versions + ".");
 		}
+	}
+
+	private static String describeChange(ReplicaReport before, ReplicaReport replica) {
+		Configuration next = replica.configuration();
+		String members = memberIds(before).equals(memberIds(replica)) ? ""
+				: "The members changed from %s to %s. ".formatted(memberIds(before), memberIds(replica));
+		String quorums = (before.configuration().replicationQuorumMax() == next.replicationQuorumMax()) ? ""
+				: "A commit now needs %s of the %s members, and a view change needs %s. "
+					.formatted(next.replicationQuorum(), next.size(), next.viewChangeQuorum());
+		return members + quorums + "Member " + replica.primary() + " is the primary.";
 	}
 
 	private static String memberIds(ReplicaReport replica) {

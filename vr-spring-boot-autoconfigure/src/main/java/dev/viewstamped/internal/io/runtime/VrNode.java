@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
 
 /**
  * Management interface of this application's replica or client, which provides its status
@@ -45,6 +46,7 @@ public interface VrNode {
 	 * by other commands
 	 * @param members the member addresses of the new configuration; empty for other
 	 * commands
+	 * @param replicationQuorumMax see {@link OperatorRequest#replicationQuorumMax()}
 	 * @param timeout the maximum time to wait for a reply
 	 * @return a future for the reply. It fails with
 	 * {@link dev.viewstamped.ReplicaUnavailableException} if no primary responds in time.
@@ -52,8 +54,17 @@ public interface VrNode {
 	 * {@link OperatorCommand#REPORT} reveals
 	 */
 	default CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
-			Duration timeout) {
+			int replicationQuorumMax, Duration timeout) {
 		return CompletableFuture.failedFuture(new ReplicaUnavailableException("This application has no replica"));
+	}
+
+	/**
+	 * Send an operator command that leaves the limit of the replication quorum as it is.
+	 * @see #operate(OperatorCommand, long, List, int, Duration)
+	 */
+	default CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
+			Duration timeout) {
+		return operate(command, expectedEpoch, members, OperatorRequest.INHERIT, timeout);
 	}
 
 }

@@ -26,7 +26,10 @@ enum DirectoryFormat {
 	FORMAT_6(6, 13, "0.2.0"),
 
 	/** Adds logs that start after the founding checkpoint of a restored group. */
-	FORMAT_7(7, 14, "0.2.0");
+	FORMAT_7(7, 14, "0.2.0"),
+
+	/** Adds the limit of the replication quorum to configurations. */
+	FORMAT_8(8, 15, "0.2.0");
 
 	private final int number;
 

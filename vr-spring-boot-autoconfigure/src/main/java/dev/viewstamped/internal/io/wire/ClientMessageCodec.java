@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.codec.EnumFormat;
 import dev.viewstamped.internal.protocol.codec.LegacyFormats;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.codec.NotInVersionException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Evicted;
 import dev.viewstamped.internal.protocol.message.GroupFound;
@@ -30,6 +31,7 @@ import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
 
 import static dev.viewstamped.internal.protocol.codec.ModelCodec.readViewstamp;
 
@@ -147,8 +149,9 @@ public final class ClientMessageCodec {
 					OPERATOR_COMMANDS.write(out, request.command());
 					out.writeNumber(request.expectedEpoch());
 					out.writeList(request.members(), ByteWriter::writeString);
+					writeReplicationQuorumMax(out, request);
 				}, (in) -> new OperatorRequest(in.readUuid(), in.readNumber(), OPERATOR_COMMANDS.read(in),
-						in.readNumber(), ModelCodec.readAddresses(in))),
+						in.readNumber(), ModelCodec.readAddresses(in), readReplicationQuorumMax(in))),
 				new WireFormat<>(77, OperatorReply.class, (out, reply) -> {
 					out.writeUuid(reply.client());
 					out.writeNumber(reply.number());
@@ -188,6 +191,23 @@ public final class ClientMessageCodec {
 					request.operation() + " must not have a payload, but has " + request.payload().length + " bytes");
 		}
 		return request;
+	}
+
+	/**
+	 * An older replica would carry out the rest of the request, so it gets none of it.
+	 */
+	private static void writeReplicationQuorumMax(ByteWriter out, OperatorRequest request) {
+		if (out.version() >= Versions.FLEXIBLE_QUORUMS_PROTOCOL) {
+			out.writeNumberOrNone(request.replicationQuorumMax());
+		}
+		else if (request.changesQuorums()) {
+			throw new NotInVersionException("replicationQuorumMax", out.version());
+		}
+	}
+
+	private static int readReplicationQuorumMax(ByteReader in) throws MalformedDataException {
+		return in.readSince(Versions.FLEXIBLE_QUORUMS_PROTOCOL, (from) -> from.readNumber(Integer.MAX_VALUE) - 1,
+				OperatorRequest.INHERIT);
 	}
 
 	private static int attempt(ByteReader in) throws MalformedDataException {

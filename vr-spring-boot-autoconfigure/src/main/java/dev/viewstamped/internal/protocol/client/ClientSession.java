@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.message.PrimaryLocation;
 import dev.viewstamped.internal.protocol.message.QueryInProgress;
 import dev.viewstamped.internal.protocol.message.QueryRefused;
@@ -148,19 +149,20 @@ public final class ClientSession {
 	 * commands
 	 * @param members the addresses of the members of the new configuration; empty for
 	 * other commands
+	 * @param replicationQuorumMax see {@link OperatorRequest#replicationQuorumMax()}
 	 * @param timeoutNanos how long to wait for the response
 	 * @param completion receives the response, which is never {@code NO_PRIMARY}, or a
 	 * {@link ReplicaUnavailableException}. May be called before this method returns
 	 */
-	public void operate(OperatorCommand command, long expectedEpoch, List<String> members, long timeoutNanos,
-			Completion<OperatorReply> completion) {
+	public void operate(OperatorCommand command, long expectedEpoch, List<String> members, int replicationQuorumMax,
+			long timeoutNanos, Completion<OperatorReply> completion) {
 		if (this.closed) {
 			completion.failed(new ReplicaUnavailableException("The client is closed. The request was not sent"));
 			return;
 		}
 		long now = this.time.monotonicNanos();
 		this.operations.submit(new PendingOperatorRequest(this.operatorClientId, command, expectedEpoch, members,
-				timeoutNanos, now, completion), now);
+				replicationQuorumMax, timeoutNanos, now, completion), now);
 	}
 
 	/**

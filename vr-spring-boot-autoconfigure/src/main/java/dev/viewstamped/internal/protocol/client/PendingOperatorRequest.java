@@ -26,20 +26,24 @@ final class PendingOperatorRequest extends PendingOperation<OperatorReply> {
 
 	private final List<String> members;
 
+	private final int replicationQuorumMax;
+
 	private @Nullable String lastRefusal;
 
 	PendingOperatorRequest(UUID client, OperatorCommand command, long expectedEpoch, List<String> members,
-			long timeoutNanos, long now, Completion<OperatorReply> completion) {
+			int replicationQuorumMax, long timeoutNanos, long now, Completion<OperatorReply> completion) {
 		super(timeoutNanos, now, completion);
 		this.client = client;
 		this.command = command;
 		this.expectedEpoch = expectedEpoch;
 		this.members = members;
+		this.replicationQuorumMax = replicationQuorumMax;
 	}
 
 	@Override
 	OperatorRequest message(long now) {
-		return new OperatorRequest(this.client, number(), this.command, this.expectedEpoch, this.members);
+		return new OperatorRequest(this.client, number(), this.command, this.expectedEpoch, this.members,
+				this.replicationQuorumMax);
 	}
 
 	/**

@@ -120,6 +120,39 @@ public final class ModelCodec {
 	}
 
 	public static void write(ByteWriter out, Configuration configuration) {
+		writeEpochAndMembers(out, configuration);
+		out.writeSince(Versions.FLEXIBLE_QUORUMS_PROTOCOL, configuration.replicationQuorumMax(),
+				(to, max) -> to.writeNumber(max.intValue()));
+	}
+
+	public static Configuration readConfiguration(ByteReader in) throws MalformedDataException {
+		Configuration members = readEpochAndMembers(in);
+		return (in.version() >= Versions.FLEXIBLE_QUORUMS_PROTOCOL) ? readReplicationQuorumMax(in, members) : members;
+	}
+
+	/**
+	 * Read the limit of a configuration's replication quorum.
+	 * @param in the reader
+	 * @param configuration the rest of the configuration
+	 * @return the whole configuration
+	 * @throws MalformedDataException if the limit is missing or invalid
+	 */
+	public static Configuration readReplicationQuorumMax(ByteReader in, Configuration configuration)
+			throws MalformedDataException {
+		try {
+			return configuration.withReplicationQuorumMax(in.readNumber(Integer.MAX_VALUE));
+		}
+		catch (IllegalArgumentException ex) {
+			throw new MalformedDataException("The replication quorum of a configuration is too small");
+		}
+	}
+
+	/**
+	 * Write the fields that a configuration has in every protocol version.
+	 * @param out the writer
+	 * @param configuration the configuration
+	 */
+	public static void writeEpochAndMembers(ByteWriter out, Configuration configuration) {
 		out.writeNumber(configuration.epoch());
 		out.writeList(configuration.members(), (to, member) -> {
 			to.writeNumber(member.memberId());
@@ -127,7 +160,7 @@ public final class ModelCodec {
 		});
 	}
 
-	public static Configuration readConfiguration(ByteReader in) throws MalformedDataException {
+	public static Configuration readEpochAndMembers(ByteReader in) throws MalformedDataException {
 		long epoch = in.readNumber();
 		List<Member> members = in.readList(MEMBER_IDS,
 				(member) -> new Member(member.readNumber(Member.MAX_ID), readAddress(member)));

@@ -3,6 +3,8 @@ package dev.viewstamped.internal.protocol.message;
 import java.util.List;
 import java.util.UUID;
 
+import dev.viewstamped.internal.protocol.model.Configuration;
+
 /**
  * Administrative request to the primary: reconfigure the group, transfer leadership,
  * finalize an upgrade, or report progress. It needs no session, because a reconfiguration
@@ -13,13 +15,35 @@ import java.util.UUID;
  * @param command the requested operation
  * @param expectedEpoch the epoch that a reconfiguration ends; ignored by other commands
  * @param members the addresses of the members of the new configuration; empty for other
- * commands
+ * commands, and for a reconfiguration that changes only the replication quorum
+ * @param replicationQuorumMax the new limit of the replication quorum,
+ * {@link Configuration#MAJORITIES} to remove the limit, or {@link #INHERIT}
  */
 public record OperatorRequest(UUID client, long number, OperatorCommand command, long expectedEpoch,
-		List<String> members) implements ClientMessage {
+		List<String> members, int replicationQuorumMax) implements ClientMessage {
+
+	/**
+	 * The {@link #replicationQuorumMax()} of a request that leaves the limit as it is.
+	 */
+	public static final int INHERIT = -1;
 
 	public OperatorRequest {
 		members = List.copyOf(members);
+	}
+
+	/**
+	 * Create a request that leaves the limit of the replication quorum as it is.
+	 */
+	public OperatorRequest(UUID client, long number, OperatorCommand command, long expectedEpoch,
+			List<String> members) {
+		this(client, number, command, expectedEpoch, members, INHERIT);
+	}
+
+	/**
+	 * Return whether this request sets or removes the limit of the replication quorum.
+	 */
+	public boolean changesQuorums() {
+		return this.replicationQuorumMax != INHERIT;
 	}
 
 }

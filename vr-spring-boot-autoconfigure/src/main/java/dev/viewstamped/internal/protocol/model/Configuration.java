@@ -5,15 +5,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of the group in one epoch (VR Revisited §7).
+ * The members of the group in one epoch (VR Revisited §7), and the sizes of their
+ * quorums. Every view-change quorum intersects every replication quorum. Both are
+ * majorities unless an operator has limited the replication quorum, as in Flexible Paxos
+ * (Howard, Malkhi and Spiegelman, 2016) and TigerBeetle.
  *
  * @param epoch the number of the configuration, starting at 0
  * @param members the members, ordered by member ID
+ * @param replicationQuorumMax the upper limit of the replication quorum, or
+ * {@link #MAJORITIES}
  */
-public record Configuration(long epoch, List<Member> members) {
+public record Configuration(long epoch, List<Member> members, int replicationQuorumMax) {
 
 	/** The largest number of members that a reconfiguration accepts. */
 	public static final int MAX_MEMBERS = 31;
+
+	/** The {@link #replicationQuorumMax()} of a group whose quorums are majorities. */
+	public static final int MAJORITIES = 0;
+
+	/** The lowest limit with which a command survives the loss of a member. */
+	public static final int MIN_REPLICATION_QUORUM = 2;
 
 	public Configuration {
 		members = List.copyOf(members);
@@ -25,6 +36,36 @@ public record Configuration(long epoch, List<Member> members) {
 				throw new IllegalArgumentException("Member IDs must be in ascending order: " + members);
 			}
 		}
+		if (replicationQuorumMax != MAJORITIES && replicationQuorumMax < MIN_REPLICATION_QUORUM) {
+			throw new IllegalArgumentException("A replication quorum cannot be limited to " + replicationQuorumMax);
+		}
+	}
+
+	/**
+	 * Create a configuration whose quorums are majorities.
+	 * @param epoch the number of the configuration
+	 * @param members the members, ordered by member ID
+	 */
+	public Configuration(long epoch, List<Member> members) {
+		this(epoch, members, MAJORITIES);
+	}
+
+	/**
+	 * Return a copy of this configuration with other members or addresses.
+	 * @param others the members, ordered by member ID
+	 * @return the new configuration
+	 */
+	public Configuration withMembers(List<Member> others) {
+		return new Configuration(this.epoch, others, this.replicationQuorumMax);
+	}
+
+	/**
+	 * Return a copy of this configuration with another limit of the replication quorum.
+	 * @param max the limit, or {@link #MAJORITIES}
+	 * @return the new configuration
+	 */
+	public Configuration withReplicationQuorumMax(int max) {
+		return new Configuration(this.epoch, this.members, max);
 	}
 
 	/**
@@ -33,6 +74,44 @@ public record Configuration(long epoch, List<Member> members) {
 	 */
 	public int size() {
 		return this.members.size();
+	}
+
+	/**
+	 * Return the smallest number that is more than half of the members.
+	 * @return the size of a majority
+	 */
+	public int majority() {
+		return size() / 2 + 1;
+	}
+
+	/**
+	 * Return how many members must have an entry before it is committed.
+	 * @return the size of a replication quorum
+	 */
+	public int replicationQuorum() {
+		return replicationQuorum(size(), this.replicationQuorumMax);
+	}
+
+	/**
+	 * Return how many members must take part in a view change.
+	 * @return the size of a view-change quorum
+	 */
+	public int viewChangeQuorum() {
+		return viewChangeQuorum(size(), this.replicationQuorumMax);
+	}
+
+	/**
+	 * Return the size of a view-change quorum in a group that does not exist yet.
+	 * @param size the number of members
+	 * @param max the limit of the replication quorum, or {@link #MAJORITIES}
+	 * @return the size of a view-change quorum
+	 */
+	public static int viewChangeQuorum(int size, int max) {
+		return (max != MAJORITIES) ? size - replicationQuorum(size, max) + 1 : size / 2 + 1;
+	}
+
+	private static int replicationQuorum(int size, int max) {
+		return (max != MAJORITIES) ? Math.min(max, (size + 1) / 2) : size / 2 + 1;
 	}
 
 	/**

@@ -16,7 +16,7 @@ public record Versions(int protocol, int level) {
 	public static final int OLDEST_PROTOCOL = 9;
 
 	/** The newest protocol version that this build supports. */
-	public static final int NEWEST_PROTOCOL = 14;
+	public static final int NEWEST_PROTOCOL = 15;
 
 	/**
 	 * The protocol version that introduced the caller's context, idempotency keys,
@@ -26,6 +26,9 @@ public record Versions(int protocol, int level) {
 
 	/** The protocol version that introduced restoring a group from a backup. */
 	public static final int RESTORE_PROTOCOL = 14;
+
+	/** The protocol version that introduced replication quorums below a majority. */
+	public static final int FLEXIBLE_QUORUMS_PROTOCOL = 15;
 
 	/** The versions of an empty log. */
 	public static final Versions FIRST = new Versions(OLDEST_PROTOCOL, 0);

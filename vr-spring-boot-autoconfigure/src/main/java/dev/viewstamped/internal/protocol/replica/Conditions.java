@@ -7,6 +7,7 @@ import java.util.List;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.BootstrapStatus;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
+import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
@@ -45,7 +46,7 @@ final class Conditions {
 		if (this.state.isStandby()) {
 			return standby();
 		}
-		int missing = this.state.quorums().needed() - this.protocols.failureDetector.reachable();
+		int missing = this.protocols.failureDetector.quorum().missing();
 		if (missing > 0) {
 			return withoutQuorum(missing);
 		}
@@ -66,7 +67,7 @@ final class Conditions {
 			return new Condition.Recovering(Phase.AWAITING_EPOCH, started,
 					this.state.quorums().neededOthersToRecover());
 		}
-		return new Condition.Retired(this.state.configuration(), started, this.state.quorums().needed(),
+		return new Condition.Retired(this.state.configuration(), started, this.state.quorums().viewChange(),
 				this.state.status() == Status.RETIRED);
 	}
 
@@ -143,15 +144,21 @@ final class Conditions {
 		if (longEnough && formed && others - blank < needed) {
 			return new Condition.StateLost(this.protocols.failureDetector.blank(), needed, -1);
 		}
+		int neededToRecover = this.state.quorums().neededOthersToRecover();
+		if (longEnough && formed && others - blank < neededToRecover) {
+			return new Condition.CannotRecover(others - blank, neededToRecover);
+		}
 		return null;
 	}
 
 	/**
-	 * Return how many members must have state. In a group of even size, half of the
-	 * members are not enough to start a new view when the primary has lost its state.
+	 * Return how many members must have state for the group to continue. With a primary,
+	 * they must be enough to commit, or to let the others recover. Without one, they must
+	 * be enough to start a new view.
 	 */
 	private int neededWithState(boolean hasPrimary) {
-		return hasPrimary ? this.state.quorums().neededOthersToRecover() : this.state.quorums().needed();
+		Quorums quorums = this.state.quorums();
+		return hasPrimary ? Math.min(quorums.replication(), quorums.neededOthersToRecover()) : quorums.viewChange();
 	}
 
 	private Condition.Fetching progress(Code code) {

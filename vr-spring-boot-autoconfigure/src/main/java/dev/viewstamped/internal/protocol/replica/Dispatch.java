@@ -259,8 +259,7 @@ final class Dispatch {
 		}
 		else if (message instanceof LocatePrimary) {
 			// Without a quorum, there may be a later view or no primary at all
-			boolean known = this.state.isNormal()
-					&& this.protocols.failureDetector.reachable() >= this.state.quorums().needed();
+			boolean known = this.state.isNormal() && this.protocols.failureDetector.quorum().hasQuorum();
 			int primary = known ? this.state.primary() : -1;
 			this.state.network()
 				.reply(origin, new PrimaryLocation(this.state.groupId(), message.client(), this.state.epoch(),

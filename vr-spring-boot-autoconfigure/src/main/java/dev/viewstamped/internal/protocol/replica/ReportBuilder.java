@@ -45,8 +45,7 @@ final class ReportBuilder {
 			}
 		}
 		Status status = this.state.isStandby() ? Status.RECOVERING : this.state.status();
-		QuorumReport quorum = new QuorumReport(this.state.quorums().needed(),
-				this.protocols.failureDetector.reachable());
+		QuorumReport quorum = this.protocols.failureDetector.quorum();
 		return new ReplicaReport(this.state.groupId(), this.state.self(), role(), status, this.state.view(),
 				this.state.isNormal() ? this.state.primary() : -1, this.state.log().opNumber(),
 				this.state.commitNumber(), this.protocols.applier.appliedNumber(), this.state.configuration(), quorum,

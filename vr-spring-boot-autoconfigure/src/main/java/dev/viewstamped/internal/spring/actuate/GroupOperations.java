@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -48,6 +50,9 @@ final class GroupOperations {
 
 	private static final int MAX_ADDRESS_LENGTH = 255;
 
+	/** The value of {@code replicationQuorumMax} that removes the limit. */
+	private static final String NO_LIMIT = "null";
+
 	private final VrNode node;
 
 	GroupOperations(VrNode node) {
@@ -55,16 +60,16 @@ final class GroupOperations {
 	}
 
 	WebEndpointResponse<OperationResponseBody> reconfigure(@Nullable String expectedEpoch,
-			@Nullable List<String> members) {
-		String validationError = validationError(expectedEpoch, members);
-		if (validationError != null || expectedEpoch == null || members == null) {
+			@Nullable List<String> members, @Nullable String replicationQuorumMax) {
+		String validationError = validationError(expectedEpoch, members, replicationQuorumMax);
+		if (validationError != null || expectedEpoch == null) {
 			return messageResponse(UNPROCESSABLE, String.valueOf(validationError));
 		}
-		List<String> addresses = members.stream().map(String::strip).toList();
+		List<String> addresses = (members != null) ? members.stream().map(String::strip).toList() : List.of();
 		OperatorReply reply;
 		try {
 			reply = send(OperatorCommand.RECONFIGURE, Long.parseLong(expectedEpoch.strip()), addresses,
-					RECONFIGURATION_TIMEOUT);
+					parseLimit(replicationQuorumMax), RECONFIGURATION_TIMEOUT);
 		}
 		catch (VrException ex) {
 			return messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, ex.getMessage()
@@ -72,23 +77,35 @@ final class GroupOperations {
 					+ "repeat the same request");
 		}
 		return switch (reply.outcome()) {
-			case ACCEPTED -> new WebEndpointResponse<>(new JsonObject().with("opNumber", reply.opNumber())
-				.with("members", configured(reply.change(), addresses)), ACCEPTED);
+			case ACCEPTED -> new WebEndpointResponse<>(
+					new JsonObject().with("opNumber", reply.opNumber())
+						.with("members", (members != null) ? configured(reply.change(), addresses) : currentMembers()),
+					ACCEPTED);
 			case CONFLICT -> messageResponse(CONFLICT, reply.message());
 			case INVALID -> messageResponse(UNPROCESSABLE, reply.message());
 			case NO_PRIMARY -> messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
 		};
 	}
 
-	private static @Nullable String validationError(@Nullable String expectedEpoch, @Nullable List<String> members) {
+	private static @Nullable String validationError(@Nullable String expectedEpoch, @Nullable List<String> members,
+			@Nullable String replicationQuorumMax) {
 		if (expectedEpoch == null) {
 			return "expectedEpoch is missing. Set it to the current epoch, which GET …/epoch shows";
 		}
 		if (!expectedEpoch.strip().matches("\\d{1,18}")) {
 			return "expectedEpoch must be a non-negative number, but was '" + truncate(expectedEpoch) + "'";
 		}
+		if (replicationQuorumMax != null && !isLimit(replicationQuorumMax.strip())) {
+			return "replicationQuorumMax must be a whole number of at least " + Configuration.MIN_REPLICATION_QUORUM
+					+ ", so that a command survives the loss of a member, but was '" + truncate(replicationQuorumMax)
+					+ "'. Omit it to keep the current quorums, or set it to null to use majorities";
+		}
+		if (replicationQuorumMax != null && members != null && members.isEmpty()) {
+			return "members is empty. List the addresses of all members of the new group, or omit it to keep the members";
+		}
 		if (members == null) {
-			return "members is missing. List the addresses of all members of the new group as host:port";
+			return (replicationQuorumMax != null) ? null
+					: "members is missing. List the addresses of all members of the new group as host:port";
 		}
 		if (members.size() > Configuration.MAX_MEMBERS) {
 			return "members lists " + members.size() + " addresses, but a group can have at most "
@@ -100,6 +117,18 @@ final class GroupOperations {
 			}
 		}
 		return null;
+	}
+
+	private static boolean isLimit(String value) {
+		return value.equals(NO_LIMIT)
+				|| (value.matches("\\d{1,9}") && Integer.parseInt(value) >= Configuration.MIN_REPLICATION_QUORUM);
+	}
+
+	private static int parseLimit(@Nullable String value) {
+		if (value == null) {
+			return OperatorRequest.INHERIT;
+		}
+		return value.strip().equals(NO_LIMIT) ? Configuration.MAJORITIES : Integer.parseInt(value.strip());
 	}
 
 	static String truncate(String value) {
@@ -124,13 +153,22 @@ final class GroupOperations {
 			.toList();
 	}
 
+	private List<JsonObject> currentMembers() {
+		return Objects.requireNonNull(this.node.report().replica())
+			.configuration()
+			.members()
+			.stream()
+			.map((member) -> NodeDescription.member(member.memberId(), member.address()))
+			.toList();
+	}
+
 	/**
 	 * Ask the primary to perform an operation that takes no arguments.
 	 */
 	WebEndpointResponse<OperationResponseBody> perform(OperatorCommand command) {
 		OperatorReply reply;
 		try {
-			reply = send(command, 0, List.of(), SHORT_TIMEOUT);
+			reply = send(command, 0, List.of(), OperatorRequest.INHERIT, SHORT_TIMEOUT);
 		}
 		catch (VrException ex) {
 			return messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, String.valueOf(ex.getMessage()));
@@ -155,7 +193,7 @@ final class GroupOperations {
 		}
 		String failureMessage;
 		try {
-			OperatorReply reply = send(OperatorCommand.REPORT, 0, List.of(), REPORT_TIMEOUT);
+			OperatorReply reply = send(OperatorCommand.REPORT, 0, List.of(), OperatorRequest.INHERIT, REPORT_TIMEOUT);
 			if (reply.outcome() == OperatorReply.Outcome.ACCEPTED
 					&& (local == null || reply.change().epoch() >= local.epoch())) {
 				return new WebEndpointResponse<>(describe(reply.change()));
@@ -182,9 +220,10 @@ final class GroupOperations {
 			.with("lag", (progress.lag() >= 0) ? progress.lag() : null);
 	}
 
-	private OperatorReply send(OperatorCommand command, long expectedEpoch, List<String> members, Duration timeout) {
+	private OperatorReply send(OperatorCommand command, long expectedEpoch, List<String> members,
+			int replicationQuorumMax, Duration timeout) {
 		try {
-			return this.node.operate(command, expectedEpoch, members, timeout)
+			return this.node.operate(command, expectedEpoch, members, replicationQuorumMax, timeout)
 				.get(timeout.plus(GRACE).toNanos(), TimeUnit.NANOSECONDS);
 		}
 		catch (InterruptedException ex) {

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.TransferReport;
@@ -184,9 +185,24 @@ final class NodeDescription {
 	}
 
 	private static JsonObject quorum(ReplicaReport replica) {
+		QuorumReport quorum = replica.quorum();
+		int max = replica.configuration().replicationQuorumMax();
 		return new JsonObject().with("size", replica.configuration().size())
-			.with("needed", replica.quorum().needed())
-			.with("reachable", replica.quorum().reachable());
+			.with("needed", quorum.viewChange())
+			.with("reachable", quorum.reachable())
+			.with("replication", quorum.replication())
+			.with("viewChange", quorum.viewChange())
+			.with("replicationQuorumMax", (max != Configuration.MAJORITIES) ? max : null)
+			.with("tolerates", toleratedFailures(quorum, replica.configuration().size()))
+			.with("toleratesNow", toleratedFailures(quorum, quorum.hasQuorum() ? quorum.reachable() : 0));
+	}
+
+	/**
+	 * Describe how many of the given members may fail: any of them, or only backups.
+	 */
+	private static JsonObject toleratedFailures(QuorumReport quorum, int members) {
+		return new JsonObject().with("anyMembers", Math.max(0, members - quorum.viewChange()))
+			.with("backups", Math.max(0, members - quorum.replication()));
 	}
 
 	private static JsonObject checkpoint(CheckpointReport checkpoint) {

@@ -240,7 +240,7 @@ public class VrEndpoint {
 	 */
 	@WriteOperation(produces = MimeTypeUtils.ALL_VALUE)
 	public WebEndpointResponse<OperationResponseBody> act(@Selector String action) {
-		WebEndpointResponse<OperationResponseBody> response = actWith(action, null, null);
+		WebEndpointResponse<OperationResponseBody> response = actWith(action, null, null, null);
 		// The client need not accept JSON, and the action has happened by now
 		return new WebEndpointResponse<>(response.getBody(), response.getStatus(), MimeTypeUtils.APPLICATION_JSON);
 	}
@@ -250,16 +250,19 @@ public class VrEndpoint {
 	 * @param action one of the actions of {@link #act}, or {@code reconfiguration}, which
 	 * changes the group's membership once the new members have caught up
 	 * @param expectedEpoch the current epoch, which the reconfiguration ends
-	 * @param members the addresses of all members in the new configuration
+	 * @param members the addresses of all members in the new configuration. May be
+	 * omitted if only the replication quorum changes
+	 * @param replicationQuorumMax the new limit of the replication quorum, or the text
+	 * {@code null} to remove the limit. If omitted, the limit stays as it is
 	 * @return the same statuses as {@link #act}, or 422 if the request is invalid
 	 */
 	@WriteOperation
 	public WebEndpointResponse<OperationResponseBody> actWith(@Selector String action, @Nullable String expectedEpoch,
-			@Nullable List<String> members) {
+			@Nullable List<String> members, @Nullable String replicationQuorumMax) {
 		return switch (action) {
 			case "repair" -> repair();
 			case "backup" -> this.backups.download();
-			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members);
+			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members, replicationQuorumMax);
 			case "hand-over" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
 			case "upgrade" -> this.group.perform(OperatorCommand.UPGRADE);
 			default -> EndpointPart.notFound();

@@ -74,7 +74,10 @@ public class VrMeterBinder implements MeterBinder {
 			.register(registry);
 		gauge(registry, "vr.standbys", "Replicas that follow without a vote",
 				(replica) -> replica.membership().standbys().size());
-		gauge(registry, "vr.quorum.needed", "Members required for a quorum", (replica) -> replica.quorum().needed());
+		gauge(registry, "vr.quorum.needed", "Members required for a view change",
+				(replica) -> replica.quorum().viewChange());
+		gauge(registry, "vr.quorum.replication", "Members required for a commit",
+				(replica) -> replica.quorum().replication());
 		gauge(registry, "vr.upgrade.pending", "Whether an upgrade of the group to newer versions is pending",
 				(replica) -> (replica.membership().upgrade().waitingFor() != null) ? 1 : 0);
 		for (GroupChange.Phase phase : GroupChange.Phase.values()) {

@@ -37,6 +37,8 @@ class DemoTests implements LocalReplicas {
 
 	private List<Integer> members = List.of(0, 1, 2, 3, 4);
 
+	private int replicationQuorumMax = Configuration.MAJORITIES;
+
 	private boolean portInUse;
 
 	@Test
@@ -49,6 +51,13 @@ class DemoTests implements LocalReplicas {
 		assertThat(this.statuses).hasSize(5);
 		responded.complete(true);
 		assertThat(this.statuses).containsOnlyKeys(2, 3, 4);
+	}
+
+	@Test
+	void crashMustLeaveAViewChangeQuorum() {
+		this.replicationQuorumMax = 2;
+		assertThat(this.demo.crash(0, NOW)).isNull();
+		assertThat(this.demo.crash(1, NOW)).contains("4 of the other members must have it");
 	}
 
 	@Test
@@ -96,7 +105,8 @@ class DemoTests implements LocalReplicas {
 	public @Nullable VrNode node(int memberId) {
 		Status status = this.statuses.get(memberId);
 		Configuration configuration = new Configuration(0,
-				this.members.stream().map((id) -> new Member(id, "localhost:808" + id)).toList());
+				this.members.stream().map((id) -> new Member(id, "localhost:808" + id)).toList(),
+				this.replicationQuorumMax);
 		return (status == null) ? null
 				: () -> new NodeReport("test",
 						new ReplicaReport(new UUID(1, 1), memberId, Role.BACKUP, status, 0, 0, 0, 0, 0, configuration,

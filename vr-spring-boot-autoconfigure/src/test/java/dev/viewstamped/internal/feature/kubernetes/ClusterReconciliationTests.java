@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import org.junit.jupiter.api.Test;
@@ -223,7 +224,8 @@ class ClusterReconciliationTests {
 
 		@Override
 		public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch,
-				List<String> members, Duration timeout) {
+				List<String> members, int replicationQuorumMax, Duration timeout) {
+			assertThat(replicationQuorumMax).isEqualTo(OperatorRequest.INHERIT);
 			this.requests.add(command + " " + expectedEpoch + " " + members);
 			CompletableFuture<OperatorReply> reply = new CompletableFuture<>();
 			this.responses.add(reply);

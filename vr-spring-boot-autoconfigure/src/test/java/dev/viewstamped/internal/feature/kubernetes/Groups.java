@@ -39,6 +39,8 @@ final class Groups {
 
 	long epoch;
 
+	int replicationQuorumMax = Configuration.MAJORITIES;
+
 	Phase phase = Phase.NONE;
 
 	Role role = Role.PRIMARY;
@@ -154,7 +156,6 @@ final class Groups {
 	}
 
 	ReplicaReport report() {
-		int size = this.members.size();
 		int reachable = 0;
 		List<PeerReport> peers = new ArrayList<>();
 		for (Member member : this.members) {
@@ -166,11 +167,12 @@ final class Groups {
 						Role.NONE));
 			}
 		}
+		Configuration configuration = new Configuration(this.epoch, this.members, this.replicationQuorumMax);
 		boolean none = this.groupId.equals(Header.NO_GROUP);
 		return new ReplicaReport(this.groupId, this.self, none ? Role.NONE : this.role,
-				none ? Status.RECOVERING : Status.NORMAL, 0, 0, 100, 100, 100,
-				new Configuration(this.epoch, this.members), new QuorumReport(size / 2 + 1, reachable), this.condition,
-				peers, ReplicaStatistics.NONE,
+				none ? Status.RECOVERING : Status.NORMAL, 0, 0, 100, 100, 100, configuration,
+				new QuorumReport(configuration.replicationQuorum(), configuration.viewChangeQuorum(), reachable, true),
+				this.condition, peers, ReplicaStatistics.NONE,
 				new MembershipReport(this.formed, new GroupChange(this.epoch, this.phase, List.of(), null), null,
 						this.standbys, Versions.FIRST, this.upgrade));
 	}

@@ -59,6 +59,15 @@ class MembershipReconcilerTests {
 	}
 
 	@Test
+	void resizedGroupNeedsTheViewChangeQuorumThatItInherits() {
+		Groups group = Groups.of(7).silent(1).silent(2);
+		assertThat(reconcile(Sets.of(7).scaledTo(5).terminating(5, 6), group, 0))
+			.isEqualTo(new ReconcilerAction.Reconfigure(0, Groups.addresses(5)));
+		group.replicationQuorumMax = 2;
+		assertWaits(reconcile(Sets.of(7).scaledTo(5).terminating(5, 6), group, 0), "no-quorum-after", "Restore them");
+	}
+
+	@Test
 	void reconcileWithEvenSizeWaits() {
 		assertWaits(reconcile(Sets.of(4), Groups.of(3).standby(3), 0), "size-even", "Use 3 or 5");
 	}

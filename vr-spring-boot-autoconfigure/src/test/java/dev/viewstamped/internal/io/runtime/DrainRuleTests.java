@@ -62,6 +62,17 @@ class DrainRuleTests {
 	}
 
 	@Test
+	void memberWaitsForAViewChangeQuorumWhileAReplicationQuorumServes() {
+		Configuration limited = new Configuration(1,
+				IntStream.range(0, 5).mapToObj((id) -> new Member(id, "host" + id + ":8080")).toList(), 2);
+		assertThat(next(limited, Role.BACKUP, 5, 0, 0, 0, 0)).isEqualTo(Kind.DONE);
+		assertThat(next(limited, Role.BACKUP, 4, 0, 0, 0, -1)).isEqualTo(Kind.WAIT);
+		assertThat(next(limited, Role.PRIMARY, 4, 0, 0, 0, -1)).isEqualTo(Kind.TRANSFER_LEADERSHIP);
+		assertThat(next(limited, Role.PRIMARY, 2, 0, -1, -1, -1)).isEqualTo(Kind.WAIT);
+		assertThat(next(limited, Role.PRIMARY, 1, -1, -1, -1, -1)).isEqualTo(Kind.DONE);
+	}
+
+	@Test
 	void backupWaitsForRecoveringMemberOnSameMachine() {
 		assertThat(next(group("localhost", 3), Role.BACKUP, 2, 0, 0)).isEqualTo(Kind.WAIT);
 	}
@@ -189,8 +200,9 @@ class DrainRuleTests {
 	private static NodeReport report(int memberId, Configuration configuration, Role role, Status status, int reachable,
 			List<PeerReport> peers, List<ConnectionReport> connections) {
 		ReplicaReport replica = new ReplicaReport(Header.NO_GROUP, memberId, role, status, 0, -1, 0, 0, 0,
-				configuration, new QuorumReport(configuration.size() / 2 + 1, reachable), null, peers,
-				ReplicaStatistics.NONE, false);
+				configuration, new QuorumReport(configuration.replicationQuorum(), configuration.viewChangeQuorum(),
+						reachable, status == Status.NORMAL),
+				null, peers, ReplicaStatistics.NONE, false);
 		return new NodeReport("test", replica, -1, null, connections, new TransportCounters(0, 0, 0, 0), null);
 	}
 

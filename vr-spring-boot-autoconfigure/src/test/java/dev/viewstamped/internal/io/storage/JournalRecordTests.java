@@ -47,6 +47,16 @@ class JournalRecordTests {
 		assertThat(PersistentStateCodec.read(new ByteReader(this.out.toByteArray()))).isEqualTo(persistentState);
 	}
 
+	@Test
+	void persistentStateEndsWithTheLimitOfTheReplicationQuorum() throws Exception {
+		PersistentState persistentState = new PersistentState(new UUID(7, 8),
+				new Configuration(1, List.of(new Member(0, "a:1")), 2), 2, 2, 3, CrashVector.of(3), 5,
+				Versions.FLEXIBLE_QUORUMS_PROTOCOL);
+		PersistentStateCodec.write(this.out, persistentState);
+		assertThat(hex()).isEqualTo("0000000000000007000000000000000801010003613a310202030103050f02");
+		assertThat(PersistentStateCodec.read(new ByteReader(this.out.toByteArray()))).isEqualTo(persistentState);
+	}
+
 	private String hex() {
 		return HexFormat.of().formatHex(this.out.toByteArray());
 	}

@@ -33,6 +33,7 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.Entry;
@@ -233,6 +234,17 @@ class MessageCodecTests {
 				Join.NO_PROCESS);
 		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(join))));
+	}
+
+	@Test
+	void requestThatChangesTheQuorumsIsNotForwardedToAnOlderRelease() {
+		OlderVersionConnection older = new OlderVersionConnection(Versions.FLEXIBLE_QUORUMS_PROTOCOL - 1);
+		Forward any = new RandomMessages(1).next(Forward.class);
+		for (int max : new int[] { 2, Configuration.MAJORITIES, OperatorRequest.INHERIT }) {
+			Forward forward = new Forward(any.header(),
+					new OperatorRequest(new UUID(1, 2), 1, OperatorCommand.RECONFIGURE, 0, List.of("a:1"), max), false);
+			assertThat(older.transmit(forward)).isEqualTo((max == OperatorRequest.INHERIT) ? forward : null);
+		}
 	}
 
 	@Test

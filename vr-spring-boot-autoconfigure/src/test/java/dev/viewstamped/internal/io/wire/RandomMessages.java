@@ -17,6 +17,7 @@ import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrimaryLocation;
 import dev.viewstamped.internal.protocol.message.Propose;
@@ -115,6 +116,9 @@ public class RandomMessages {
 		if (this.version < 11 && name.equals("stateQuotaBytes")) {
 			return Long.MAX_VALUE;
 		}
+		if (name.equals("replicationQuorumMax")) {
+			return (this.version < 15) ? OperatorRequest.INHERIT : this.random.nextInt(-1, 200);
+		}
 		if (raw == long.class) {
 			return number(name);
 		}
@@ -192,7 +196,9 @@ public class RandomMessages {
 			members.add(new Member(memberId, (String) value(String.class, "address")));
 			memberId += 1 + this.random.nextInt(100);
 		}
-		return new Configuration(number("epoch"), members);
+		Configuration configuration = new Configuration(number("epoch"), members);
+		return (this.version < 15 || this.random.nextBoolean()) ? configuration
+				: configuration.withReplicationQuorumMax(this.random.nextInt(2, 200));
 	}
 
 	private Membership membership() {

@@ -148,7 +148,7 @@ class PendingOperatorRequestTests {
 	private Outcome<OperatorReply> operate(OperatorCommand command) {
 		Outcome<OperatorReply> outcome = new Outcome<>();
 		this.client.session.operate(command, 4, (command != OperatorCommand.RECONFIGURE) ? List.of() : MEMBERS,
-				ClientFixture.TIMEOUT, outcome);
+				OperatorRequest.INHERIT, ClientFixture.TIMEOUT, outcome);
 		return outcome;
 	}
 

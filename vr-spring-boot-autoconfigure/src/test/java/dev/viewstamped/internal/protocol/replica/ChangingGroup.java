@@ -96,6 +96,17 @@ public final class ChangingGroup extends TickedProcesses {
 		return this;
 	}
 
+	/**
+	 * Create a group that has agreed on the newest protocol version.
+	 */
+	public static ChangingGroup withNewestProtocol(int size) {
+		ChangingGroup group = new ChangingGroup(size, Checkpointing.never());
+		for (int id = 0; id < size; id++) {
+			group.builds.put(id, new Build(new Versions(Versions.NEWEST_PROTOCOL, 0), ""));
+		}
+		return group.bootstrapped();
+	}
+
 	public ChangingGroup bootstrapped() {
 		for (Member member : this.first.members()) {
 			start(member.memberId(), options(member.memberId()));
@@ -264,6 +275,16 @@ public final class ChangingGroup extends TickedProcesses {
 
 	public OperatorReply change(int via, long expectedEpoch, Collection<String> members) {
 		return await(submitChange(via, expectedEpoch, members));
+	}
+
+	/**
+	 * Request a reconfiguration that sets or removes the limit of the replication quorum.
+	 */
+	public OperatorReply change(int via, long expectedEpoch, List<String> members, int replicationQuorumMax) {
+		long number = ++this.operatorNumber;
+		send(via, new OperatorRequest(CLIENT, number, OperatorCommand.RECONFIGURE, expectedEpoch, members,
+				replicationQuorumMax));
+		return await(number);
 	}
 
 	/**

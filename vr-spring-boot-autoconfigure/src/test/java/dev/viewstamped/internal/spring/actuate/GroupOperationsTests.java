@@ -40,7 +40,7 @@ class GroupOperationsTests {
 	@Test
 	void acceptedReconfigurationReturnsOpNumberAndMembersById() {
 		this.node.reply(Outcome.ACCEPTED, "done", 77);
-		WebEndpointResponse<OperationResponseBody> response = this.operations.reconfigure("0", MEMBERS);
+		WebEndpointResponse<OperationResponseBody> response = this.operations.reconfigure("0", MEMBERS, null);
 		assertThat(response.getStatus()).isEqualTo(202);
 		assertThat(response.getBody()).isEqualTo(Map.of("opNumber", 77L, "members",
 				List.of(Map.of("memberId", 0, "address", "localhost:8080"),
@@ -54,36 +54,37 @@ class GroupOperationsTests {
 	@CsvSource({ "CONFLICT,409", "INVALID,422", "NO_PRIMARY,503" })
 	void rejectedReconfigurationReturnsReason(Outcome outcome, int status) {
 		this.node.reply(outcome, "the reason", 0);
-		assertMessage(this.operations.reconfigure("0", MEMBERS), status, "the reason");
+		assertMessage(this.operations.reconfigure("0", MEMBERS, null), status, "the reason");
 	}
 
 	@Test
 	void reconfigurationWithoutReplyReportsUnknownOutcome() {
 		this.node.reply(CompletableFuture.failedFuture(new ReplicaUnavailableException("No primary in 60 s")));
-		assertMessage(this.operations.reconfigure("0", MEMBERS), 503,
+		assertMessage(this.operations.reconfigure("0", MEMBERS, null), 503,
 				"No primary in 60 s. The reconfiguration may still be");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "x", "-1", "1.5", "true", "99999999999999999999" })
 	void nonNumericExpectedEpochIsRejectedLocally(String epoch) {
-		assertMessage(this.operations.reconfigure(epoch, MEMBERS), 422,
+		assertMessage(this.operations.reconfigure(epoch, MEMBERS, null), 422,
 				"must be a non-negative number, but was '" + epoch + "'");
 		assertThat(this.node.requests()).isEmpty();
 	}
 
 	@Test
 	void missingFieldsAreRejectedLocally() {
-		assertMessage(this.operations.reconfigure(null, MEMBERS), 422, "expectedEpoch is missing");
-		assertMessage(this.operations.reconfigure("0", null), 422, "members is missing");
+		assertMessage(this.operations.reconfigure(null, MEMBERS, null), 422, "expectedEpoch is missing");
+		assertMessage(this.operations.reconfigure("0", null, null), 422, "members is missing");
 		assertThat(this.node.requests()).isEmpty();
 	}
 
 	@Test
 	void invalidAddressesAreRejectedLocally() {
-		assertMessage(this.operations.reconfigure("0", List.of("a:1", " ")), 422, "which is not an address");
-		assertMessage(this.operations.reconfigure("0", List.of("a".repeat(300))), 422, "which is not an address");
-		assertMessage(this.operations.reconfigure("0", Collections.nCopies(32, "a:1")), 422, "at most 31 members");
+		assertMessage(this.operations.reconfigure("0", List.of("a:1", " "), null), 422, "which is not an address");
+		assertMessage(this.operations.reconfigure("0", List.of("a".repeat(300)), null), 422, "which is not an address");
+		assertMessage(this.operations.reconfigure("0", Collections.nCopies(32, "a:1"), null), 422,
+				"at most 31 members");
 		assertThat(this.node.requests()).isEmpty();
 	}
 

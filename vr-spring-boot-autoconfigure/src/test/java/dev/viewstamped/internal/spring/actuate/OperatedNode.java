@@ -10,6 +10,7 @@ import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 
 /**
@@ -54,8 +55,9 @@ public final class OperatedNode implements VrNode {
 
 	@Override
 	public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
-			Duration timeout) {
-		this.requests.add(command + " " + expectedEpoch + " " + members + " " + timeout);
+			int replicationQuorumMax, Duration timeout) {
+		String limit = (replicationQuorumMax != OperatorRequest.INHERIT) ? " limit " + replicationQuorumMax : "";
+		this.requests.add(command + " " + expectedEpoch + " " + members + limit + " " + timeout);
 		return this.reply;
 	}
 

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.spring.actuate;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.io.runtime.Diagnosis;
 import dev.viewstamped.internal.io.runtime.NodeReport;
@@ -63,6 +64,17 @@ public final class Reports {
 	 */
 	public static NodeReport noQuorum() {
 		return replica(Role.BACKUP, Status.NORMAL, 1, new Condition.NoQuorum(1, 3));
+	}
+
+	/**
+	 * Return the report of a backup in a group of five whose replication quorum is two.
+	 */
+	static NodeReport withLimit(QuorumReport quorum) {
+		List<Member> members = IntStream.range(0, 5).mapToObj((id) -> new Member(id, "host" + id + ":1")).toList();
+		return new NodeReport("config",
+				new ReplicaReport(GROUP_ID, 1, Role.BACKUP, Status.NORMAL, 0, 0, 9, 9, 9,
+						new Configuration(1, members, 2), quorum, null, List.of(), ReplicaStatistics.NONE, false),
+				0, null, List.of(), COUNTERS, null);
 	}
 
 	static NodeReport replica(Role role, Status status, int reachable, @Nullable Condition condition) {

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.spring.actuate;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 import dev.viewstamped.internal.io.runtime.ControllerReport;
 import dev.viewstamped.internal.io.runtime.ControllerReport.Blocked;
@@ -9,6 +11,7 @@ import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.io.transport.TransportCounters;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +55,8 @@ class VrEndpointTests {
 						"upgrade":{"waitingFor":"member 3"},
 						"configuration":[{"memberId":0,"address":"localhost:8080"},{"memberId":3,"address":"localhost:8083"},
 						{"memberId":4,"address":"localhost:8084"}],"standbys":[{"memberId":5,"address":"localhost:8085"}],
-						"quorum":{"size":3,"needed":2,"reachable":2},
+						"quorum":{"size":3,"needed":2,"reachable":2,"replication":2,"viewChange":2,
+						"tolerates":{"anyMembers":1,"backups":1},"toleratesNow":{"anyMembers":0,"backups":0}},
 						"checkpoint":{"opNumber":0,"digest":"0000000000000000000000000000000000000000000000000000000000000000"},
 						"log":{"firstOpNumber":1,"entries":128,"bytes":4096},
 						"peers":[{"memberId":3,"connected":true,"reachable":true,"status":"normal","role":"backup","silentMillis":0,
@@ -83,7 +87,8 @@ class VrEndpointTests {
 						"opNumber":128,"commitNumber":126,"checkpointNumber":100,"storage":"durable",
 						"build":{"protocol":9},"versions":{"protocol":9},
 						"configuration":[{"memberId":0,"address":"localhost:8080"},{"memberId":1,"address":"localhost:8081"},
-						{"memberId":2}],"quorum":{"size":3,"needed":2,"reachable":2},"checkpoint":{"opNumber":100,
+						{"memberId":2}],"quorum":{"size":3,"needed":2,"reachable":2,"replication":2,"viewChange":2,
+						"tolerates":{"anyMembers":1,"backups":1},"toleratesNow":{"anyMembers":0,"backups":0}},"checkpoint":{"opNumber":100,
 						"digest":"0000000000000001000000000000000200000000000000030000000000000004","ageMillis":2500},
 						"log":{"firstOpNumber":29,"entries":100,"bytes":4096},"journal":{"directory":"/data","bytes":1048576,
 						"segments":2,"syncs":42,"lastSyncMillis":1.235,"checkpointNumber":90,"checkpointBytes":4711},
@@ -96,6 +101,20 @@ class VrEndpointTests {
 		assertJson(endpoint(Reports::noQuorum).part("status", null).getBody(),
 				"""
 						{"status":"normal","role":"backup","condition":{"code":"no-quorum","message":"Waiting for 1 more of 3 members"}}""");
+	}
+
+	@Test
+	void quorumsOfFiveMembersWithALimit() {
+		assertThat(quorum(new QuorumReport(2, 4, 3, true))).isEqualTo(Map.of("size", 5, "needed", 4, "reachable", 3,
+				"replication", 2, "viewChange", 4, "replicationQuorumMax", 2, "tolerates",
+				Map.of("anyMembers", 1, "backups", 3), "toleratesNow", Map.of("anyMembers", 0, "backups", 1)));
+		assertThat(quorum(new QuorumReport(2, 4, 3, false)).get("toleratesNow"))
+			.isEqualTo(Map.of("anyMembers", 0, "backups", 0));
+	}
+
+	private static Map<?, ?> quorum(QuorumReport quorum) {
+		Map<?, ?> node = (Map<?, ?>) endpoint(() -> Reports.withLimit(quorum)).node();
+		return (Map<?, ?>) Objects.requireNonNull(node.get("quorum"));
 	}
 
 	@Test
@@ -129,12 +148,11 @@ class VrEndpointTests {
 		OperatedNode node = new OperatedNode();
 		node.reply(Outcome.ACCEPTED, "done", 77);
 		VrEndpoint endpoint = endpoint(node);
-		assertJson(
-				endpoint.actWith("reconfiguration", "0", List.of("localhost:8080", "localhost:8084", "localhost:8083"))
-					.getBody(),
-				"""
-						{"opNumber":77,"members":[{"memberId":0,"address":"localhost:8080"},
-						{"memberId":3,"address":"localhost:8083"},{"memberId":4,"address":"localhost:8084"}]}""");
+		assertJson(endpoint
+			.actWith("reconfiguration", "0", List.of("localhost:8080", "localhost:8084", "localhost:8083"), null)
+			.getBody(), """
+					{"opNumber":77,"members":[{"memberId":0,"address":"localhost:8080"},
+					{"memberId":3,"address":"localhost:8083"},{"memberId":4,"address":"localhost:8084"}]}""");
 		assertJson(endpoint.act("hand-over").getBody(), "{\"message\":\"done\"}");
 	}
 

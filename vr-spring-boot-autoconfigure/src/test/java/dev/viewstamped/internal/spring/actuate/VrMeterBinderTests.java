@@ -1,11 +1,14 @@
 package dev.viewstamped.internal.spring.actuate;
 
+import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.io.runtime.ControllerReport;
 import dev.viewstamped.internal.io.runtime.ControllerReport.Blocked;
+import dev.viewstamped.internal.io.runtime.VrNode;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -49,6 +52,15 @@ class VrMeterBinderTests {
 		assertThat(counter("vr.transport.received")).isEqualTo(12);
 		assertThat(counter("vr.transport.dropped")).isEqualTo(13);
 		assertThat(counter("vr.transport.malformed")).isEqualTo(14);
+	}
+
+	@Test
+	void quorumMetersDistinguishCommitsFromViewChanges() {
+		VrNode node = () -> Reports.withLimit(new QuorumReport(2, 4, 3, true));
+		new VrMeterBinder(node, List::of).bindTo(this.registry);
+		assertThat(gauge("vr.quorum.needed")).isEqualTo(4);
+		assertThat(gauge("vr.quorum.replication")).isEqualTo(2);
+		Reference.reachabilityFence(node);
 	}
 
 	@Test

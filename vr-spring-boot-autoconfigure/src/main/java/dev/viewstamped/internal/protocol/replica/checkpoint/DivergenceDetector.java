@@ -88,7 +88,7 @@ final class DivergenceDetector {
 			}
 		}
 		others.forEach((digest, members) -> {
-			if (members.size() >= this.state.quorums().needed()) {
+			if (members.size() >= this.state.quorums().majority()) {
 				stop(own, digest, members);
 			}
 		});

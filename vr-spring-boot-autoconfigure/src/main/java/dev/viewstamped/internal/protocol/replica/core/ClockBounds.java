@@ -94,7 +94,7 @@ public final class ClockBounds {
 		if (this.earliestNanos != UNKNOWN) {
 			time = Math.max(time, this.earliestNanos + now - toleranceNanos());
 		}
-		if (this.state.quorums().needed() == 1) {
+		if (this.state.quorums().majority() == 1) {
 			return time;
 		}
 		return (this.latestNanos != UNKNOWN) ? Math.min(time, this.latestNanos + now + toleranceNanos()) : 0;
@@ -144,7 +144,7 @@ public final class ClockBounds {
 				latest[i++] = peer.latestClockNanos;
 			}
 		}
-		int needed = this.state.quorums().needed();
+		int needed = this.state.quorums().majority();
 		this.earliestNanos = reachedBy(needed, earliest);
 		this.latestNanos = reachedBy(needed - 1, latest);
 	}

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
@@ -227,6 +228,16 @@ public final class FailureDetector {
 			}
 		}
 		return reachable;
+	}
+
+	/**
+	 * Return how the members in contact compare with the quorums.
+	 */
+	public QuorumReport quorum() {
+		boolean primaryInContact = this.state.isNormal()
+				&& (this.state.isPrimary() || isInContact(this.state.primary()));
+		return new QuorumReport(this.state.quorums().replication(), this.state.quorums().viewChange(), reachable(),
+				primaryInContact);
 	}
 
 	/**

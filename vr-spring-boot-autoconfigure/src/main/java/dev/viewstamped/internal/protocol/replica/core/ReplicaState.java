@@ -92,7 +92,7 @@ public final class ReplicaState {
 		GroupLocation located = options.located();
 		this.participants = new Participants(this,
 				(located != null) ? located.membership() : Membership.first(this.configuration));
-		this.quorums = new Quorums(this.configuration.size());
+		this.quorums = new Quorums(this.configuration);
 		this.crashVector = CrashVector.of(new long[this.configuration.maxMemberId() + 1]);
 		this.durability = new Durability(this, network, storage);
 		this.bootstrapConsent = new BootstrapConsent(this);
@@ -315,7 +315,7 @@ public final class ReplicaState {
 
 	void setConfiguration(Configuration newConfiguration) {
 		this.configuration = newConfiguration;
-		this.quorums = new Quorums(newConfiguration.size());
+		this.quorums = new Quorums(newConfiguration);
 		changed();
 	}
 

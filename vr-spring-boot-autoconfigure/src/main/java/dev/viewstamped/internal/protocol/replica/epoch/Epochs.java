@@ -271,7 +271,7 @@ public final class Epochs {
 	public void onUnknownPeer(Member unknownPeer) {
 		int memberId = unknownPeer.memberId();
 		boolean recovering = this.state.status() == Status.RECOVERING;
-		if (recovering || this.failureDetector.reachable() < this.state.quorums().needed()) {
+		if (recovering || this.failureDetector.reachable() < this.state.quorums().viewChange()) {
 			this.state.network().listenTo(unknownPeer);
 		}
 		if (recovering) {
@@ -359,7 +359,7 @@ public final class Epochs {
 			return;
 		}
 		boolean member = this.state.isMember();
-		int needed = member ? this.state.quorums().neededOthersToRecover() : this.state.quorums().needed();
+		int needed = member ? this.state.quorums().neededOthersToRecover() : this.state.quorums().viewChange();
 		if (startedMembers() < needed) {
 			return;
 		}

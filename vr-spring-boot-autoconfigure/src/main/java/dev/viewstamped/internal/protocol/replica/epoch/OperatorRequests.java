@@ -51,7 +51,7 @@ public final class OperatorRequests {
 		OperatorReplies.PendingRequest pending = new OperatorReplies.PendingRequest(origin, request);
 		if (this.requests.canForward(origin)) {
 			String refusal = (request.command() == OperatorCommand.UPGRADE) ? this.upgrade.whyPrimaryCannotUpgrade()
-					: null;
+					: this.reconfiguration.whyPrimaryCannotRead(request);
 			if (refusal != null) {
 				this.replies.send(pending, Outcome.INVALID, refusal, 0);
 			}

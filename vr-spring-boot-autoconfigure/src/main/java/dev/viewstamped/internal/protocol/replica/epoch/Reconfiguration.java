@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -85,14 +86,19 @@ public final class Reconfiguration {
 	 */
 	void on(OperatorReplies.PendingRequest pending) {
 		OperatorRequest request = pending.request();
-		if (this.failureDetector.reachable() < this.state.quorums().needed()) {
+		if (this.failureDetector.reachable() < this.state.quorums().replication()) {
 			this.replies.send(pending, Outcome.NO_PRIMARY,
 					"Member " + this.state.self() + " was the primary but has "
 							+ "lost contact with a quorum. Another member may be the primary now. Retry the request.",
 					0);
 			return;
 		}
-		TargetMembers group = new TargetMembers(this.state, this.failureDetector, request.members());
+		String unsupported = whyUnsupported(request);
+		if (unsupported != null) {
+			this.replies.send(pending, Outcome.INVALID, unsupported, 0);
+			return;
+		}
+		TargetMembers group = new TargetMembers(this.state, this.failureDetector, request);
 		long current = this.state.epoch();
 		if (request.expectedEpoch() != current) {
 			replyToOtherEpoch(pending, group);
@@ -122,6 +128,23 @@ public final class Reconfiguration {
 		proceed();
 	}
 
+	/**
+	 * Return why it would be pointless to forward a request to this backup's primary.
+	 * @return the reason, or {@code null} if the primary understands the request
+	 */
+	@Nullable String whyPrimaryCannotRead(OperatorRequest request) {
+		int newest = this.failureDetector.build(this.state.primary()).newest().protocol();
+		return (newest < Versions.FLEXIBLE_QUORUMS_PROTOCOL) ? whyUnsupported(request) : null;
+	}
+
+	private @Nullable String whyUnsupported(OperatorRequest request) {
+		int agreed = this.state.participants().membership().versions().protocol();
+		return (!request.changesQuorums() || agreed >= Versions.FLEXIBLE_QUORUMS_PROTOCOL) ? null
+				: "replicationQuorumMax requires protocol " + Versions.FLEXIBLE_QUORUMS_PROTOCOL
+						+ ", but the group uses protocol " + agreed + ". Upgrade all replicas, complete the upgrade ("
+						+ this.state.options().advice().upgrade() + "), and retry the request.";
+	}
+
 	private void replyToOtherEpoch(OperatorReplies.PendingRequest pending, TargetMembers group) {
 		Membership membership = this.state.participants().membership();
 		long expected = pending.request().expectedEpoch();
@@ -133,7 +156,7 @@ public final class Reconfiguration {
 		}
 		this.replies.send(pending, Outcome.CONFLICT,
 				"The group is in epoch " + this.state.epoch() + ", but the request expects epoch " + expected
-						+ ". The current members are " + TargetMembers.list(this.state.configuration())
+						+ ". The current members are " + TargetMembers.describe(this.state.configuration())
 						+ ". If you still want to change them, retry with the current epoch.",
 				0);
 	}
@@ -145,13 +168,13 @@ public final class Reconfiguration {
 	private @Nullable String describeConflict(TargetMembers group) {
 		WarmUp current = this.warmUp;
 		if (current != null) {
-			return current.group().isSame(group.addresses()) ? null : "A reconfiguration to the members "
-					+ TargetMembers.list(current.group().addresses())
+			return current.group().isSame(group) ? null : "A reconfiguration to the members "
+					+ current.group().describe()
 					+ " is in progress: the new members are fetching the state. Wait until it completes or fails.";
 		}
 		if (this.state.participants().endsEpoch()) {
 			Configuration next = this.applier.lastMembership().configuration();
-			return group.matches(next) ? null : "A reconfiguration to the members " + TargetMembers.list(next)
+			return group.matches(next) ? null : "A reconfiguration to the members " + TargetMembers.describe(next)
 					+ " is in progress: it is in the log but not yet known to be committed. Wait until it completes.";
 		}
 		Membership membership = this.state.participants().membership();
@@ -251,7 +274,7 @@ public final class Reconfiguration {
 	}
 
 	private static String effect(Configuration next) {
-		return "The members of epoch " + next.epoch() + " are " + TargetMembers.list(next) + ".";
+		return "The members of epoch " + next.epoch() + " are " + TargetMembers.describe(next) + ".";
 	}
 
 }

@@ -8,19 +8,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
-import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The target configuration of a requested reconfiguration (§7.1). Validates the member
- * addresses at the primary, and builds the payload of the log entry.
+ * addresses and the quorums at the primary, and builds the payload of the log entry.
  */
 public final class TargetMembers {
 
@@ -33,14 +33,23 @@ public final class TargetMembers {
 
 	private final List<String> addresses;
 
-	TargetMembers(ReplicaState state, FailureDetector failureDetector, List<String> addresses) {
+	private final int replicationQuorumMax;
+
+	/**
+	 * Create the target of a request. What the request omits is inherited from the epoch
+	 * that it expects to end, which has already ended if the request is a repetition.
+	 */
+	TargetMembers(ReplicaState state, FailureDetector failureDetector, OperatorRequest request) {
+		Membership membership = state.participants().membership();
+		Configuration old = membership.oldConfiguration();
+		Configuration ended = (old != null && old.epoch() == request.expectedEpoch()) ? old
+				: membership.configuration();
 		this.state = state;
 		this.failureDetector = failureDetector;
-		this.addresses = List.copyOf(addresses);
-	}
-
-	List<String> addresses() {
-		return this.addresses;
+		this.addresses = (request.changesQuorums() && request.members().isEmpty())
+				? ended.members().stream().map(Member::address).toList() : request.members();
+		this.replicationQuorumMax = request.changesQuorums() ? request.replicationQuorumMax()
+				: ended.replicationQuorumMax();
 	}
 
 	boolean isNamed(String address) {
@@ -48,17 +57,34 @@ public final class TargetMembers {
 	}
 
 	/**
-	 * Return whether these are the members of the given configuration, in any order.
+	 * Return whether this is the given configuration, with the members in any order.
 	 */
 	boolean matches(Configuration configuration) {
-		return new HashSet<>(this.addresses).equals(addresses(configuration));
+		return new HashSet<>(this.addresses).equals(addresses(configuration))
+				&& this.replicationQuorumMax == configuration.replicationQuorumMax();
 	}
 
 	/**
-	 * Return whether the given addresses name the same members, in any order.
+	 * Return whether the given target is the same, with the members in any order.
 	 */
-	boolean isSame(List<String> others) {
-		return new HashSet<>(this.addresses).equals(new HashSet<>(others));
+	boolean isSame(TargetMembers other) {
+		return new HashSet<>(this.addresses).equals(new HashSet<>(other.addresses))
+				&& this.replicationQuorumMax == other.replicationQuorumMax;
+	}
+
+	/**
+	 * Describe the members, and the limit of the replication quorum if there is one.
+	 */
+	String describe() {
+		return list(this.addresses) + describeLimit(this.replicationQuorumMax);
+	}
+
+	static String describe(Configuration configuration) {
+		return list(configuration) + describeLimit(configuration.replicationQuorumMax());
+	}
+
+	private static String describeLimit(int max) {
+		return (max != Configuration.MAJORITIES) ? " with replicationQuorumMax " + max : "";
 	}
 
 	/**
@@ -75,6 +101,11 @@ public final class TargetMembers {
 			return "A group can have at most " + Configuration.MAX_MEMBERS + " members, but the request lists "
 					+ this.addresses.size() + ".";
 		}
+		if (this.replicationQuorumMax != Configuration.MAJORITIES
+				&& this.replicationQuorumMax < Configuration.MIN_REPLICATION_QUORUM) {
+			return "With replicationQuorumMax " + this.replicationQuorumMax + ", the loss of one member would lose "
+					+ "commands. Use " + Configuration.MIN_REPLICATION_QUORUM + " or more, or null for majorities.";
+		}
 		Set<String> seen = new HashSet<>();
 		for (String address : this.addresses) {
 			if (!JoinRequests.isAddress(address)) {
@@ -86,7 +117,7 @@ public final class TargetMembers {
 		}
 		Membership membership = this.state.participants().membership();
 		if (matches(membership.configuration())) {
-			return "The members of epoch " + membership.epoch() + " are already " + list(this.addresses)
+			return "The members of epoch " + membership.epoch() + " are already " + describe()
 					+ ", so there is nothing to change.";
 		}
 		List<String> unknown = new ArrayList<>();
@@ -107,7 +138,8 @@ public final class TargetMembers {
 	}
 
 	/**
-	 * Return why the new group could not serve now. A quorum of it must be in contact.
+	 * Return why the new group could not serve now. A view-change quorum of it must be in
+	 * contact, because its first primary may be missing.
 	 * @return the reason, or {@code null} if the group could serve
 	 */
 	@Nullable String whyUnavailable() {
@@ -118,7 +150,7 @@ public final class TargetMembers {
 				silent.add(address);
 			}
 		}
-		int needed = new Quorums(this.addresses.size()).needed();
+		int needed = Configuration.viewChangeQuorum(this.addresses.size(), this.replicationQuorumMax);
 		int present = this.addresses.size() - silent.size();
 		return (present >= needed) ? null : "Only " + present + " of the " + this.addresses.size()
 				+ " members of the new group are reachable, but " + needed + " are required. There is no contact with "
@@ -151,7 +183,8 @@ public final class TargetMembers {
 		}
 		members.sort(Comparator.comparingInt(Member::memberId));
 		List<Long> incarnations = members.stream().map((member) -> incarnation(member.memberId())).toList();
-		return new MembershipPayload.Change(new Configuration(before.epoch() + 1, members), incarnations, before);
+		Configuration next = new Configuration(before.epoch() + 1, members, this.replicationQuorumMax);
+		return new MembershipPayload.Change(next, incarnations, before);
 	}
 
 	private long incarnation(int memberId) {

@@ -176,7 +176,7 @@ public final class CommitAnnouncements {
 		 * same announcements, but belongs to no quorum.
 		 */
 		static CommitRule of(ReplicaState state) {
-			boolean early = state.quorums().needed() <= 2 && !state.durability().isDurable()
+			boolean early = state.quorums().replication() <= 2 && !state.durability().isDurable()
 					&& state.timing().leaseNanos() == 0 && state.participants().membership().standbys().isEmpty();
 			return early ? EARLY : ACKNOWLEDGED;
 		}

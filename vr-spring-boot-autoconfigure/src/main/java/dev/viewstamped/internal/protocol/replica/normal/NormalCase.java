@@ -367,7 +367,7 @@ public final class NormalCase {
 			reached[i] = (memberId == this.state.self()) ? this.state.durability().durableOpNumber()
 					: acknowledged(memberId);
 		}
-		long committed = this.state.quorums().reachedByQuorum(reached);
+		long committed = this.state.quorums().reachedByReplicationQuorum(reached);
 		this.state.check(committed <= this.state.log().opNumber(), "a quorum acknowledges only entries of this log");
 		if (committed > this.state.commitNumber()) {
 			this.state.commit(committed);

@@ -214,6 +214,22 @@ public sealed interface Condition {
 	}
 
 	/**
+	 * This replica has no state, and too few members have it for a recovery. Those
+	 * members form a replication quorum, so they may still serve.
+	 *
+	 * @param withState the number of other members that may have the state
+	 * @param needed the number of members that a recovery needs
+	 */
+	record CannotRecover(int withState, int needed) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.STATE_LOST;
+		}
+
+	}
+
+	/**
 	 * No member has the state, and some refuse to bootstrap a new group.
 	 */
 	record BootstrapRefused(List<Integer> refusing, @Nullable String diskProblem) implements Condition {

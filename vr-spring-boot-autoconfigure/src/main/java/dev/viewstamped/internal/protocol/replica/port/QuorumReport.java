@@ -1,12 +1,53 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
 /**
- * Report on how many members are in contact and how many are needed for a quorum.
+ * Report on how many members are in contact and how many are needed. A replication quorum
+ * is enough to serve only if it includes the primary. Without the primary, the members
+ * have to change the view first.
  *
- * @param needed the quorum size
+ * @param replication the size of a replication quorum
+ * @param viewChange the size of a view-change quorum
  * @param reachable the number of participating members that sent a message within the
  * view-change timeout, including this replica
+ * @param primaryInContact whether this replica is normal, and is the primary or is in
+ * contact with it
  */
-public record QuorumReport(int needed, int reachable) {
+public record QuorumReport(int replication, int viewChange, int reachable, boolean primaryInContact) {
+
+	/**
+	 * Create a report for a group in which both quorums have the same size, so that the
+	 * contact with the primary makes no difference.
+	 */
+	public QuorumReport(int quorum, int reachable) {
+		this(quorum, quorum, reachable, false);
+	}
+
+	/**
+	 * Return a copy of this report for a replica that no longer follows a primary.
+	 */
+	QuorumReport withoutPrimary(int newReachable) {
+		return new QuorumReport(this.replication, this.viewChange, newReachable, false);
+	}
+
+	/**
+	 * Return how many more members must be in contact before the group can serve.
+	 */
+	public int missing() {
+		return Math.max(0, (this.primaryInContact ? this.replication : this.viewChange) - this.reachable);
+	}
+
+	/**
+	 * Return whether enough members are in contact for the group to serve.
+	 */
+	public boolean hasQuorum() {
+		return missing() == 0;
+	}
+
+	/**
+	 * Return whether enough members are in contact to start a view.
+	 */
+	public boolean canChangeView() {
+		return this.reachable >= this.viewChange;
+	}
 
 }

@@ -80,9 +80,8 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	 */
 	public ReplicaReport outOfGroup(Status newStatus, int reachable, Condition newCondition) {
 		return new ReplicaReport(this.groupId, this.memberId, Role.NONE, newStatus, this.view, UNKNOWN, this.opNumber,
-				this.commitNumber, this.appliedNumber, this.configuration,
-				new QuorumReport(this.quorum.needed(), reachable), newCondition, this.peers, this.statistics.asIdle(),
-				this.membership);
+				this.commitNumber, this.appliedNumber, this.configuration, this.quorum.withoutPrimary(reachable),
+				newCondition, this.peers, this.statistics.asIdle(), this.membership);
 	}
 
 	/**
@@ -92,7 +91,7 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	 */
 	public boolean available() {
 		boolean recovering = this.condition != null && this.condition.code() == Code.RECOVERING;
-		return this.status == Status.NORMAL && this.quorum.reachable() >= this.quorum.needed() && !recovering;
+		return this.status == Status.NORMAL && this.quorum.hasQuorum() && !recovering;
 	}
 
 }

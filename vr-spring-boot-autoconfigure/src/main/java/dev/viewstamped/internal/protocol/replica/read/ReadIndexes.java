@@ -97,7 +97,7 @@ final class ReadIndexes {
 	 */
 	void on(GetReadIndex request) {
 		int from = request.header().from();
-		boolean isQuorum = from != this.state.self() && this.state.quorums().needed() <= 2;
+		boolean isQuorum = from != this.state.self() && this.state.quorums().replication() <= 2;
 		if (!isAvailable() || !this.state.isMember(from)) {
 			this.state.network().ignored(request, "this primary's epoch is ending, or the sender has no vote");
 		}
@@ -199,7 +199,7 @@ final class ReadIndexes {
 	}
 
 	private void checkQuorum() {
-		if (this.confirmedBy.size() + 1 >= this.state.quorums().needed()) {
+		if (this.confirmedBy.size() + 1 >= this.state.quorums().replication()) {
 			this.roundInFlight = false;
 			this.confirming.values().forEach((request) -> respond(request, this.readIndex));
 			this.confirming.clear();

@@ -78,7 +78,7 @@ public final class ReadLease {
 	}
 
 	private void checkQuorum() {
-		if (this.requesting && this.grantedBy.size() + 1 >= this.state.quorums().needed()) {
+		if (this.requesting && this.grantedBy.size() + 1 >= this.state.quorums().replication()) {
 			this.requesting = false;
 			long usable = usableNanos(this.lengthNanos);
 			this.term = new Term(this.state.epoch(), this.state.view(), this.requestedNanos, this.requestedWallNanos,

@@ -30,7 +30,7 @@ public final class GroupFence {
 	 * Handle a message from a member's address that carries a different group ID.
 	 */
 	public void onForeign(int memberId, UUID group) {
-		if (this.failureDetector.reachable() >= this.state.quorums().needed()) {
+		if (this.failureDetector.reachable() >= this.state.quorums().majority()) {
 			this.foreignSinceNanos = NEVER;
 		}
 		else if (this.foreignSinceNanos == NEVER) {
@@ -42,7 +42,7 @@ public final class GroupFence {
 	}
 
 	public void tick() {
-		if (this.foreignSinceNanos != NEVER && this.failureDetector.reachable() >= this.state.quorums().needed()) {
+		if (this.foreignSinceNanos != NEVER && this.failureDetector.reachable() >= this.state.quorums().majority()) {
 			this.foreignSinceNanos = NEVER;
 		}
 	}

@@ -167,7 +167,7 @@ public final class Restore {
 		long[] clocks = Stream.concat(Stream.of(status()), others.stream().map(HelloResponse::restore))
 			.mapToLong((founder) -> Objects.requireNonNull(founder).wallClockNanos())
 			.toArray();
-		return this.verified.foundingAt(this.state.quorums().reachedByQuorum(clocks));
+		return this.verified.foundingAt(this.state.quorums().reachedByMajority(clocks));
 	}
 
 	/**

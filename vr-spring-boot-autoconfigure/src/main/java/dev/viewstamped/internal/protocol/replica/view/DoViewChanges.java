@@ -61,7 +61,7 @@ public final class DoViewChanges {
 		this.byMember.values()
 			.removeIf((
 					message) -> message.header().incarnation() < this.state.crashVector().get(message.header().from()));
-		return this.byMember.size() >= this.state.quorums().needed();
+		return this.byMember.size() >= this.state.quorums().viewChange();
 	}
 
 	/**

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * running command has completed and a backup has its whole log. It then enters the next
  * view in which that backup is primary. This is safe because any member may enter any
  * later view at any time. Votes only prevent one member from disrupting the others, and
- * here the primary ends only its own view. Not in the paper.
+ * here the primary ends only its own view. It does so only while a view-change quorum is
+ * in contact, or it would end a view that works for one that cannot start. Not in the
+ * paper.
  */
 public final class LeadershipTransfer {
 
@@ -87,6 +90,12 @@ public final class LeadershipTransfer {
 			return "No backup is in contact with the primary, member " + this.state.self()
 					+ ", so none can take over. Check that another member is running and reachable.";
 		}
+		QuorumReport quorum = this.failureDetector.quorum();
+		if (!quorum.canChangeView()) {
+			return "Only " + quorum.reachable() + " of the " + this.state.configuration().size()
+					+ " members are reachable, but a new primary needs " + quorum.viewChange()
+					+ ". Bring back the missing members, or remove them from the group.";
+		}
 		if (!this.inProgress) {
 			this.inProgress = true;
 			this.successor = NONE;
@@ -127,7 +136,8 @@ public final class LeadershipTransfer {
 		if (!primary || (overdue && !this.sequencer.isRunning())) {
 			this.inProgress = false;
 		}
-		else if (backup != NONE && this.normalCase.lag(backup) == 0 && !this.sequencer.isRunning()) {
+		else if (backup != NONE && this.normalCase.lag(backup) == 0 && !this.sequencer.isRunning()
+				&& this.failureDetector.quorum().canChangeView()) {
 			this.inProgress = false;
 			this.successor = backup;
 			this.viewChange.transferLeadershipTo(backup, this.reason, this.startedNanos);

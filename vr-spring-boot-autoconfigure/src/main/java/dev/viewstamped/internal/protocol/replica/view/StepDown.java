@@ -12,8 +12,9 @@ import dev.viewstamped.internal.protocol.replica.read.Reads;
  * contact with a quorum. It may be able to send but not receive, in which case no request
  * can reach it. A primary also steps down if its disk hangs while the others' disks work,
  * because it could not resume after a restart. If it regains contact with a lost quorum
- * before the others have acted, it continues. Not in the paper, where only backups end a
- * view.
+ * before the others have acted, it continues. It also continues if no view change follows
+ * and it reaches too few members for one, because its view is then the only one that can
+ * work. Not in the paper, where only backups end a view.
  */
 final class StepDown {
 
@@ -28,6 +29,8 @@ final class StepDown {
 	private final Votes votes;
 
 	private boolean silentWithoutQuorum;
+
+	private long silentSinceNanos;
 
 	/** When a quorum was last in contact. */
 	private long quorumInContactNanos;
@@ -58,25 +61,35 @@ final class StepDown {
 	 */
 	boolean isDue() {
 		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos();
-		boolean quorumInContact = this.failureDetector.reachable() >= this.state.quorums().needed();
+		boolean quorumInContact = this.failureDetector.reachable() >= this.state.quorums().replication();
 		if (quorumInContact) {
 			this.quorumInContactNanos = this.state.nowNanos();
 		}
 		// A member counts as in contact until one timeout after its last message
 		boolean isolated = this.state.nowNanos() - this.quorumInContactNanos > timeoutNanos;
-		if (this.normalCase.isSilent() && this.silentWithoutQuorum && quorumInContact) {
+		if (this.normalCase.isSilent() && (this.silentWithoutQuorum || waitsInVain()) && quorumInContact) {
 			this.votes.clear();
 			this.normalCase.resumeHeartbeats();
 			return false;
 		}
 		if (!this.normalCase.isSilent() && (isolated || stalledNanos() > 2 * timeoutNanos)) {
 			this.silentWithoutQuorum = !quorumInContact;
+			this.silentSinceNanos = this.state.nowNanos();
 			this.lastProgressNanos = isolated ? this.quorumInContactNanos - timeoutNanos
 					: this.state.nowNanos() - stalledNanos();
 			this.reads.dropLease();
 			this.normalCase.suspendHeartbeats();
 		}
 		return this.normalCase.isSilent();
+	}
+
+	/**
+	 * Return whether no view change is to be expected. The backups may reach more members
+	 * than this primary does, so they first get the time to suspect it and to vote.
+	 */
+	private boolean waitsInVain() {
+		return !this.failureDetector.quorum().canChangeView()
+				&& this.state.nowNanos() - this.silentSinceNanos > 2 * this.state.timing().viewChangeTimeoutNanos();
 	}
 
 	/**

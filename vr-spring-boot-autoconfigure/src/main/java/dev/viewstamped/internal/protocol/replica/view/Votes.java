@@ -46,7 +46,7 @@ final class Votes {
 			.stream()
 			.filter((member) -> isRecent(member.memberId()))
 			.count();
-		return isRecent(this.state.self()) && votes >= this.state.quorums().needed();
+		return isRecent(this.state.self()) && votes >= this.state.quorums().viewChange();
 	}
 
 	boolean isAnyRecent() {

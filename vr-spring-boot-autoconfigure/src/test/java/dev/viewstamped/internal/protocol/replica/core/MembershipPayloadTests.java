@@ -38,7 +38,9 @@ class MembershipPayloadTests {
 	@CsvSource({
 			"11, 01000000000000000202000000010003623a31000000040008eda0bdedb8803a31"
 					+ "00000000000000000000000000000003000000000000000101000000000003613a31",
-			"12, 0c02020103623a310406f09f98803a31000301010003613a31" })
+			"12, 0c02020103623a310406f09f98803a31000301010003613a31",
+			"14, 0e02020103623a310406f09f98803a31000301010003613a31",
+			"15, 0f02020103623a310406f09f98803a3100000301010003613a3100" })
 	void changeUsesTheFormatOfTheAgreedProtocol(int protocol, String hex) {
 		Change change = new Change(new Configuration(2, List.of(new Member(1, "b:1"), new Member(4, "\uD83D\uDE00:1"))),
 				List.of(0L, 3L), new Configuration(1, List.of(new Member(0, "a:1"))));

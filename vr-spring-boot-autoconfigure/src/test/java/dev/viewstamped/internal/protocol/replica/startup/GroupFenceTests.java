@@ -134,7 +134,7 @@ class GroupFenceTests {
 	@Test
 	void stoppingWhileAQuorumIsReachedIsCaught() {
 		NaiveRule.replace(
-				"if (this.failureDetector.reachable() >= this.state.quorums().needed()) { this.foreignSinceNanos = NEVER; } "
+				"if (this.failureDetector.reachable() >= this.state.quorums().majority()) { this.foreignSinceNanos = NEVER; } "
 						+ "else if (this.foreignSinceNanos == NEVER)",
 				"if (this.foreignSinceNanos == NEVER)")
 			.and("if (this.foreignSinceNanos != NEVER && this.failureDetector", "if (false && this.failureDetector")

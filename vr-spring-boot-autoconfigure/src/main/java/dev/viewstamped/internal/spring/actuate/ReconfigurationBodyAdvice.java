@@ -27,17 +27,21 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdvice;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
 /**
- * {@link RequestBodyAdvice} that converts JSON arrays in an Actuator reconfiguration
- * request to comma-separated strings, so that the member list can be bound. Spring Boot
- * reads an endpoint's request body as a map of strings, which cannot hold arrays, but it
- * does convert comma-separated strings to lists.
+ * {@link RequestBodyAdvice} that converts the values of an Actuator reconfiguration
+ * request to strings, because Spring Boot reads an endpoint's request body as a map of
+ * strings. That map cannot hold the member list, so arrays become comma-separated
+ * strings, which Spring Boot converts back. Spring Boot also does not distinguish
+ * {@code null} from an absent value, so {@code replicationQuorumMax} is passed as its
+ * JSON text.
  */
 @ControllerAdvice
-public class JsonListAdvice extends RequestBodyAdviceAdapter {
+public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 
 	private static final String ENDPOINT_PACKAGE = "org.springframework.boot.webmvc.actuate.endpoint.";
 
 	private static final int MAX_BODY_LENGTH = 1 << 16;
+
+	private static final String LIMIT = "replicationQuorumMax";
 
 	private final JsonMapper mapper = JsonMapper.builder().build();
 
@@ -60,7 +64,7 @@ public class JsonListAdvice extends RequestBodyAdviceAdapter {
 					inputMessage);
 		}
 		try {
-			return new Replaced(inputMessage.getHeaders(), new ByteArrayInputStream(joined(body)));
+			return new Replaced(inputMessage.getHeaders(), new ByteArrayInputStream(withStrings(body)));
 		}
 		catch (JacksonException ex) {
 			throw new HttpMessageNotReadableException("The body is not valid JSON: " + ex.getOriginalMessage(), ex,
@@ -68,9 +72,13 @@ public class JsonListAdvice extends RequestBodyAdviceAdapter {
 		}
 	}
 
-	private byte[] joined(byte[] body) {
+	private byte[] withStrings(byte[] body) {
 		if (!(this.mapper.readTree(body) instanceof ObjectNode object)) {
 			return body;
+		}
+		JsonNode limit = object.get(LIMIT);
+		if (limit != null && !limit.isString()) {
+			object.put(LIMIT, limit.toString());
 		}
 		object.propertyStream().toList().forEach((property) -> {
 			String joined = joined(property.getValue());
