@@ -60,7 +60,19 @@ public record GroupCondition(Code code, List<String> unreachable, String message
 		OUTDATED,
 
 		/** The replica is no longer a member. */
-		RETIRED;
+		RETIRED,
+
+		/**
+		 * The witness has dropped entries that too few full members hold. The group still
+		 * serves requests.
+		 */
+		UNDER_REPLICATED,
+
+		/**
+		 * No view can start, because only members that are unreachable hold some
+		 * committed entries.
+		 */
+		MISSING_ENTRIES;
 
 		/**
 		 * Return the code as it appears in logs and in the Actuator endpoint.

@@ -90,6 +90,12 @@ public record GroupStatus(String group, boolean available, @Nullable GroupCondit
 		BACKUP,
 
 		/**
+		 * Stores the log entries of the primary and votes, but runs no application code
+		 * and never becomes the primary.
+		 */
+		WITNESS,
+
+		/**
 		 * The member is neither the primary nor a backup, for example during a view
 		 * change or recovery.
 		 */

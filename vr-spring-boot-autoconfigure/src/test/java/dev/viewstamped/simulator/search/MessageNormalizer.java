@@ -47,7 +47,8 @@ final class MessageNormalizer {
 			return new GetState(withoutView(header), getState.fromOpNumber());
 		}
 		if (message instanceof RecoveryResponse response && response.history() == null) {
-			return new RecoveryResponse(header, response.nonce(), response.crashVector(), null, 0);
+			return new RecoveryResponse(header, response.nonce(), response.crashVector(), null, 0,
+					response.senderKind());
 		}
 		return message;
 	}

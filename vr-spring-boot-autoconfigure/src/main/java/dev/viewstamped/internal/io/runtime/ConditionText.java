@@ -28,6 +28,8 @@ final class ConditionText {
 		return switch (condition.code()) {
 			case NO_QUORUM, RECOVERING, STATE_TRANSFER -> waiting(condition);
 			case STATE_LOST, RETIRED -> outOfService(condition);
+			case UNDER_REPLICATED -> underReplicated((Condition.UnderReplicated) condition);
+			case MISSING_ENTRIES -> missingEntries((Condition.MissingEntries) condition);
 			default -> fault(condition);
 		};
 	}
@@ -131,6 +133,21 @@ final class ConditionText {
 					addresses(it.configuration(), ","));
 	}
 
+	private static String underReplicated(Condition.UnderReplicated condition) {
+		return ("The log of the witness, member %s, overflowed. It has dropped the entries up to op %s, but enough full "
+				+ "members hold them only up to op %s. One more failure can lose acknowledged commands. Bring back or "
+				+ "replace members %s, and do not stop any other member until they have caught up")
+			.formatted(condition.witness(), condition.baseOpNumber(), condition.stableOpNumber(), condition.lagging());
+	}
+
+	private static String missingEntries(Condition.MissingEntries condition) {
+		return ("No view can start, because ops %s to %s are missing. The witness dropped them when its log overflowed, "
+				+ "and only members %s had them. Bring back one of these members with its state. If that state is lost, "
+				+ "so are these commands: save a survivor's state with POST /actuator/vr/backup?consistency=stale, and "
+				+ "restore a new group from it")
+			.formatted(condition.fromOpNumber(), condition.toOpNumber(), condition.holders());
+	}
+
 	private static String bootstrapRefused(Condition.BootstrapRefused condition) {
 		String restore = "To restore a backup, set vr.restore.from on all members. Without it, the new group is empty";
 		if (condition.diskProblem() != null) {
@@ -189,6 +206,18 @@ final class ConditionText {
 			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "
 					+ "vr.members or vr.storage.directory")
 				.formatted(it.stored(), it.configured());
+		}
+		if (condition instanceof Condition.SeveralWitnesses it) {
+			return ("Members %s are witnesses, but a group can have only one. With more, a single failure can lose "
+					+ "acknowledged commands. Restart all but one of them as full members, one at a time, each with an "
+					+ "empty vr.storage.directory")
+				.formatted(it.witnesses());
+		}
+		if (condition instanceof Condition.OtherKind it) {
+			return ("This replica stopped because vr.storage.directory holds %s. Correct vr.mode and vr.witness.keep. To "
+					+ "convert this member, restart it with an empty directory while all other members are running")
+				.formatted(it.hasState() ? "the whole state, which a witness with vr.witness.keep=log would discard"
+						: "only the log of a witness with vr.witness.keep=log, and no state");
 		}
 		if (condition instanceof Condition.DigestMismatch it) {
 			return ("This replica stopped because its state after op %s has digest %s, but a quorum (members %s) has "

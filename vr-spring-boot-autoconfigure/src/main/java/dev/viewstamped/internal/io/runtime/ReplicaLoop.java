@@ -173,7 +173,8 @@ final class ReplicaLoop implements EventLoop.Handler {
 						new ReplicaOptions(stored, this.options.processId(), members, false, this.options.timing(),
 								this.options.limits(), this.options.checkpoints())
 							.withUpgrades(this.options.upgrades())
-							.withAdvice(this.options.advice()));
+							.withAdvice(this.options.advice())
+							.withKind(this.options.kind()));
 			}
 			storage.closeCurrent();
 		}

@@ -31,6 +31,7 @@ import dev.viewstamped.internal.protocol.message.Hello;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.IncarnationRequest;
 import dev.viewstamped.internal.protocol.message.IncarnationResponse;
+import dev.viewstamped.internal.protocol.message.NewBase;
 import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.message.NewState;
@@ -50,7 +51,9 @@ import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.message.Withdraw;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Founding;
+import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +75,8 @@ public final class PeerMessageCodec {
 
 	private static final EnumFormat<BootstrapStatus> BOOTSTRAP_STATUSES = EnumFormat.of(BootstrapStatus.class);
 
+	private static final EnumFormat<MemberKind> MEMBER_KINDS = EnumFormat.of(MemberKind.class);
+
 	private PeerMessageCodec() {
 	}
 
@@ -86,9 +91,11 @@ public final class PeerMessageCodec {
 			out.writeSince(10, ping.build(), ModelCodec::write);
 			out.writeSince(11, ping.stateQuotaBytes(), ByteWriter::writeLong);
 			out.writeLong(ping.sentAtNanos());
+			out.writeSince(Versions.WITNESS_PROTOCOL, ping.holdings(), PeerMessageCodec::write);
 		}, (in) -> new Ping(readHeader(in), in.readBoolean(), in.readBoolean(),
 				in.readSince(10, ModelCodec::readBuild, Build.OLDEST),
-				in.readSince(11, ByteReader::readLong, Long.MAX_VALUE), in.readLong())),
+				in.readSince(11, ByteReader::readLong, Long.MAX_VALUE), in.readLong(),
+				in.readSince(Versions.WITNESS_PROTOCOL, PeerMessageCodec::readHoldings, Holdings.UNKNOWN))),
 				type(2, Pong.class, (out, pong) -> {
 					out.writeLong(pong.sentAtNanos());
 					out.writeLong(pong.wallClockNanos());
@@ -125,8 +132,11 @@ public final class PeerMessageCodec {
 				}, (in) -> new StartView(readHeader(in), readCrashVector(in), readHistory(in), in.readNumber())),
 				type(9, GetView.class, (out, get) -> out.writeNumber(get.wantedView()),
 						(in) -> new GetView(readHeader(in), in.readNumber())),
-				type(10, GetState.class, (out, get) -> out.writeNumber(get.fromOpNumber()),
-						(in) -> new GetState(readHeader(in), in.readNumber())),
+				type(10, GetState.class, (out, get) -> {
+					out.writeNumber(get.fromOpNumber());
+					out.writeSince(Versions.WITNESS_PROTOCOL, get.skipBytes(), ByteWriter::writeNumberOrNone);
+				}, (in) -> new GetState(readHeader(in), in.readNumber(),
+						in.readSince(Versions.WITNESS_PROTOCOL, ByteReader::readNumberOrNone, GetState.NEVER_SKIP))),
 				type(11, NewState.class, (out, state) -> {
 					ModelCodec.write(out, state.parent());
 					out.writeList(state.entries(), ModelCodec::write);
@@ -147,8 +157,10 @@ public final class PeerMessageCodec {
 					ModelCodec.write(out, response.crashVector());
 					out.writeOptional(response.history(), ModelCodec::write);
 					out.writeNumber(response.commitNumber());
+					out.writeSince(Versions.WITNESS_PROTOCOL, response.senderKind(), MEMBER_KINDS::write);
 				}, (in) -> new RecoveryResponse(readHeader(in), in.readUuid(), readCrashVector(in),
-						in.readOptional(ModelCodec::readHistory), in.readNumber())),
+						in.readOptional(ModelCodec::readHistory), in.readNumber(),
+						in.readSince(Versions.WITNESS_PROTOCOL, MEMBER_KINDS::read, MemberKind.FULL))),
 				type(16, Hello.class, (out, hello) -> {
 					out.writeUuid(hello.processId());
 					out.writeUuid(hello.nonce());
@@ -226,7 +238,13 @@ public final class PeerMessageCodec {
 				type(26, NewCheckpoint.class, (out, checkpoint) -> ModelCodec.write(out, checkpoint.checkpoint()),
 						(in) -> new NewCheckpoint(readHeader(in), ModelCodec.readCheckpointId(in))),
 				type(27, CheckpointTaken.class, (out, taken) -> ModelCodec.write(out, taken.checkpoint()),
-						(in) -> new CheckpointTaken(readHeader(in), ModelCodec.readCheckpointId(in))));
+						(in) -> new CheckpointTaken(readHeader(in), ModelCodec.readCheckpointId(in))),
+				type(33, NewBase.class, (out, base) -> {
+					ModelCodec.write(out, base.history());
+					out.writeLong(base.timestampNanos());
+					ModelCodec.write(out, base.membership());
+				}, (in) -> new NewBase(readHeader(in), readHistory(in), in.readLong(), ModelCodec.readMembership(in)))
+					.since(Versions.WITNESS_PROTOCOL));
 	}
 
 	static <M extends PeerMessage> WireFormat<M> type(int code, Class<M> type, BiConsumer<ByteWriter, M> body,
@@ -292,6 +310,16 @@ public final class PeerMessageCodec {
 
 	private static Founding readFounding(ByteReader in) throws MalformedDataException {
 		return new Founding(ModelCodec.readCheckpointId(in), in.readNumber(), in.readLong());
+	}
+
+	private static void write(ByteWriter out, Holdings holdings) {
+		MEMBER_KINDS.write(out, holdings.kind());
+		out.writeNumber(holdings.heldOpNumber());
+		out.writeNumber(holdings.baseOpNumber());
+	}
+
+	private static Holdings readHoldings(ByteReader in) throws MalformedDataException {
+		return new Holdings(MEMBER_KINDS.read(in), in.readNumber(), in.readNumber());
 	}
 
 	private static void writeNothing(ByteWriter out, PeerMessage message) {

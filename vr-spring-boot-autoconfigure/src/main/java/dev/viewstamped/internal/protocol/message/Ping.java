@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.message;
 
 import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Holdings;
 
 /**
  * Heartbeat between members, answered by {@link Pong}. It is not in the paper, and lets
@@ -13,9 +14,10 @@ import dev.viewstamped.internal.protocol.model.Build;
  * @param stateQuotaBytes the maximum state size that the sender can hold, or
  * {@link Long#MAX_VALUE} if its release has no quota
  * @param sentAtNanos the sender's monotonic clock, which the response echoes
+ * @param holdings the sender's kind, and the committed entries that it can supply
  */
-public record Ping(Header header, boolean normal, boolean stopping, Build build, long stateQuotaBytes,
-		long sentAtNanos) implements PeerMessage {
+public record Ping(Header header, boolean normal, boolean stopping, Build build, long stateQuotaBytes, long sentAtNanos,
+		Holdings holdings) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -4,6 +4,7 @@ import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param crashVector the incarnations known to the sender
  * @param history the viewstamps of the log; sent only by the primary
  * @param commitNumber the sender's commit-number
+ * @param senderKind the kind of the sender
  */
 public record RecoveryResponse(Header header, UUID nonce, CrashVector crashVector, @Nullable History history,
-		long commitNumber) implements PeerMessage {
+		long commitNumber, MemberKind senderKind) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

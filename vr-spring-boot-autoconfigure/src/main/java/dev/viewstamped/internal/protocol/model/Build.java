@@ -12,4 +12,13 @@ public record Build(Versions newest, String release) {
 	/** The build assumed for a member about which nothing else is known. */
 	public static final Build OLDEST = new Build(Versions.FIRST, "");
 
+	/**
+	 * Return what a witness with this software declares. It has no release and supports
+	 * every application level, because it is not deployed with the application.
+	 * @return the build of the witness
+	 */
+	public Build ofWitness() {
+		return new Build(new Versions(this.newest.protocol(), Versions.EVERY_LEVEL), "");
+	}
+
 }

@@ -30,12 +30,19 @@ public record Versions(int protocol, int level) {
 	/** The protocol version that introduced replication quorums below a majority. */
 	public static final int FLEXIBLE_QUORUMS_PROTOCOL = 15;
 
+	/** The protocol version that introduced witnesses. */
+	public static final int WITNESS_PROTOCOL = 15;
+
+	/** The application level of a witness, which runs no application code. */
+	public static final int EVERY_LEVEL = Integer.MAX_VALUE;
+
 	/** The versions of an empty log. */
 	public static final Versions FIRST = new Versions(OLDEST_PROTOCOL, 0);
 
 	@Override
 	public String toString() {
-		return "protocol " + this.protocol + ((this.level > 0) ? " and application level " + this.level : "");
+		boolean hasLevel = this.level > 0 && this.level != EVERY_LEVEL;
+		return "protocol " + this.protocol + (hasLevel ? " and application level " + this.level : "");
 	}
 
 	/**

@@ -50,12 +50,17 @@ final class Conditions {
 		if (missing > 0) {
 			return withoutQuorum(missing);
 		}
+		Condition missingEntries = this.state.isNormal() ? null
+				: this.state.witnesses().missingEntries(this.protocols.failureDetector::isInContact);
+		if (missingEntries != null) {
+			return missingEntries;
+		}
 		if (this.state.isNormal() && !this.protocols.applier.hasCaughtUp()) {
 			return new Condition.Recovering(Phase.APPLYING_LOG, this.protocols.applier.appliedNumber(),
 					this.protocols.applier.firstCommitNumber());
 		}
 		boolean fetching = this.protocols.stateTransfer.isActive() || this.protocols.stateTransfer.report() != null;
-		return fetching ? progress(Code.STATE_TRANSFER) : null;
+		return fetching ? progress(Code.STATE_TRANSFER) : this.state.witnesses().warning();
 	}
 
 	private Condition betweenEpochs() {
@@ -87,7 +92,8 @@ final class Conditions {
 		boolean isNew = this.state.commitNumber() == this.state.log().originOpNumber()
 				&& !this.protocols.normalCase.isPrimarySilent();
 		if (!isNew && this.state.configuration().size() - blank.size() < neededWithState(hasPrimary)) {
-			return new Condition.StateLost(blank, neededWithState(hasPrimary), this.state.commitNumber());
+			return new Condition.StateLost(blank, neededWithState(hasPrimary),
+					this.state.kind().keepsState() ? this.state.commitNumber() : -1);
 		}
 		return new Condition.NoQuorum(missing, this.state.configuration().size());
 	}

@@ -59,7 +59,8 @@ public final class Replica {
 	 * @param network sends the replica's messages
 	 * @param time the clocks
 	 * @param random the source of IDs and jitter
-	 * @param stateMachine the service
+	 * @param stateMachine the service, which a witness that keeps only the log never
+	 * calls
 	 * @param background runs long-running tasks
 	 * @param storage stores the persistent state
 	 */
@@ -67,7 +68,8 @@ public final class Replica {
 			StateMachine stateMachine, BackgroundExecutor background, Storage storage) {
 		this.storage = storage;
 		this.state = new ReplicaState(options, network, time, random, storage);
-		this.protocols = new SubProtocols(this.state, stateMachine, background);
+		this.protocols = new SubProtocols(this.state, options.kind().keepsState() ? stateMachine : new NoState(),
+				background);
 		this.dispatch = new Dispatch(this.state, this.protocols);
 		this.conditions = new Conditions(this.state, this.protocols);
 		this.reports = new ReportBuilder(this.state, this.protocols);
@@ -87,6 +89,7 @@ public final class Replica {
 		else {
 			this.protocols.standbyLifecycle.start();
 		}
+		this.state.participants().updatePeersIfChanged();
 		this.state.participants().updatePeers();
 		tick();
 		// Reset the failure detector, since no messages could be received while the
@@ -224,6 +227,7 @@ public final class Replica {
 		this.protocols.operators.proceed();
 		long epoch = this.state.epoch();
 		boolean more = this.protocols.applier.applyCommitted(EXECUTION_BUDGET);
+		this.protocols.checkpoints.flush();
 		// Announce again, because the announced commit-number may be only slightly ahead
 		// of the applied entries
 		this.protocols.normalCase.announceCommit();
@@ -244,7 +248,8 @@ public final class Replica {
 		long applied = this.protocols.applier.appliedNumber();
 		Checkpoint checkpoint = this.protocols.checkpoints.latest();
 		long checkpointed = (checkpoint != null) ? checkpoint.opNumber() : 0;
-		state.check(state.log().base().opNumber() <= checkpointed, "a checkpoint covers every truncated entry");
+		state.check(state.log().base().opNumber() <= (state.kind().keepsState() ? checkpointed : applied),
+				"a checkpoint or a witness's base covers every truncated entry");
 		state.check(checkpointed <= applied, "a checkpoint covers only applied entries");
 		state.check(applied <= state.commitNumber(), "only committed entries are applied");
 		state.check(state.commitNumber() <= state.log().opNumber(), "the log has every committed entry");
@@ -341,7 +346,8 @@ public final class Replica {
 	 * to apply that op-number or the entries that it knew to be committed when it started
 	 */
 	public @Nullable CapturedState captureState(long minOpNumber) {
-		boolean hasState = this.state.status() != Status.RECOVERING && this.state.status() != Status.STOPPED;
+		boolean hasState = this.state.kind().keepsState() && this.state.status() != Status.RECOVERING
+				&& this.state.status() != Status.STOPPED;
 		boolean current = this.protocols.applier.hasCaughtUp()
 				&& this.protocols.applier.appliedNumber() >= Math.max(1, minOpNumber);
 		return (hasState && current) ? this.protocols.checkpoints.capture() : null;

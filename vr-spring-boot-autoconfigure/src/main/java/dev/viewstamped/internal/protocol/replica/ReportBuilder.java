@@ -67,12 +67,15 @@ final class ReportBuilder {
 		return new MembershipReport(this.protocols.bootstrap.hasFormed(),
 				this.protocols.reconfigurationProgress.current(), membership.oldConfiguration(), membership.standbys(),
 				membership.versions(), this.protocols.upgrade.report(), this.state.options().backup() != null,
-				this.protocols.bootstrap.restoredFrom());
+				this.protocols.bootstrap.restoredFrom(), this.state.witnesses().report());
 	}
 
 	private Role role() {
 		if (!this.state.isNormal() || this.state.isStandby()) {
 			return Role.NONE;
+		}
+		if (this.state.kind().isWitness()) {
+			return Role.WITNESS;
 		}
 		return this.state.isPrimary() ? Role.PRIMARY : Role.BACKUP;
 	}

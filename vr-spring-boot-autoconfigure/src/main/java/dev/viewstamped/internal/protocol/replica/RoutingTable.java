@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.protocol.replica;
 
-import dev.viewstamped.internal.protocol.replica.port.Status;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +28,7 @@ import dev.viewstamped.internal.protocol.message.Hello;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.IncarnationRequest;
 import dev.viewstamped.internal.protocol.message.IncarnationResponse;
+import dev.viewstamped.internal.protocol.message.NewBase;
 import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.message.NewState;
@@ -47,6 +47,7 @@ import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.message.Withdraw;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.internal.protocol.replica.RoutingTable.Shows.CONTACT;
@@ -159,6 +160,9 @@ final class RoutingTable {
 		row(NewCheckpoint.class,       ACTIVE,     SOURCES,      CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.stateTransfer.checkpoint().on(m)),
 		row(NewCheckpoint.class,       INACTIVE,   NEXT_SOURCES, CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.stateTransfer.checkpoint().on(m)),
 		row(NewCheckpoint.class,       RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.stateTransfer.checkpoint().on(m)),
+		row(NewBase.class,             ACTIVE,     SOURCES,      CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.stateTransfer.checkpoint().on(m)),
+		row(NewBase.class,             INACTIVE,   NEXT_SOURCES, CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.stateTransfer.checkpoint().on(m)),
+		row(NewBase.class,             RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.stateTransfer.checkpoint().on(m)),
 		row(NewPages.class,            ACTIVE,     SOURCES,      CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.stateTransfer.checkpoint().on(m)),
 		row(NewPages.class,            INACTIVE,   NEXT_SOURCES, CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.stateTransfer.checkpoint().on(m)),
 		row(NewPages.class,            RECOVERING, MEMBERS,      CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.stateTransfer.checkpoint().on(m)),

@@ -195,7 +195,9 @@ final class SubProtocols implements Transitions.Listener {
 		this.epochs.enteredView();
 		// Announce the view last, so that STARTVIEW includes such an entry
 		this.viewChange.becameNormal();
-		this.routes.announcePrimary();
+		if (!this.viewChange.passOwnView()) {
+			this.routes.announcePrimary();
+		}
 	}
 
 	@Override

@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -194,9 +195,11 @@ class ConnectionVersionTests {
 	private static void awaitPing(TransportNode from, TransportNode to, Build expected) {
 		Header header = new Header(TransportNode.GROUP_ID, 0, 0, from.member().memberId(), 1);
 		eventually().untilAsserted(() -> {
-			from.transport.send(to.member().memberId(), new Ping(header, true, false, BUILD, Long.MAX_VALUE, 7));
+			from.transport.send(to.member().memberId(),
+					new Ping(header, true, false, BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
 			from.transport.flush();
-			assertThat(to.peerMessages).contains(new Ping(header, true, false, expected, Long.MAX_VALUE, 7));
+			assertThat(to.peerMessages)
+				.contains(new Ping(header, true, false, expected, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
 		});
 	}
 

@@ -39,6 +39,7 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.PageRange;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -83,7 +84,8 @@ class MessageCodecTests {
 
 	@Test
 	void readWhenHistoryIsAbsentReturnsNone() throws Exception {
-		RecoveryResponse response = new RecoveryResponse(HEADER, new UUID(3, 4), CrashVector.of(1, 0), null, 5);
+		RecoveryResponse response = new RecoveryResponse(HEADER, new UUID(3, 4), CrashVector.of(1, 0), null, 5,
+				MemberKind.FULL);
 		assertThat(this.peerCodec.read(frame(this.peerCodec, List.of(response)))).containsExactly(response);
 	}
 

@@ -15,7 +15,9 @@ import java.util.UUID;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.GetState;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
+import dev.viewstamped.internal.protocol.message.NewBase;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.message.Prepare;
@@ -30,7 +32,9 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.MemberProgress;
 import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
@@ -47,7 +51,8 @@ public class RandomMessages {
 	 * The protocol version that introduced each message type or constant, unless it was
 	 * in the first version.
 	 */
-	private static final Map<Object, Integer> SINCE = Map.of(Operation.UPGRADE, 10, OperatorCommand.UPGRADE, 10);
+	private static final Map<Object, Integer> SINCE = Map.of(Operation.UPGRADE, 10, OperatorCommand.UPGRADE, 10,
+			NewBase.class, 15);
 
 	/** The names that fields had when the golden files were recorded. */
 	private static final Map<String, String> ORIGINAL_NAMES = Map.ofEntries(
@@ -118,6 +123,15 @@ public class RandomMessages {
 		}
 		if (name.equals("replicationQuorumMax")) {
 			return (this.version < 15) ? OperatorRequest.INHERIT : this.random.nextInt(-1, 200);
+		}
+		if (this.version < 15 && raw == Holdings.class) {
+			return Holdings.UNKNOWN;
+		}
+		if (this.version < 15 && raw == MemberKind.class) {
+			return MemberKind.FULL;
+		}
+		if (name.equals("skipBytes") && (this.version < 15 || this.random.nextBoolean())) {
+			return GetState.NEVER_SKIP;
 		}
 		if (raw == long.class) {
 			return number(name);

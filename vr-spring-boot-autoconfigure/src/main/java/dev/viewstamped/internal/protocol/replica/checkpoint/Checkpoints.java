@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.protocol.replica.checkpoint;
 
 import dev.viewstamped.internal.protocol.message.CheckpointTaken;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.NewBase;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
@@ -28,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * The replica retains the latest checkpoint, and the log from the previous checkpoint
  * onwards, or from the next entry that a fetching member needs. Other members can always
  * obtain this replica's state from that data, so truncating the rest of the log requires
- * no coordination.
+ * no coordination. A witness that keeps only the log takes no checkpoints, and leaves its
+ * log to a {@link WitnessLog}.
  */
 public final class Checkpoints {
 
@@ -69,6 +72,8 @@ public final class Checkpoints {
 
 	private final DivergenceDetector divergence;
 
+	private final @Nullable WitnessLog witnessLog;
+
 	private @Nullable Checkpoint latest;
 
 	/** The op-number of the checkpoint before the latest one, or 0 if there was none. */
@@ -98,6 +103,7 @@ public final class Checkpoints {
 		this.schedule = new CheckpointSchedule(state.options().checkpoints());
 		this.throttle = new CheckpointThrottle(state.options().checkpoints().maxLogBytes() / LOG_PER_NEW_PAGES);
 		this.divergence = new DivergenceDetector(state);
+		this.witnessLog = state.kind().keepsState() ? null : new WitnessLog(state, applier);
 	}
 
 	/**
@@ -106,10 +112,23 @@ public final class Checkpoints {
 	 * next.
 	 */
 	public void onApplied(Entry entry) {
+		if (this.witnessLog != null) {
+			this.witnessLog.onApplied(entry);
+			return;
+		}
 		int rank = this.schedule.onApplied(entry);
 		boolean due = rank >= this.throttle.rank() || rank != CheckpointSchedule.NOT_DUE && logExceeds(2.0 / 3);
 		if (due && !this.inProgress && this.applier.hasCaughtUp()) {
 			take(entry);
+		}
+	}
+
+	/**
+	 * Finish a batch of inputs, after the committed entries have been applied.
+	 */
+	public void flush() {
+		if (this.witnessLog != null && this.state.status() != Status.STOPPED) {
+			this.witnessLog.truncate();
 		}
 	}
 
@@ -155,10 +174,15 @@ public final class Checkpoints {
 	 * state and the client table, and advances the applied op-number, the commit-number
 	 * and the base of the log. Later log entries are retained if they continue from the
 	 * checkpoint. Has no effect if this replica has already applied that far. If the
-	 * checkpoint cannot be read, the replica stops.
+	 * checkpoint cannot be read or belongs to another kind of member, the replica stops.
 	 */
 	public void install(Checkpoint checkpoint) {
 		if (checkpoint.opNumber() <= this.applier.appliedNumber()) {
+			return;
+		}
+		boolean hasState = !WitnessBase.isBase(checkpoint);
+		if (hasState != this.state.kind().keepsState()) {
+			this.state.stop(new Condition.OtherKind(hasState));
 			return;
 		}
 		try {
@@ -172,6 +196,10 @@ public final class Checkpoints {
 		}
 		catch (Throwable ex) {
 			this.state.stop(new Condition.Failed(Activity.INSTALL_CHECKPOINT, checkpoint.opNumber(), ex));
+			return;
+		}
+		if (this.witnessLog != null) {
+			this.witnessLog.onInstalled(WitnessBase.of(checkpoint));
 			return;
 		}
 		this.generation++;
@@ -234,6 +262,17 @@ public final class Checkpoints {
 						failed(entry, ex);
 					}
 				});
+	}
+
+	/**
+	 * Return the base from which a witness that keeps only the log can continue. It is
+	 * never after the applied entries, because the witness may be needed to commit later
+	 * ones.
+	 */
+	NewBase appliedBase(Header header) {
+		long opNumber = this.applier.appliedNumber();
+		return new NewBase(header, history(opNumber), this.state.log().timestampNanos(opNumber),
+				this.applier.appliedMembership());
 	}
 
 	private ProtocolSection appliedSection() {

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a backup that a new group inherits, and from which each founder builds the
@@ -39,7 +40,8 @@ public final class RestorableState {
 
 	private final CheckpointId id;
 
-	private final Snapshot maps;
+	/** The maps, or {@code null} at a witness that keeps only the log. */
+	private final @Nullable Snapshot maps;
 
 	private final long timestampNanos;
 
@@ -56,8 +58,24 @@ public final class RestorableState {
 		this.id = Checkpoints.idOf(backup.checkpoint());
 		this.maps = backup.checkpoint().snapshot().forRestore();
 		this.timestampNanos = section.timestampNanos();
+		this.versions = inherited(section.membership().versions());
+	}
+
+	/**
+	 * Take what a witness that keeps only the log needs from the header of a backup. The
+	 * full members verify the state, and propose the position and the time.
+	 */
+	public RestorableState(BackupHeader header) {
+		this.header = header;
+		this.id = new CheckpointId(header.viewstamp(), header.digest());
+		this.maps = null;
+		this.timestampNanos = header.timestampNanos();
+		this.versions = inherited(header.versions());
+	}
+
+	private static Versions inherited(Versions ofBackup) {
 		// An older protocol may have lower fencing tokens than the old group issued later
-		this.versions = section.membership().versions().union(new Versions(Versions.RESTORE_PROTOCOL, 0));
+		return ofBackup.union(new Versions(Versions.RESTORE_PROTOCOL, 0));
 	}
 
 	public BackupHeader header() {
@@ -81,14 +99,19 @@ public final class RestorableState {
 	}
 
 	/**
-	 * Build the founding checkpoint, which is identical on all founders. The cost per map
-	 * is constant, because the pages of a backup already have their digests.
+	 * Build the founding checkpoint, which is identical on all founders with state. The
+	 * cost per map is constant, because the pages of a backup already have their digests.
 	 * @param founders the first configuration of the new group
 	 */
 	public Checkpoint checkpoint(Founding founding, Configuration founders) {
 		Viewstamp viewstamp = new Viewstamp(0, 0, founding.opNumber());
-		ProtocolSection section = new ProtocolSection(founding.timestampNanos(), 0, new History(viewstamp, List.of()),
-				Membership.first(founders).withVersions(this.versions), new ClientTableSnapshot(List.of()));
+		History history = new History(viewstamp, List.of());
+		Membership membership = Membership.first(founders).withVersions(this.versions);
+		if (this.maps == null) {
+			return new WitnessBase(history, founding.timestampNanos(), membership, founding.opNumber()).toCheckpoint();
+		}
+		ProtocolSection section = new ProtocolSection(founding.timestampNanos(), 0, history, membership,
+				new ClientTableSnapshot(List.of()));
 		return Checkpoint.take(viewstamp, this.maps.with(ProtocolSection.NAME, section.encode()));
 	}
 

@@ -7,6 +7,7 @@ import java.util.List;
 import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.GetState;
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.NewBase;
 import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.message.NewState;
@@ -16,7 +17,6 @@ import dev.viewstamped.internal.protocol.model.PageRange;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.log.Log;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,12 +45,17 @@ public final class StateServer {
 	 * Handle another member's request for log entries. If they have been truncated, the
 	 * member is directed to the checkpoint that covers them. So is a member with an empty
 	 * log, which then need not replay the whole log, and cannot diverge again by
-	 * replaying it after a repair.
+	 * replaying it after a repair. A witness that keeps only the log has no checkpoint to
+	 * offer, so the member asks elsewhere.
 	 */
 	public void on(GetState message) {
 		Log log = this.state.log();
 		long from = message.fromOpNumber();
-		if (from < log.firstOpNumber() || (from == 1 && this.checkpoints.latest() != null)) {
+		boolean keepsState = message.skipBytes() == GetState.NEVER_SKIP;
+		if (!keepsState && offersBase(message)) {
+			return;
+		}
+		if (from < log.firstOpNumber() || (keepsState && from == 1 && this.checkpoints.latest() != null)) {
 			offerLatest(message.header().from());
 			return;
 		}
@@ -61,6 +66,27 @@ public final class StateServer {
 		long parent = Math.min(from - 1, log.opNumber());
 		this.state.send(message.header().from(),
 				new NewState(headerOfLog(), log.viewstamp(parent), entries, this.state.commitNumber()));
+	}
+
+	/**
+	 * Let a witness skip the entries that it lacks if they are gone, or too many for it.
+	 * That loses no copy: an entry that was committed without the witness is at a
+	 * replication quorum of full members, and so are all entries before it.
+	 * @return whether the witness was sent a base
+	 */
+	private boolean offersBase(GetState request) {
+		Log log = this.state.log();
+		long from = request.fromOpNumber();
+		if (!this.state.kind().keepsState()
+				|| (from >= log.firstOpNumber() && log.bytesAfter(from - 1) <= request.skipBytes())) {
+			return false;
+		}
+		NewBase base = this.checkpoints.appliedBase(headerOfLog());
+		if (base.history().opNumber() < from) {
+			return false;
+		}
+		this.state.send(request.header().from(), base);
+		return true;
 	}
 
 	/**

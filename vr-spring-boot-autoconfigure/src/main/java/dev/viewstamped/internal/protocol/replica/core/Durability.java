@@ -5,13 +5,11 @@ import java.util.List;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,13 +72,14 @@ public final class Durability {
 	 * The highest protocol version that the log has reached. It does not decrease when
 	 * entries are discarded.
 	 */
-	private int protocol = Versions.OLDEST_PROTOCOL;
+	private int protocol;
 
 	Durability(ReplicaState state, Network network, Storage storage) {
 		this.state = state;
 		this.network = network;
 		this.storage = storage;
 		this.durable = storage.isDurable();
+		this.protocol = state.kind().oldestProtocol();
 		this.pending = new PendingFlushes(state, network);
 	}
 
@@ -181,7 +180,7 @@ public final class Durability {
 	 */
 	public void resumed(PersistentState persistentState) {
 		this.written = persistentState;
-		this.protocol = persistentState.protocol();
+		this.protocol = Math.max(this.protocol, persistentState.protocol());
 		this.durableOpNumber = this.state.log().opNumber();
 		this.writtenCommitNumber = this.state.commitNumber();
 	}

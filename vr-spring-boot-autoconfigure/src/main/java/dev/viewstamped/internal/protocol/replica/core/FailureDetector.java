@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
@@ -133,12 +134,14 @@ public final class FailureDetector {
 		peer.stopping = ping.stopping();
 		peer.normalView = ping.normal() ? ping.header().view() : -1;
 		peer.stateQuotaBytes = ping.stateQuotaBytes();
+		this.state.witnesses().record(ping.header().from(), ping.holdings());
 		if (!peer.build.equals(ping.build())) {
 			peer.build = ping.build();
 			String own = this.state.options().upgrades().build().release();
 			this.mixedReleases = this.state.peers()
 				.stream()
-				.anyMatch((other) -> other.isMonitored() && !other.build.release().equals(own));
+				.anyMatch((other) -> other.isMonitored() && !other.build.release().equals(own)
+						&& other.build.newest().level() != Versions.EVERY_LEVEL);
 		}
 	}
 
@@ -176,10 +179,11 @@ public final class FailureDetector {
 		if (hasState && (this.lastPingNanos == NEVER
 				|| this.state.nowNanos() - this.lastPingNanos >= this.state.timing().heartbeatIntervalNanos())) {
 			this.lastPingNanos = this.state.nowNanos();
+			long quotaBytes = this.state.kind().keepsState() ? this.state.limits().stateQuotaBytes() : Long.MAX_VALUE;
 			this.state.participants()
 				.broadcastToFollowers(new Ping(this.state.header(), this.state.isNormal(), this.selfStopping,
-						this.state.options().upgrades().build(), this.state.limits().stateQuotaBytes(),
-						this.state.nowNanos()));
+						this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
+						this.state.witnesses().own()));
 		}
 	}
 
@@ -257,12 +261,18 @@ public final class FailureDetector {
 		Peer peer = peer(memberId);
 		long lastMessageNanos = Math.max(peer.lastContactNanos, peer.blankNanos);
 		Status status = statusOf(memberId);
-		Role role = (this.state.configuration().primary(Math.max(0, peer.normalView)) == memberId) ? Role.PRIMARY
-				: Role.BACKUP;
+
 		return new PeerReport(memberId, lag, peer.roundTripNanos,
 				(lastMessageNanos != NEVER) ? this.state.nowNanos() - lastMessageNanos : -1, peer.stopping,
 				this.state.clocks().aheadNanos(memberId), peer.build, status,
-				(status == Status.NORMAL) ? role : Role.NONE);
+				(status == Status.NORMAL) ? roleOf(memberId) : Role.NONE);
+	}
+
+	private Role roleOf(int memberId) {
+		if (this.state.witnesses().kindOf(memberId).isWitness()) {
+			return Role.WITNESS;
+		}
+		return (this.state.configuration().primary(peer(memberId).normalView) == memberId) ? Role.PRIMARY : Role.BACKUP;
 	}
 
 	private @Nullable Status statusOf(int memberId) {

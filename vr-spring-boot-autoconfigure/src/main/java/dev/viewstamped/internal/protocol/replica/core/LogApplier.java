@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies committed log entries to the state machine in order on every replica (§4.1
  * steps 5 and 7), updates the client table and replies to clients. The reply comes from
- * the primary, or from the backup that it was delegated to.
+ * the primary, or from the backup that it was delegated to. A witness that keeps only the
+ * log applies just the operations that concern the group itself.
  */
 public final class LogApplier {
 
@@ -188,9 +189,20 @@ public final class LogApplier {
 
 	private void applyCommitted(Entry entry) {
 		switch (entry.operation()) {
-			case REGISTER -> register(entry);
-			case COMMAND, ACKNOWLEDGE -> request(entry);
+			case REGISTER, COMMAND, ACKNOWLEDGE -> applyRequest(entry);
 			case ADMIT, RECONFIGURE, CHECK_EPOCH, UPGRADE -> change(entry);
+		}
+	}
+
+	private void applyRequest(Entry entry) {
+		if (!this.state.kind().keepsState()) {
+			return;
+		}
+		if (entry.operation() == Operation.REGISTER) {
+			register(entry);
+		}
+		else {
+			request(entry);
 		}
 	}
 

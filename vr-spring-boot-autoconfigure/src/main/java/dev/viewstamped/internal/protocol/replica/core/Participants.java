@@ -126,10 +126,10 @@ public final class Participants {
 	 * This is cheap enough to call for every message.
 	 */
 	public void updatePeersIfChanged() {
-		int agreed = membership().versions().protocol();
-		if (agreed != this.protocol) {
-			this.protocol = agreed;
-			this.state.network().require(agreed);
+		int required = Math.max(membership().versions().protocol(), this.state.kind().oldestProtocol());
+		if (required != this.protocol) {
+			this.protocol = required;
+			this.state.network().require(required);
 		}
 		if (this.othersOf != membership()) {
 			updatePeers();

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
 import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Holdings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What this replica knows about one other member or standby. Times are readings of this
@@ -59,6 +61,12 @@ public final class Peer {
 	 * The state quota in the peer's last ping. It still counts while the peer is down.
 	 */
 	long stateQuotaBytes = Long.MAX_VALUE;
+
+	/**
+	 * The kind and the holdings that the peer last reported, or {@code null} if it has
+	 * reported none. They still count while the peer is down.
+	 */
+	@Nullable Holdings holdings;
 
 	/** The latest round-trip time, or -1 if none was measured. */
 	long roundTripNanos = -1;

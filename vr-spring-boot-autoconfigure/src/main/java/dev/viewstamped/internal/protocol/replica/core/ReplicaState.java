@@ -11,11 +11,11 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.log.Log;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Network;
-
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
@@ -45,6 +45,8 @@ public final class ReplicaState {
 	private final BootstrapConsent bootstrapConsent;
 
 	private final ClockBounds clocks;
+
+	private final Witnesses witnesses = new Witnesses(this);
 
 	private final int self;
 
@@ -169,6 +171,17 @@ public final class ReplicaState {
 		return this.clocks;
 	}
 
+	public Witnesses witnesses() {
+		return this.witnesses;
+	}
+
+	/**
+	 * Return whether this replica is a full member or a witness (§6.1).
+	 */
+	public MemberKind kind() {
+		return this.options.kind();
+	}
+
 	public int self() {
 		return this.self;
 	}
@@ -261,8 +274,12 @@ public final class ReplicaState {
 		return this.status == Status.NORMAL;
 	}
 
+	/**
+	 * Return whether this replica serves as the primary. A witness never does, not even
+	 * in the moment before it leaves view 0 of an epoch.
+	 */
 	public boolean isPrimary() {
-		return this.status == Status.NORMAL && primary() == this.self;
+		return this.status == Status.NORMAL && primary() == this.self && !kind().isWitness();
 	}
 
 	public boolean isBackup() {

@@ -118,9 +118,20 @@ final class EpochAnnouncements {
 		if (old != null) {
 			for (Member member : old.members()) {
 				if (!this.state.isMember(member.memberId())) {
-					this.state.send(member.memberId(), new EpochStarted(this.state.header(), checked));
+					confirmTo(member.memberId(), checked);
 				}
 			}
+		}
+	}
+
+	/**
+	 * Confirm that this member has started the epoch. A witness that keeps only the log
+	 * does not confirm it to a replaced replica, which could then retire with entries
+	 * that the witness has dropped and a new full member still lacks.
+	 */
+	void confirmTo(int memberId, boolean checked) {
+		if (this.state.kind().keepsState() || this.state.isMember(memberId)) {
+			this.state.send(memberId, new EpochStarted(this.state.header(), checked));
 		}
 	}
 

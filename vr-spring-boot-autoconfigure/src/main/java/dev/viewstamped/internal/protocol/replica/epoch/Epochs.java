@@ -147,7 +147,7 @@ public final class Epochs {
 		}
 		if (membership.epoch() == this.state.epoch()) {
 			if (isParticipating()) {
-				this.state.send(from, new EpochStarted(this.state.header(), this.state.participants().isChecked()));
+				this.announcements.confirmTo(from, this.state.participants().isChecked());
 			}
 		}
 		else if (this.state.status() == Status.RECOVERING) {
@@ -279,7 +279,7 @@ public final class Epochs {
 		}
 		this.announcements.announceTo(memberId);
 		if (isParticipating() && this.state.epoch() > 0) {
-			this.state.send(memberId, new EpochStarted(this.state.header(), this.state.participants().isChecked()));
+			this.announcements.confirmTo(memberId, this.state.participants().isChecked());
 		}
 	}
 

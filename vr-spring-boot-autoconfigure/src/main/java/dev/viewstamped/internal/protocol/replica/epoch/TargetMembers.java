@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
@@ -13,9 +14,11 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.Witnesses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,7 +129,38 @@ public final class TargetMembers {
 				unknown.add(address);
 			}
 		}
-		return unknown.isEmpty() ? null : whyUnknown(unknown, membership);
+		return unknown.isEmpty() ? whyWitnessesAreInvalid(membership) : whyUnknown(unknown, membership);
+	}
+
+	/**
+	 * Check that the group has at most one witness (§6.1). With two, an entry could be
+	 * committed by one full member and a witness, and be skipped by the other witness.
+	 */
+	private @Nullable String whyWitnessesAreInvalid(Membership membership) {
+		Witnesses known = this.state.witnesses();
+		List<String> witnesses = select((id) -> known.kindOf(id).isWitness());
+		if (witnesses.size() > 1) {
+			return "A group can have only one witness, but the request lists " + witnesses.size() + ": "
+					+ list(witnesses) + ". List only one of them, or restart the others as full members.";
+		}
+		if (witnesses.isEmpty() || membership.configuration().contains(idOf(witnesses.get(0)))) {
+			return null;
+		}
+		if (membership.versions().protocol() < Versions.WITNESS_PROTOCOL) {
+			return "The replica at " + witnesses.get(0) + " is a witness, which requires protocol "
+					+ Versions.WITNESS_PROTOCOL + ", but the group uses " + membership.versions()
+					+ ". Upgrade all members and finalize the upgrade (" + this.state.options().advice().upgrade()
+					+ "), then retry the request.";
+		}
+		List<String> silent = select((id) -> membership.configuration().contains(id) && !known.isKindKnown(id));
+		return silent.isEmpty() ? null
+				: "The replica at " + witnesses.get(0) + " is a witness, and the primary cannot tell whether "
+						+ list(silent) + " is one too, because it has had no contact with it. Start that member, "
+						+ "or leave it out of the request.";
+	}
+
+	private List<String> select(IntPredicate memberIds) {
+		return this.addresses.stream().filter((address) -> memberIds.test(idOf(address))).toList();
 	}
 
 	private String whyUnknown(List<String> unknown, Membership membership) {

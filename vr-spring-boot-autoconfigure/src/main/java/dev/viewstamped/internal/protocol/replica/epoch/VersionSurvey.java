@@ -33,7 +33,7 @@ final class VersionSurvey {
 		this.state = state;
 		this.failureDetector = failureDetector;
 		this.common = state.options().upgrades().build().newest();
-		this.newest = this.common;
+		this.newest = Versions.FIRST;
 		Membership membership = state.participants().membership();
 		for (Member member : membership.configuration().members()) {
 			add(member, false);
@@ -54,7 +54,9 @@ final class VersionSurvey {
 		this.participants.add(new Participant(process, isStandby, self || this.failureDetector.isBuildKnown(id),
 				!self && this.failureDetector.isStopping(id), supported));
 		this.common = this.common.common(supported);
-		this.newest = this.newest.union(supported);
+		// A witness accepts every application level, but leaves no member behind
+		boolean isWitness = supported.level() == Versions.EVERY_LEVEL;
+		this.newest = this.newest.union(isWitness ? new Versions(supported.protocol(), 0) : supported);
 	}
 
 	/**

@@ -50,10 +50,12 @@ public final class WarmUp {
 	}
 
 	/**
-	 * Return whether a standby has nearly caught up.
+	 * Return whether a standby has nearly caught up, and has reported whether it is a
+	 * witness.
 	 */
 	boolean isWarm(Standby standby) {
 		return this.failureDetector.isInContact(standby.memberId())
+				&& this.state.witnesses().isKindKnown(standby.memberId())
 				&& this.normalCase.lag(standby.memberId()) <= toleratedLag();
 	}
 

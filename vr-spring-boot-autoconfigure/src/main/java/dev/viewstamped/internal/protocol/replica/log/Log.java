@@ -59,6 +59,14 @@ public final class Log {
 	}
 
 	/**
+	 * Return the memory that the entries after an op-number use.
+	 * @param opNumber an op-number that does not precede the base
+	 */
+	public long bytesAfter(long opNumber) {
+		return this.chunks.bytes(opNumber + 1, this.opNumber);
+	}
+
+	/**
 	 * Return the viewstamp of the last entry.
 	 */
 	public Viewstamp lastViewstamp() {

@@ -22,9 +22,9 @@ import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles client requests (§4.1 step 2). A backup forwards them to the primary. The
- * primary replies to duplicates from the client table and appends new requests to the
- * log.
+ * Handles client requests (§4.1 step 2). A backup forwards them to the primary, and a
+ * witness refuses them. The primary replies to duplicates from the client table and
+ * appends new requests to the log.
  */
 public final class ClientRequests {
 
@@ -71,7 +71,7 @@ public final class ClientRequests {
 				refuse(origin, request, reason);
 			}
 		}
-		else if (canForward(origin)) {
+		else if (canForward(origin) && !this.state.kind().isWitness()) {
 			forwardRequest(origin, request);
 		}
 		else {

@@ -320,11 +320,21 @@ public final class NormalCase {
 		long opNumberBefore = log.opNumber();
 		for (Entry entry : entries) {
 			boolean possible = entry.epoch() < this.state.epoch() || entry.view() <= this.state.view();
-			if (log.isFollowedBy(entry) && possible) {
+			if (log.isFollowedBy(entry) && possible && hasMemoryForEntries()) {
 				this.state.durability().append(entry);
 			}
 		}
 		return log.opNumber() > opNumberBefore;
+	}
+
+	/**
+	 * Return whether this backup can take more entries. A witness that keeps only the log
+	 * may have far less memory than the primary allows for uncommitted entries, which it
+	 * cannot drop. It fetches the others once those are committed.
+	 */
+	private boolean hasMemoryForEntries() {
+		long maxBytes = this.state.options().checkpoints().maxLogBytes();
+		return this.state.kind().keepsState() || this.state.log().bytes() <= maxBytes + maxBytes / 3;
 	}
 
 	public void tick() {

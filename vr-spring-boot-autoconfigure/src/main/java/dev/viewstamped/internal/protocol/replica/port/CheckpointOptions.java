@@ -14,7 +14,7 @@ package dev.viewstamped.internal.protocol.replica.port;
  * @param retainedBytes the maximum memory for those extra entries
  * @param maxLogBytes the maximum memory for the whole log. From two thirds of this limit,
  * no due checkpoint is skipped. At the limit, commands are refused while a checkpoint is
- * being taken.
+ * being taken. A witness that keeps only the log drops committed entries at this limit.
  * @param maxPageBytes the maximum number of page bytes in one message
  */
 public record CheckpointOptions(int intervalOps, long intervalBytes, long intervalNanos, int retainedEntries,

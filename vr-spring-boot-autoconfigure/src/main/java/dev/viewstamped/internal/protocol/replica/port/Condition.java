@@ -260,6 +260,68 @@ public sealed interface Condition {
 	}
 
 	/**
+	 * The witness has dropped entries that fewer than a replication quorum of full
+	 * members hold.
+	 *
+	 * @param witness the ID of the witness
+	 * @param baseOpNumber the last op-number that it has dropped
+	 * @param stableOpNumber the op-number up to which enough full members hold all
+	 * entries
+	 * @param lagging the full members that are not known to hold the base
+	 */
+	record UnderReplicated(int witness, long baseOpNumber, long stableOpNumber,
+			List<Integer> lagging) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.UNDER_REPLICATED;
+		}
+
+	}
+
+	/**
+	 * No view can start, because no member in contact can supply some committed entries.
+	 *
+	 * @param fromOpNumber the first missing op-number
+	 * @param toOpNumber the last missing op-number
+	 * @param holders the full members that are out of contact, one of which had them
+	 */
+	record MissingEntries(long fromOpNumber, long toOpNumber, List<Integer> holders) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.MISSING_ENTRIES;
+		}
+
+	}
+
+	/**
+	 * More than one member is a witness. The group still serves.
+	 */
+	record SeveralWitnesses(List<Integer> witnesses) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.MEMBER_MISMATCH;
+		}
+
+	}
+
+	/**
+	 * The disk was written by a kind of member that keeps more or less than this one.
+	 *
+	 * @param hasState whether the disk holds the state, and not only a witness's log
+	 */
+	record OtherKind(boolean hasState) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.MEMBER_MISMATCH;
+		}
+
+	}
+
+	/**
 	 * A reconfiguration removed this replica.
 	 *
 	 * @param configuration the new members

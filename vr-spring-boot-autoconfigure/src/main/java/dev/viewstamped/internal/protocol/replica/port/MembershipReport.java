@@ -22,17 +22,19 @@ import org.jspecify.annotations.Nullable;
  * is waiting for
  * @param hasBackup whether this process is configured to restore a backup
  * @param restoredFrom the backup with which this process bootstrapped the group, if any
+ * @param witness the witnesses, and what they keep
  */
 public record MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
 		List<Standby> standbys, Versions versions, UpgradeReport upgrade, boolean hasBackup,
-		@Nullable RestoreReport restoredFrom) {
+		@Nullable RestoreReport restoredFrom, WitnessReport witness) {
 
 	/**
-	 * Create the report of a process that is not configured to restore a backup.
+	 * Create the report of a process that is not configured to restore a backup, and
+	 * knows of no witness.
 	 */
 	public MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
 			List<Standby> standbys, Versions versions, UpgradeReport upgrade) {
-		this(formedGroup, change, oldConfiguration, standbys, versions, upgrade, false, null);
+		this(formedGroup, change, oldConfiguration, standbys, versions, upgrade, false, null, WitnessReport.NONE);
 	}
 
 }

@@ -4,6 +4,7 @@ import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +29,12 @@ import org.jspecify.annotations.Nullable;
  * @param advice the instructions for operators
  * @param backup the backup that a new group starts from, or {@code null} if it starts
  * empty
+ * @param kind whether the replica is a full member or a witness
  */
 public record ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
 		long bootstrapDelayNanos, @Nullable GroupLocation located, ReplicaTiming timing, ReplicaLimits limits,
-		CheckpointOptions checkpoints, UpgradeOptions upgrades, Advice advice, @Nullable BackupSource backup) {
+		CheckpointOptions checkpoints, UpgradeOptions upgrades, Advice advice, @Nullable BackupSource backup,
+		MemberKind kind) {
 
 	/**
 	 * Uncommitted entries get a quarter of the log's memory, which leaves the rest for
@@ -44,6 +47,14 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 		if (!standby && !configuration.contains(memberId)) {
 			throw new IllegalArgumentException("Member " + memberId + " is not in " + configuration.members());
 		}
+		if (kind.isWitness()) {
+			// A process that has yet to join a group lists only itself
+			if (configuration.epoch() == 0 && configuration.size() > 1 && configuration.primary(0) == memberId) {
+				throw new IllegalArgumentException(
+						"Member " + memberId + " bootstraps the group as its first member, so it cannot be a witness");
+			}
+			upgrades = new UpgradeOptions(upgrades.build().ofWitness(), upgrades.soakNanos());
+		}
 	}
 
 	/**
@@ -53,7 +64,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
 			ReplicaTiming timing, ReplicaLimits limits, CheckpointOptions checkpoints) {
 		this(memberId, processId, configuration, mayBootstrap, 0, null, timing, limits, checkpoints,
-				UpgradeOptions.OLDEST, Advice.GENERIC, null);
+				UpgradeOptions.OLDEST, Advice.GENERIC, null, MemberKind.FULL);
 	}
 
 	/**
@@ -67,7 +78,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions inGroup(GroupLocation location, int id, UUID newProcessId) {
 		return new ReplicaOptions(id, newProcessId, location.membership().configuration(), false,
 				this.bootstrapDelayNanos, location, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, this.backup);
+				this.advice, this.backup, this.kind);
 	}
 
 	/**
@@ -78,7 +89,8 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	 */
 	public ReplicaOptions forNextIncarnation(UUID newProcessId) {
 		return new ReplicaOptions(this.memberId, newProcessId, this.configuration, false, this.bootstrapDelayNanos,
-				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup);
+				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup,
+				this.kind);
 	}
 
 	/**
@@ -88,7 +100,8 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	 */
 	public ReplicaOptions withBootstrapDelay(long delayNanos) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap, delayNanos,
-				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup);
+				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup,
+				this.kind);
 	}
 
 	/**
@@ -99,7 +112,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withUpgrades(UpgradeOptions newUpgrades) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, newUpgrades,
-				this.advice, this.backup);
+				this.advice, this.backup, this.kind);
 	}
 
 	/**
@@ -110,7 +123,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withAdvice(Advice newAdvice) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				newAdvice, this.backup);
+				newAdvice, this.backup, this.kind);
 	}
 
 	/**
@@ -121,7 +134,18 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withBackup(@Nullable BackupSource source) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, source);
+				this.advice, source, this.kind);
+	}
+
+	/**
+	 * Return a copy of these settings for a different kind of member.
+	 * @param newKind the kind
+	 * @return the new settings
+	 */
+	public ReplicaOptions withKind(MemberKind newKind) {
+		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
+				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
+				this.advice, this.backup, newKind);
 	}
 
 	/**

@@ -16,6 +16,11 @@ public enum Role {
 	BACKUP,
 
 	/**
+	 * Follows the primary, and never becomes the primary (§6.1).
+	 */
+	WITNESS,
+
+	/**
 	 * The replica is neither the primary nor a backup, because its status is not normal.
 	 */
 	NONE

@@ -8,12 +8,14 @@ import dev.viewstamped.internal.protocol.message.QueryRefused;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 
@@ -52,7 +54,14 @@ public final class ClientReads {
 	}
 
 	public void on(long origin, QueryRequest request) {
-		this.reads.on(new ClientRead(origin, request));
+		// A witness with the state reads only for its own backups
+		MemberKind kind = this.state.kind();
+		if (kind.isWitness() && !(kind.keepsState() && origin == Network.LOCAL_ORIGIN)) {
+			refuse(origin, request, Reason.NO_PRIMARY);
+		}
+		else {
+			this.reads.on(new ClientRead(origin, request));
+		}
 	}
 
 	/**

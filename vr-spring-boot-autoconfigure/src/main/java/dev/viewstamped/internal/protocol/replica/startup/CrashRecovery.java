@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica.startup;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.message.Header;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * members, and picks the next incarnation number. The second round announces that number
  * and requests the state. Its responses count only if none comes from an incarnation that
  * another response shows to be superseded.
+ * <p>
+ * A witness that keeps only the log may skip entries that it acknowledged before its
+ * restart. It therefore also waits until the full members hold all of those.
  */
 public final class CrashRecovery {
 
@@ -44,6 +48,12 @@ public final class CrashRecovery {
 	private boolean announced;
 
 	private boolean lacksPrimary;
+
+	/**
+	 * The primary's first response to this incarnation in the latest view. Its log has
+	 * every entry that an earlier incarnation can have helped to commit.
+	 */
+	private @Nullable RecoveryResponse firstOfPrimary;
 
 	private long sentNanos;
 
@@ -88,6 +98,7 @@ public final class CrashRecovery {
 		this.responses.clear();
 		this.announced = false;
 		this.lacksPrimary = false;
+		this.firstOfPrimary = null;
 		this.nonce = this.state.randomId();
 		this.stateTransfer.forget();
 		if (this.state.hasGroup()) {
@@ -128,7 +139,8 @@ public final class CrashRecovery {
 		this.state.check(this.state.isNormal(), "only a normal replica answers RECOVERY");
 		this.state.send(request.header().from(),
 				new RecoveryResponse(this.state.header(), request.nonce(), this.state.crashVector(),
-						this.state.isPrimary() ? this.state.log().history() : null, this.state.commitNumber()));
+						this.state.isPrimary() ? this.state.log().history() : null, this.state.commitNumber(),
+						this.state.kind()));
 	}
 
 	public void on(IncarnationResponse message) {
@@ -175,6 +187,7 @@ public final class CrashRecovery {
 	public void takeIncarnationAfter(CrashVector known) {
 		UUID group = this.state.groupId();
 		this.transitions.join(group, known.get(this.state.self()) + 1, this.state.crashVector().merge(known));
+		this.firstOfPrimary = null;
 		startAttempt();
 	}
 
@@ -203,6 +216,11 @@ public final class CrashRecovery {
 	public void on(RecoveryResponse message) {
 		if (this.announced && message.nonce().equals(this.nonce)) {
 			this.responses.put(message.header().from(), message);
+			this.state.witnesses().recordKind(message.header().from(), message.senderKind());
+			RecoveryResponse first = this.firstOfPrimary;
+			if (message.history() != null && (first == null || first.header().view() < message.header().view())) {
+				this.firstOfPrimary = message;
+			}
 			evaluateResponses();
 		}
 		else {
@@ -227,13 +245,28 @@ public final class CrashRecovery {
 		if (best == null) {
 			this.stateTransfer.cancel();
 		}
-		else if (!this.stateTransfer.isActive()) {
+		else if (!this.stateTransfer.isActive() && (this.state.kind().keepsState() || isHeldByFullMembers(best))) {
 			History history = best.history();
 			if (history != null) {
 				this.stateTransfer.startFetch(new LogTarget(best.header().view(), history, best.commitNumber(),
 						best.header().from(), () -> best() != null, null));
 			}
 		}
+	}
+
+	/**
+	 * Return whether a replication quorum of full members has committed the log of the
+	 * primary's first response. A later response would never do, because its log keeps
+	 * growing under load.
+	 */
+	private boolean isHeldByFullMembers(RecoveryResponse ofPrimary) {
+		RecoveryResponse first = Objects.requireNonNull(this.firstOfPrimary);
+		long opNumber = Objects.requireNonNull(first.history()).opNumber();
+		long holders = this.responses.values()
+			.stream()
+			.filter((response) -> !response.senderKind().isWitness() && response.commitNumber() >= opNumber)
+			.count();
+		return first.header().view() == ofPrimary.header().view() && holders >= this.state.quorums().replication();
 	}
 
 	/**

@@ -75,8 +75,9 @@ public final class Restore {
 		RestorableState current = this.verified;
 		BackupHeader known = (current != null) ? current.header() : null;
 		if (known == null) {
-			this.background.run(() -> read(source), (read) -> onRead(read, null, startNanos),
-					(failure) -> onRead(null, describe(failure), startNanos));
+			boolean keepsState = this.state.kind().keepsState();
+			this.background.run(() -> keepsState ? read(source) : new RestorableState(readHeader(source)),
+					(read) -> onRead(read, null, startNanos), (failure) -> onRead(null, describe(failure), startNanos));
 		}
 		else {
 			this.background.run(() -> readHeader(source).equals(known),

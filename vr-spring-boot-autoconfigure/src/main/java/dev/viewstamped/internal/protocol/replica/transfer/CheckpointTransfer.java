@@ -1,25 +1,30 @@
 package dev.viewstamped.internal.protocol.replica.transfer;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.GetState;
+import dev.viewstamped.internal.protocol.message.NewBase;
 import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
+import dev.viewstamped.internal.protocol.replica.checkpoint.WitnessBase;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.TransferReport;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
-
 import org.jspecify.annotations.Nullable;
 
 /**
  * The part of state transfer that fetches and installs a checkpoint when the missing
  * entries are no longer in any log (§5.2). If the source discards the checkpoint, the
  * transfer switches to a later one. It switches to an earlier one only if no member has
- * the checkpoint any more. Pages that were already received are reused.
+ * the checkpoint any more. Pages that were already received are reused. A witness that
+ * keeps only the log receives a base instead, which arrives in one message.
  */
 public final class CheckpointTransfer {
 
@@ -56,7 +61,7 @@ public final class CheckpointTransfer {
 		this.state = state;
 		this.checkpoints = checkpoints;
 		this.sources = sources;
-		this.pages = new PageTransfer(state, sources, background, this::localCheckpoints, this::completed);
+		this.pages = new PageTransfer(state, sources, background, this::localCheckpoints, this::onPagesFetched);
 		this.transfer = transfer;
 		this.askedPrimaryNanos = state.nowNanos() - state.timing().viewChangeTimeoutNanos();
 	}
@@ -155,11 +160,44 @@ public final class CheckpointTransfer {
 	 * another member, because acting on it would abort that fetch.
 	 */
 	public void on(NewCheckpoint message) {
+		if (this.state.kind().keepsState()) {
+			onOffer(message, message.checkpoint(),
+					(offer) -> fetch(offer, message.header().from(), this.transfer.target()));
+		}
+		else {
+			this.state.network().ignored(message, "this witness keeps only the log");
+		}
+	}
+
+	/**
+	 * Handle a member's response that this witness can skip the requested entries.
+	 */
+	public void on(NewBase message) {
+		if (this.state.kind().keepsState()) {
+			this.state.network().ignored(message, "this replica needs the state");
+			return;
+		}
+		// An entry that this epoch committed without its witness is stable. If the
+		// witness
+		// was not a member, an earlier witness may have taken its place in the quorum.
+		Viewstamp last = message.history().viewstamp(message.history().opNumber());
+		boolean stable = this.state.isMember() && last.epoch() == this.state.epoch();
+		Checkpoint base = new WitnessBase(message.history(), message.timestampNanos(), message.membership(),
+				stable ? last.opNumber() : this.state.witnesses().stableOpNumber())
+			.toCheckpoint();
+		onOffer(message, Checkpoints.idOf(base), (offer) -> completed(base, offer, message.header().from()));
+	}
+
+	/**
+	 * Decide whether to accept a checkpoint or a base.
+	 * @param accept obtains the checkpoint, if it brings this replica closer to its goal
+	 */
+	private void onOffer(PeerMessage message, CheckpointId id, Consumer<CheckpointOffer> accept) {
 		int from = message.header().from();
 		LogTarget target = this.transfer.target();
 		Membership later = (target != null) ? target.membership() : null;
 		long epoch = (later != null) ? later.epoch() : this.state.epoch();
-		CheckpointOffer offer = new CheckpointOffer(message.checkpoint(),
+		CheckpointOffer offer = new CheckpointOffer(id,
 				(message.header().epoch() == epoch) ? message.header().view() : CheckpointOffer.OTHER_EPOCH);
 		CheckpointOffer fetching = this.pages.isActive() ? this.wanted : null;
 		if ((target == null && !this.state.isBackup()) || (fetching != null && from != this.pages.source())
@@ -171,7 +209,7 @@ public final class CheckpointTransfer {
 		boolean further = offer.opNumber() > this.transfer.reachedOpNumber()
 				&& (fetching == null || offer.opNumber() > fetching.opNumber());
 		if (fits && further) {
-			fetch(offer, from, target);
+			accept.accept(offer);
 			return;
 		}
 		if (!fits && target != null && startsLater(offer, target)) {
@@ -222,21 +260,26 @@ public final class CheckpointTransfer {
 		this.pages.fetch(offer.id(), this.sources.preferBackup(from, view));
 	}
 
+	private void onPagesFetched(Checkpoint checkpoint) {
+		if (this.wanted != null) {
+			completed(checkpoint, this.wanted, this.pages.source());
+		}
+	}
+
 	/**
 	 * Handle a completely fetched checkpoint. A backup installs it immediately if it
 	 * belongs to the log of the backup's own view. For a target, it is staged until the
 	 * entries after it have arrived too.
 	 */
-	private void completed(Checkpoint checkpoint) {
-		CheckpointOffer offer = this.wanted;
+	private void completed(Checkpoint checkpoint, CheckpointOffer offer, int source) {
 		LogTarget target = this.transfer.target();
-		if (offer == null || checkpoint.opNumber() <= this.transfer.reachedOpNumber()) {
+		if (checkpoint.opNumber() <= this.transfer.reachedOpNumber()) {
 			return;
 		}
 		if (target != null && offer.matches(target)) {
 			this.staged = checkpoint;
 			this.stagedView = offer.view();
-			this.transfer.continueAfterCheckpoint(this.pages.source());
+			this.transfer.continueAfterCheckpoint(source);
 		}
 		else if (target != null) {
 			this.transfer.proceed();

@@ -269,7 +269,7 @@ final class PageTransfer {
 	}
 
 	private void nextSource() {
-		this.source = this.sources.after(this.source);
+		this.source = this.sources.withStateAfter(this.source);
 		this.unanswered = 0;
 		this.requestInFlight = false;
 	}

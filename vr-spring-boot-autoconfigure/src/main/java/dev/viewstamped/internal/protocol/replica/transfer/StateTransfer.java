@@ -343,7 +343,9 @@ public final class StateTransfer {
 
 	private void request(int from, long fromOpNumber) {
 		this.lastRequestNanos = this.state.nowNanos();
-		this.state.send(from, new GetState(this.state.header(), fromOpNumber));
+		long skipBytes = this.state.kind().keepsState() ? GetState.NEVER_SKIP
+				: this.state.options().checkpoints().maxLogBytes() / 2;
+		this.state.send(from, new GetState(this.state.header(), fromOpNumber, skipBytes));
 	}
 
 	private boolean due(long sinceNanos, long intervalNanos) {

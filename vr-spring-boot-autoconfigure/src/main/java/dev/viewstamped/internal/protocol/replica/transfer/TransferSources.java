@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.transfer;
 
 import java.util.List;
+import java.util.function.IntPredicate;
 
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
@@ -31,7 +32,7 @@ public final class TransferSources {
 		if (knownSource != primary && knownSource != this.state.self()) {
 			return knownSource;
 		}
-		int candidate = after(knownSource);
+		int candidate = withStateAfter(knownSource);
 		boolean isUsableBackup = candidate != primary && this.failureDetector.isInContact(candidate);
 		return (isUsableBackup || knownSource == this.state.self()) ? candidate : knownSource;
 	}
@@ -45,6 +46,19 @@ public final class TransferSources {
 	 * that are in contact.
 	 */
 	int after(int source) {
+		return after(source, (memberId) -> true);
+	}
+
+	/**
+	 * Return the next member to ask for pages, which is never a witness that keeps only
+	 * the log.
+	 */
+	int withStateAfter(int source) {
+		int next = after(source, (memberId) -> this.state.witnesses().kindOf(memberId).keepsState());
+		return (next >= 0) ? next : source;
+	}
+
+	private int after(int source, IntPredicate suitable) {
 		List<Member> members = this.state.participants().sources();
 		int index = 0;
 		while (index < members.size() && members.get(index).memberId() != source) {
@@ -53,7 +67,7 @@ public final class TransferSources {
 		int first = -1;
 		for (int i = 1; i <= members.size(); i++) {
 			int candidate = members.get((index + i) % members.size()).memberId();
-			if (candidate != this.state.self()) {
+			if (candidate != this.state.self() && suitable.test(candidate)) {
 				first = (first < 0) ? candidate : first;
 				if (this.failureDetector.isInContact(candidate)) {
 					return candidate;

@@ -78,6 +78,17 @@ public final class DoViewChanges {
 	}
 
 	/**
+	 * Return whether a full member has reported the same log as the given message.
+	 */
+	boolean hasFullMemberWith(DoViewChange log) {
+		return this.byMember.values()
+			.stream()
+			.anyMatch((message) -> !this.state.witnesses().kindOf(message.header().from()).isWitness()
+					&& message.lastNormalView() == log.lastNormalView()
+					&& message.history().opNumber() == log.history().opNumber());
+	}
+
+	/**
 	 * Return the highest commit-number known to any sender or to this replica.
 	 */
 	long commitNumber() {

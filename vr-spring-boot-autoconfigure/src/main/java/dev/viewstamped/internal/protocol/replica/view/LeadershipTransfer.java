@@ -88,7 +88,7 @@ public final class LeadershipTransfer {
 		}
 		if (candidate() == NONE) {
 			return "No backup is in contact with the primary, member " + this.state.self()
-					+ ", so none can take over. Check that another member is running and reachable.";
+					+ ", so none can take over. Check that another full member is running and reachable.";
 		}
 		QuorumReport quorum = this.failureDetector.quorum();
 		if (!quorum.canChangeView()) {
@@ -145,16 +145,17 @@ public final class LeadershipTransfer {
 	}
 
 	/**
-	 * Return the best successor among the backups that are in contact and not stopping,
-	 * or {@link #NONE} if there is none. Backups that keep up rank first, then those with
-	 * the newest release, then those that have acknowledged the most entries.
+	 * Return the best successor among the full members that are in contact and not
+	 * stopping, or {@link #NONE} if there is none. Backups that keep up rank first, then
+	 * those with the newest release, then those that have acknowledged the most entries.
 	 */
 	int candidate() {
 		int best = NONE;
 		for (Member member : this.state.configuration().members()) {
 			int other = member.memberId();
 			if (other != this.state.self() && this.failureDetector.isInContact(other)
-					&& !this.failureDetector.isStopping(other) && (best == NONE || isBetter(other, best))) {
+					&& !this.failureDetector.isStopping(other) && !this.state.witnesses().kindOf(other).isWitness()
+					&& (best == NONE || isBetter(other, best))) {
 				best = other;
 			}
 		}

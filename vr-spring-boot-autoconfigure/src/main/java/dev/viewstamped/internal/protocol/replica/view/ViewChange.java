@@ -125,6 +125,20 @@ public final class ViewChange {
 	}
 
 	/**
+	 * Enter the next view if this replica is a witness and the primary of its view
+	 * (§6.1). No other replica can serve that view, so no vote is needed to end it.
+	 * @return whether the replica has left the view
+	 */
+	public boolean passOwnView() {
+		boolean passes = this.state.kind().isWitness() && this.state.status().hasLog()
+				&& this.state.primary() == this.state.self();
+		if (passes) {
+			leaveOwnView();
+		}
+		return passes;
+	}
+
+	/**
 	 * Handle the discovery of a later incarnation of a member.
 	 */
 	public void onNewIncarnation(int memberId) {
@@ -346,7 +360,7 @@ public final class ViewChange {
 
 	private void participate() {
 		this.state.check(this.state.status() == Status.VIEW_CHANGE, "DOVIEWCHANGE is sent only during a view change");
-		if (this.state.isStandby()) {
+		if (this.state.isStandby() || passOwnView()) {
 			return;
 		}
 		this.doViewChangeDeferred = this.grant.isBinding();
@@ -430,9 +444,11 @@ public final class ViewChange {
 		}
 		DoViewChange best = this.doViewChanges.best();
 		if (best != null) {
+			// If only a witness has the log, no later primary is known to be better off
+			Runnable onFarBehind = this.doViewChanges.hasFullMemberWith(best) ? this::abandonView : null;
 			this.stateTransfer
 				.startFetch(new LogTarget(this.state.view(), best.history(), this.doViewChanges.commitNumber(),
-						best.header().from(), this.doViewChanges::hasLiveQuorum, this::abandonView));
+						best.header().from(), this.doViewChanges::hasLiveQuorum, onFarBehind));
 		}
 	}
 

@@ -1,0 +1,18 @@
+package dev.viewstamped.internal.protocol.model;
+
+/**
+ * What a replica reports about the committed entries that it can supply.
+ *
+ * @param kind the kind of the replica
+ * @param heldOpNumber for a replica with state, its commit-number, but in durable mode no
+ * more than is on its disk. For a witness that keeps only the log, the op-number up to
+ * which it knows a replication quorum of full members to hold all entries
+ * @param baseOpNumber the last op-number that a witness that keeps only the log has
+ * dropped, or 0 for a replica with state
+ */
+public record Holdings(MemberKind kind, long heldOpNumber, long baseOpNumber) {
+
+	/** The holdings of a replica that has reported none. */
+	public static final Holdings UNKNOWN = new Holdings(MemberKind.FULL, 0, 0);
+
+}

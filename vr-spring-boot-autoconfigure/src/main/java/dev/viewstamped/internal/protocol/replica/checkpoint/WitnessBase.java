@@ -1,0 +1,54 @@
+package dev.viewstamped.internal.protocol.replica.checkpoint;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+
+import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+
+/**
+ * What a witness that keeps only the log has in place of a checkpoint: the position, time
+ * and membership after the last entry that it has dropped. It is stored as a checkpoint
+ * without maps and with a mark, so that no member mistakes it for an empty state.
+ *
+ * @param history the viewstamps up to that entry
+ * @param timestampNanos the replicated time of that entry
+ * @param membership the membership after that entry
+ * @param stableOpNumber the stable op-number when the base was made, by which a restarted
+ * witness knows whether its log had overflowed
+ */
+public record WitnessBase(History history, long timestampNanos, Membership membership, long stableOpNumber) {
+
+	/** The name of the section that marks a checkpoint as a base. */
+	private static final String MARK = "witness";
+
+	public Checkpoint toCheckpoint() {
+		ProtocolSection section = new ProtocolSection(this.timestampNanos, 0, this.history, this.membership,
+				new ClientTableSnapshot(List.of()));
+		byte[] mark = ByteBuffer.allocate(Long.BYTES).putLong(this.stableOpNumber).array();
+		return Checkpoint.take(section.base().viewstamp(),
+				Snapshot.EMPTY.with(ProtocolSection.NAME, section.encode()).with(MARK, mark));
+	}
+
+	/**
+	 * Return whether a checkpoint is a base, and therefore has no state.
+	 */
+	public static boolean isBase(Checkpoint checkpoint) {
+		return checkpoint.snapshot().section(MARK) != null;
+	}
+
+	/**
+	 * Read a checkpoint that {@linkplain #isBase is a base}.
+	 */
+	static WitnessBase of(Checkpoint checkpoint) {
+		ProtocolSection section = Checkpoints.section(checkpoint);
+		byte[] mark = Objects.requireNonNull(checkpoint.snapshot().section(MARK));
+		return new WitnessBase(section.history(), section.timestampNanos(), section.membership(),
+				ByteBuffer.wrap(mark).getLong());
+	}
+
+}

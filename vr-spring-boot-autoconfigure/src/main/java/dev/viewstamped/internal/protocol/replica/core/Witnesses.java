@@ -1,0 +1,214 @@
+package dev.viewstamped.internal.protocol.replica.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+
+import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this replica knows about witnesses (§6.1): which replicas are witnesses, and
+ * whether the full members hold the entries that a witness has dropped.
+ * <p>
+ * The <i>stable op-number</i> is the greatest op-number up to which a replication quorum
+ * of full members has held all entries. A member holds an entry only if it knows that the
+ * entry is committed, because a view change can remove any other entry from its log. In
+ * durable mode, the entry must also be on its disk. The stable op-number never decreases:
+ * a member that loses its state counts as failed until it has recovered all committed
+ * entries.
+ */
+public final class Witnesses {
+
+	private static final int NONE = -1;
+
+	private final ReplicaState state;
+
+	private long stableOpNumber;
+
+	/** Since when the base of the witness has been after the stable op-number. */
+	private long overflowedNanos = Peer.NEVER;
+
+	Witnesses(ReplicaState state) {
+		this.state = state;
+	}
+
+	/**
+	 * Return what this replica reports in its pings.
+	 */
+	Holdings own() {
+		MemberKind kind = this.state.kind();
+		return kind.keepsState()
+				? new Holdings(kind, Math.min(this.state.commitNumber(), this.state.durability().durableOpNumber()), 0)
+				: new Holdings(kind, this.stableOpNumber, this.state.log().base().opNumber());
+	}
+
+	/**
+	 * Record what another replica has reported in a ping.
+	 */
+	void record(int memberId, Holdings holdings) {
+		this.state.peer(memberId).holdings = holdings;
+		int witness = logWitness();
+		if (witness == NONE && this.state.kind().keepsState()) {
+			this.overflowedNanos = Peer.NEVER;
+			return;
+		}
+		raiseStableOpNumber(heldByQuorum());
+		if (witness == NONE || holdingsOf(witness).baseOpNumber() <= stableOpNumberWith(witness)) {
+			this.overflowedNanos = Peer.NEVER;
+		}
+		else if (this.overflowedNanos == Peer.NEVER) {
+			this.overflowedNanos = this.state.nowNanos();
+		}
+	}
+
+	/**
+	 * Record the kind of another replica at a replica that reads no pings yet.
+	 */
+	public void recordKind(int memberId, MemberKind kind) {
+		if (!isKindKnown(memberId) || kindOf(memberId) != kind) {
+			this.state.peer(memberId).holdings = new Holdings(kind, 0, 0);
+		}
+	}
+
+	/**
+	 * Return whether this process has learned the kind of a replica.
+	 */
+	public boolean isKindKnown(int memberId) {
+		return memberId == this.state.self() || this.state.peer(memberId).holdings != null;
+	}
+
+	/**
+	 * Return the kind of a replica. One that has not reported it counts as a full member
+	 * that holds nothing.
+	 */
+	public MemberKind kindOf(int memberId) {
+		return (memberId == this.state.self()) ? this.state.kind() : holdingsOf(memberId).kind();
+	}
+
+	private Holdings holdingsOf(int memberId) {
+		return (memberId == this.state.self()) ? own()
+				: Objects.requireNonNullElse(this.state.peer(memberId).holdings, Holdings.UNKNOWN);
+	}
+
+	/**
+	 * Return the stable op-number. It is tracked only at and beside a witness that keeps
+	 * only the log.
+	 */
+	public long stableOpNumber() {
+		return this.stableOpNumber;
+	}
+
+	/**
+	 * Record that an op-number is known to be stable.
+	 */
+	public void raiseStableOpNumber(long opNumber) {
+		this.stableOpNumber = Math.max(this.stableOpNumber, opNumber);
+	}
+
+	/**
+	 * Return the stable op-number, including what the witness knows. A member that has
+	 * restarted has no reports from members that are still down.
+	 */
+	private long stableOpNumberWith(int witness) {
+		return Math.max(this.stableOpNumber, holdingsOf(witness).heldOpNumber());
+	}
+
+	private long heldByQuorum() {
+		long[] held = members((kind) -> kind == MemberKind.FULL).stream()
+			.mapToLong((memberId) -> holdingsOf(memberId).heldOpNumber())
+			.sorted()
+			.toArray();
+		int quorum = this.state.quorums().replication();
+		return (held.length >= quorum) ? held[held.length - quorum] : 0;
+	}
+
+	private int logWitness() {
+		for (Member member : this.state.configuration().members()) {
+			if (!kindOf(member.memberId()).keepsState()) {
+				return member.memberId();
+			}
+		}
+		return NONE;
+	}
+
+	private List<Integer> members(Predicate<MemberKind> kinds) {
+		return this.state.configuration()
+			.members()
+			.stream()
+			.map(Member::memberId)
+			.filter((memberId) -> kinds.test(kindOf(memberId)))
+			.toList();
+	}
+
+	private boolean isUnderReplicated() {
+		return this.overflowedNanos != Peer.NEVER && logWitness() != NONE
+				&& this.state.nowNanos() - this.overflowedNanos >= this.state.timing().viewChangeTimeoutNanos();
+	}
+
+	/**
+	 * Return what endangers a group that still serves.
+	 * @return the condition, or {@code null} if there is none
+	 */
+	public @Nullable Condition warning() {
+		if (isUnderReplicated()) {
+			int witness = logWitness();
+			long base = holdingsOf(witness).baseOpNumber();
+			List<Integer> lagging = members(MemberKind::keepsState).stream()
+				.filter((memberId) -> holdingsOf(memberId).heldOpNumber() < base)
+				.toList();
+			return new Condition.UnderReplicated(witness, base, stableOpNumberWith(witness), lagging);
+		}
+		List<Integer> witnesses = members(MemberKind::isWitness);
+		return (witnesses.size() > 1) ? new Condition.SeveralWitnesses(witnesses) : null;
+	}
+
+	/**
+	 * Return the entries that the witness has dropped and that no member in contact
+	 * holds.
+	 * @param inContact whether another member is in contact and has its state
+	 * @return the condition, or {@code null} if there are no such entries
+	 */
+	public @Nullable Condition missingEntries(IntPredicate inContact) {
+		if (!isUnderReplicated()) {
+			return null;
+		}
+		long held = 0;
+		List<Integer> absent = new ArrayList<>();
+		for (int memberId : members(MemberKind::keepsState)) {
+			if (memberId == this.state.self() || inContact.test(memberId)) {
+				held = Math.max(held, holdingsOf(memberId).heldOpNumber());
+			}
+			else {
+				absent.add(memberId);
+			}
+		}
+		long base = holdingsOf(logWitness()).baseOpNumber();
+		return (held < base && !absent.isEmpty()) ? new Condition.MissingEntries(held + 1, base, absent) : null;
+	}
+
+	public WitnessReport report() {
+		SortedMap<Integer, MemberKind> witnesses = new TreeMap<>();
+		members(MemberKind::isWitness).forEach((memberId) -> witnesses.put(memberId, kindOf(memberId)));
+		for (Standby standby : this.state.participants().membership().standbys()) {
+			if (kindOf(standby.memberId()).isWitness()) {
+				witnesses.put(standby.memberId(), kindOf(standby.memberId()));
+			}
+		}
+		int witness = logWitness();
+		MemberKind kind = this.state.kind();
+		return new WitnessReport(kind, witnesses, (witness != NONE) ? holdingsOf(witness).baseOpNumber() : 0,
+				(witness != NONE) ? stableOpNumberWith(witness) : 0, isUnderReplicated(),
+				kind.keepsState() ? 0 : this.state.options().checkpoints().maxLogBytes());
+	}
+
+}
