@@ -90,7 +90,7 @@ class LeadershipTransferTests {
 		OperatorReply reply = alone.command(0, OperatorCommand.TRANSFER_LEADERSHIP);
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(reply.message()).isEqualTo("No backup is in contact with the primary, member 0, so none can take "
-				+ "over. Check that another member is running and reachable.");
+				+ "over. Check that another full member is running and reachable.");
 		alone.replica(0).transferLeadership();
 		alone.write(1);
 	}
