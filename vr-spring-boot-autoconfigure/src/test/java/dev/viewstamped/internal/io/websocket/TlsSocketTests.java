@@ -91,6 +91,18 @@ class TlsSocketTests {
 	}
 
 	@Test
+	void writerMayRespondToKeyUpdateBeforeTheReader() throws IOException {
+		handshake("TLSv1.3");
+		TlsSocket server = server();
+		TlsSocket client = client();
+		this.clientEngine.beginHandshake();
+		client.write(ByteBuffer.wrap(bytes(10)));
+		this.toClient.beforeWrite.add(() -> server.write(ByteBuffer.wrap(bytes(20))));
+		assertThat(read(server, 10)).isEqualTo(bytes(10));
+		assertThat(read(client, 20)).isEqualTo(bytes(20));
+	}
+
+	@Test
 	void alteredRecordFailsTheRead() throws IOException {
 		handshake("TLSv1.3");
 		client().write(ByteBuffer.wrap(bytes(10)));
@@ -153,9 +165,18 @@ class TlsSocketTests {
 		return bytes;
 	}
 
+	private interface Write {
+
+		void run() throws IOException;
+
+	}
+
 	private static final class Wire {
 
 		private final ByteBuffer bytes = ByteBuffer.allocate(1 << 19);
+
+		/** Runs within the next write, as another thread could just before it. */
+		private final Queue<Write> beforeWrite = new ArrayDeque<>();
 
 	}
 
@@ -181,7 +202,10 @@ class TlsSocketTests {
 		}
 
 		@Override
-		public void write(ByteBuffer bytes) {
+		public void write(ByteBuffer bytes) throws IOException {
+			if (!this.out.beforeWrite.isEmpty()) {
+				this.out.beforeWrite.remove().run();
+			}
 			this.out.bytes.put(bytes);
 		}
 

@@ -154,6 +154,11 @@ class DirectCodecsTests {
 	}
 
 	@Test
+	void comparisonDoesNotDescendIntoACollectionAgainThroughItsElements() {
+		assertThat(RoundTripCheck.compare(Sibling.listOf(20_000), Sibling.listOf(20_000))).isNull();
+	}
+
+	@Test
 	void lazyInitializationByAGetterIsNotAChange() {
 		ValueCodec<Bean> codec = ValueCodec.of(Bean.class, MAPPER);
 		byte[] stored = text(codec.encode(new Bean())).replace("[]", "null").getBytes(StandardCharsets.UTF_8);
@@ -338,6 +343,24 @@ class DirectCodecsTests {
 		public boolean add(Integer price) {
 			this.sum += price;
 			return super.add(price);
+		}
+
+	}
+
+	static final class Sibling {
+
+		private final List<Sibling> all;
+
+		private Sibling(List<Sibling> all) {
+			this.all = all;
+		}
+
+		static List<Sibling> listOf(int size) {
+			List<Sibling> all = new ArrayList<>();
+			while (all.size() < size) {
+				all.add(new Sibling(all));
+			}
+			return all;
 		}
 
 	}
