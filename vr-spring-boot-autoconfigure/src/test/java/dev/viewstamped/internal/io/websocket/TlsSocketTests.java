@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.Random;
 
 import javax.net.ssl.KeyManagerFactory;
