@@ -14,8 +14,8 @@ public final class Layers {
 	public static final List<List<String>> DATA = below("internal.protocol.", "model", "message", "codec", "state");
 
 	/** The parts of a replica. */
-	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "log session", "core",
-			"checkpoint", "transfer", "normal", "read", "view", "epoch", "startup");
+	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "log session clock",
+			"core", "checkpoint", "transfer", "normal", "read", "view", "epoch", "startup");
 
 	/** The whole library. */
 	public static final List<List<String>> ALL = Stream.of(DATA, below("internal.protocol.", "replica", "client"),

@@ -90,6 +90,10 @@ public final class Cluster {
 			add(new SimulatedReplica(id, address(id), this, random.split(),
 					time.clock(random.nextLong(1L << 40), skew, drift)));
 		}
+		if (options.hasWrongClockRate()) {
+			SplittableRandom clocks = new SplittableRandom(options.seed() * 59);
+			replica(clocks.nextInt(options.replicas())).clock().setDrift(clocks.nextBoolean() ? 200_000 : -200_000);
+		}
 		this.groups = new ActiveGroups(this);
 		this.time = time;
 		this.newcomerRandom = new SplittableRandom(options.seed() * 43);

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
+import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -163,8 +164,8 @@ final class FabricatedReplica implements ReplicaInternals {
 		return new ReplicaReport(GROUP, this.process.memberId(), role, status, view, this.configuration.primary(view),
 				opNumber(), commit, commit, this.configuration, new QuorumReport(this.configuration.size() / 2 + 1, 3),
 				null, List.of(),
-				new ReplicaStatistics(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0,
-						StateQuota.NONE, List.of()),
+				new ReplicaStatistics(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0,
+						ClockReport.NONE, StateQuota.NONE, List.of()),
 				new MembershipReport(false, new GroupChange(this.configuration.epoch(), this.phase, List.of(), null),
 						null, List.of(), Versions.FIRST, UpgradeReport.NONE));
 	}
@@ -259,7 +260,7 @@ final class FabricatedReplica implements ReplicaInternals {
 	static ReplicaReport report(int memberId, Status status, Role role, long view, long op, long commit, long applied) {
 		return new ReplicaReport(GROUP, memberId, role, status, view, MEMBERS.primary(view), op, commit, applied,
 				MEMBERS, new QuorumReport(2, 3), null, List.of(), new ReplicaStatistics(0, op - commit, 0, 1, 0,
-						CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE, List.of()),
+						CheckpointReport.NONE, null, 0, 0, ClockReport.NONE, StateQuota.NONE, List.of()),
 				false);
 	}
 

@@ -53,6 +53,9 @@ final class FaultInjector {
 		repeat(options.clogIntervalNanos(), this::clog);
 		repeat(options.clientCrashIntervalNanos(), this::crashClient);
 		repeat(3 * options.pauseIntervalNanos(), this::setClock);
+		if (options.hasWrongClockRate()) {
+			count(Kind.WRONG_CLOCK_RATE);
+		}
 		DiskOptions disk = options.disk();
 		if (disk != null) {
 			repeat(disk.powerLossNanos(), this.disks::losePower);
@@ -223,7 +226,8 @@ final class FaultInjector {
 			return;
 		}
 		count(Kind.PAUSE);
-		if (this.cluster.options().leases() && this.random.nextBoolean()) {
+		if (this.cluster.options().leases() && this.random.nextBoolean()
+				&& !this.cluster.options().hasWrongClockRate()) {
 			victim.suspend();
 		}
 		else {
@@ -375,8 +379,8 @@ final class FaultInjector {
 		CRASH, KILL, POWER_LOSS, LOST_DISK, CORRUPT_SECTOR, SYNC_ERROR, FULL_DISK, PAUSE, LINK, ONE_WAY_LINK, ISOLATION,
 		ONE_WAY_ISOLATION, HALVES, ONE_WAY_HALVES, RANDOM, ONE_WAY_RANDOM, BRIDGE, ONE_WAY_BRIDGE, RING, ONE_WAY_RING,
 		CLOGGED_LINK, BROKEN_CONNECTION, CLIENT_ISOLATION, CLIENT_CRASH, CLOCK_STEP_FORWARD, CLOCK_STEP_BACK,
-		NEWER_RELEASE, OLDER_RELEASE, SESSION_EVICTION, REPEATED_REQUEST, LEFT_CRASHED, LEFT_PAUSED, LEFT_ISOLATED,
-		LEFT_DEAF, LEFT_MUTE, LEFT_WITH_ONE_LINK;
+		WRONG_CLOCK_RATE, NEWER_RELEASE, OLDER_RELEASE, SESSION_EVICTION, REPEATED_REQUEST, LEFT_CRASHED, LEFT_PAUSED,
+		LEFT_ISOLATED, LEFT_DEAF, LEFT_MUTE, LEFT_WITH_ONE_LINK;
 
 		String text() {
 			return name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -152,6 +152,15 @@ abstract class FaultStory<S extends FaultStory<S>> {
 	}
 
 	/**
+	 * Make both clocks of a member's machine run at another rate.
+	 * @param member the member
+	 * @param percent how much faster than true time they run, negative for slower
+	 */
+	public S clockDrifts(int member, int percent) {
+		return perform(() -> replica(member).clock().setDrift(percent * 10_000L));
+	}
+
+	/**
 	 * Run a custom action on the cluster.
 	 * @param action the action
 	 */

@@ -37,6 +37,15 @@ final class LockChecker {
 	}
 
 	/**
+	 * Return whether a process believes that it holds a lock.
+	 */
+	boolean isHeldBy(SimulatedReplica process) {
+		return this.latest.values()
+			.stream()
+			.anyMatch((grant) -> grant.holder.process == process && grant.holder.user.holds(grant.fencingToken));
+	}
+
+	/**
 	 * Record that a process learned that it holds a lock.
 	 */
 	void granted(UUID groupId, String lock, long fencingToken, Holder holder) {

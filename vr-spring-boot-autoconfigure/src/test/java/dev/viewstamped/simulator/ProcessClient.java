@@ -45,7 +45,15 @@ final class ProcessClient implements VrClient {
 	 * Return the group's time, as this process estimates it.
 	 */
 	long wallClockNanos() {
-		return this.process.clock().wallClockNanos() + this.process.cachedReport().statistics().clockCorrectionNanos();
+		return this.process.clock().wallClockNanos()
+				+ this.process.cachedReport().statistics().clock().correctionNanos();
+	}
+
+	/**
+	 * Return how many times as fast as the slowest member's clock this process's runs.
+	 */
+	double clockLead() {
+		return this.process.report().statistics().clock().lead();
 	}
 
 	/**

@@ -72,7 +72,7 @@ final class ServiceProcess implements HostedService, ChangeListener<Long, Alarm>
 		this.dispatcher = new TimerDispatcher(client, timeout, client::isPrimary, client::wallClockNanos);
 		this.service.service().onTimersChanged(this.dispatcher);
 		this.service.service().changes().listen(Objects.requireNonNull(this.alarms).map(), this);
-		new LeaseWatch(this.operations, client::isPrimary, process.clock(),
+		new LeaseWatch(this.operations, client::isPrimary, process.clock(), client::clockLead,
 				new SimulatedExecutor(process, cluster.events()))
 			.listen(this.service.service().changes(), Objects.requireNonNull(this.locks));
 		this.holder = new LockChecker.Holder(process, incarnation,

@@ -6,8 +6,10 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
@@ -273,7 +275,12 @@ public final class SimulatedReplica {
 	}
 
 	public void onClientMessage(long origin, ClientMessage message) {
-		this.loop.input(() -> replica().onClientMessage(origin, message));
+		this.loop.input(() -> {
+			if (message instanceof QueryRequest query && query.consistency() == Consistency.LEASE && hasLease()) {
+				this.cluster.progress().count(Progress.Kind.READ_UNDER_LEASE, 1);
+			}
+			replica().onClientMessage(origin, message);
+		});
 	}
 
 	public void onPeerGone(int member) {
@@ -342,6 +349,17 @@ public final class SimulatedReplica {
 
 	public boolean isNormal() {
 		return isUp() && cachedReport().status() == Status.NORMAL;
+	}
+
+	public boolean hasLease() {
+		return isUp() && ReplicaInternals.of(replica()).hasLease();
+	}
+
+	/**
+	 * Return whether this process believes that it holds a lock.
+	 */
+	public boolean holdsLock() {
+		return this.cluster.checker().locks().isHeldBy(this);
 	}
 
 	public boolean isNormalIn(long view) {

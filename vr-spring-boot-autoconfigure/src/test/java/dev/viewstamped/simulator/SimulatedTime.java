@@ -12,6 +12,8 @@ final class SimulatedTime {
 
 	private static final long WALL_CLOCK_START_NANOS = 1_700_000_000_000_000_000L;
 
+	private static final long MILLION = 1_000_000;
+
 	private long nowNanos;
 
 	/**
@@ -57,7 +59,13 @@ final class SimulatedTime {
 
 		private final long monotonicOriginNanos;
 
-		private final long driftPartsPerMillion;
+		private long driftPartsPerMillion;
+
+		/** The true time at which the drift last changed. */
+		private long driftSinceNanos;
+
+		/** How much the clocks had gained until then. */
+		private long gainedNanos;
 
 		private long wallSkewNanos;
 
@@ -92,6 +100,16 @@ final class SimulatedTime {
 		}
 
 		/**
+		 * Change the rate of both clocks, as a time service does when it slews them.
+		 * @param partsPerMillion how much faster than true time they run from now on
+		 */
+		void setDrift(long partsPerMillion) {
+			this.gainedNanos = elapsedNanos() - SimulatedTime.this.nowNanos;
+			this.driftSinceNanos = SimulatedTime.this.nowNanos;
+			this.driftPartsPerMillion = partsPerMillion;
+		}
+
+		/**
 		 * Suspend the machine.
 		 */
 		void suspend() {
@@ -112,7 +130,10 @@ final class SimulatedTime {
 
 		private long elapsedNanos() {
 			long now = SimulatedTime.this.nowNanos;
-			return now + now / 1_000_000 * this.driftPartsPerMillion;
+			long nanos = now - this.driftSinceNanos;
+			// The product is split so that it cannot overflow
+			return now + this.gainedNanos + nanos / MILLION * this.driftPartsPerMillion
+					+ nanos % MILLION * this.driftPartsPerMillion / MILLION;
 		}
 
 	}

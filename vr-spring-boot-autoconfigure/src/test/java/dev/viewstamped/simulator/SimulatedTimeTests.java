@@ -36,6 +36,16 @@ class SimulatedTimeTests {
 	}
 
 	@Test
+	void rateOfBothClocksChangesWithoutAJump() {
+		SimulatedTime.Clock clock = this.time.clock(0, 0, 200_000);
+		this.time.advanceTo(SECOND);
+		clock.setDrift(-200_000);
+		this.time.advanceTo(SECOND + 10);
+		assertThat(clock.monotonicNanos()).isEqualTo(SECOND + SECOND / 5 + 8);
+		assertThat(clock.wallClockNanos() - this.time.wallClockNanos()).isEqualTo(SECOND / 5 - 2);
+	}
+
+	@Test
 	void timeDoesNotGoBack() {
 		this.time.advanceTo(2);
 		assertThatIllegalArgumentException().isThrownBy(() -> this.time.advanceTo(1));

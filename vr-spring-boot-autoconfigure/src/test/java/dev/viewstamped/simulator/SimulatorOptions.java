@@ -165,8 +165,20 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * @return the options
 	 */
 	static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes) {
+		return quiet(seed, replicas, maxBatchBytes, 300 * MILLI);
+	}
+
+	/**
+	 * Return the options for a scripted run without random faults, with the heartbeat and
+	 * the view-change timeout that applications have by default.
+	 */
+	static SimulatorOptions quietWithDefaultTiming(long seed, int replicas) {
+		return quiet(seed, replicas, MAX_BATCH_BYTES, 1000 * MILLI);
+	}
+
+	private static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes, long timeoutNanos) {
 		return new SimulatorOptions(seed, replicas, 1, true, PacketOptions.reliable(), 0, false, 0, 0, 0, 0, 0,
-				300 * MILLI, 10, maxBatchBytes, 16, 64, 16, MAX_REPLY_BYTES, 600 * MILLI, 0, 100 * MILLI, 100,
+				timeoutNanos, 10, maxBatchBytes, 16, 64, 16, MAX_REPLY_BYTES, 600 * MILLI, 0, 100 * MILLI, 100,
 				Checkpointing.never(), Ballast.NONE, MILLI, null, 0, false, false);
 	}
 
@@ -313,6 +325,17 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	}
 
 	/**
+	 * Return whether the clocks of one initial member run 20% fast or slow. Leases are
+	 * safe only once that rate is measured. These runs therefore have no older releases,
+	 * which do not report their clocks, and no locks, which do not wait for a
+	 * measurement. Nor are machines suspended, because a fast clock that stops can seem
+	 * right.
+	 */
+	boolean hasWrongClockRate() {
+		return this.faultNanos > 0 && !mixesReleases() && !runsService() && random(this.seed, 30).nextInt(4) == 0;
+	}
+
+	/**
 	 * Return whether the run with the given seed uses leases.
 	 */
 	static boolean leases(long seed) {
@@ -324,7 +347,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * the recording service.
 	 */
 	boolean runsService() {
-		return this.faultNanos > 0 && runsService(this.seed);
+		return runsService(this.seed);
 	}
 
 	/**

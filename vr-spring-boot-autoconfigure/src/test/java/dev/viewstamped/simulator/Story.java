@@ -115,7 +115,7 @@ public final class Story extends ChangeStory<Story> {
 	 * @return the story
 	 */
 	public static Story bootstrappedWithLeases(int replicas) {
-		return new Story(SimulatorOptions.quiet(1, replicas).withLeases()).eventuallyBootstrapped(replicas).later(1);
+		return new Story(SimulatorOptions.quiet(1, replicas).withLeases()).eventuallyBootstrapped(replicas).withLease();
 	}
 
 	/**
@@ -148,7 +148,7 @@ public final class Story extends ChangeStory<Story> {
 		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet()).withLeases())
 			.eventuallyBootstrapped(replicas)
 			.eventuallyOnDisk(replicas)
-			.later(1);
+			.withLease();
 	}
 
 	/**
@@ -232,6 +232,26 @@ public final class Story extends ChangeStory<Story> {
 		return new Story(SimulatorOptions.quiet(1, replicas)
 			.with(new CheckpointOptions(intervalOps, Long.MAX_VALUE, 0, retainedEntries, 1 << 20, Long.MAX_VALUE, 200))
 			.with(DiskOptions.quiet())).eventuallyBootstrapped(replicas).eventuallyOnDisk(replicas);
+	}
+
+	/**
+	 * Start a story with a bootstrapped group that uses leases, and has the default
+	 * timing and round trips of about a millisecond.
+	 * @param seed the seed, which also decides whether the members use locks
+	 * @param replicas the group size
+	 * @return the story
+	 */
+	public static Story withDefaultTiming(long seed, int replicas) {
+		return new Story(SimulatorOptions.quietWithDefaultTiming(seed, replicas).withLeases()).slow(0.005)
+			.eventuallyBootstrapped(replicas);
+	}
+
+	/**
+	 * Wait until the members have measured the rates of each other's clocks, and assert
+	 * that the primary holds a lease.
+	 */
+	public Story withLease() {
+		return later(4).now("the primary holds a lease", (cluster) -> cluster.count(SimulatedReplica::hasLease) == 1);
 	}
 
 	private Story eventuallyOnDisk(int replicas) {

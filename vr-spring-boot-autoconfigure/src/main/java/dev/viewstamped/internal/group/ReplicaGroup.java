@@ -347,7 +347,7 @@ public final class ReplicaGroup implements AutoCloseable {
 	 * @return the time in nanoseconds since the Unix epoch
 	 */
 	public long groupTimeNanos() {
-		return this.timeShift.shift(this.time.wallClockNanos() + replica().report().clockCorrectionNanos());
+		return this.timeShift.shift(this.time.wallClockNanos() + replica().report().clock().correctionNanos());
 	}
 
 	public TimeShift timeShift() {

@@ -54,10 +54,10 @@ import org.jspecify.annotations.Nullable;
 final class Fingerprint {
 
 	private static final Set<String> IGNORED = Set.of("FailureDetector.lastPingNanos", "Peer.blankNanos",
-			"Peer.aliveNanos", "Peer.earliestClockNanos", "Peer.latestClockNanos", "ReplicaState.viewChanges",
-			"ReplicaState.header", "ReplicaState.nowNanos", "ReplicaState.clocks", "Conditions.startedNanos",
-			"BootstrapConsent.tickedNanos", "BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber",
-			"ViewChange.recorder", "StepDown.lastProgressNanos");
+			"Peer.aliveNanos", "Peer.wallClock", "Peer.clockRate", "ReplicaState.viewChanges", "ReplicaState.header",
+			"ReplicaState.nowNanos", "ReplicaState.clocks", "Conditions.startedNanos", "BootstrapConsent.tickedNanos",
+			"BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber", "ViewChange.recorder",
+			"StepDown.lastProgressNanos");
 
 	/**
 	 * The classes for reconfiguration, upgrades and local callers.

@@ -8,6 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
@@ -25,6 +26,9 @@ import org.apache.commons.logging.LogFactory;
  * replica records, by its own clock, when it saw the latest renewal of each lease. Only
  * the primary sends the command that expires a lease. A new primary therefore already
  * knows the age of each lease, and wall clocks do not matter.
+ * <p>
+ * A holder measures its lease with its own clock, which may be that of any member. If the
+ * local clock runs faster than the slowest member's, the monitor waits that much longer.
  */
 public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease> {
 
@@ -40,11 +44,16 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	/** How long to wait for an expiry command to take effect before resending it. */
 	private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+	/** Limits how long a clock that nearly stands still can delay all expiries. */
+	private static final double MAX_LEAD = 2;
+
 	private final VrOperations operations;
 
 	private final BooleanSupplier primary;
 
 	private final Time time;
+
+	private final DoubleSupplier clockLead;
 
 	private final ScheduledExecutorService background;
 
@@ -57,13 +66,16 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	 * @param operations the client for the group
 	 * @param primary returns whether the local replica is the primary
 	 * @param time the clocks
+	 * @param clockLead returns how many times as fast as the slowest member's clock the
+	 * local one runs
 	 * @param background a single-threaded executor
 	 */
-	public LeaseWatch(VrOperations operations, BooleanSupplier primary, Time time,
+	public LeaseWatch(VrOperations operations, BooleanSupplier primary, Time time, DoubleSupplier clockLead,
 			ScheduledExecutorService background) {
 		this.operations = operations;
 		this.primary = primary;
 		this.time = time;
+		this.clockLead = clockLead;
 		this.background = background;
 	}
 
@@ -129,9 +141,10 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	private void watch() {
 		if (this.primary.getAsBoolean()) {
 			long now = this.time.monotonicNanos();
+			double lead = Math.min(this.clockLead.getAsDouble(), MAX_LEAD);
 			this.leases.forEach((id, watched) -> {
-				if (watched.endNanos() - now <= 0) {
-					this.leases.replace(id, watched, watched.until(now + RESEND_NANOS));
+				if (now - watched.sinceNanos() >= watched.waitNanos() * lead) {
+					this.leases.replace(id, watched, watched.resendingAfter(now));
 					expire(id, watched.renewed());
 				}
 			});
@@ -162,17 +175,18 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	 *
 	 * @param renewed the op-number of the latest renewal
 	 * @param ending whether the group has started to expire the lease
-	 * @param endNanos when to expire the lease
+	 * @param sinceNanos when the wait started
+	 * @param waitNanos how long to wait before expiring the lease, by the slowest clock
 	 */
-	private record Watched(long renewed, boolean ending, long endNanos) {
+	private record Watched(long renewed, boolean ending, long sinceNanos, long waitNanos) {
 
 		static Watched since(long nanos, LockLease lease) {
 			long length = lease.ended() ? 0 : LeaseDeadline.expiryNanos(lease.millis());
-			return new Watched(lease.renewed(), lease.ended(), nanos + length);
+			return new Watched(lease.renewed(), lease.ended(), nanos, length);
 		}
 
-		Watched until(long nanos) {
-			return new Watched(this.renewed, this.ending, nanos);
+		Watched resendingAfter(long nanos) {
+			return new Watched(this.renewed, this.ending, nanos, RESEND_NANOS);
 		}
 
 		/**

@@ -42,7 +42,8 @@ public final class LockExtension implements GroupExtension {
 		if (group.hasReplica()) {
 			ChangeFeed changes = group.service().changes();
 			this.requests.listen(changes, this.table);
-			new LeaseWatch(group.operations(), () -> group.monitor().status().isPrimary(), group.time(), scheduler)
+			new LeaseWatch(group.operations(), () -> group.monitor().status().isPrimary(), group.time(),
+					() -> group.replica().report().clock().lead(), scheduler)
 				.listen(changes, this.table);
 		}
 	}

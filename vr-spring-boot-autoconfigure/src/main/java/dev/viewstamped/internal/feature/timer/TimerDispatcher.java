@@ -34,6 +34,9 @@ public final class TimerDispatcher implements LongConsumer {
 	 */
 	private static final long TAKEOVER_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+	/** The shortest pause after a trigger that came too early. */
+	private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
 	private static final int MAX_BATCH_SIZE = 64;
 
 	/** The typical maximum time for which overdue timers delay application commands. */
@@ -139,9 +142,9 @@ public final class TimerDispatcher implements LongConsumer {
 			this.size = 0;
 			return Math.min(untilDueNanos, MAX_WAIT_NANOS);
 		}
-		if (this.size > 0 && !this.changed && now - this.sentNanos >= 0 && now - this.sentNanos < MAX_WAIT_NANOS) {
+		if (this.size > 0 && !this.changed && now - this.sentNanos >= 0 && now - this.sentNanos < backoffNanos()) {
 			// The last batch had no effect, so back off
-			return MAX_WAIT_NANOS - (now - this.sentNanos);
+			return backoffNanos() - (now - this.sentNanos);
 		}
 		if (!this.primary.getAsBoolean()) {
 			this.size = 0;
@@ -159,6 +162,16 @@ public final class TimerDispatcher implements LongConsumer {
 			wake();
 		});
 		return MAX_WAIT_NANOS;
+	}
+
+	/**
+	 * Return the pause after a batch that had no effect. If the batch succeeded, the
+	 * group's time was behind its estimate, usually by milliseconds. The pause then
+	 * starts short, and doubles with the time for which the timer seems overdue.
+	 */
+	private long backoffNanos() {
+		return this.batch.isCompletedExceptionally() ? MAX_WAIT_NANOS
+				: Math.max(MIN_BACKOFF_NANOS, Math.min(this.sentNanos - this.dueNanos, MAX_WAIT_NANOS));
 	}
 
 	/**

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.io.storage.StorageReport;
 import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.io.transport.TransportCounters;
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
@@ -80,12 +81,11 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	}
 
 	/**
-	 * Return the offset to add to this machine's wall clock to obtain the group's time.
-	 * @return the offset in nanoseconds, which is 0 unless a quorum disagrees with the
-	 * local clock
+	 * Return what this node knows about the clocks of the group.
+	 * @return the report, which is empty in client mode
 	 */
-	public long clockCorrectionNanos() {
-		return (this.replica != null) ? this.replica.statistics().clockCorrectionNanos() : 0;
+	public ClockReport clock() {
+		return (this.replica != null) ? this.replica.statistics().clock() : ClockReport.NONE;
 	}
 
 	/**

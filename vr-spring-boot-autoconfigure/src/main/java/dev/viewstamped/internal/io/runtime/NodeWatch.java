@@ -45,7 +45,7 @@ final class NodeWatch {
 	NodeWatch(Log log, long graceNanos) {
 		this.log = log;
 		this.conditions = new ConditionWatch(log, graceNanos);
-		this.clocks = new ClockWatch(log);
+		this.clocks = new ClockWatch(log, graceNanos);
 		this.quota = new QuotaWatch(log);
 	}
 
@@ -71,7 +71,7 @@ final class NodeWatch {
 			logGroup(report, replica);
 			logStatus(report, replica);
 			this.quota.accept(name(report), replica.statistics().quota());
-			replica.peers().forEach((peer) -> this.clocks.accept(name(report), peer));
+			this.clocks.accept(name(report), report.clock(), replica.available(), now);
 		}
 		boolean stopped = replica != null && replica.status() == Status.STOPPED;
 		this.conditions.accept(name(report), report, progress(report), stopped, now);

@@ -99,7 +99,9 @@ public final class PeerMessageCodec {
 				type(2, Pong.class, (out, pong) -> {
 					out.writeLong(pong.sentAtNanos());
 					out.writeLong(pong.wallClockNanos());
-				}, (in) -> new Pong(readHeader(in), in.readLong(), in.readLong())),
+					out.writeSince(15, pong.monotonicNanos(), ByteWriter::writeLong);
+				}, (in) -> new Pong(readHeader(in), in.readLong(), in.readLong(),
+						in.readSince(15, ByteReader::readLong, Pong.NO_CLOCK))),
 				type(3, Prepare.class, (out, prepare) -> {
 					LegacyFormats.writeCommitRule(out, prepare.earlyCommit(), prepare.crashVector());
 					ModelCodec.write(out, prepare.parent());

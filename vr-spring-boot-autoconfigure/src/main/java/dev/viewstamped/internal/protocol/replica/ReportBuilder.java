@@ -57,7 +57,7 @@ final class ReportBuilder {
 		return new ReplicaStatistics(this.state.viewChanges(), this.state.log().opNumber() - this.state.commitNumber(),
 				this.protocols.applier.clientTable().size(), this.state.log().firstOpNumber(), this.state.log().bytes(),
 				this.protocols.checkpoints.report(), this.protocols.stateTransfer.report(), transfer.receivedPages(),
-				transfer.receivedBytes(), this.state.clocks().correctionNanos(),
+				transfer.receivedBytes(), this.state.clocks().report(),
 				this.protocols.applier.quota(this.protocols.failureDetector.stateQuotaBytes()),
 				this.protocols.viewChange.completed());
 	}

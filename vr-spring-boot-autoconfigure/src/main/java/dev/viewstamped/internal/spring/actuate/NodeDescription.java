@@ -115,6 +115,7 @@ final class NodeDescription {
 			.with("configuration", member, (it) -> members(it.configuration()))
 			.with("standbys", member, (it) -> standbys(it.membership().standbys()))
 			.with("quorum", member, NodeDescription::quorum)
+			.with("clock", member, ClockDescription::own)
 			.with("checkpoint", member, (it) -> checkpoint(it.statistics().checkpoints()))
 			.with("log", member, NodeDescription::log)
 			.with("journal", storage, NodeDescription::journal)
@@ -273,6 +274,7 @@ final class NodeDescription {
 				.with("silentMillis",
 						(peer.silentNanos() >= 0) ? TimeUnit.NANOSECONDS.toMillis(peer.silentNanos()) : null)
 				.with("build", (peer.silentNanos() >= 0) ? build(peer.build()) : null)
+				.with("clock", this.report.replica(), (replica) -> ClockDescription.peer(replica, peer.memberId()))
 				.with("lag", (peer.lag() >= 0) ? peer.lag() : null)
 				.with("roundTripMillis", (peer.roundTripNanos() >= 0) ? millis(peer.roundTripNanos()) : null);
 		}

@@ -9,6 +9,7 @@ import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import io.micrometer.core.instrument.Gauge;
@@ -18,9 +19,9 @@ import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Micrometer gauges for each peer's connectivity, replication lag and clock skew. There
- * is no notification when members or standbys are added or removed. Instead, reading the
- * peer count gauge registers the meters for new peers and removes those of departed ones.
+ * Micrometer gauges for each peer's connectivity, replication lag and clock. There is no
+ * notification when members or standbys are added or removed. Instead, reading the peer
+ * count gauge registers the meters for new peers and removes those of departed ones.
  */
 final class PeerMeters {
 
@@ -35,6 +36,10 @@ final class PeerMeters {
 	private final MultiGauge lag;
 
 	private final MultiGauge clockAhead;
+
+	private final MultiGauge clockOffset;
+
+	private final MultiGauge clockRate;
 
 	private final MultiGauge roundTrip;
 
@@ -52,6 +57,13 @@ final class PeerMeters {
 		this.roundTrip = MultiGauge.builder("vr.peer.round.trip")
 			.description("Round-trip time to the peer")
 			.baseUnit("seconds")
+			.register(registry);
+		this.clockOffset = MultiGauge.builder("vr.peer.clock.offset")
+			.description("Offset of the peer's clock from the group's time: positive if ahead, negative if behind")
+			.baseUnit("seconds")
+			.register(registry);
+		this.clockRate = MultiGauge.builder("vr.peer.clock.rate")
+			.description("Rate of the peer's clock as a multiple of the median rate of the members")
 			.register(registry);
 		this.clockAhead = MultiGauge.builder("vr.peer.clock.ahead")
 			.description("Offset of the peer's clock from "
@@ -78,8 +90,9 @@ final class PeerMeters {
 				this.lag.register(peers.stream().map((peer) -> row(peer, (node) -> lag(node, peer))).toList());
 				this.roundTrip
 					.register(peers.stream().map((peer) -> row(peer, (node) -> roundTrip(node, peer))).toList());
-				this.clockAhead
-					.register(peers.stream().map((peer) -> row(peer, (node) -> clockAhead(node, peer))).toList());
+				registerClock(this.clockAhead, peers, (clock) -> clock.aheadNanos() / NANOS_PER_SECOND);
+				registerClock(this.clockOffset, peers, PeerMeters::offsetSeconds);
+				registerClock(this.clockRate, peers, MemberClock::rate);
 			}
 		}
 		return peers.size();
@@ -122,9 +135,16 @@ final class PeerMeters {
 				: Double.NaN;
 	}
 
-	private static double clockAhead(VrNode node, int peer) {
-		PeerReport report = report(node, peer);
-		return (report != null) ? report.clockAheadNanos() / NANOS_PER_SECOND : Double.NaN;
+	private void registerClock(MultiGauge gauge, Set<Integer> peers, ToDoubleFunction<MemberClock> value) {
+		gauge.register(peers.stream().map((peer) -> row(peer, (node) -> {
+			MemberClock clock = node.report().clock().of(peer);
+			return (clock != null) ? value.applyAsDouble(clock) : Double.NaN;
+		})).toList());
+	}
+
+	private static double offsetSeconds(MemberClock clock) {
+		Long nanos = clock.offsetNanos();
+		return (nanos != null) ? nanos / NANOS_PER_SECOND : Double.NaN;
 	}
 
 	private static @Nullable PeerReport report(VrNode node, int peer) {

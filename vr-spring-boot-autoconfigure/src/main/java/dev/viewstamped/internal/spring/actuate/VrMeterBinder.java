@@ -102,6 +102,10 @@ public class VrMeterBinder implements MeterBinder {
 		gauge(registry, "vr.sessions", "Open client sessions", (replica) -> replica.statistics().sessions());
 		gauge(registry, "vr.quorum.reachable", "Reachable members, including this one",
 				(replica) -> replica.quorum().reachable());
+		gauge(registry, "vr.clock.error",
+				"How far the group's time can be from a right clock, or NaN if no majority of the clocks agrees",
+				SECONDS, (replica) -> replica.statistics().clock().isAgreed()
+						? seconds(replica.statistics().clock().errorNanos()) : Double.NaN);
 		bindState(registry);
 		bindLog(registry);
 		bindCheckpoints(registry);

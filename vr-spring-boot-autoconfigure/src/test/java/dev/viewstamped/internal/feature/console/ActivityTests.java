@@ -7,6 +7,7 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
+import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
@@ -66,7 +67,7 @@ class ActivityTests {
 	private void sample(Status status, long applied, long transferredPages) {
 		this.seconds++;
 		ReplicaStatistics statistics = new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null,
-				transferredPages, 0, 0, StateQuota.NONE, List.of());
+				transferredPages, 0, ClockReport.NONE, StateQuota.NONE, List.of());
 		this.activity.sample(new ReplicaReport(new UUID(1, 1), 0, Role.BACKUP, status, 0, 0, applied, applied, applied,
 				new Configuration(0, List.of(new Member(0, "a:1"))), new QuorumReport(1, 1), null, List.of(),
 				statistics, false), this.seconds * 1000, this.seconds * 1_000_000_000);

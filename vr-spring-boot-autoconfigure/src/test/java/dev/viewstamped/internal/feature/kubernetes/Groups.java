@@ -163,7 +163,7 @@ final class Groups {
 			reachable += (this.silent.contains(id) || this.recovering.contains(id)) ? 0 : 1;
 			if (id != this.self) {
 				peers.add(new PeerReport(id, this.lagging.contains(id) ? 5000 : 3, 1,
-						this.silent.contains(id) ? 9000 : 10, this.stopping.contains(id), 0, Build.OLDEST, null,
+						this.silent.contains(id) ? 9000 : 10, this.stopping.contains(id), Build.OLDEST, null,
 						Role.NONE));
 			}
 		}

@@ -54,6 +54,25 @@ class LockLeaseTests {
 	}
 
 	@Test
+	void fastPrimaryWaitsLongerByItsLead() throws Exception {
+		LockWorld.Process fast = this.world.new Process(1.5);
+		fast.primary = true;
+		fast.clockLead = 1.5;
+		HeldLock lock = acquire();
+		this.holder.cutOff = true;
+		assertThat(timeToGrant(lock)).isLessThan(LockWorld.LEASE.plusSeconds(1));
+	}
+
+	@Test
+	void waitIsAtMostDoubled() throws Exception {
+		this.watch.primary = true;
+		this.watch.clockLead = Double.POSITIVE_INFINITY;
+		HeldLock lock = acquire();
+		this.holder.cutOff = true;
+		assertThat(timeToGrant(lock)).isBetween(Duration.ofSeconds(20), Duration.ofSeconds(21));
+	}
+
+	@Test
 	void clientCachesLockUntilAnotherProcessRequestsIt() throws Exception {
 		LockWorld.Process client = this.world.new Process(1, false);
 		HeldLock lock = client.locks.lock("stock");

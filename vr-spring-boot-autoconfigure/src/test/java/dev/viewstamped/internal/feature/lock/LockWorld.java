@@ -111,6 +111,11 @@ final class LockWorld {
 
 		boolean primary;
 
+		/**
+		 * The measured rate of this process's clock, relative to the slowest member's.
+		 */
+		double clockLead = 1;
+
 		boolean cutOff;
 
 		/**
@@ -171,7 +176,8 @@ final class LockWorld {
 				this.requests.listen(feed, shared);
 			}
 			this.locks = new LeasedLocks(this.requests, this, this.time);
-			this.watch = new LeaseWatch(this, () -> this.primary, this.time, new Background(this));
+			this.watch = new LeaseWatch(this, () -> this.primary, this.time, () -> this.clockLead,
+					new Background(this));
 			this.watch.listen(LockWorld.this.group.service().changes(), shared);
 			LockWorld.this.processes.add(this);
 		}

@@ -90,6 +90,20 @@ class TimerDispatcherTests {
 	}
 
 	@Test
+	void triggerThatCameTooEarlyIsRepeatedSoon() {
+		this.dispatcher.accept(this.nowNanos);
+		List<Long> pausesMillis = new ArrayList<>();
+		for (int i = 0; i < 10; i++) {
+			this.dispatcher.send();
+			this.sent.remove(0).complete(null);
+			long pauseNanos = this.dispatcher.send();
+			pausesMillis.add(pauseNanos / MILLI);
+			this.nowNanos += pauseNanos;
+		}
+		assertThat(pausesMillis).containsExactly(10L, 10L, 20L, 40L, 80L, 160L, 320L, 640L, 1000L, 1000L);
+	}
+
+	@Test
 	void failedSendIsRetriedAfterBackoff() {
 		this.dispatcher.accept(0);
 		this.dispatcher.send();

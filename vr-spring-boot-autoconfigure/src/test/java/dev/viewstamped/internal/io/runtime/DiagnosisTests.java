@@ -170,7 +170,7 @@ class DiagnosisTests {
 	}
 
 	private static PeerReport peer(int memberId, long silentNanos) {
-		return new PeerReport(memberId, -1, -1, silentNanos, false, 0, Build.OLDEST, null, Role.NONE);
+		return new PeerReport(memberId, -1, -1, silentNanos, false, Build.OLDEST, null, Role.NONE);
 	}
 
 	static ReplicaReport replica(Status status, int reachable, @Nullable Condition condition, PeerReport... peers) {

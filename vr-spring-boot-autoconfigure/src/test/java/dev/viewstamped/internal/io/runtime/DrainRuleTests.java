@@ -185,7 +185,7 @@ class DrainRuleTests {
 	}
 
 	private static PeerReport peer(int memberId, long silentNanos, boolean stopping) {
-		return new PeerReport(memberId, -1, -1, silentNanos, stopping, 0, Build.OLDEST, null, Role.NONE);
+		return new PeerReport(memberId, -1, -1, silentNanos, stopping, Build.OLDEST, null, Role.NONE);
 	}
 
 	private static NodeReport report(int memberId, Configuration configuration, Role role, Status status, int reachable,

@@ -8,12 +8,10 @@ import dev.viewstamped.internal.io.storage.StorageReport;
 import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.io.transport.TransportCounters;
 import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
-import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
@@ -169,26 +167,6 @@ class NodeWatchTests {
 		this.watch.accept(report(3, null), 0);
 		assertThat(output).contains("Member 0 of group 'config': Formed a new, empty group "
 				+ "00000000000000070000000000000007 because none of the members [0, 1, 2] had any state");
-	}
-
-	@Test
-	void memberWithSkewedClockIsLoggedOnce(CapturedOutput output) {
-		ClockWatch clocks = new ClockWatch(logger);
-		clocks.accept("Member 0", clock(2, 0));
-		assertThat(output).doesNotContain("clock");
-		clocks.accept("Member 0", clock(2, 3600 * SECOND));
-		clocks.accept("Member 0", clock(2, 3601 * SECOND));
-		assertThat(lines(output, "The clock of member 2 is 3600 s ahead of the quorum's time")).singleElement()
-			.asString()
-			.contains("WARN");
-		clocks.accept("Member 0", clock(2, 0));
-		assertThat(lines(output, "The clock of member 2 is back in sync")).hasSize(1);
-		clocks.accept("Member 0", clock(2, -60 * SECOND));
-		assertThat(lines(output, "The clock of member 2 is 60 s behind the quorum's time")).hasSize(1);
-	}
-
-	private static PeerReport clock(int memberId, long aheadNanos) {
-		return new PeerReport(memberId, 0, 0, 0, false, aheadNanos, Build.OLDEST, null, Role.NONE);
 	}
 
 	private static List<String> lines(CapturedOutput output, String text) {

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
+import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
@@ -89,9 +90,9 @@ class TimelineTests {
 		Configuration members = new Configuration(this.epoch, List.of(new Member(0, "a:1"), new Member(1, "b:1")));
 		ReplicaReport replica = new ReplicaReport(new UUID(1, 1), 0, Role.PRIMARY, Status.NORMAL, 0, 0, 9, 9, 9,
 				members, new QuorumReport(2, (this.peer == Status.NORMAL) ? 2 : 1), null,
-				List.of(new PeerReport(1, 0, 0, 0, false, 0, Build.OLDEST, this.peer, Role.NONE)),
-				new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE,
-						List.copyOf(this.changes)),
+				List.of(new PeerReport(1, 0, 0, 0, false, Build.OLDEST, this.peer, Role.NONE)),
+				new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, ClockReport.NONE,
+						StateQuota.NONE, List.copyOf(this.changes)),
 				new MembershipReport(true, new GroupChange(this.epoch, GroupChange.Phase.NONE, List.of(), null), null,
 						List.of(), new Versions(Versions.NEWEST_PROTOCOL, this.level), UpgradeReport.NONE));
 		this.timeline.accept(new NodeReport("test", replica, 0, null,

@@ -20,6 +20,7 @@ import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.NewBase;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrimaryLocation;
 import dev.viewstamped.internal.protocol.message.Propose;
@@ -132,6 +133,9 @@ public class RandomMessages {
 		}
 		if (name.equals("skipBytes") && (this.version < 15 || this.random.nextBoolean())) {
 			return GetState.NEVER_SKIP;
+		}
+		if (this.version < 15 && name.equals("monotonicNanos")) {
+			return Pong.NO_CLOCK;
 		}
 		if (raw == long.class) {
 			return number(name);

@@ -19,6 +19,8 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
+import dev.viewstamped.internal.protocol.replica.port.ClockReport;
+import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
@@ -77,16 +79,33 @@ public final class Reports {
 				0, null, List.of(), COUNTERS, null);
 	}
 
+	/**
+	 * Return the report of a primary whose first peer has a fast clock, and whose second
+	 * peer has not responded.
+	 */
+	static NodeReport withFastClock() {
+		return replica(Role.PRIMARY, Status.NORMAL, 2, null,
+				new ClockReport(0, 24_100_000, 1,
+						List.of(new MemberClock(0, 0L, 0, 1, false, true),
+								new MemberClock(1, 3_500_000_000L, 3_499_000_000L, 1.200004, true, false),
+								new MemberClock(2, null, 0, Double.NaN, false, false))));
+	}
+
 	static NodeReport replica(Role role, Status status, int reachable, @Nullable Condition condition) {
+		return replica(role, status, reachable, condition, ClockReport.NONE);
+	}
+
+	private static NodeReport replica(Role role, Status status, int reachable, @Nullable Condition condition,
+			ClockReport clocks) {
 		UUID groupId = (status == Status.RECOVERING) ? Header.NO_GROUP : GROUP_ID;
 		int primary = (status == Status.NORMAL) ? 0 : -1;
-		List<PeerReport> peers = List.of(new PeerReport(1, 3, 412_345, 1, false, 0, Build.OLDEST, null, Role.NONE),
-				new PeerReport(2, -1, -1, -1, false, 0, Build.OLDEST, null, Role.NONE));
+		List<PeerReport> peers = List.of(new PeerReport(1, 3, 412_345, 1, false, Build.OLDEST, null, Role.NONE),
+				new PeerReport(2, -1, -1, -1, false, Build.OLDEST, null, Role.NONE));
 		return new NodeReport("config",
 				new ReplicaReport(groupId, 0, role, status, 6, primary, 128, 126, 125, CONFIGURATION,
 						new QuorumReport(2, reachable), condition, peers,
-						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE,
-								List.of()),
+						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, clocks,
+								StateQuota.NONE, List.of()),
 						false),
 				primary, (condition != null) ? new Diagnosis(condition) : null, CONNECTIONS, COUNTERS, null);
 	}
@@ -104,7 +123,7 @@ public final class Reports {
 		return new NodeReport("config",
 				new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125, CONFIGURATION,
 						new QuorumReport(2, 2), null, List.of(), new ReplicaStatistics(4, 2, 9, 29, 4096, checkpoints,
-								transfer, 21, 99_000, 0, StateQuota.NONE, List.of()),
+								transfer, 21, 99_000, ClockReport.NONE, StateQuota.NONE, List.of()),
 						false),
 				1, null, CONNECTIONS, COUNTERS, storage);
 	}
@@ -121,9 +140,9 @@ public final class Reports {
 		Configuration configuration = new Configuration(1, List.of(new Member(0, "localhost:8080"),
 				new Member(3, "localhost:8083"), new Member(4, "localhost:8084")));
 		List<Standby> standbys = List.of(new Standby(5, "localhost:8085", new UUID(5, 5), 0));
-		List<PeerReport> peers = List.of(new PeerReport(3, 3, 412_345, 1, false, 0, new Build(Versions.FIRST, "1.9"),
-				Status.NORMAL, Role.BACKUP),
-				new PeerReport(5, 70, 500_000, 1, false, 0, Build.OLDEST, null, Role.NONE));
+		List<PeerReport> peers = List.of(
+				new PeerReport(3, 3, 412_345, 1, false, new Build(Versions.FIRST, "1.9"), Status.NORMAL, Role.BACKUP),
+				new PeerReport(5, 70, 500_000, 1, false, Build.OLDEST, null, Role.NONE));
 		List<ConnectionReport> connections = List.of(new ConnectionReport(3, "localhost:8083", true, null),
 				new ConnectionReport(4, "localhost:8084", false, "connection refused"),
 				new ConnectionReport(5, "localhost:8085", true, null));
@@ -131,8 +150,8 @@ public final class Reports {
 		return new NodeReport("config",
 				new ReplicaReport(GROUP_ID, 0, role, status, 6, primary, 128, 126, 125, configuration,
 						new QuorumReport(2, 2), null, peers,
-						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, 0, StateQuota.NONE,
-								List.of()),
+						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, ClockReport.NONE,
+								StateQuota.NONE, List.of()),
 						new MembershipReport(false, change(phase), CONFIGURATION, standbys, Versions.FIRST,
 								new UpgradeReport(new Build(new Versions(10, 2), "1.10"), Versions.FIRST, "member 3"))),
 				primary, null, connections, COUNTERS, null);

@@ -46,7 +46,7 @@ class VrMeterBinderTests {
 		assertThat(gauge("vr.peer.connected", "peer", "2")).isZero();
 		assertThat(gauge("vr.peer.lag", "peer", "1")).isEqualTo(3);
 		assertThat(gauge("vr.peer.lag", "peer", "2")).isNaN();
-		assertThat(gauge("vr.peer.clock.ahead", "peer", "1")).isZero();
+		assertThat(gauge("vr.clock.error")).isNaN();
 		assertThat(counter("vr.view.changes")).isEqualTo(4);
 		assertThat(counter("vr.transport.sent")).isEqualTo(11);
 		assertThat(counter("vr.transport.received")).isEqualTo(12);
@@ -61,6 +61,18 @@ class VrMeterBinderTests {
 		assertThat(gauge("vr.quorum.needed")).isEqualTo(4);
 		assertThat(gauge("vr.quorum.replication")).isEqualTo(2);
 		Reference.reachabilityFence(node);
+	}
+
+	@Test
+	void metersOfClocksReadTheReport() {
+		new VrMeterBinder(Reports::withFastClock, List::of).bindTo(this.registry);
+		assertThat(gauge("vr.clock.error")).isEqualTo(0.0241);
+		assertThat(gauge("vr.peer.clock.offset", "peer", "1")).isEqualTo(3.5);
+		assertThat(gauge("vr.peer.clock.ahead", "peer", "1")).isEqualTo(3.499);
+		assertThat(gauge("vr.peer.clock.rate", "peer", "1")).isEqualTo(1.200004);
+		assertThat(gauge("vr.peer.clock.offset", "peer", "2")).isNaN();
+		assertThat(gauge("vr.peer.clock.ahead", "peer", "2")).isZero();
+		assertThat(gauge("vr.peer.clock.rate", "peer", "2")).isNaN();
 	}
 
 	@Test

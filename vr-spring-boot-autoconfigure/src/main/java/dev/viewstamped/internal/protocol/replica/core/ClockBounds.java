@@ -2,23 +2,18 @@ package dev.viewstamped.internal.protocol.replica.core;
 
 import java.util.Arrays;
 
-import dev.viewstamped.internal.protocol.message.Consent;
-import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.clock.Interval;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards against clock skew by clamping the primary's timestamps on log entries (§4.4) to
- * bounds derived from the wall clocks of a quorum. Within those bounds, the primary uses
- * its own clock. A single wrong clock therefore cannot shift the group's time, however
- * large its error. Not in the paper, which trusts the primary's clock.
- * <p>
- * A member's current time is estimated from its latest response to a ping, plus the
- * monotonic time that has elapsed on this replica. The elapsed time is at least the time
- * since the response arrived, and at most the time since the ping was sent.
+ * The bounds on the group's time while the {@link ClusterClock} has no agreement. They
+ * keep the time within one view-change timeout of what a majority of the wall clocks has
+ * reached. They use the latest reading of each member, however old it is, so they remain
+ * available when members fail or respond slowly.
  */
-public final class ClockBounds {
+final class ClockBounds {
 
 	private static final long UNKNOWN = Peer.NEVER;
 
@@ -31,14 +26,14 @@ public final class ClockBounds {
 	private @Nullable Configuration configuration;
 
 	/**
-	 * The lower bound: the time that a quorum of the other members has reached, as an
-	 * offset from the monotonic clock.
+	 * The lower bound: the time that a majority has reached among the other members, as
+	 * an offset from the monotonic clock.
 	 */
 	private long earliestNanos;
 
 	/**
 	 * The upper bound: the time that enough other members may have reached to form a
-	 * quorum with this replica, as an offset from the monotonic clock.
+	 * majority with this replica, as an offset from the monotonic clock.
 	 */
 	private long latestNanos;
 
@@ -46,86 +41,29 @@ public final class ClockBounds {
 		this.state = state;
 	}
 
-	public void on(Pong pong) {
-		long now = this.state.time().monotonicNanos();
-		if (pong.sentAtNanos() <= now) {
-			addReading(pong.header().from(), pong.wallClockNanos() - now, pong.wallClockNanos() - pong.sentAtNanos());
-		}
-	}
-
 	/**
-	 * Record the clock of a member that consents to the group that this replica proposed,
-	 * so that the timestamp of the first command is bounded too.
+	 * Note that a newer reading has arrived.
 	 */
-	public void on(Consent consent, long proposedNanos) {
-		addReading(consent.header().from(), consent.wallClockNanos() - this.state.time().monotonicNanos(),
-				consent.wallClockNanos() - proposedNanos);
-	}
-
-	private void addReading(int memberId, long earliest, long latest) {
-		Peer peer = this.state.peer(memberId);
-		peer.earliestClockNanos = earliest;
-		peer.latestClockNanos = latest;
+	void invalidate() {
 		this.configuration = null;
 	}
 
 	/**
-	 * Return this replica's wall clock, clamped to the bounds derived from a quorum.
+	 * Clamp a reading of this replica's wall clock to the bounds.
 	 * @return nanoseconds since the Unix epoch, or 0 if too few clocks are known
 	 */
-	public long wallClockNanos() {
-		return clamp(this.state.time().wallClockNanos());
-	}
-
-	/**
-	 * Return the offset that brings this replica's wall clock within the bounds.
-	 * @return the offset in nanoseconds, or 0 if too few clocks are known
-	 */
-	public long correctionNanos() {
-		long own = this.state.time().wallClockNanos();
-		long agreed = clamp(own);
-		return (agreed != 0) ? agreed - own : 0;
-	}
-
-	private long clamp(long own) {
+	long clamp(long own) {
 		computeBounds();
 		long time = own;
 		long now = this.state.time().inputNanos();
+		long toleranceNanos = this.state.timing().viewChangeTimeoutNanos();
 		if (this.earliestNanos != UNKNOWN) {
-			time = Math.max(time, this.earliestNanos + now - toleranceNanos());
+			time = Math.max(time, this.earliestNanos + now - toleranceNanos);
 		}
 		if (this.state.quorums().majority() == 1) {
 			return time;
 		}
-		return (this.latestNanos != UNKNOWN) ? Math.min(time, this.latestNanos + now + toleranceNanos()) : 0;
-	}
-
-	/**
-	 * Return how far another member's wall clock is ahead of the quorum's time.
-	 * @return the skew in nanoseconds (negative if the clock is behind), or 0 if the skew
-	 * is unknown or within the tolerance
-	 */
-	long aheadNanos(int memberId) {
-		Peer peer = this.state.peer(memberId);
-		long time = wallClockNanos();
-		if (peer.earliestClockNanos == UNKNOWN || time == 0) {
-			return 0;
-		}
-		long agreed = time - this.state.time().inputNanos();
-		long aheadNanos = peer.earliestClockNanos - agreed;
-		long behindNanos = agreed - peer.latestClockNanos;
-		// The agreed time may itself differ from each clock in the quorum by the
-		// tolerance
-		return (aheadNanos > 2 * toleranceNanos()) ? aheadNanos
-				: (behindNanos > 2 * toleranceNanos()) ? -behindNanos : 0;
-	}
-
-	/**
-	 * Return the tolerated skew. Clocks that are synchronized by a time service differ by
-	 * far less.
-	 */
-	private long toleranceNanos() {
-		return this.state.timing().viewChangeTimeoutNanos();
+		return (this.latestNanos != UNKNOWN) ? Math.min(time, this.latestNanos + now + toleranceNanos) : 0;
 	}
 
 	private void computeBounds() {
@@ -139,14 +77,14 @@ public final class ClockBounds {
 		int i = 0;
 		for (Member member : this.state.configuration().members()) {
 			if (member.memberId() != this.state.self()) {
-				Peer peer = this.state.peer(member.memberId());
-				earliest[i] = peer.earliestClockNanos;
-				latest[i++] = peer.latestClockNanos;
+				Interval offset = this.state.peer(member.memberId()).wallClock.latest();
+				earliest[i] = (offset != null) ? offset.firstNanos() : UNKNOWN;
+				latest[i++] = (offset != null) ? offset.lastNanos() : UNKNOWN;
 			}
 		}
-		int needed = this.state.quorums().majority();
-		this.earliestNanos = reachedBy(needed, earliest);
-		this.latestNanos = reachedBy(needed - 1, latest);
+		int majority = this.state.quorums().majority();
+		this.earliestNanos = reachedBy(majority, earliest);
+		this.latestNanos = reachedBy(majority - 1, latest);
 	}
 
 	private static long reachedBy(int members, long[] values) {

@@ -162,8 +162,8 @@ public final class FailureDetector {
 	}
 
 	public void on(Ping ping) {
-		this.state.send(ping.header().from(),
-				new Pong(this.state.header(), ping.sentAtNanos(), this.state.time().wallClockNanos()));
+		this.state.send(ping.header().from(), new Pong(this.state.header(), ping.sentAtNanos(),
+				this.state.time().wallClockNanos(), this.state.time().monotonicNanos()));
 	}
 
 	public void on(Pong pong) {
@@ -263,9 +263,8 @@ public final class FailureDetector {
 		Status status = statusOf(memberId);
 
 		return new PeerReport(memberId, lag, peer.roundTripNanos,
-				(lastMessageNanos != NEVER) ? this.state.nowNanos() - lastMessageNanos : -1, peer.stopping,
-				this.state.clocks().aheadNanos(memberId), peer.build, status,
-				(status == Status.NORMAL) ? roleOf(memberId) : Role.NONE);
+				(lastMessageNanos != NEVER) ? this.state.nowNanos() - lastMessageNanos : -1, peer.stopping, peer.build,
+				status, (status == Status.NORMAL) ? roleOf(memberId) : Role.NONE);
 	}
 
 	private Role roleOf(int memberId) {

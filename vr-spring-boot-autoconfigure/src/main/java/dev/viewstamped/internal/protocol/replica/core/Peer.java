@@ -2,6 +2,9 @@ package dev.viewstamped.internal.protocol.replica.core;
 
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.replica.clock.RateMeter;
+import dev.viewstamped.internal.protocol.replica.clock.WallClockSamples;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,16 +74,15 @@ public final class Peer {
 	/** The latest round-trip time, or -1 if none was measured. */
 	long roundTripNanos = -1;
 
-	/**
-	 * The lower bound of the peer's wall clock, as an offset from this replica's
-	 * monotonic clock. Both bounds are {@link #NEVER} until the first reading.
-	 */
-	long earliestClockNanos = NEVER;
+	/** The readings of the peer's wall clock. */
+	final WallClockSamples wallClock;
 
-	/** The upper bound of that offset. The bounds differ by one round trip. */
-	long latestClockNanos = NEVER;
+	/** The rate of the peer's monotonic clock. */
+	final RateMeter clockRate;
 
-	Peer() {
+	Peer(ReplicaTiming timing) {
+		this.wallClock = new WallClockSamples(timing);
+		this.clockRate = new RateMeter(timing);
 	}
 
 	public long acknowledged() {

@@ -44,7 +44,7 @@ public final class ReplicaState {
 
 	private final BootstrapConsent bootstrapConsent;
 
-	private final ClockBounds clocks;
+	private final ClusterClock clocks;
 
 	private final Witnesses witnesses = new Witnesses(this);
 
@@ -98,7 +98,7 @@ public final class ReplicaState {
 		this.crashVector = CrashVector.of(new long[this.configuration.maxMemberId() + 1]);
 		this.durability = new Durability(this, network, storage);
 		this.bootstrapConsent = new BootstrapConsent(this);
-		this.clocks = new ClockBounds(this);
+		this.clocks = new ClusterClock(this);
 	}
 
 	public ReplicaOptions options() {
@@ -167,7 +167,7 @@ public final class ReplicaState {
 		return this.bootstrapConsent;
 	}
 
-	public ClockBounds clocks() {
+	public ClusterClock clocks() {
 		return this.clocks;
 	}
 
@@ -200,7 +200,7 @@ public final class ReplicaState {
 	public Peer peer(int memberId) {
 		Peer peer = this.peers.get(memberId);
 		if (peer == null) {
-			peer = new Peer();
+			peer = new Peer(timing());
 			this.peers.put(memberId, peer);
 		}
 		return peer;

@@ -192,7 +192,7 @@ public final class NormalCase {
 
 	/**
 	 * Return the time that the primary predicts for the next entry (§4.4). The clock is
-	 * bounded by those of a quorum, because a wrong clock would shift the group's time,
+	 * bounded by those of a majority, because a wrong clock would shift the group's time,
 	 * which never goes backwards.
 	 */
 	long nextTimestampNanos() {

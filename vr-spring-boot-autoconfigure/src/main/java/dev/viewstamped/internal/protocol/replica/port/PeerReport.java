@@ -13,14 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param silentNanos the time since the member's last message, or -1 if there has been
  * none
  * @param stopping whether the member last reported that its application is about to stop
- * @param clockAheadNanos how far the member's wall clock is ahead of those of a quorum
- * (negative if it is behind), or 0 if the skew is small or unknown
  * @param build the build that the member last reported
  * @param status the status that the member last showed, or {@code null} if it is out of
  * contact
  * @param role the role that the member last showed
  */
-public record PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping,
-		long clockAheadNanos, Build build, @Nullable Status status, Role role) {
+public record PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping, Build build,
+		@Nullable Status status, Role role) {
 
 }

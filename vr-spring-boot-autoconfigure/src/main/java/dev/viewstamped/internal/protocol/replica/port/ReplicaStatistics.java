@@ -19,20 +19,19 @@ import org.jspecify.annotations.Nullable;
  * @param transferredPages the number of pages, or parts of large pages, received from
  * other replicas
  * @param transferredBytes the total size of those pages
- * @param clockCorrectionNanos the offset from the replica's wall clock to the group's
- * time
+ * @param clock the clocks of the group
  * @param quota the size of the applied state, and its quota
  * @param latestViewChanges the latest completed view changes, oldest first
  */
 public record ReplicaStatistics(long viewChanges, long pendingRequests, int sessions, long firstOpNumber, long logBytes,
 		CheckpointReport checkpoints, @Nullable TransferReport transfer, long transferredPages, long transferredBytes,
-		long clockCorrectionNanos, StateQuota quota, List<ViewChangeReport> latestViewChanges) {
+		ClockReport clock, StateQuota quota, List<ViewChangeReport> latestViewChanges) {
 
 	/**
 	 * The statistics of a replica that has done nothing yet.
 	 */
 	public static final ReplicaStatistics NONE = new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0,
-			0, StateQuota.NONE, List.of());
+			ClockReport.NONE, StateQuota.NONE, List.of());
 
 	/**
 	 * Return a copy of these statistics with no work in progress.
@@ -40,8 +39,8 @@ public record ReplicaStatistics(long viewChanges, long pendingRequests, int sess
 	 */
 	public ReplicaStatistics asIdle() {
 		return new ReplicaStatistics(this.viewChanges, 0, this.sessions, this.firstOpNumber, this.logBytes,
-				this.checkpoints, null, this.transferredPages, this.transferredBytes, this.clockCorrectionNanos,
-				this.quota, this.latestViewChanges);
+				this.checkpoints, null, this.transferredPages, this.transferredBytes, this.clock, this.quota,
+				this.latestViewChanges);
 	}
 
 }

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.protocol.replica.read;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -15,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The monotonic clock may stop while a virtual machine is suspended, and the wall clock
  * may be adjusted. The lease therefore ends if the two clocks disagree on the elapsed
- * time.
+ * time. Both clocks of a machine can also run at a wrong rate, so a grant counts only
+ * while the rate of its member's clock is measured to be close to this replica's.
  */
 public final class ReadLease {
 
@@ -36,6 +39,9 @@ public final class ReadLease {
 	private long requestedWallNanos;
 
 	private @Nullable Term term;
+
+	/** The members on whose grants the term rests. */
+	private final List<Integer> termGrantedBy = new ArrayList<>();
 
 	public ReadLease(ReplicaState state) {
 		this.state = state;
@@ -73,8 +79,10 @@ public final class ReadLease {
 	 * Record a member's grant in the latest round.
 	 */
 	void granted(int memberId) {
-		this.grantedBy.add(memberId);
-		checkQuorum();
+		if (this.state.clocks().countsForLeases(memberId)) {
+			this.grantedBy.add(memberId);
+			checkQuorum();
+		}
 	}
 
 	private void checkQuorum() {
@@ -83,6 +91,8 @@ public final class ReadLease {
 			long usable = usableNanos(this.lengthNanos);
 			this.term = new Term(this.state.epoch(), this.state.view(), this.requestedNanos, this.requestedWallNanos,
 					usable, usable / DRIFT_DIVISOR);
+			this.termGrantedBy.clear();
+			this.termGrantedBy.addAll(this.grantedBy);
 		}
 	}
 
@@ -115,10 +125,11 @@ public final class ReadLease {
 
 	/**
 	 * Check the clocks regularly. Otherwise a wall clock that is set back now could later
-	 * mask a stop of the monotonic clock.
+	 * mask a stop of the monotonic clock. A new measurement of a rate can end the lease
+	 * too.
 	 */
 	void tick() {
-		if (!isHeld()) {
+		if (!isHeld() || !this.termGrantedBy.stream().allMatch(this.state.clocks()::countsForLeases)) {
 			this.term = null;
 		}
 	}

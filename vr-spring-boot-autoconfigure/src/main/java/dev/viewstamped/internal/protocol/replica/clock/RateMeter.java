@@ -1,0 +1,168 @@
+package dev.viewstamped.internal.protocol.replica.clock;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures how fast another member's monotonic clock runs compared with this replica's.
+ * Leases depend on that rate. A machine cannot check it by comparing its own two clocks,
+ * because a time service slews both.
+ * <p>
+ * The member reads its clock at some point between a ping and the response, so two such
+ * exchanges bound the rate from both sides. The meter retains the quickest exchange of
+ * each period, and uses the latest two that are far enough apart. Slow round trips
+ * therefore delay a measurement, but do not make it less precise.
+ */
+public final class RateMeter {
+
+	/**
+	 * The tolerated deviation of a rate. A lease allows for twice as much, because both
+	 * its holder and its grantor leave this margin.
+	 */
+	public static final double TOLERANCE = 0.05;
+
+	/** The length of a period, unless the view-change timeout is shorter. */
+	private static final long PERIOD_NANOS = 1_000_000_000;
+
+	/** With this distance, the bounds differ by at most 4%, less than the tolerance. */
+	private static final int MIN_ROUND_TRIPS_APART = 50;
+
+	/** Enough periods for round trips that take a whole period. */
+	private static final int RETAINED_PERIODS = 64;
+
+	/** A clock that runs up to three times as fast gains less than this in a period. */
+	private static final int JUMP_TIMEOUTS = 2;
+
+	private final long timeoutNanos;
+
+	private final long periodNanos;
+
+	/** The quickest exchange of each completed period, oldest first. */
+	private final List<Exchange> history = new ArrayList<>();
+
+	/** The quickest exchange of the current period. */
+	private @Nullable Exchange quickest;
+
+	private long periodStartNanos;
+
+	private @Nullable Rate rate;
+
+	private boolean keepsPace;
+
+	private boolean olderRelease;
+
+	public RateMeter(ReplicaTiming timing) {
+		this.timeoutNanos = timing.viewChangeTimeoutNanos();
+		this.periodNanos = Math.min(PERIOD_NANOS, this.timeoutNanos);
+	}
+
+	/**
+	 * Add an exchange.
+	 * @param sentNanos when the ping was sent
+	 * @param receivedNanos when the response arrived
+	 * @param peerNanos the member's monotonic clock in the response, or
+	 * {@link Pong#NO_CLOCK}
+	 */
+	public void add(long sentNanos, long receivedNanos, long peerNanos) {
+		this.olderRelease = peerNanos == Pong.NO_CLOCK;
+		if (this.olderRelease) {
+			startOver();
+			this.rate = null;
+		}
+		else if (receivedNanos - sentNanos <= this.timeoutNanos) {
+			add(new Exchange(sentNanos, receivedNanos, peerNanos));
+		}
+	}
+
+	private void add(Exchange exchange) {
+		Exchange before = this.quickest;
+		if (before == null || hasJumped(before, exchange)) {
+			startOver();
+			startPeriod(exchange);
+		}
+		else if (exchange.receivedNanos() - this.periodStartNanos >= this.periodNanos) {
+			if (this.history.size() == RETAINED_PERIODS) {
+				this.history.remove(0);
+			}
+			this.history.add(before);
+			measure(before);
+			startPeriod(exchange);
+		}
+		else if (exchange.roundTripNanos() <= before.roundTripNanos()) {
+			this.quickest = exchange;
+		}
+	}
+
+	/**
+	 * Return whether the clocks disagree on the time between two exchanges by more than
+	 * any rate explains. The member has then restarted with another origin of its clock,
+	 * or one of the two machines was suspended.
+	 */
+	private boolean hasJumped(Exchange before, Exchange after) {
+		return !before.offset().widenedBy(JUMP_TIMEOUTS * this.timeoutNanos).overlaps(after.offset());
+	}
+
+	private void startOver() {
+		this.history.clear();
+		this.quickest = null;
+		this.keepsPace = false;
+	}
+
+	private void startPeriod(Exchange first) {
+		this.quickest = first;
+		this.periodStartNanos = first.receivedNanos();
+	}
+
+	/**
+	 * Pair an exchange with the latest earlier one that is far enough away. If there is
+	 * none, the previous pair remains the latest.
+	 */
+	private void measure(Exchange later) {
+		for (int i = this.history.size() - 2; i >= 0; i--) {
+			Exchange earlier = this.history.get(i);
+			long shortestNanos = later.sentNanos() - earlier.receivedNanos();
+			long roundTripNanos = Math.max(earlier.roundTripNanos(), later.roundTripNanos());
+			if (shortestNanos >= Math.max(this.periodNanos, MIN_ROUND_TRIPS_APART * roundTripNanos)) {
+				double elapsedNanos = later.peerNanos() - earlier.peerNanos();
+				this.rate = new Rate(elapsedNanos / (later.receivedNanos() - earlier.sentNanos()),
+						elapsedNanos / shortestNanos);
+				this.keepsPace = this.rate.isWithin(TOLERANCE);
+				return;
+			}
+		}
+	}
+
+	/**
+	 * Return the rate as last measured, possibly before the member restarted.
+	 * @return the multiple of this replica's rate, or {@code NaN} if it is unknown
+	 */
+	public double rate() {
+		return (this.rate != null) ? this.rate.estimate() : Double.NaN;
+	}
+
+	/**
+	 * Return whether the member's grants count towards a read lease. The rate of its
+	 * current clock must be known to be within the tolerance. A release that does not
+	 * report its clock is trusted, so that leases continue during a rolling upgrade.
+	 */
+	public boolean countsForLeases() {
+		return this.keepsPace || this.olderRelease;
+	}
+
+	private record Exchange(long sentNanos, long receivedNanos, long peerNanos) {
+
+		long roundTripNanos() {
+			return this.receivedNanos - this.sentNanos;
+		}
+
+		Interval offset() {
+			return Interval.ofReading(this.peerNanos, this.sentNanos, this.receivedNanos);
+		}
+
+	}
+
+}

@@ -1,0 +1,66 @@
+package dev.viewstamped.internal.protocol.replica.port;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Report on the clocks of the group, as seen by this replica.
+ *
+ * @param correctionNanos the offset from the replica's wall clock to the group's time
+ * @param errorNanos how far the group's time can be from the nearest right clock, or -1
+ * if no majority of the clocks agrees
+ * @param lead how many times as fast as the slowest member's clock the replica's own
+ * runs, as last measured, and at least 1
+ * @param members the clocks of this replica and of the other members
+ */
+public record ClockReport(long correctionNanos, long errorNanos, double lead, List<MemberClock> members) {
+
+	/**
+	 * The report of a replica that has read no clock yet.
+	 */
+	public static final ClockReport NONE = new ClockReport(0, -1, 1, List.of());
+
+	/**
+	 * Return whether a majority of the clocks agrees on the time.
+	 * @return {@code true} if the error is known
+	 */
+	public boolean isAgreed() {
+		return this.errorNanos >= 0;
+	}
+
+	/**
+	 * Find the clock of a member.
+	 * @param memberId the member ID
+	 * @return the clock, or {@code null} if the report does not cover that member
+	 */
+	public @Nullable MemberClock of(int memberId) {
+		return this.members.stream().filter((clock) -> clock.memberId() == memberId).findFirst().orElse(null);
+	}
+
+	/**
+	 * The clocks of one machine.
+	 *
+	 * @param memberId the member ID
+	 * @param offsetNanos how far its wall clock is ahead of the group's time, or
+	 * {@code null} without a recent reading
+	 * @param aheadNanos that offset as last read if it is too large, and otherwise 0
+	 * @param rate the rate of its monotonic clock as a multiple of the median rate, or
+	 * {@code NaN} if it is unknown
+	 * @param wrongRate whether that rate is too far from the rates of a majority
+	 * @param countsForLeases whether this replica would count its grants of a read lease
+	 */
+	public record MemberClock(int memberId, @Nullable Long offsetNanos, long aheadNanos, double rate, boolean wrongRate,
+			boolean countsForLeases) {
+
+		/**
+		 * Return whether the clock shows a wrong time or runs at a wrong rate.
+		 * @return {@code true} if an operator should correct it
+		 */
+		public boolean isWrong() {
+			return this.aheadNanos != 0 || this.wrongRate;
+		}
+
+	}
+
+}
