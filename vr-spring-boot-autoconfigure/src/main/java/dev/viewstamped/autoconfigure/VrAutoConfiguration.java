@@ -70,10 +70,9 @@ import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.socket.WebSocketHandler;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for the replica group, in replica
- * mode and in client mode. Builds the group from {@link VrProperties}, and exposes
- * {@link ReplicatedState}, {@link VrOperations}, {@link ReplicatedLocks} and
- * {@link GroupMonitor} as beans.
+ * {@link EnableAutoConfiguration Auto-configuration} for the replica group, in every
+ * mode. Builds the group from {@link VrProperties}, and exposes {@link ReplicatedState},
+ * {@link VrOperations}, {@link ReplicatedLocks} and {@link GroupMonitor} as beans.
  */
 @AutoConfiguration(after = SslAutoConfiguration.class)
 @ConditionalOnClass({ JsonMapper.class, WebSocketHandler.class })
@@ -141,15 +140,21 @@ public final class VrAutoConfiguration {
 			.observers(observers.orderedStream().toList())
 			.jsonCustomizers(this.context.getBeanProvider(VrJsonMapperCustomizer.class)
 				.orderedStream().<Consumer<JsonMapper.Builder>>map((customizer) -> customizer::customize).toList())
-			.onFatalError(liveness::report)
-			.extension(TimerExtension::new)
-			.extension(MaintenanceExtension::new)
-			.extension(UndeclaredMapsReporter::new)
-			.extension(this::locks)
-			.extension(this::events)
-			.extension(this::leaderElection)
-			.extension((group) -> new GroupReadyPublisher(group, this.context));
-		if (settings.replica() != null) {
+			.onFatalError(liveness::report);
+		if (settings.isWitness()) {
+			// The application's beans may inject the locks
+			builder.extension(this::locks);
+		}
+		else {
+			builder.extension(TimerExtension::new)
+				.extension(MaintenanceExtension::new)
+				.extension(UndeclaredMapsReporter::new)
+				.extension(this::locks)
+				.extension(this::events)
+				.extension(this::leaderElection)
+				.extension((group) -> new GroupReadyPublisher(group, this.context));
+		}
+		if (settings.replica() != null && settings.replica().options().kind().keepsState()) {
 			VrProperties.Backup backup = this.properties.backup();
 			builder.extension(
 					(group) -> new BackupExtension(group, backup.directory(), backup.interval(), backup.retain()));

@@ -47,7 +47,7 @@ public final class VrHealthContributorAutoConfiguration {
 	VrHealthIndicator vrHealthIndicator(VrNode node, ObjectProvider<BootstrapGuard> guards,
 			ObjectProvider<ReplicaGroup> groups) {
 		ReplicaGroup group = groups.getIfAvailable();
-		return new VrHealthIndicator(node, guards.orderedStream().toList(), (group != null && group.hasReplica())
+		return new VrHealthIndicator(node, guards.orderedStream().toList(), (group != null && group.hasFullReplica())
 				? List.of(new Backlog(group)::warnings, new MapWarnings(group)) : List.of());
 	}
 

@@ -11,7 +11,7 @@ import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.Departure;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
-import dev.viewstamped.internal.spring.config.OnReplicaCondition;
+import dev.viewstamped.internal.spring.config.OnFullReplicaCondition;
 import dev.viewstamped.internal.spring.config.OnStatefulSetCondition;
 import dev.viewstamped.internal.spring.config.StatefulSetPod;
 import io.fabric8.kubernetes.client.Config;
@@ -44,7 +44,7 @@ import org.springframework.util.StringUtils;
 @ConditionalOnCloudPlatform(CloudPlatform.KUBERNETES)
 @ConditionalOnBooleanProperty(name = "vr.kubernetes.enabled", matchIfMissing = true)
 @ConditionalOnBean(ReplicaGroup.class)
-@Conditional({ OnReplicaCondition.class, OnStatefulSetCondition.class })
+@Conditional({ OnFullReplicaCondition.class, OnStatefulSetCondition.class })
 @EnableConfigurationProperties(VrKubernetesProperties.class)
 public final class VrKubernetesAutoConfiguration {
 

@@ -14,8 +14,8 @@ import org.springframework.util.unit.DataSize;
  * Configuration properties for Viewstamped Replication.
  *
  * @param enabled Whether this application takes part in a replica group.
- * @param mode Whether this application runs its own replica or is only a client of the
- * group.
+ * @param mode Whether this application runs its own replica, is only a client of the
+ * group, or is a witness, which is a member that runs none of the application.
  * @param group Name of the replica group. Peers from another group are refused. Defaults
  * to the application name.
  * @param members Comma-separated list of the members of the initial configuration, in
@@ -32,6 +32,7 @@ import org.springframework.util.unit.DataSize;
  * default.
  * @param bootstrap Whether members bootstrap a new group or wait for the operator when
  * all of them start without state.
+ * @param witness Settings for a witness.
  * @param restore Settings for restoring a backup.
  * @param backup Settings for scheduled backups.
  * @param embedded Settings for replicas that run together in one JVM.
@@ -56,10 +57,10 @@ import org.springframework.util.unit.DataSize;
 public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue("replica") Mode mode,
 		@Nullable String group, @DefaultValue List<String> members, @Nullable String address,
 		@Nullable Integer memberId, @DefaultValue List<String> join, @DefaultValue("auto") Bootstrap bootstrap,
-		@DefaultValue Restore restore, @DefaultValue Backup backup, @DefaultValue Embedded embedded,
-		@DefaultValue Storage storage, @DefaultValue Timing timing, @DefaultValue Pipeline pipeline,
-		@DefaultValue Client client, @DefaultValue Checkpoint checkpoint, @DefaultValue Log log,
-		@DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
+		@DefaultValue Witness witness, @DefaultValue Restore restore, @DefaultValue Backup backup,
+		@DefaultValue Embedded embedded, @DefaultValue Storage storage, @DefaultValue Timing timing,
+		@DefaultValue Pipeline pipeline, @DefaultValue Client client, @DefaultValue Checkpoint checkpoint,
+		@DefaultValue Log log, @DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
 		@DefaultValue Transport transport, @DefaultValue Drain drain, @DefaultValue Upgrade upgrade,
 		@DefaultValue Application application, @DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
 
@@ -72,7 +73,39 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		REPLICA,
 
 		/** Connect to the group as a client, without running a replica. */
-		CLIENT
+		CLIENT,
+
+		/**
+		 * Run a member that counts for quorums, but calls no handlers or listeners and
+		 * never becomes the primary.
+		 */
+		WITNESS
+
+	}
+
+	/**
+	 * Settings for a witness.
+	 *
+	 * @param keep Whether a witness keeps the state and the log, or only the recent log
+	 * entries. Requires 'vr.mode=witness'. Defaults to 'state'.
+	 */
+	public record Witness(@Nullable Keep keep) {
+
+		/**
+		 * What a witness keeps.
+		 */
+		public enum Keep {
+
+			/** Keep the log and the encoded state, as a backup does. */
+			STATE,
+
+			/**
+			 * Keep only the entries that a full member lacks, in at most three eighths of
+			 * the heap.
+			 */
+			LOG
+
+		}
 
 	}
 

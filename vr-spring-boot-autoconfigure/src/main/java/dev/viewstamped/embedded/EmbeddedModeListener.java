@@ -3,6 +3,7 @@ package dev.viewstamped.embedded;
 import java.util.List;
 import java.util.Map;
 
+import dev.viewstamped.internal.spring.config.OnFullReplicaCondition;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -55,8 +56,8 @@ class EmbeddedModeListener implements ApplicationListener<ApplicationContextInit
 
 	private static int replicas(Binder binder) {
 		boolean enabled = binder.bind("vr.enabled", Boolean.class).orElse(true);
-		boolean client = "client".equalsIgnoreCase(binder.bind("vr.mode", String.class).orElse(""));
-		if (!enabled || client || isSet(binder, "vr.members") || isSet(binder, "vr.join")) {
+		boolean replica = OnFullReplicaCondition.matches(binder);
+		if (!enabled || !replica || isSet(binder, "vr.members") || isSet(binder, "vr.join")) {
 			return 0;
 		}
 		return binder.bind("vr.embedded.replicas", Integer.class).orElse(0);

@@ -19,14 +19,15 @@ class ConfigurationMetadataTests {
 	 * Properties without a default value. Their descriptions explain what happens when
 	 * they are not set.
 	 */
-	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.restore.from", "vr.backup.directory", "vr.group",
-			"vr.members", "vr.address", "vr.member-id", "vr.join", "vr.client.secret", "vr.transport.secret",
-			"vr.transport.ssl-bundle", "vr.kubernetes.namespace", "vr.application.release", "vr.limits.state-size",
-			"vr.idempotency.max-size", "vr.idempotency.scope-headers", "vr.console.home-url", "vr.console.notice");
+	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.witness.keep", "vr.restore.from",
+			"vr.backup.directory", "vr.group", "vr.members", "vr.address", "vr.member-id", "vr.join",
+			"vr.client.secret", "vr.transport.secret", "vr.transport.ssl-bundle", "vr.kubernetes.namespace",
+			"vr.application.release", "vr.limits.state-size", "vr.idempotency.max-size", "vr.idempotency.scope-headers",
+			"vr.console.home-url", "vr.console.notice");
 
 	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
-			"vr.member-id", "vr.join", "vr.bootstrap", "vr.restore.from", "vr.embedded.replicas", "vr.backup.directory",
-			"vr.backup.interval", "vr.backup.retain", "vr.storage.mode", "vr.storage.directory",
+			"vr.member-id", "vr.join", "vr.bootstrap", "vr.witness.keep", "vr.restore.from", "vr.embedded.replicas",
+			"vr.backup.directory", "vr.backup.interval", "vr.backup.retain", "vr.storage.mode", "vr.storage.directory",
 			"vr.timing.heartbeat-interval", "vr.timing.view-change-timeout", "vr.timing.request-timeout",
 			"vr.pipeline.max-requests", "vr.pipeline.max-batch", "vr.client.window", "vr.client.max-sessions",
 			"vr.client.secret", "vr.transport.trusted-network", "vr.checkpoint.interval", "vr.log.max-entries",

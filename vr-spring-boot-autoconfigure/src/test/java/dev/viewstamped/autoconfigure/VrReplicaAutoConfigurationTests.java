@@ -27,6 +27,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.SpringApplication;
@@ -211,6 +213,20 @@ class VrReplicaAutoConfigurationTests {
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.isInstanceOf(StartupException.class)
 				.hasMessageStartingWith("Property 'vr.member-id' is not set: no entry of [a:1, b:1, c:1]"));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"',
+			value = { THREE + " vr.member-id=0 | is the first of 'vr.members' | Move the witness to the end",
+					"vr.members=a:1,b:1 vr.member-id=1 | at least two other members | List two or four full members",
+					"vr.embedded.replicas=3 | cannot be an embedded replica | set 'vr.join'",
+					"vr.mode=replica vr.witness.keep=log | but 'vr.mode' is 'replica' | Set 'vr.mode=witness'" })
+	void runAsWitnessWithSettingsThatCannotWorkFails(String properties, String problem, String fix) {
+		this.webRunner.withPropertyValues("vr.mode=witness")
+			.withPropertyValues(properties.split(" "))
+			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
+				.isInstanceOf(StartupException.class)
+				.hasMessageContainingAll(problem, fix));
 	}
 
 	@Test

@@ -1,41 +1,25 @@
 package dev.viewstamped.faults;
 
 import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.viewstamped.faults.Browser.Response;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
-
-import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,39 +27,16 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Backs up groups of processes, destroys them, and restores them. See
  * {@code CONTRIBUTING.md}.
  */
-class BackupVerification {
+class BackupVerification extends AbstractRegisterVerification {
 
 	private static final int ENTRIES = Integer.getInteger("backup.entries", 1_000_000);
 
 	private static final int WRITERS = 4;
 
-	private static final int ENTRIES_PER_COMMAND = 1000;
-
-	private static final int ENTRIES_PER_QUERY = 20_000;
-
 	private static final int KEYS_PER_WRITER = 100_000_000;
 
 	/** The ID of the client, which follows those of the largest group. */
 	private static final int CLIENT = 5;
-
-	private final Map<Integer, LocalProcess> processes = new ConcurrentHashMap<>();
-
-	private final ExecutorService threads = Executors.newCachedThreadPool();
-
-	private Path folder;
-
-	@BeforeEach
-	void createFolder(TestInfo test) throws IOException {
-		this.folder = Path.of("target", "backup", test.getDisplayName().replaceAll("\\W", "")).toAbsolutePath();
-		FileSystemUtils.deleteRecursively(this.folder);
-		Files.createDirectories(this.folder);
-	}
-
-	@AfterEach
-	void stop() {
-		this.threads.shutdownNow();
-		this.processes.values().forEach(LocalProcess::kill);
-	}
 
 	@Test
 	void groupOfAnotherSizeServesABackupThatWasTakenUnderLoad() throws Exception {
@@ -218,7 +179,7 @@ class BackupVerification {
 		assertThat(post(0, "/entries?from=-2&to=-1")).as("revision").isGreaterThan(revision);
 		// Members that find a group or have a directory ignore the property
 		for (int id : storage.equals("durable") ? List.of(0, 1, 2) : List.of(0)) {
-			Objects.requireNonNull(this.processes.remove(id)).kill();
+			kill(id);
 		}
 		for (int id = 0; id < 3; id++) {
 			if (!this.processes.containsKey(id)) {
@@ -231,27 +192,21 @@ class BackupVerification {
 		}
 	}
 
-	private void startGroup(int size, String storage, String... arguments) throws IOException {
-		for (int id = 0; id < size; id++) {
-			start(id, size, Stream.concat(Stream.of("--vr.storage.mode=" + storage), Stream.of(arguments))
-				.toArray(String[]::new));
+	@Test
+	void fencingTokensRiseWhenAGroupInMemoryIsFormedAgain() throws Exception {
+		Set<String> groupIds = new HashSet<>();
+		long token = 0;
+		for (int formation = 0; formation < 4; formation++) {
+			startGroup(3, "memory");
+			awaitNormal(3);
+			assertThat(groupIds.add(GroupDriver.describe(0, "").path("groupId").asString())).as("a new group").isTrue();
+			for (int id = 0; id < 3; id++) {
+				long next = post(id, "/locks/lock-" + id);
+				assertThat(next).as("fencing token").isGreaterThan(token);
+				token = next;
+			}
+			destroyGroup();
 		}
-	}
-
-	private void start(int id, int size, String... arguments) throws IOException {
-		List<String> all = new ArrayList<>(List.of(arguments));
-		all.add(IntStream.range(0, size)
-			.mapToObj((member) -> LocalGroup.uri(member, "").getAuthority())
-			.collect(Collectors.joining(",", "--vr.members=", "")));
-		all.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + LocalGroup.uri(id, "").getPort(),
-				"--vr.storage.directory=" + directory(id), "--management.endpoints.web.exposure.include=vr",
-				"--management.endpoint.vr.access=unrestricted"));
-		this.processes.put(id, new LocalProcess(RegisterApplication.PROGRAM, "process-" + id, "127.0.0.1",
-				this.folder.resolve("process-" + id + ".log"), all));
-	}
-
-	private Path directory(int id) {
-		return this.folder.resolve("data-" + id);
 	}
 
 	private void destroyGroup() throws IOException {
@@ -260,63 +215,9 @@ class BackupVerification {
 		}
 	}
 
-	private void destroy(int id) throws IOException {
-		LocalProcess process = this.processes.remove(id);
-		if (process != null) {
-			process.kill();
-		}
-		FileSystemUtils.deleteRecursively(directory(id));
-	}
-
-	private void awaitNormal(int size) throws Exception {
-		await("all " + size + " members are normal", () -> IntStream.range(0, size)
-			.allMatch((id) -> GroupDriver.describe(id, "").path("status").asString("").equals("normal")));
-	}
-
-	private void await(String what, Callable<Boolean> condition) {
-		Awaitility.await(what).atMost(GroupDriver.TIMEOUT).pollInSameThread().until(() -> {
-			this.processes.values().forEach(LocalProcess::checkAlive);
-			return condition.call();
-		});
-	}
-
-	private void fill(int entries) {
-		for (int from = 0; from < entries; from += ENTRIES_PER_COMMAND) {
-			String path = "/entries?from=%d&to=%d".formatted(from, Math.min(entries, from + ENTRIES_PER_COMMAND));
-			assertThat(QuotaVerification.retry(() -> send(0, path)).status()).isEqualTo(200);
-		}
-	}
-
-	private static int backUp(int id, String query, Path file) throws IOException, InterruptedException {
-		HttpRequest request = HttpRequest.newBuilder(LocalGroup.uri(id, "/actuator/vr/backup" + query))
-			.POST(HttpRequest.BodyPublishers.noBody())
-			.build();
-		return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofFile(file)).statusCode();
-	}
-
-	private static void assertHas(int id, int from, int to) {
-		for (int first = from; first < to; first += ENTRIES_PER_QUERY) {
-			int end = Math.min(to, first + ENTRIES_PER_QUERY);
-			assertThat(count(id, first, end)).as("entries %d to %d at member %d", first, end, id)
-				.isEqualTo(end - first);
-		}
-	}
-
-	private static long count(int id, int from, int to) {
-		return RetryingClient.get(id, "/entries?from=%d&to=%d".formatted(from, to), Long.class);
-	}
-
-	private static Response send(int id, String path) {
-		return new Browser().send(id, "POST", path, "");
-	}
-
-	/**
-	 * Send a request once, and return the number in its response.
-	 */
-	private static long post(int id, String path) {
-		Response response = send(id, path);
-		assertThat(response.status()).as("status of %s at process %d (%s)", path, id, response.body()).isEqualTo(200);
-		return Long.parseLong(response.body());
+	@Override
+	String profile() {
+		return "backup";
 	}
 
 }

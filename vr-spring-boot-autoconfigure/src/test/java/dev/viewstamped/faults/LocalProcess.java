@@ -2,11 +2,14 @@ package dev.viewstamped.faults;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A child process that runs a {@link Program} and exits when this process does.
@@ -81,6 +84,37 @@ final class LocalProcess {
 		if (exit != 0) {
 			throw new IllegalStateException("kill -" + signal + " of " + this + " exited with " + exit);
 		}
+	}
+
+	/**
+	 * Return the size of all objects that survive a full collection.
+	 */
+	long liveHeapBytes() throws IOException {
+		Process jcmd = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+				Long.toString(this.process.pid()), "GC.class_histogram")
+			.redirectErrorStream(true)
+			.start();
+		String histogram = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+		Matcher total = Pattern.compile("(?m)^Total +\\d+ +(\\d+)").matcher(histogram);
+		if (!total.find()) {
+			throw new IllegalStateException("jcmd gave no histogram of " + this + ": " + histogram);
+		}
+		return Long.parseLong(total.group(1));
+	}
+
+	/**
+	 * Wait for the process to exit by itself.
+	 * @return the exit code
+	 */
+	int awaitExit() throws InterruptedException {
+		if (!this.process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
+			throw new IllegalStateException(this + " did not exit");
+		}
+		return this.process.exitValue();
+	}
+
+	String readLog() throws IOException {
+		return Files.readString(this.log);
 	}
 
 	@Override

@@ -3,7 +3,9 @@ package dev.viewstamped.faults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
@@ -101,6 +103,18 @@ class RegisterApplication {
 		@PostMapping("/entries")
 		long write(@RequestParam int from, @RequestParam int to) {
 			return this.vr.execute(new Write(from, to));
+		}
+
+		/**
+		 * Write each entry with a command of its own.
+		 */
+		@PostMapping("/commands")
+		int writeEach(@RequestParam int from, @RequestParam int to) {
+			CompletableFuture<?>[] results = IntStream.range(from, to)
+				.mapToObj((key) -> this.vr.submit(new Write(key, key + 1)))
+				.toArray(CompletableFuture[]::new);
+			CompletableFuture.allOf(results).join();
+			return results.length;
 		}
 
 		@GetMapping("/entries")

@@ -85,7 +85,7 @@ class ServiceDefaults implements ApplicationListener<ApplicationContextInitializ
 				&& !environment.containsProperty("management.endpoints.access.default")) {
 			defaults.put("management.endpoint.vr.access", "unrestricted");
 		}
-		if (!managementPort) {
+		if (!managementPort && !placement.isWitness()) {
 			defaults.put("vr.console.home-url", environment.getProperty("server.servlet.context-path", "") + "/");
 		}
 		if (!placement.isClient()) {

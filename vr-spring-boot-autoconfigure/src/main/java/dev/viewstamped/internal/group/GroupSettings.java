@@ -34,6 +34,14 @@ public record GroupSettings(ClientOptions client, TransportSettings transport, M
 		IdempotencySettings idempotency, HeapBudget heap, @Nullable LocalReplica replica) {
 
 	/**
+	 * Return whether this process is a witness.
+	 * @return {@code true} if it has a replica that runs none of the application
+	 */
+	public boolean isWitness() {
+		return this.replica != null && this.replica.options().kind().isWitness();
+	}
+
+	/**
 	 * The settings that apply only to a replica.
 	 *
 	 * @param options the protocol options

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * This process's part in one replica group: a replica or a client, with the maps,
- * handlers and extensions that belong to it. It needs no application context:
+ * This process's part in one replica group: a replica, a witness or a client, with the
+ * maps, handlers and extensions that belong to it. It needs no application context:
  *
  * <pre class="code">
  * try (ReplicaGroup group = ReplicaGroup.builder(settings).extension(TimerExtension::new).build()) {
@@ -120,8 +120,8 @@ public final class ReplicaGroup implements AutoCloseable {
 			ReplicaReport report = node().report().replica();
 			return (report != null) ? report.memberId() : settings.transport().memberId();
 		});
-		VrClient client = new EnvelopeClient(this.runtime.client(), mapper, this.service::readsEnvelopes,
-				System::nanoTime);
+		VrClient client = settings.isWitness() ? new WitnessClient()
+				: new EnvelopeClient(this.runtime.client(), mapper, this.service::readsEnvelopes, System::nanoTime);
 		this.template = new VrTemplate(client, mapper, this.handlers, this.service::isHandling,
 				settings.requestTimeout(), maxCommandBytes, observer, this.service.propagation(),
 				(replica != null) ? this.service.snapshots() : null);
@@ -142,12 +142,18 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	/**
 	 * Find and validate the handlers and event listeners of the application. This is a
-	 * separate step because their beans need the group's maps in order to be created.
+	 * separate step because their beans need the group's maps in order to be created. A
+	 * witness registers nothing, so it applies the log without calling any of the
+	 * application.
 	 * @param beans the application's beans
 	 * @throws StartupException if a handler or a listener is invalid
 	 */
 	public void register(List<CandidateBean> beans) {
 		Assert.state(!this.registered, "The beans of this group are already registered");
+		if (this.settings.isWitness()) {
+			this.registered = true;
+			return;
+		}
 		List<CandidateBean> all = new ArrayList<>(beans);
 		for (GroupExtension extension : this.extensions) {
 			extension.handlers()
@@ -243,7 +249,7 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	private void watchCommands() {
 		LocalReplica replica = this.settings.replica();
-		if (replica != null) {
+		if (replica != null && hasFullReplica()) {
 			long intervalNanos = replica.options().limits().commandTimeoutNanos()
 					/ ServiceStateMachine.CHECKS_PER_TIME_LIMIT;
 			this.commandWatch = this.threads.repeat(
@@ -280,6 +286,14 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	public boolean hasReplica() {
 		return this.settings.replica() != null;
+	}
+
+	/**
+	 * Return whether this process has a replica that runs the application.
+	 * @return {@code false} for a client and for a witness
+	 */
+	public boolean hasFullReplica() {
+		return hasReplica() && !this.settings.isWitness();
 	}
 
 	/**

@@ -45,6 +45,10 @@ public final class Placement {
 		return "client".equalsIgnoreCase(this.binder.bind("vr.mode", String.class).orElse(""));
 	}
 
+	public boolean isWitness() {
+		return "witness".equalsIgnoreCase(this.binder.bind("vr.mode", String.class).orElse(""));
+	}
+
 	/**
 	 * Return whether the group is in this JVM alone.
 	 */

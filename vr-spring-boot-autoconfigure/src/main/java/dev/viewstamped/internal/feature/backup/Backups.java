@@ -15,18 +15,21 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 
 import dev.viewstamped.GroupCondition;
-import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.storage.BackupDirectory;
+import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
+import dev.viewstamped.internal.service.execution.LocalSnapshots;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,14 +135,29 @@ public final class Backups {
 				? ". Its condition is '%s': %s".formatted(condition.code().label(), condition.message()) : ""));
 	}
 
+	/**
+	 * Ask the runtime's own client, because the template of a witness rejects all calls.
+	 */
 	private ReadToken readIndex() {
 		try {
-			return ReadToken
-				.parse(this.group.operations().readForResult(ReadOptions.linearizable(), () -> true).token());
+			Duration timeout = this.group.settings().requestTimeout();
+			QueryReply reply = this.group.replica()
+				.client()
+				.query(PayloadMapper.header(LocalSnapshots.QUERY), Consistency.LINEARIZABLE, 0, timeout)
+				.get(2 * timeout.toNanos(), TimeUnit.NANOSECONDS);
+			return new ReadToken(reply.groupId(), reply.epoch(), reply.opNumber());
 		}
-		catch (VrException ex) {
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new ReplicaUnavailableException("The backup was interrupted");
+		}
+		catch (TimeoutException ex) {
+			throw notCaughtUp();
+		}
+		catch (ExecutionException ex) {
 			throw new ReplicaUnavailableException("This replica cannot confirm that its state is current: "
-					+ ex.getMessage() + ". If the group has lost its majority, take the backup with consistency=stale, "
+					+ Objects.requireNonNull(ex.getCause()).getMessage()
+					+ ". If the group has lost its majority, take the backup with consistency=stale, "
 					+ "which may lack acknowledged commands");
 		}
 	}

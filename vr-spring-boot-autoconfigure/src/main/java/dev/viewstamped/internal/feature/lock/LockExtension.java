@@ -12,7 +12,8 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.service.execution.ChangeFeed;
 
 /**
- * Adds {@link ReplicatedLocks} to a group, in replica mode and in client mode.
+ * Adds {@link ReplicatedLocks} to a group, in every mode. On a witness, each request for
+ * a lock is rejected.
  */
 public final class LockExtension implements GroupExtension {
 
@@ -39,7 +40,7 @@ public final class LockExtension implements GroupExtension {
 				scheduler, group.threads().cachedPool("lock-lost"));
 		this.locks = new LeasedLocks(this.requests, group.operations(), group.time());
 		this.stopTimeout = stopTimeout;
-		if (group.hasReplica()) {
+		if (group.hasFullReplica()) {
 			ChangeFeed changes = group.service().changes();
 			this.requests.listen(changes, this.table);
 			new LeaseWatch(group.operations(), () -> group.monitor().status().isPrimary(), group.time(),

@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
 
 /**
  * Graceful shutdown policy. Decides whether a stopping replica must transfer leadership,
@@ -61,11 +62,16 @@ final class DrainRule {
 		int needed = Math.min(replica.quorum().viewChange(), replica.configuration().size() - 1);
 		boolean allStopping = areAllStopping(replica);
 		// Latch the result, so that members that stop together do not wait for each other
-		this.othersSuffice |= normal >= needed || allStopping;
+		WitnessReport witness = replica.membership().witness();
+		this.othersSuffice |= (normal >= needed && !witness.underReplicated()) || allStopping;
+		if (!this.othersSuffice && witness.underReplicated() && replica.quorum().hasQuorum()) {
+			return new Step(Kind.WAIT, "until the group is no longer under-replicated");
+		}
 		if (!this.othersSuffice && !canBeReplaced(replica, others.size(), needed)) {
 			return Step.done("the members needed for a quorum without it are not expected to return");
 		}
-		boolean canTransfer = !others.isEmpty() && (this.othersSuffice || replica.quorum().canChangeView());
+		boolean hasSuccessor = others.stream().anyMatch((memberId) -> !witness.isWitness(memberId));
+		boolean canTransfer = hasSuccessor && (this.othersSuffice || replica.quorum().canChangeView());
 		if (replica.role() == Role.PRIMARY && canTransfer && !allStopping) {
 			return new Step(Kind.TRANSFER_LEADERSHIP, "until another member is the primary");
 		}

@@ -56,6 +56,14 @@ public record HeapBudget(long bytes) {
 	}
 
 	/**
+	 * Return the limit for the log of a witness that keeps no state.
+	 * @return the limit in bytes, which is three eighths of the budget
+	 */
+	public long witnessLogBytes() {
+		return this.bytes / 8 * 3;
+	}
+
+	/**
 	 * Return the limit for messages that are queued on one connection.
 	 * @return the limit in bytes
 	 */

@@ -7,6 +7,7 @@ import dev.viewstamped.internal.io.transport.ClientTransport;
 import dev.viewstamped.internal.protocol.client.Joiner;
 import dev.viewstamped.internal.protocol.client.Joiner.Joined;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -29,6 +30,8 @@ final class JoiningMember implements EventLoop.Handler {
 
 	private final String address;
 
+	private final ReplicaOptions options;
+
 	private final Consumer<Joined> onJoined;
 
 	private final GroupThreads threads;
@@ -39,15 +42,17 @@ final class JoiningMember implements EventLoop.Handler {
 	 * @param transport the connections to the members, not started yet
 	 * @param joiner locates the group and requests a member ID
 	 * @param address the address at which peers connect to this process
+	 * @param options the replica options
 	 * @param onJoined starts the next incarnation once this process has joined
 	 * @param threads creates the thread that closes the connections
 	 */
 	JoiningMember(NodePublisher publisher, ClientTransport transport, Joiner joiner, String address,
-			Consumer<Joined> onJoined, GroupThreads threads) {
+			ReplicaOptions options, Consumer<Joined> onJoined, GroupThreads threads) {
 		this.publisher = publisher;
 		this.transport = transport;
 		this.joiner = joiner;
 		this.address = address;
+		this.options = options;
 		this.onJoined = onJoined;
 		this.threads = threads;
 	}
@@ -115,7 +120,7 @@ final class JoiningMember implements EventLoop.Handler {
 
 	private void publish() {
 		Condition condition = this.joiner.waitingFor();
-		this.publisher.publish(ReplicaReports.notJoined(this.address, condition), this.transport);
+		this.publisher.publish(ReplicaReports.notJoined(this.address, condition, this.options), this.transport);
 	}
 
 }

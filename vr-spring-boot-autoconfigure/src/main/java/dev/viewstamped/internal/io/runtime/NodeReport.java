@@ -8,6 +8,7 @@ import dev.viewstamped.internal.io.storage.StorageReport;
 import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.io.transport.TransportCounters;
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -38,6 +39,14 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	public boolean isAvailable() {
 		return (this.replica != null) ? this.replica.available() && !isCutOff(this.replica, this.connections)
 				: this.primary >= 0;
+	}
+
+	/**
+	 * Return the kind of the local replica.
+	 * @return the kind, which is {@link MemberKind#FULL} in client mode
+	 */
+	public MemberKind kind() {
+		return (this.replica != null) ? this.replica.membership().witness().kind() : MemberKind.FULL;
 	}
 
 	/**

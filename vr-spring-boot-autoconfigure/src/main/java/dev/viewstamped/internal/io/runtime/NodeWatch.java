@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.RestoreReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * comparing successive status reports. The protocol itself does not log.
  */
 final class NodeWatch {
+
+	private static final long MEGABYTE = 1 << 20;
 
 	private final Log log;
 
@@ -100,9 +103,13 @@ final class NodeWatch {
 		boolean member = replica.configuration().contains(replica.memberId());
 		String node = member ? "Member " + replica.memberId() + " of " + size
 				: "Standby " + replica.memberId() + " (alongside " + size + " members)";
-		this.log.info(node + " in group '" + report.group() + "' keeps "
-				+ ((storage != null) ? "its state on disk in " + storage.location() + ". " + durability(spare)
-						: "its state in memory only. " + survival(size, spare)));
+		WitnessReport witness = replica.membership().witness();
+		String kept = witness.kind().keepsState() ? "its state"
+				: "at most " + witness.maxLogBytes() / MEGABYTE + " MB of the log";
+		this.log.info(node + " in group '" + report.group() + "'"
+				+ (witness.kind().isWitness() ? " is a witness and" : "") + " keeps " + kept
+				+ ((storage != null) ? " on disk in " + storage.location() + ". " + durability(spare)
+						: " in memory only. " + survival(size, spare)));
 	}
 
 	private static String durability(int spare) {
@@ -141,7 +148,9 @@ final class NodeWatch {
 			}
 		}
 		else {
-			this.log.info(name(report) + ": Recovered the state of group " + Header.format(replica.groupId()));
+			this.log.info(name(report)
+					+ (report.kind().keepsState() ? ": Recovered the state of group " : ": Recovered the log of group ")
+					+ Header.format(replica.groupId()));
 			if (replica.membership().hasBackup()) {
 				this.log.warn(name(report)
 						+ ": 'vr.restore.from' is ignored, because the group already exists. Remove the "

@@ -234,7 +234,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 			.get();
 		String own = this.address.get();
 		Joiner joiner = new Joiner(transport, this.context.time(), this.context.random(), own, processId);
-		return new JoiningMember(this.context.publisher(), transport, joiner, own,
+		return new JoiningMember(this.context.publisher(), transport, joiner, own, this.options,
 				(joined) -> this.next = () -> inGroup(joined.location(), joined.memberId(), processId),
 				this.context.threads());
 	}

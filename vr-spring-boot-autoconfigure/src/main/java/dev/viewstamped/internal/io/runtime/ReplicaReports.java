@@ -1,23 +1,30 @@
 package dev.viewstamped.internal.io.runtime;
 
-import dev.viewstamped.GroupCondition.Code;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.io.storage.StorageException;
 import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
+import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
 
 /**
  * Static helpers for replica status reports. They build reports for a replica that is not
@@ -68,19 +75,28 @@ final class ReplicaReports {
 		int size = options.configuration().size();
 		return new ReplicaReport(Header.NO_GROUP, options.memberId(), Role.NONE, Status.RECOVERING, 0, UNKNOWN, 0, 0, 0,
 				options.configuration(), new QuorumReport(size, 1), NOT_STARTED, List.of(), ReplicaStatistics.NONE,
-				false);
+				withoutGroup(options.configuration(), options));
 	}
 
 	/**
 	 * Create the report of a process that has not joined its group yet.
 	 * @param address the address of the process
 	 * @param condition the condition that describes what it is waiting for
+	 * @param options the replica options
 	 * @return a report without a member ID
 	 */
-	static ReplicaReport notJoined(String address, Condition condition) {
+	static ReplicaReport notJoined(String address, Condition condition, ReplicaOptions options) {
 		Configuration itself = new Configuration(0, List.of(new Member(UNKNOWN, address)));
 		return new ReplicaReport(Header.NO_GROUP, UNKNOWN, Role.NONE, Status.RECOVERING, 0, UNKNOWN, 0, 0, 0, itself,
-				new QuorumReport(1, 0), condition, List.of(), ReplicaStatistics.NONE, false);
+				new QuorumReport(1, 0), condition, List.of(), ReplicaStatistics.NONE, withoutGroup(itself, options));
+	}
+
+	private static MembershipReport withoutGroup(Configuration configuration, ReplicaOptions options) {
+		MemberKind kind = options.kind();
+		return new MembershipReport(false,
+				new GroupChange(configuration.epoch(), GroupChange.Phase.NONE, List.of(), null), null, List.of(),
+				Versions.FIRST, UpgradeReport.NONE, false, null, new WitnessReport(kind, Collections.emptySortedMap(),
+						0, 0, false, kind.keepsState() ? 0 : options.checkpoints().maxLogBytes()));
 	}
 
 	/**

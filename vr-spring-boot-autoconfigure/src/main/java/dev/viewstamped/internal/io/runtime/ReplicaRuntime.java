@@ -108,7 +108,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.transport = new ReplicaTransport(transportSettings, addresses, events, random, time::monotonicNanos,
 				threads);
 		ReplicaReport initial = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
-				: ReplicaReports.notJoined(address(options), ReplicaReports.NOT_STARTED);
+				: ReplicaReports.notJoined(address(options), ReplicaReports.NOT_STARTED, options);
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), initial, initial.primary(),
 				new Diagnosis(ReplicaReports.NOT_STARTED), List.of(), new TransportCounters(0, 0, 0, 0),
 				this.storage.report()), (task) -> threads.newThread("status", task).start());

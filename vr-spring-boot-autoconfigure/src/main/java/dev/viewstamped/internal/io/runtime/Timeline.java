@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class Timeline {
 
 	static final int MAX_EVENTS = 200;
+
+	private static final String WITNESS_PASSED = "Member %s is a witness, and passed on its turn.";
 
 	private final Time time;
 
@@ -68,7 +71,7 @@ final class Timeline {
 		}
 		acceptPeers(report, replica);
 		acceptQuorum(replica);
-		acceptViewChanges(replica.statistics().latestViewChanges());
+		acceptViewChanges(replica.statistics().latestViewChanges(), replica.membership().witness());
 		if (replica.status() == Status.NORMAL) {
 			acceptNormal(replica);
 		}
@@ -114,11 +117,11 @@ final class Timeline {
 		}
 	}
 
-	private void acceptViewChanges(List<ViewChangeReport> latest) {
+	private void acceptViewChanges(List<ViewChangeReport> latest, WitnessReport witness) {
 		for (ViewChangeReport change : latest) {
 			if (!this.knownViewChanges.contains(change)) {
 				add(new TimelineEvent(now(), Type.VIEW_CHANGE, change.epoch(), change.view(), change.primary(),
-						describe(change), change));
+						describe(change, witness), change));
 			}
 		}
 		this.knownViewChanges = latest;
@@ -128,9 +131,10 @@ final class Timeline {
 		ReplicaReport before = this.lastNormal;
 		this.lastNormal = replica;
 		if (before == null) {
+			String start = replica.membership().formedGroup() ? "formed the group" : "started with the group's state";
 			add(Type.STARTED, replica,
 					"Member %s %s. Member %s is the primary.".formatted(replica.memberId(),
-							replica.membership().formedGroup() ? "formed the group" : "started with the group's state",
+							replica.membership().witness().kind().isWitness() ? "started as a witness" : start,
 							replica.primary()));
 			return;
 		}
@@ -163,7 +167,7 @@ final class Timeline {
 			.collect(Collectors.joining(", "));
 	}
 
-	private static String describe(ViewChangeReport change) {
+	private static String describe(ViewChangeReport change, WitnessReport witness) {
 		String cause = switch (change.reason()) {
 			case PRIMARY_SILENT -> "The primary, member %s, was silent for too long.";
 			case PRIMARY_GONE -> "The process of the primary, member %s, was gone.";
@@ -176,10 +180,13 @@ final class Timeline {
 			case UPGRADE -> "Member %s transferred leadership to a member with a newer release.";
 			case FOLLOWED -> "The other members ended the view of member %s. Their timelines have the reason.";
 		};
-		StringBuilder message = new StringBuilder(cause.formatted(change.previousPrimary()));
-		change.skippedPrimaries()
-			.forEach((memberId) -> message
-				.append(" The view of member " + memberId + ", the next in line, did not start."));
+		StringBuilder message = new StringBuilder((witness.isWitness(change.previousPrimary()) ? WITNESS_PASSED : cause)
+			.formatted(change.previousPrimary()));
+		for (int memberId : change.skippedPrimaries()) {
+			String skipped = witness.isWitness(memberId) ? WITNESS_PASSED
+					: "The view of member %s, the next in line, did not start.";
+			message.append(' ').append(skipped.formatted(memberId));
+		}
 		return message.append(" Member " + change.primary() + " is now the primary.").toString();
 	}
 

@@ -27,4 +27,16 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 		return new DurableOptions(16L << 20, 4 << 20, 8L << 20, 64L << 20);
 	}
 
+	/**
+	 * Return the options for a replica whose checkpoints hold no state. They cost little,
+	 * so they are written more often. Otherwise a restart would load many entries that
+	 * the replica had already dropped to stay within its heap.
+	 * @return the options
+	 */
+	public static DurableOptions withoutState() {
+		DurableOptions defaults = defaults();
+		return new DurableOptions(defaults.segmentBytes, defaults.batchBytes, 2L << 20,
+				defaults.checkpointBytesPerSecond);
+	}
+
 }

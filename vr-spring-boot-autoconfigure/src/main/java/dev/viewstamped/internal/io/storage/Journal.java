@@ -74,7 +74,7 @@ final class Journal {
 			journal.full.add(segment);
 			journal.fullBytes += segment.bytes();
 		}
-		journal.commitNumber = scan.commitNumber();
+		journal.commitNumber = scan.replay().commitNumber();
 		journal.sync();
 		context.directory().syncDirectory();
 		context.directory().trim(SegmentHeader.fileName(last.number()), last.bytes());

@@ -5,9 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
-import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.protocol.replica.port.PersistentState;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and validates the write-ahead journal at startup, distinguishing a torn tail from
@@ -66,16 +63,11 @@ final class JournalScan {
 		return this.segments.get(this.segments.size() - 1);
 	}
 
-	List<Entry> entries() {
-		return this.replay.entries();
-	}
-
-	@Nullable PersistentState persistentState() {
-		return this.replay.persistentState();
-	}
-
-	long commitNumber() {
-		return this.replay.commitNumber();
+	/**
+	 * Return the log and the persistent state that the records add up to.
+	 */
+	LogReplay replay() {
+		return this.replay;
 	}
 
 	/**

@@ -20,7 +20,13 @@ final class LogReplay {
 
 	private final long checkpointOpNumber;
 
-	private List<Entry> entries = new ArrayList<>();
+	/** The entries after the checkpoint. */
+	private final List<Entry> entries = new ArrayList<>();
+
+	/** The op-number of the first entry in the journal, or 0 if there is none. */
+	private long firstOpNumber;
+
+	private long lastOpNumber;
 
 	private @Nullable PersistentState persistentState;
 
@@ -31,7 +37,7 @@ final class LogReplay {
 	/**
 	 * Create a replay.
 	 * @param checkpointOpNumber the op-number of the checkpoint. Entries up to it are
-	 * loaded without their payloads, which in total can be larger than the state
+	 * checked but not retained, because in total they can be larger than the heap
 	 */
 	LogReplay(long checkpointOpNumber) {
 		this.checkpointOpNumber = checkpointOpNumber;
@@ -59,6 +65,14 @@ final class LogReplay {
 
 	List<Entry> entries() {
 		return this.entries;
+	}
+
+	long firstOpNumber() {
+		return this.firstOpNumber;
+	}
+
+	long lastOpNumber() {
+		return this.lastOpNumber;
 	}
 
 	@Nullable PersistentState persistentState() {
@@ -154,20 +168,28 @@ final class LogReplay {
 
 	private void append(Entry entry) throws MalformedDataException {
 		truncate(entry.opNumber() - 1);
-		if (!this.entries.isEmpty() && entry.opNumber() != lastOpNumber() + 1) {
-			throw new MalformedDataException("Op %s cannot follow op %s".formatted(entry.opNumber(), lastOpNumber()));
+		if (this.firstOpNumber == 0) {
+			this.firstOpNumber = entry.opNumber();
 		}
-		this.entries.add(entry);
+		else if (entry.opNumber() != this.lastOpNumber + 1) {
+			throw new MalformedDataException(
+					"Op %s cannot follow op %s".formatted(entry.opNumber(), this.lastOpNumber));
+		}
+		this.lastOpNumber = entry.opNumber();
+		if (entry.opNumber() > this.checkpointOpNumber) {
+			this.entries.add(entry);
+		}
 	}
 
 	private void truncate(long keepUpTo) {
-		while (!this.entries.isEmpty() && lastOpNumber() > keepUpTo) {
+		while (!this.entries.isEmpty() && this.entries.get(this.entries.size() - 1).opNumber() > keepUpTo) {
 			this.entries.remove(this.entries.size() - 1);
 		}
-	}
-
-	private long lastOpNumber() {
-		return this.entries.get(this.entries.size() - 1).opNumber();
+		this.lastOpNumber = Math.min(this.lastOpNumber, keepUpTo);
+		if (this.lastOpNumber < this.firstOpNumber) {
+			this.firstOpNumber = 0;
+			this.lastOpNumber = 0;
+		}
 	}
 
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
-import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
@@ -84,7 +83,7 @@ final class StateLoader {
 			scan = new JournalScan(this.directory, found.generation(), SyncedMark.read(this.directory),
 					checkpoints.opNumber());
 			scan.read(found.firstSegment());
-			state = state(found, scan, checkpoints.latest());
+			state = state(found, scan.replay(), checkpoints.latest());
 		}
 		catch (IOException ex) {
 			return lost(found, String.valueOf(ex.getMessage()));
@@ -98,20 +97,20 @@ final class StateLoader {
 		return new Loaded(files(current, journal), state, null);
 	}
 
-	private StoredState state(Superblock found, JournalScan scan, @Nullable Checkpoint checkpoint)
+	private StoredState state(Superblock found, LogReplay replay, @Nullable Checkpoint checkpoint)
 			throws MalformedDataException {
-		List<Entry> entries = scan.entries();
-		PersistentState persistentState = scan.persistentState();
-		long first = entries.isEmpty() ? found.journalBase() + 1 : entries.get(0).opNumber();
-		long last = entries.isEmpty() ? found.journalBase() : entries.get(entries.size() - 1).opNumber();
+		PersistentState persistentState = replay.persistentState();
+		boolean empty = replay.firstOpNumber() == 0;
+		long first = empty ? found.journalBase() + 1 : replay.firstOpNumber();
+		long last = empty ? found.journalBase() : replay.lastOpNumber();
 		if (persistentState == null || first > found.journalBase() + 1 || last < found.latestOpNumber()) {
 			throw new MalformedDataException("The journal contains entries %s to %s, but at least %s to %s are required"
 				.formatted(first, last, found.journalBase() + 1, found.latestOpNumber()));
 		}
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
-		List<Entry> suffix = entries.stream().filter((entry) -> entry.opNumber() > base).toList();
-		long commitNumber = Math.min(last, Math.max(base, scan.commitNumber()));
-		return new StoredState(persistentState.withCommitNumber(commitNumber), checkpoint, suffix);
+
+		long commitNumber = Math.min(last, Math.max(base, replay.commitNumber()));
+		return new StoredState(persistentState.withCommitNumber(commitNumber), checkpoint, replay.entries());
 	}
 
 	/**

@@ -185,6 +185,9 @@ public final class ClientSession {
 	}
 
 	private void onMessage(int target, ClientMessage message, long now) {
+		if (isNoPrimary(message)) {
+			this.routing.onRefusal(target, now);
+		}
 		if (message instanceof Reply reply) {
 			onReply(target, reply, now);
 		}
@@ -212,6 +215,11 @@ public final class ClientSession {
 				&& evicted.session() == this.registration.session()) {
 			leaveSession("The group evicted the client session", now);
 		}
+	}
+
+	private static boolean isNoPrimary(ClientMessage message) {
+		return (message instanceof Refused refused && refused.reason() == Reason.NO_PRIMARY)
+				|| (message instanceof QueryRefused query && query.reason() == Reason.NO_PRIMARY);
 	}
 
 	/**

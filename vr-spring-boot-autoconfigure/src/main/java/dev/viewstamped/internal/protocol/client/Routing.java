@@ -45,13 +45,16 @@ final class Routing {
 
 	private int preferred;
 
+	/** The target that has refused a request since the primary was last named, or -1. */
+	private int refusedBy = -1;
+
 	private int locateTarget = -1;
 
 	private long locateAtNanos;
 
 	/**
 	 * The latest epoch whose members are known. The members of the first epoch are
-	 * configured.
+	 * configured. It is -1 while those have proved insufficient.
 	 */
 	private long locatedEpoch;
 
@@ -67,6 +70,7 @@ final class Routing {
 		this.locateIntervalNanos = Math.min(locateIntervalNanos,
 				PendingOperation.MAX_TIMEOUT_NANOS / OUTDATED_INTERVALS);
 		this.locateAtNanos = now;
+		this.locateGroupAtNanos = now;
 	}
 
 	UUID groupId() {
@@ -181,6 +185,21 @@ final class Routing {
 	}
 
 	/**
+	 * Record that a target has refused to serve or forward a request. Unless the primary
+	 * is among the targets, that target is asked for it at once: a witness refuses every
+	 * request, but knows the primary.
+	 * @param target the target
+	 * @param now the current time
+	 */
+	void onRefusal(int target, long now) {
+		if (this.refusedBy < 0 && primaryTarget() < 0) {
+			this.refusedBy = target;
+			this.locateTarget = target - 1;
+			this.locateAtNanos = now;
+		}
+	}
+
+	/**
 	 * Bind to a group, discarding any routing state of a different group.
 	 * @param groupId the ID of the group
 	 */
@@ -244,6 +263,7 @@ final class Routing {
 	 * @param now the current time
 	 */
 	void onReply(int target, long epoch, long view, long now) {
+		this.refusedBy = -1;
 		onEpoch(target, epoch, now);
 		if (isNewer(epoch, view)) {
 			// The replica that forwarded the reply knows the primary, so ask it next
@@ -270,6 +290,11 @@ final class Routing {
 	 */
 	boolean onLocation(int target, PrimaryLocation location, long now) {
 		boolean newer = isNewer(location.epoch(), location.view());
+		if (target == this.refusedBy && !newer && this.locatedEpoch == 0 && primaryTarget() < 0) {
+			// The target knew the primary when it refused, so it will never forward
+			this.locatedEpoch = -1;
+		}
+		this.refusedBy = -1;
 		if (!newer && (location.epoch() != this.epoch || location.view() != this.view)) {
 			return false;
 		}

@@ -33,7 +33,8 @@ final class BackupsPart implements EndpointPart {
 	/**
 	 * Create the part.
 	 * @param node the local replica or client
-	 * @param extension the backups of the local replica, or {@code null} in client mode
+	 * @param extension the backups of the local replica, or {@code null} if this process
+	 * keeps no state
 	 */
 	BackupsPart(VrNode node, @Nullable BackupExtension extension) {
 		this.node = node;
@@ -44,6 +45,9 @@ final class BackupsPart implements EndpointPart {
 	 * Send a backup as the response to the current HTTP request.
 	 */
 	WebEndpointResponse<OperationResponseBody> download() {
+		if (!this.node.report().kind().keepsState()) {
+			return withoutState();
+		}
 		if (this.extension == null) {
 			return GroupOperations.messageResponse(GroupOperations.CONFLICT,
 					"This application is only a client of the group and has no state to back up. Ask a replica");
@@ -55,6 +59,9 @@ final class BackupsPart implements EndpointPart {
 
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
+		if (!this.node.report().kind().keepsState()) {
+			return withoutState();
+		}
 		BackupExtension backups = this.extension;
 		ReplicaReport replica = this.node.report().replica();
 		BackupSchedule schedule = (backups != null) ? backups.schedule() : null;
@@ -67,6 +74,12 @@ final class BackupsPart implements EndpointPart {
 					.with("files", files.stream().limit(MAX_FILES).map(BackupsPart::describeFile).toList())
 					.with("restoredFrom", (replica != null) ? replica.membership().restoredFrom() : null,
 							(restored) -> describe(new JsonObject(), restored.backup())));
+	}
+
+	private static WebEndpointResponse<OperationResponseBody> withoutState() {
+		return GroupOperations.messageResponse(GroupOperations.CONFLICT,
+				"This member is a witness that keeps only the log, so it has no state to back up. Ask a full member, "
+						+ "or restart the witness with 'vr.witness.keep=state' and an empty directory");
 	}
 
 	private static JsonObject describe(BackupSchedule schedule) {

@@ -32,6 +32,10 @@ public final class FeatureMeters implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
+		this.group.extension(BackupExtension.class).ifPresent((backups) -> BackupMeters.bind(registry, backups));
+		if (this.group.settings().isWitness()) {
+			return;
+		}
 		ServiceStateMachine service = this.group.service();
 		count(registry, "vr.timers.failed", service.failedTimers(), FailedTimers::failedAttempts,
 				"Attempts of timers that failed while this replica was the primary");
@@ -41,7 +45,6 @@ public final class FeatureMeters implements MeterBinder {
 		if (this.group.hasReplica()) {
 			Backlog backlog = new Backlog(this.group);
 			bindTimers(registry, backlog);
-			this.group.extension(BackupExtension.class).ifPresent((backups) -> BackupMeters.bind(registry, backups));
 			bindIdempotency(registry, service.idempotency());
 			this.group.extension(EventExtension.class)
 				.ifPresent((events) -> events

@@ -35,7 +35,7 @@ public final class MapMeters implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		if (!this.group.hasReplica()) {
+		if (!this.group.hasFullReplica()) {
 			return;
 		}
 		for (TypedMap<?, ?> map : this.group.maps().all()) {

@@ -93,6 +93,7 @@ final class NodeDescription {
 	JsonObject describe(List<ControllerReport> controllers) {
 		ReplicaReport replica = this.report.replica();
 		ReplicaReport member = (replica != null && hasMemberId(replica)) ? replica : null;
+		ReplicaReport withState = (member != null && this.report.kind().keepsState()) ? member : null;
 		StorageReport storage = this.report.storage();
 		return new JsonObject().with("group", this.report.group())
 			.with("groupId", member, (it) -> groupId(it.groupId()))
@@ -104,8 +105,8 @@ final class NodeDescription {
 			.with("primary", (this.report.primary() >= 0) ? member(this.report.primary()) : null)
 			.with("opNumber", member, ReplicaReport::opNumber)
 			.with("commitNumber", member, ReplicaReport::commitNumber)
-			.with("checkpointNumber", member, (it) -> it.statistics().checkpoints().opNumber())
-			.with("state", member, (it) -> describe(it.statistics().quota()))
+			.with("checkpointNumber", withState, (it) -> it.statistics().checkpoints().opNumber())
+			.with("state", withState, (it) -> describe(it.statistics().quota()))
 			.with("storage", replica, (it) -> (storage != null) ? "durable" : "memory")
 			.with("build", member, (it) -> build(it.membership().upgrade().build()))
 			.with("versions", member, (it) -> versions(it.membership().versions()))
@@ -116,7 +117,9 @@ final class NodeDescription {
 			.with("standbys", member, (it) -> standbys(it.membership().standbys()))
 			.with("quorum", member, NodeDescription::quorum)
 			.with("clock", member, ClockDescription::own)
-			.with("checkpoint", member, (it) -> checkpoint(it.statistics().checkpoints()))
+
+			.with("witness", replica, (it) -> new WitnessDescription(it).describe())
+			.with("checkpoint", withState, (it) -> checkpoint(it.statistics().checkpoints()))
 			.with("log", member, NodeDescription::log)
 			.with("journal", storage, NodeDescription::journal)
 			.with("transfer", member, (it) -> transfer(it.statistics().transfer()))
@@ -144,8 +147,10 @@ final class NodeDescription {
 	}
 
 	private JsonObject withConsoleUrl(int memberId, @Nullable String address) {
-		return member(memberId, address).with("consoleUrl", this.consoleUrls,
-				(urls) -> (address != null) ? urls.of(memberId, address, this.addresses.values()) : null);
+		return member(memberId, address)
+			.with("witness", this.report.replica(), (it) -> new WitnessDescription(it).describe(memberId))
+			.with("consoleUrl", this.consoleUrls,
+					(urls) -> (address != null) ? urls.of(memberId, address, this.addresses.values()) : null);
 	}
 
 	private JsonObject member(int memberId) {
@@ -175,10 +180,14 @@ final class NodeDescription {
 		return described;
 	}
 
-	/** Omit the level if it is 0, because most applications do not use levels. */
+	/**
+	 * Omit the level if it is 0, because most applications do not use levels, and for a
+	 * witness, which supports all of them.
+	 */
 	private static JsonObject versions(Versions versions) {
 		return new JsonObject().with("protocol", versions.protocol())
-			.with("level", (versions.level() > 0) ? versions.level() : null);
+			.with("level",
+					(versions.level() > 0 && versions.level() != Versions.EVERY_LEVEL) ? versions.level() : null);
 	}
 
 	private static @Nullable JsonObject upgrade(UpgradeReport upgrade) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -43,6 +44,9 @@ public class VrEndpoint {
 
 	private static final String LOCKS = "locks";
 
+	/** The parts that need the application's handlers and types. */
+	private static final Set<String> SERVICE_PARTS = Set.of(LOCKS, "timers", "events", "maps", "indexes", "migrations");
+
 	private static final EndpointPart UNKNOWN = new EndpointPart() {
 	};
 
@@ -75,7 +79,8 @@ public class VrEndpoint {
 	 * @param maps the maps that this instance declares, or {@code null} if there is no
 	 * replicated state
 	 * @param showValues when to show the application's data
-	 * @param backups the backups of the local replica, or {@code null} in client mode
+	 * @param backups the backups of the local replica, or {@code null} if this process
+	 * keeps no state
 	 */
 	public VrEndpoint(VrNode node, Supplier<List<String>> addresses, GroupControllers controllers,
 			@Nullable VrOperations operations, @Nullable ReplicatedMaps maps, Show showValues,
@@ -202,6 +207,10 @@ public class VrEndpoint {
 
 	private WebEndpointResponse<OperationResponseBody> call(String part,
 			Function<EndpointPart, WebEndpointResponse<OperationResponseBody>> operation) {
+		if (SERVICE_PARTS.contains(part) && this.node.report().kind().isWitness()) {
+			return GroupOperations.messageResponse(GroupOperations.CONFLICT,
+					"This member is a witness, which does not know the group's " + part + ". Ask a full member");
+		}
 		try {
 			return operation.apply(this.parts.getOrDefault(part, UNKNOWN));
 		}
@@ -223,8 +232,9 @@ public class VrEndpoint {
 	@DeleteOperation
 	public WebEndpointResponse<OperationResponseBody> forceRelease(@Selector String part, String name,
 			long fencingToken) {
-		return (LOCKS.equals(part) && this.locks != null) ? this.locks.forceRelease(name, fencingToken)
-				: EndpointPart.notFound();
+		LockOperations operations = this.locks;
+		return (LOCKS.equals(part) && operations != null)
+				? call(part, (named) -> operations.forceRelease(name, fencingToken)) : EndpointPart.notFound();
 	}
 
 	/**

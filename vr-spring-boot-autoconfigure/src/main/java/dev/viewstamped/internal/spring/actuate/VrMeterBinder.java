@@ -7,6 +7,7 @@ import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.io.storage.StorageReport;
 import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateArea;
@@ -48,6 +49,7 @@ public class VrMeterBinder implements MeterBinder {
 		if (report.replica() != null) {
 			bindReplica(registry, report);
 			bindGroup(registry);
+			bindWitnesses(registry, report.kind());
 		}
 		new PeerMeters(this.node, registry).bind();
 		bindTransport(registry);
@@ -90,6 +92,18 @@ public class VrMeterBinder implements MeterBinder {
 		}
 	}
 
+	private void bindWitnesses(MeterRegistry registry, MemberKind kind) {
+		gauge(registry, "vr.witness", "Whether this replica is a witness", (replica) -> kind.isWitness() ? 1 : 0);
+		gauge(registry, "vr.witnesses", "Members that are known to be witnesses",
+				(replica) -> new WitnessDescription(replica).count());
+		gauge(registry, "vr.under.replicated", "Whether a witness has dropped entries that a full member lacks",
+				(replica) -> replica.membership().witness().underReplicated() ? 1 : 0);
+		if (!kind.keepsState()) {
+			gauge(registry, "vr.witness.log.usage", "Fraction of its limit that the log of this witness uses", RATIO,
+					(replica) -> new WitnessDescription(replica).logUsage());
+		}
+	}
+
 	private void bindReplica(MeterRegistry registry, NodeReport report) {
 		gauge(registry, "vr.view", "View of the replica", ReplicaReport::view);
 		gauge(registry, "vr.epoch", "Epoch of the replica",
@@ -106,9 +120,11 @@ public class VrMeterBinder implements MeterBinder {
 				"How far the group's time can be from a right clock, or NaN if no majority of the clocks agrees",
 				SECONDS, (replica) -> replica.statistics().clock().isAgreed()
 						? seconds(replica.statistics().clock().errorNanos()) : Double.NaN);
-		bindState(registry);
+		if (report.kind().keepsState()) {
+			bindState(registry);
+			bindCheckpoints(registry);
+		}
 		bindLog(registry);
-		bindCheckpoints(registry);
 		bindTransfer(registry);
 		if (report.storage() != null) {
 			bindJournal(registry);

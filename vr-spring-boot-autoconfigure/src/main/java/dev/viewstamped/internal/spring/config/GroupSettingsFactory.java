@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -36,6 +37,8 @@ import org.springframework.util.unit.DataSize;
 public final class GroupSettingsFactory {
 
 	private static final Log logger = LogFactory.getLog(GroupSettingsFactory.class);
+
+	private static final int MIN_MEMBERS_WITH_WITNESS = 3;
 
 	private final VrProperties properties;
 
@@ -67,6 +70,10 @@ public final class GroupSettingsFactory {
 		if (this.properties.mode() == Mode.CLIENT) {
 			return client();
 		}
+		if (!this.settings.kind().keepsState() && StringUtils.hasText(this.properties.backup().directory())) {
+			logger.warn("'vr.backup.directory' is ignored, because a witness with 'vr.witness.keep=log' has no state "
+					+ "to back up. Schedule the backups on the full members, or set 'vr.witness.keep=state'");
+		}
 		return this.settings.joins() ? joiningReplica(servletApplication) : initialMember(servletApplication);
 	}
 
@@ -86,9 +93,20 @@ public final class GroupSettingsFactory {
 
 	private GroupSettings initialMember(boolean servletApplication) {
 		List<MemberEntry> members = this.settings.members();
+		boolean witness = this.properties.mode() == Mode.WITNESS;
+		if (witness && members.size() < MIN_MEMBERS_WITH_WITNESS) {
+			throw tooSmallForWitness();
+		}
 		Set<String> localHosts = LocalHosts.find();
 		int memberId = this.settings.memberId(members, localHosts);
 		MemberEntry own = members.get(memberId);
+		if (witness && memberId == 0) {
+			throw StartupException.ofProperty("vr.mode", "witness",
+					"this application ('" + own.text() + "') is the first of 'vr.members', which is the first "
+							+ "primary and therefore cannot be a witness",
+					"Move the witness to the end of 'vr.members' on all members. If the group exists already, add "
+							+ "a new witness with 'vr.join' and remove this member in the same reconfiguration.");
+		}
 		if (members.size() > 1) {
 			checkWeb("a replica in a group of " + members.size(), servletApplication);
 		}
@@ -101,6 +119,16 @@ public final class GroupSettingsFactory {
 		}
 		return settings(memberId, members.size(), this.settings.addresses(),
 				replica(this.settings.replica(members, memberId, this.processId), rejoin(own)));
+	}
+
+	private StartupException tooSmallForWitness() {
+		List<String> members = this.properties.members();
+		boolean embedded = members.isEmpty() && this.properties.embedded().replicas() > 0;
+		return StartupException.ofProperty("vr.members", members.isEmpty() ? null : String.join(",", members),
+				"a witness needs at least two other members" + (embedded ? ", and cannot be an embedded replica" : ""),
+				"List two or four full members and then the witness, for example "
+						+ "'vr.members=host1:8080,host2:8080,witness:8080', or set 'vr.join' to add the witness to a "
+						+ "running group.");
 	}
 
 	/**

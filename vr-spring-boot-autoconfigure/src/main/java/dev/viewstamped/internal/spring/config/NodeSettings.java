@@ -15,6 +15,7 @@ import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.autoconfigure.VrProperties.Bootstrap;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
+import dev.viewstamped.autoconfigure.VrProperties.Witness.Keep;
 import dev.viewstamped.internal.io.runtime.HeapBudget;
 import dev.viewstamped.internal.io.runtime.JoinSettings;
 import dev.viewstamped.internal.io.runtime.RestoreFile;
@@ -27,6 +28,7 @@ import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Advice;
 import dev.viewstamped.internal.protocol.replica.port.BackupSource;
@@ -218,6 +220,13 @@ class NodeSettings {
 			.withBackup(backup());
 	}
 
+	MemberKind kind() {
+		if (this.properties.mode() != Mode.WITNESS) {
+			return MemberKind.FULL;
+		}
+		return (this.properties.witness().keep() == Keep.LOG) ? MemberKind.LOG_WITNESS : MemberKind.STATE_WITNESS;
+	}
+
 	private @Nullable BackupSource backup() {
 		Path file = this.properties.restore().from();
 		return (file != null && !file.toString().isBlank())
@@ -234,7 +243,8 @@ class NodeSettings {
 		return new ReplicaOptions(memberId, processId, new Configuration(0, members), mayBootstrap, timing, limits,
 				checkpoints())
 			.withUpgrades(upgrades())
-			.withAdvice(new Advice("Start a replica there with vr.join=%s", "POST /actuator/vr/upgrade"));
+			.withAdvice(new Advice("Start a replica there with vr.join=%s", "POST /actuator/vr/upgrade"))
+			.withKind(kind());
 	}
 
 	private long stateQuotaBytes() {
@@ -242,7 +252,7 @@ class NodeSettings {
 		if (configured == null) {
 			return this.heap.stateBytes();
 		}
-		if (configured.toBytes() > this.heap.bytes() / 2) {
+		if (kind().keepsState() && configured.toBytes() > this.heap.bytes() / 2) {
 			logger.warn(("'vr.limits.state-size' is %s bytes, more than half of this replica's heap of %s bytes. "
 					+ "All replicas may run out of memory before the quota rejects a command. "
 					+ "Lower the quota, or increase -Xmx")
@@ -252,7 +262,8 @@ class NodeSettings {
 	}
 
 	private UpgradeOptions upgrades() {
-		Versions newest = new Versions(Versions.NEWEST_PROTOCOL, this.properties.application().level());
+		int level = kind().isWitness() ? Versions.EVERY_LEVEL : this.properties.application().level();
+		Versions newest = new Versions(Versions.NEWEST_PROTOCOL, level);
 		return new UpgradeOptions(new Build(newest, release()), soakNanos(this.properties.upgrade()));
 	}
 
@@ -287,9 +298,9 @@ class NodeSettings {
 		VrProperties.Log log = this.properties.log();
 		long shareBytes = this.heap.retainedLogBytes();
 		long retainedBytes = Math.min(log.maxSize().toBytes(), shareBytes);
+		long maxBytes = kind().keepsState() ? MAX_LOG_TO_RETAINED_RATIO * shareBytes : this.heap.witnessLogBytes();
 		return new CheckpointOptions(this.properties.checkpoint().interval(), CHECKPOINT_BYTES,
-				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), retainedBytes, MAX_LOG_TO_RETAINED_RATIO * shareBytes,
-				PAGE_BYTES);
+				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), retainedBytes, maxBytes, PAGE_BYTES);
 	}
 
 	/**
@@ -301,7 +312,8 @@ class NodeSettings {
 			return null;
 		}
 		Path path = this.properties.storage().directory();
-		return new StorageSettings(group(), () -> FileDirectory.open(path), DurableOptions.defaults());
+		return new StorageSettings(group(), () -> FileDirectory.open(path),
+				kind().keepsState() ? DurableOptions.defaults() : DurableOptions.withoutState());
 	}
 
 	ClientOptions client() {
@@ -351,7 +363,7 @@ class NodeSettings {
 	 */
 	private @Nullable String sslBundle() {
 		String bundle = this.properties.transport().sslBundle();
-		boolean sameAsPort = bundle == null && this.properties.mode() == Mode.REPLICA
+		boolean sameAsPort = bundle == null && this.properties.mode() != Mode.CLIENT
 				&& this.environment.getProperty("server.ssl.enabled", Boolean.class, true);
 		return sameAsPort ? this.environment.getProperty("server.ssl.bundle") : bundle;
 	}

@@ -47,7 +47,7 @@ class PodJoinsPostProcessor implements EnvironmentPostProcessor, Ordered {
 	private static boolean runsReplica(Environment environment) {
 		Binder binder = Binder.get(environment);
 		boolean enabled = binder.bind("vr.enabled", Boolean.class).orElse(true);
-		return enabled && !"client".equalsIgnoreCase(binder.bind("vr.mode", String.class).orElse(""));
+		return enabled && OnFullReplicaCondition.matches(binder);
 	}
 
 	private static @Nullable String address(Environment environment, StatefulSetPod pod) {

@@ -41,7 +41,7 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 			.toList();
 		this.group.register(beans);
 		beans.forEach(this.advisor::takeFirstPlace);
-		if (this.group.hasReplica() && this.group.handlers().isEmpty()) {
+		if (this.group.hasFullReplica() && this.group.handlers().isEmpty()) {
 			boolean known = AutoConfigurationPackages.has(this.beanFactory);
 			warn(known ? AutoConfigurationPackages.get(this.beanFactory) : List.of());
 		}

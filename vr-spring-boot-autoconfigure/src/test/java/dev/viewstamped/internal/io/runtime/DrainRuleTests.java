@@ -2,6 +2,9 @@ package dev.viewstamped.internal.io.runtime;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.io.runtime.DrainRule.Kind;
@@ -12,12 +15,17 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -153,6 +161,40 @@ class DrainRuleTests {
 		Configuration one = new Configuration(0, List.of(new Member(0, "host0:8080")));
 		assertThat(this.rule.next(report(0, one, Role.PRIMARY, Status.NORMAL, 1)).kind()).isEqualTo(Kind.DONE);
 		assertThat(this.rule.next(report(5, group(), Role.NONE, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
+	}
+
+	@Test
+	void primaryDoesNotTakeTheWitnessForASuccessor() {
+		assertThat(this.rule.next(besideWitness(report(Role.PRIMARY, Status.NORMAL, 2, -1, 0), false)).kind())
+			.isEqualTo(Kind.WAIT);
+		assertThat(this.rule.next(besideWitness(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0), false)).kind())
+			.isEqualTo(Kind.TRANSFER_LEADERSHIP);
+		assertThat(this.rule.next(besideWitness(report(Role.PRIMARY, Status.NORMAL, 2, -1, 0), false)).kind())
+			.isEqualTo(Kind.DONE);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "PRIMARY", "BACKUP" })
+	void memberWaitsWhileTheGroupIsUnderReplicated(Role role) {
+		NodeReport all = report(role, Status.NORMAL, 3, 0, 0);
+		assertThat(this.rule.next(besideWitness(all, true)))
+			.isEqualTo(new Step(Kind.WAIT, "until the group is no longer under-replicated"));
+		assertThat(this.rule.next(besideWitness(all, false)).kind()).isNotEqualTo(Kind.WAIT);
+	}
+
+	/**
+	 * Make member 2 a witness.
+	 */
+	private static NodeReport besideWitness(NodeReport report, boolean underReplicated) {
+		ReplicaReport replica = Objects.requireNonNull(report.replica());
+		MembershipReport membership = new MembershipReport(false, replica.membership().change(), null, List.of(),
+				Versions.FIRST, UpgradeReport.NONE, false, null, new WitnessReport(MemberKind.FULL,
+						new TreeMap<>(Map.of(2, MemberKind.LOG_WITNESS)), 0, 0, underReplicated, 0));
+		return new NodeReport("test",
+				new ReplicaReport(replica.groupId(), 0, replica.role(), replica.status(), 0, -1, 0, 0, 0,
+						replica.configuration(), replica.quorum(), null, replica.peers(), replica.statistics(),
+						membership),
+				-1, null, report.connections(), report.counters(), null);
 	}
 
 	private static Configuration group() {

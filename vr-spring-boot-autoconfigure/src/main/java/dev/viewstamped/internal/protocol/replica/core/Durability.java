@@ -91,6 +91,13 @@ public final class Durability {
 	}
 
 	/**
+	 * Return the size of the appended entries that are not on disk yet.
+	 */
+	public long waitingBytes() {
+		return this.pending.waitingBytes();
+	}
+
+	/**
 	 * Reset the stall timer after the replica was paused.
 	 */
 	public void onPause() {

@@ -48,6 +48,9 @@ final class PendingFlushes {
 	/** When the disk last completed a flush, or received one while idle. */
 	private long progressNanos;
 
+	/** The size of the entries that are not on disk yet. */
+	private long waitingBytes;
+
 	PendingFlushes(ReplicaState state, Network network) {
 		this.state = state;
 		this.network = network;
@@ -55,7 +58,13 @@ final class PendingFlushes {
 	}
 
 	void appended(Entry entry) {
-		this.next.bytes += ENTRY_BYTES + entry.payload().length;
+		long bytes = ENTRY_BYTES + entry.payload().length;
+		this.next.bytes += bytes;
+		this.waitingBytes += bytes;
+	}
+
+	long waitingBytes() {
+		return this.waitingBytes;
 	}
 
 	/**
@@ -121,6 +130,7 @@ final class PendingFlushes {
 		List<Held> due = new ArrayList<>();
 		while (!this.flushes.isEmpty() && this.flushes.getFirst().sequence <= sequence) {
 			Flush flush = this.flushes.remove();
+			this.waitingBytes -= flush.bytes;
 			opNumber = Math.max(opNumber, flush.opNumber);
 			due.addAll(flush.messages);
 			this.progressNanos = this.state.nowNanos();
@@ -172,9 +182,8 @@ final class PendingFlushes {
 			return;
 		}
 		long stalledNanos = stalledNanos();
-		long waitingBytes = this.flushes.stream().mapToLong((flush) -> flush.bytes).sum();
-		if (stalledNanos > this.limitNanos || waitingBytes > MAX_WAITING_BYTES) {
-			this.state.stop(new Condition.DiskTooSlow(stalledNanos, waitingBytes));
+		if (stalledNanos > this.limitNanos || this.waitingBytes > MAX_WAITING_BYTES) {
+			this.state.stop(new Condition.DiskTooSlow(stalledNanos, this.waitingBytes));
 		}
 	}
 

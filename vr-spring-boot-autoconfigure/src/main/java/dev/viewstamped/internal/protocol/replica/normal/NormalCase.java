@@ -330,11 +330,13 @@ public final class NormalCase {
 	/**
 	 * Return whether this backup can take more entries. A witness that keeps only the log
 	 * may have far less memory than the primary allows for uncommitted entries, which it
-	 * cannot drop. It fetches the others once those are committed.
+	 * cannot drop. Nor can it drop those that wait for its disk. It fetches the others
+	 * later.
 	 */
 	private boolean hasMemoryForEntries() {
 		long maxBytes = this.state.options().checkpoints().maxLogBytes();
-		return this.state.kind().keepsState() || this.state.log().bytes() <= maxBytes + maxBytes / 3;
+		return this.state.kind().keepsState()
+				|| this.state.log().bytes() + this.state.durability().waitingBytes() <= maxBytes + maxBytes / 3;
 	}
 
 	public void tick() {

@@ -1,10 +1,13 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +20,20 @@ import org.jspecify.annotations.Nullable;
 public record StoredState(PersistentState persistentState, @Nullable Checkpoint checkpoint, List<Entry> entries) {
 
 	public StoredState {
-		entries = List.copyOf(entries);
+		entries = new ArrayList<>(entries);
+	}
+
+	/**
+	 * Hand over the entries in order and forget them. The log packs the entries that it
+	 * receives, so they would otherwise be in the heap twice.
+	 * @param log receives the entries
+	 */
+	public void drainEntriesTo(Consumer<Entry> log) {
+		Deque<Entry> remaining = new ArrayDeque<>(this.entries);
+		this.entries.clear();
+		while (!remaining.isEmpty()) {
+			log.accept(remaining.remove());
+		}
 	}
 
 }

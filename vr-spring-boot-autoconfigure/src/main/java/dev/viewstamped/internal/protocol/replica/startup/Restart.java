@@ -71,7 +71,7 @@ public final class Restart {
 		if (this.state.status() == Status.STOPPED) {
 			return;
 		}
-		stored.entries().forEach(this.state.log()::append);
+		stored.drainEntriesTo(this.state.log()::append);
 		this.state.commit(persistentState.commitNumber());
 		this.state.durability().resumed(persistentState);
 		// The located group may be in a later epoch than the disk

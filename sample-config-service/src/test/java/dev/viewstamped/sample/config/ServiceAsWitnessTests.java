@@ -1,0 +1,29 @@
+package dev.viewstamped.sample.config;
+
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/**
+ * Tests the service as a witness, with the defaults that it has as a full member.
+ */
+@Tag("slow")
+@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
+		properties = { "vr.mode=witness", "vr.witness.keep=log", "vr.member-id=2", "vr.backup.directory=target/unused",
+				"vr.members=localhost:1,localhost:2,localhost:3", "vr.storage.mode=memory",
+				"spring.main.lazy-initialization=true" })
+@DirtiesContext
+class ServiceAsWitnessTests {
+
+	@Test
+	void servesTheActuatorAndTheConsoleButNoConfiguration(@LocalServerPort int port) {
+		Http http = new Http("http://localhost:" + port);
+		assertThat(Http.json(http.get("/actuator/vr")).at("/witness/keep").asString()).isEqualTo("log");
+		assertThat(http.get("/vr-console/").statusCode()).isEqualTo(200);
+		for (String path : List.of("/", "/ui/app.js", "/api/v1/configs/a/p", "/config-server/a/p")) {
+			HttpResponse<String> response = http.get(path);
+			assertThat(response.statusCode()).as(path).isEqualTo(503);
+			assertThat(Http.json(response).path("detail").asString()).as(path).contains("is a witness");
+		}
+	}
+
+}
