@@ -76,11 +76,13 @@ final class ActiveGroups {
 	}
 
 	/**
-	 * Return whether every set can tolerate losing the state of the given replica.
+	 * Return whether every set can tolerate losing the state of the given replica, and no
+	 * entry that a witness has dropped would be lost with it.
 	 * @param victim the replica
 	 */
 	boolean mayLose(SimulatedReplica victim) {
-		return all().stream().allMatch((group) -> !group.members().contains(victim) || group.spare() > 0);
+		return all().stream().allMatch((group) -> !group.members().contains(victim) || group.spare() > 0)
+				&& this.cluster.witnessChecker().supply().isObtainableFrom((replica) -> replica != victim);
 	}
 
 	/**

@@ -136,7 +136,7 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 		return this.simulator.operator().lastReply();
 	}
 
-	private static String address(int id) {
+	static String address(int id) {
 		return "machine" + id + ":8080";
 	}
 

@@ -59,6 +59,10 @@ public final class Cluster {
 
 	private final Releases releases;
 
+	private final SimulatedWitnesses witnesses;
+
+	private final WitnessChecker witnessChecker = new WitnessChecker(this);
+
 	private final @Nullable SimulatedBackup backup;
 
 	private final MapRun maps = new MapRun(this);
@@ -83,6 +87,7 @@ public final class Cluster {
 		this.packets = new PacketSimulator(options.packets(), events, random.split(), log);
 		this.connections = new ClientConnections(this.packets, events);
 		this.releases = new Releases(this);
+		this.witnesses = new SimulatedWitnesses(this);
 		this.backup = options.restores() ? new SimulatedBackup(this, time.wallClockNanos()) : null;
 		for (int id = 0; id < options.replicas(); id++) {
 			long skew = random.nextLong(options.maxClockSkewNanos() + 1);
@@ -110,7 +115,8 @@ public final class Cluster {
 			this.groupId = report.groupId();
 		}
 		InvariantViolation.check(
-				report.status() != Status.STOPPED || replica.isBroken() || this.releases.isOutdated(report),
+				report.status() != Status.STOPPED || replica.isBroken() || this.releases.isOutdated(report)
+						|| this.witnesses.hasRefusedItsDisk(replica),
 				"NOT-STOPPED", "member %d is %s: %s", report.memberId(), report.status(), report.condition());
 		this.releases.onStep(replica);
 		if (this.backup != null) {
@@ -344,6 +350,14 @@ public final class Cluster {
 			.filter(SimulatedReplica::isNormal)
 			.map((replica) -> replica.cachedReport().groupId())
 			.collect(Collectors.toSet());
+	}
+
+	SimulatedWitnesses witnesses() {
+		return this.witnesses;
+	}
+
+	WitnessChecker witnessChecker() {
+		return this.witnessChecker;
 	}
 
 	public Releases releases() {

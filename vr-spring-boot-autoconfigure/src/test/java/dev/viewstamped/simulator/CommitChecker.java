@@ -142,6 +142,14 @@ final class CommitChecker {
 		return this.canons.computeIfAbsent(groupId, (id) -> new CommittedLog());
 	}
 
+	/**
+	 * Return the op-number up to which a member holds the committed entries now.
+	 */
+	long presentNumber(UUID groupId, int memberId) {
+		LogHolder holder = this.holders.get(memberId);
+		return (holder != null) ? holder.presentNumber(groupId, canon(groupId)) : 0;
+	}
+
 	private static boolean commit(LogHolder holder, ReplicaInternals inside, ReplicaReport report, CommittedLog canon) {
 		long size = canon.opNumber();
 		while (holder.committed < report.commitNumber()) {

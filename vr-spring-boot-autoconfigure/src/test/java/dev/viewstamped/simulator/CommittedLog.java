@@ -36,7 +36,10 @@ final class CommittedLog {
 				"S26-ONE-FOUNDING", "one founder started with %s, and another with %s", known, start);
 	}
 
-	private long originOpNumber() {
+	/**
+	 * Return the op-number of the founding checkpoint, or 0 if there is none.
+	 */
+	long originOpNumber() {
 		return (this.founding != null) ? this.founding.entry().opNumber() : 0;
 	}
 

@@ -5,8 +5,8 @@ import java.util.List;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
 import dev.viewstamped.simulator.ViewLog.View;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +37,7 @@ final class Convergence {
 			result = new Shortfall("L2-LIVENESS-ANSWERED", this.history.pending() + " calls are still pending");
 		}
 		result = (result != null) ? result : sameState();
+		result = (result != null) ? result : replicated();
 		return (result != null) ? result : reconfigured();
 	}
 
@@ -76,6 +77,10 @@ final class Convergence {
 	 * @return the reason, or {@code null} if it must converge
 	 */
 	@Nullable Excuse excuse() {
+		if (!this.cluster.witnessChecker().supply().isObtainableFrom(this.cluster.healed().core()::contains)) {
+
+			return Excuse.ENTRIES_LOST;
+		}
 		long withState = this.cluster.members().stream().filter(this::hasState).count();
 		boolean bootstrapped = withState > 0 || this.cluster.maxView() > 0 || this.cluster.recoveries() > 0;
 		return (bootstrapped && withState < this.cluster.quorums().viewChange()) ? Excuse.STATE_LOST : null;
@@ -122,22 +127,44 @@ final class Convergence {
 			if (standby && report.appliedNumber() != first.cachedReport().appliedNumber()) {
 				return new Shortfall("L6-LIVENESS-STANDBY", replica.report() + " differs from " + first.report());
 			}
-			if (!standby && report.status() != Status.RETIRED) {
+			boolean needed = members.stream().anyMatch((member) -> !member.keepsState())
+					&& this.cluster.healed().countWithState() < this.cluster.quorums().viewChange();
+			if (!standby && !needed && report.status() != Status.RETIRED) {
 				return new Shortfall("L6-LIVENESS-RETIRED", replica.report() + " has not retired");
 			}
 		}
 		return null;
 	}
 
+	/**
+	 * Check that no member warns of an overflow once enough members hold the entries.
+	 */
+	private @Nullable Shortfall replicated() {
+		if (this.cluster.healed().countWithState() >= this.cluster.quorums().replication()) {
+			for (SimulatedReplica replica : this.cluster.healed().requiredToConverge()) {
+				WitnessReport witness = replica.report().membership().witness();
+				if (witness.underReplicated()) {
+					return new Shortfall("L11-LIVENESS-REPLICATED", "member " + replica.memberId() + " has " + witness);
+				}
+			}
+		}
+		return null;
+	}
+
 	private @Nullable Shortfall sameState() {
-		SimulatedReplica first = this.cluster.healed().requiredToConverge().get(0);
+		SimulatedReplica first = this.cluster.healed()
+			.requiredToConverge()
+			.stream()
+			.filter(SimulatedReplica::keepsState)
+			.findFirst()
+			.orElseThrow();
 		for (SimulatedReplica replica : this.cluster.healed().requiredToConverge()) {
 			ReplicaReport report = replica.cachedReport();
 			boolean same = report.opNumber() == first.cachedReport().opNumber()
 					&& report.appliedNumber() == report.opNumber()
 					&& report.membership().versions().equals(first.cachedReport().membership().versions())
-					&& replica.stateMachine().digest() == first.stateMachine().digest()
-					&& clientTable(replica) == clientTable(first);
+					&& (!replica.keepsState() || (replica.stateMachine().digest() == first.stateMachine().digest()
+							&& clientTable(replica) == clientTable(first)));
 			if (!same) {
 				return new Shortfall("L3-LIVENESS-SAME-STATE", replica.report() + " differs from " + first.report());
 			}
@@ -185,7 +212,13 @@ final class Convergence {
 		 * In memory mode, more members lost their state simultaneously than the group
 		 * tolerates, so the members that still have it do not form a view-change quorum.
 		 */
-		STATE_LOST
+		STATE_LOST,
+
+		/**
+		 * A witness has dropped committed entries that no healed member has. Its log has
+		 * overflowed, or replaced members have failed before they could retire.
+		 */
+		ENTRIES_LOST
 
 	}
 

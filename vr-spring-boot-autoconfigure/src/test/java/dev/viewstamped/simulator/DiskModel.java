@@ -42,6 +42,8 @@ final class DiskModel {
 
 	private long lastCheckpoint;
 
+	private long givenCheckpoint;
+
 	private long called;
 
 	private long applied;
@@ -74,6 +76,19 @@ final class DiskModel {
 	 */
 	Versions versions() {
 		return this.versions;
+	}
+
+	/**
+	 * Return the op-number of the latest checkpoint that the storage was given, after
+	 * which it may delete the entries before it.
+	 */
+	long givenCheckpoint() {
+		return this.givenCheckpoint;
+	}
+
+	private void written(Checkpoint checkpoint) {
+		this.checkpoints.add(new CheckpointId(checkpoint.viewstamp(), checkpoint.digest()));
+		this.givenCheckpoint = Math.max(this.givenCheckpoint, checkpoint.opNumber());
 	}
 
 	private void written(List<Entry> entries) {
@@ -189,6 +204,7 @@ final class DiskModel {
 		this.contents = new DiskContents(this.memberId);
 		forgetPending();
 		this.checkpoints.clear();
+		this.givenCheckpoint = 0;
 		this.lastCheckpoint = 0;
 		this.damaged = false;
 		return previous;
@@ -307,14 +323,14 @@ final class DiskModel {
 			List<Entry> copy = List.copyOf(suffix);
 			written(copy);
 			DiskModel.this.versions = DiskModel.this.versions.union(ReplicaInternals.versions(checkpoint));
-			DiskModel.this.checkpoints.add(new CheckpointId(checkpoint.viewstamp(), checkpoint.digest()));
+			written(checkpoint);
 			add((disk) -> disk.install(checkpoint, copy, persistentState));
 			this.storage.install(checkpoint, copy, persistentState);
 		}
 
 		@Override
 		public void checkpoint(Checkpoint checkpoint) {
-			DiskModel.this.checkpoints.add(new CheckpointId(checkpoint.viewstamp(), checkpoint.digest()));
+			written(checkpoint);
 			this.storage.checkpoint(checkpoint);
 		}
 

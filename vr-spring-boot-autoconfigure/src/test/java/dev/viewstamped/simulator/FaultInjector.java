@@ -56,6 +56,9 @@ final class FaultInjector {
 		if (options.hasWrongClockRate()) {
 			count(Kind.WRONG_CLOCK_RATE);
 		}
+		if (options.witnesses().hasWitnesses()) {
+			repeat(4 * options.crashIntervalNanos(), () -> this.cluster.witnesses().convertAny(this));
+		}
 		DiskOptions disk = options.disk();
 		if (disk != null) {
 			repeat(disk.powerLossNanos(), this.disks::losePower);

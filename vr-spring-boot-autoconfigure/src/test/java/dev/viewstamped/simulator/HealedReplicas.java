@@ -51,6 +51,13 @@ final class HealedReplicas {
 	}
 
 	/**
+	 * Return how many of the members that must converge are healed and keep the state.
+	 */
+	long countWithState() {
+		return requiredToConverge().stream().filter(core()::contains).filter(SimulatedReplica::keepsState).count();
+	}
+
+	/**
 	 * Return whether a healed replica can exchange messages with the primary, which may
 	 * itself be faulty.
 	 */

@@ -165,6 +165,17 @@ final class LogHolder {
 		return held;
 	}
 
+	/**
+	 * Return the op-number up to which the member can supply the committed entries now,
+	 * even if it has not yet learned that it is a member.
+	 */
+	long presentNumber(UUID groupId, CommittedLog canon) {
+		if (this.disk != null) {
+			return agreedOnDisk(this.disk.contents(), groupId, canon);
+		}
+		return (this.inside != null && this.inside.groupId().equals(groupId)) ? this.agreed : 0;
+	}
+
 	private static long agreedOnDisk(DiskContents contents, UUID groupId, CommittedLog canon) {
 		PersistentState persistentState = contents.persistentState();
 		return (persistentState != null && persistentState.groupId().equals(groupId)) ? contents.agreed(canon) : 0;

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.IncarnationResponse;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.Message;
+import dev.viewstamped.internal.protocol.message.NewBase;
 import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.message.NewState;
@@ -44,6 +45,7 @@ import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Membership;
 
 /**
@@ -111,7 +113,9 @@ final class MessageText {
 			return " round " + index.round() + " op " + index.opNumber() + " commit " + index.commitNumber();
 		}
 		if (message instanceof Ping ping) {
-			return ping.normal() ? " normal" : "";
+			Holdings holdings = ping.holdings();
+			return (ping.normal() ? " normal" : "") + " holds " + holdings.heldOpNumber()
+					+ (holdings.kind().keepsState() ? "" : " base " + holdings.baseOpNumber());
 		}
 		if (message instanceof StartViewChange change) {
 			return change.entered() ? " entered" : " vote to leave";
@@ -149,6 +153,9 @@ final class MessageText {
 		if (message instanceof NewPages pages) {
 			return " of " + pages.checkpoint().viewstamp() + ", " + pages.pages().size() + " pages for request "
 					+ pages.requestNumber() + ", " + pages.bytes() + " bytes";
+		}
+		if (message instanceof NewBase base) {
+			return " " + text(base.history());
 		}
 		if (message instanceof NewCheckpoint checkpoint) {
 			return " " + text(checkpoint.checkpoint());

@@ -46,6 +46,10 @@ final class MixedStateMachine implements StateMachine {
 	 * @param recorder the recording service, which is the only service in most runs
 	 */
 	static StateMachine of(SimulatedReplica process, RecordingStateMachine recorder, Cluster cluster) {
+		if (process.isWitness()) {
+			boolean mixed = cluster.options().runsMaps() || cluster.options().runsService();
+			return mixed ? new MixedStateMachine(recorder, new WitnessService()) : recorder;
+		}
 		if (cluster.options().runsMaps()) {
 			return new MixedStateMachine(recorder, new MapProcess(process, cluster));
 		}

@@ -99,6 +99,7 @@ final class Observation {
 		int restoredNow = history.restored().count();
 		this.cluster.progress().onStep(this.lastReport, report, restoredNow - this.restored);
 		this.restored = restoredNow;
+		ReplicaReport before = this.lastReport;
 		this.lastReport = report;
 		this.outdated = false;
 		int incarnation = this.process.incarnation();
@@ -107,6 +108,7 @@ final class Observation {
 			this.cluster.recovered();
 		}
 		this.cluster.checker().observe(this.process.memberId(), incarnation, report, history);
+		this.cluster.witnessChecker().observe(this.process, before, report);
 	}
 
 	private void follow() {

@@ -103,7 +103,7 @@ final class Operator implements ClientEndpoint {
 				+ this.cluster.present().stream().filter(this::isStandby).count();
 		for (int i = this.random.nextInt(1, 4); i > 0 && joining < MAX_JOINING; i--) {
 			joining++;
-			this.cluster.join(newAddress());
+			this.cluster.join(this.cluster.witnesses().withAnyKind(newAddress()));
 		}
 	}
 
@@ -271,7 +271,7 @@ final class Operator implements ClientEndpoint {
 				result = result.subList(0, Math.min(result.size(), this.random.nextInt(MIN_MEMBERS, MAX_MEMBERS)));
 			}
 		}
-		return addresses(result);
+		return addresses(this.cluster.witnesses().adjust(result));
 	}
 
 	private void shuffle(List<SimulatedReplica> replicas) {
@@ -352,6 +352,8 @@ final class Operator implements ClientEndpoint {
 		}
 		this.cluster.log().note("the operator receives " + reply.outcome() + ": " + reply.message());
 		this.lastReply = reply;
+		this.cluster.progress()
+			.count(Progress.Kind.SECOND_WITNESS_REFUSED, reply.message().contains("one witness") ? 1 : 0);
 		this.pending = null;
 		if (reply.outcome() == Outcome.ACCEPTED) {
 			this.accepted++;

@@ -48,12 +48,14 @@ final class PermanentFaults {
 			if (this.cluster.groups()
 				.all()
 				.stream()
-				.allMatch((group) -> countWithState(group.members(), core) >= group.quorums().viewChange())) {
+				.allMatch((group) -> countWithState(group.members(), core) >= group.quorums().viewChange())
+					&& this.cluster.witnessChecker().supply().isObtainableFrom(core::contains)) {
 				faulty.add(one);
 			}
 			else {
-				// Recovery needs a quorum that has the state, and bootstrap needs all
-				// members
+				// Recovery needs a quorum that has the state, bootstrap needs all
+				// members,
+				// and a witness may have dropped entries that only this member has
 				this.cluster.log().note("member " + one.memberId() + " is healed too: too few others have the state");
 				core.add(one);
 			}
@@ -89,7 +91,11 @@ final class PermanentFaults {
 		List<Integer> nodes = new ArrayList<>(this.cluster.others(replica.memberId()));
 		this.workload.clients().forEach((client) -> nodes.add(client.node()));
 		if (kind == Kind.LEFT_WITH_ONE_LINK) {
-			nodes.remove(this.random.nextInt(this.cluster.others(replica.memberId()).size()));
+			// A witness would not forward the clients' requests to this member
+			List<Integer> linkable = this.cluster.others(replica.memberId());
+			linkable.removeIf(
+					(other) -> this.cluster.witnesses().kindAt(this.cluster.replica(other).address()).isWitness());
+			nodes.remove(linkable.get(this.random.nextInt(linkable.size())));
 		}
 		for (int node : nodes) {
 			if (kind != Kind.LEFT_MUTE) {

@@ -56,7 +56,8 @@ public final class Releases {
 		this.soakNanos = this.mixed ? this.random.nextLong(2 * cluster.options().viewChangeTimeoutNanos())
 				: cluster.options().changesQuorums() ? 0 : UpgradeOptions.NEVER;
 		// The first release can neither restore a backup nor change the quorums
-		this.mixed |= cluster.options().restores() || cluster.options().changesQuorums();
+		this.mixed |= cluster.options().witnesses().hasWitnesses() || cluster.options().restores()
+				|| cluster.options().changesQuorums();
 	}
 
 	/**
@@ -91,8 +92,18 @@ public final class Releases {
 			Versions any = ALL
 				.get(this.cluster.options().mixesReleases() ? oldest + this.random.nextInt(ALL.size() - oldest)
 						: this.cluster.options().changesQuorums() ? 1 : 0);
-			return any.cover(this.checker.raised()) ? any : NEWEST;
+			return any.cover(this.checker.raised()) ? usable(any) : NEWEST;
 		});
+	}
+
+	/**
+	 * Return the given release, or the next one if it cannot connect to the witnesses of
+	 * this run.
+	 */
+	Versions usable(Versions release) {
+		boolean tooOld = this.cluster.options().witnesses().hasWitnesses()
+				&& release.protocol() < Versions.WITNESS_PROTOCOL;
+		return tooOld ? ALL.get(1) : release;
 	}
 
 	/**
@@ -106,6 +117,12 @@ public final class Releases {
 			this.byMember.put(memberId, NEWEST);
 		}
 		this.required.remove(memberId);
+		if (options.kind().isWitness()) {
+			// It is never deployed with the application, and must follow every level
+			this.byMember.put(memberId, NEWEST);
+			this.checker.started(memberId, NEWEST);
+			return options.withUpgrades(new UpgradeOptions(new Build(ALL.get(1), "1"), this.soakNanos));
+		}
 		this.checker.started(memberId, of(memberId));
 		String name = Integer.toString(1 + ALL.indexOf(of(memberId)));
 		return options.withUpgrades(new UpgradeOptions(new Build(of(memberId), name), this.soakNanos));

@@ -57,11 +57,12 @@ final class Rollout {
 		}
 		else if (this.rolling && !up.isEmpty()) {
 			if (this.random.nextInt(5) == 0) {
-				this.target = Releases.ALL.get(this.random.nextInt(Releases.ALL.size()));
+				this.target = this.cluster.releases()
+					.usable(Releases.ALL.get(this.random.nextInt(Releases.ALL.size())));
 			}
 			SimulatedReplica one = this.faults.pick(up);
 			Versions present = this.cluster.releases().of(one.memberId());
-			if (!present.equals(this.target) && this.faults.mayCrash(one)) {
+			if (!present.equals(this.target) && !one.isWitness() && this.faults.mayCrash(one)) {
 				this.faults.count((this.target.cover(present)) ? FaultInjector.Kind.NEWER_RELEASE
 						: FaultInjector.Kind.OLDER_RELEASE);
 				replace(one, this.target);

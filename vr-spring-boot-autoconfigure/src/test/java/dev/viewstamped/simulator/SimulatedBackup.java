@@ -31,6 +31,8 @@ public final class SimulatedBackup {
 
 	private static final int KEYS = 4;
 
+	private final Cluster cluster;
+
 	private final List<Applied> commands;
 
 	private final BackupFile backup;
@@ -42,6 +44,7 @@ public final class SimulatedBackup {
 	private int reads;
 
 	SimulatedBackup(Cluster cluster, long nowNanos) {
+		this.cluster = cluster;
 		SplittableRandom random = new SplittableRandom(cluster.options().seed() * 67);
 		// Most backups are so old that the op-numbers after them do not fit into an int
 		long timestampNanos = nowNanos - (1L << random.nextInt(36, 56));
@@ -93,11 +96,13 @@ public final class SimulatedBackup {
 
 			@Override
 			public BackupHeader readHeader() throws IOException {
-				return read().header();
+				return open(memberId).header();
 			}
 
 			@Override
 			public BackupFile read() throws IOException {
+				InvariantViolation.check(SimulatedBackup.this.cluster.replica(memberId).keepsState(), "S27-NO-STATE",
+						"member %d keeps only the log, but reads a whole backup", memberId);
 				return open(memberId);
 			}
 

@@ -33,6 +33,7 @@ final class SimulatedNetwork implements Network {
 	public void send(int memberId, PeerMessage message) {
 		InvariantViolation.check(message.header().from() == this.memberId && memberId != this.memberId, "SENDER",
 				"member %d sent to %d %s", this.memberId, memberId, message);
+		this.cluster.witnessChecker().sent(this.cluster.replica(this.memberId), memberId, message);
 		this.cluster.checker().sent(message);
 		SimulatedReplica receiver = this.cluster.find(memberId);
 		Releases.ConnectionEnd sender = this.cluster.releases().endOf(this.memberId);
@@ -77,6 +78,7 @@ final class SimulatedNetwork implements Network {
 
 	@Override
 	public void reply(long origin, ClientMessage message) {
+		this.cluster.witnessChecker().replied(this.cluster.replica(this.memberId), message);
 		this.cluster.connections().reply(this.cluster.replica(this.memberId), origin, message);
 	}
 

@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -60,10 +61,13 @@ public final class SimulatedReplica {
 
 	private SimulatedNetwork network;
 
+	private MemberKind kind;
+
 	SimulatedReplica(int memberId, String address, Cluster cluster, RandomGenerator random, SimulatedTime.Clock clock) {
 		this.memberId = memberId;
 		this.network = new SimulatedNetwork(memberId, cluster);
 		this.cluster = cluster;
+		this.kind = cluster.witnesses().kindAt(address);
 		this.random = random;
 		this.clock = clock;
 
@@ -119,6 +123,7 @@ public final class SimulatedReplica {
 
 	private void startIncarnation(ReplicaOptions options) {
 		this.incarnation++;
+		this.kind = this.cluster.witnesses().kindAt(address());
 		this.memberState.onStart();
 		this.broken = false;
 		this.loop.reset();
@@ -130,9 +135,11 @@ public final class SimulatedReplica {
 		this.network.exchangeWith(options.configuration().members(), Set.of());
 
 		ProcessThreads threads = new ProcessThreads(this, this.cluster, this.backgroundRandom);
-		this.replica = new Replica(this.cluster.releases().start(options, this.machine), this.network, this.clock,
-				this.cluster.splitRandom(), MixedStateMachine.of(this, this.stateMachine, this.cluster),
-				threads.background(), threads.storage(this.machine, (sequence) -> replica().onStored(sequence),
+		this.replica = new Replica(
+				this.cluster.releases().start(this.cluster.witnesses().configure(options, this.kind), this.machine),
+				this.network, this.clock, this.cluster.splitRandom(),
+				MixedStateMachine.of(this, this.stateMachine, this.cluster), threads.background(),
+				threads.storage(this.machine, (sequence) -> replica().onStored(sequence),
 						(message) -> replica().stop(new Condition.DiskFailed(message, null))));
 		ReplicaInternals inside = ReplicaInternals.of(this.replica);
 		this.stateMachine.checkSpeculativeStateWith(() -> MixedStateMachine.recorded(inside.unappliedCommands()));
@@ -171,6 +178,21 @@ public final class SimulatedReplica {
 	 */
 	boolean isInitialMember() {
 		return this.placement.isInitialMember();
+	}
+
+	/**
+	 * Return the kind of the latest process.
+	 */
+	MemberKind kind() {
+		return this.kind;
+	}
+
+	boolean isWitness() {
+		return this.kind.isWitness();
+	}
+
+	boolean keepsState() {
+		return this.kind.keepsState();
 	}
 
 	String address() {

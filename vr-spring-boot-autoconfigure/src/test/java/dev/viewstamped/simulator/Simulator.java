@@ -9,11 +9,11 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.Convergence.Excuse;
 import dev.viewstamped.simulator.Convergence.Shortfall;
 import dev.viewstamped.simulator.Invocation.Outcome;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -210,6 +210,8 @@ final class Simulator {
 			until("L7-LIVENESS-LOG-IS-CUT", "the logs start after op " + last, () -> this.cluster.healed()
 				.requiredToConverge()
 				.stream()
+				.filter((replica) -> replica.keepsState()
+						|| this.cluster.healed().countWithState() >= this.cluster.quorums().replication())
 				.allMatch((replica) -> replica.isUp() && replica.cachedReport().statistics().firstOpNumber() > last),
 					timeouts(CONVERGENCE_TIMEOUTS));
 			this.workload.stop();
@@ -259,6 +261,7 @@ final class Simulator {
 
 	private String joinStandby() {
 		String address = this.operator.newAddress();
+		this.cluster.witnesses().setKind(address, MemberKind.FULL);
 		this.cluster.join(address);
 		until("L6-LIVENESS-JOINED", address + " is a standby", () -> {
 			SimulatedReplica replica = this.cluster.at(address);

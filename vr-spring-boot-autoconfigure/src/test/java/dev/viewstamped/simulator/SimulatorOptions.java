@@ -55,6 +55,7 @@ import org.jspecify.annotations.Nullable;
  * and some queries are evaluated off the event loop
  * @param mixedSessionLimits whether every second member allows fewer sessions and a
  * smaller window per session
+ * @param witnesses the witnesses
  */
 record SimulatorOptions(long seed, int replicas, int clients, boolean localClients, PacketOptions packets,
 		long faultNanos, boolean faultsDuringBootstrap, long crashIntervalNanos, long partitionIntervalNanos,
@@ -62,7 +63,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 		int maxBatch, int maxBatchBytes, int clientWindow, int maxRequestsInFlight, int maxSessions, long maxReplyBytes,
 		long minSessionIdleNanos, double requestProbability, long maxClockSkewNanos, long maxDriftPartsPerMillion,
 		CheckpointOptions checkpoints, Ballast ballast, long backgroundNanos, @Nullable DiskOptions disk,
-		long operatorNanos, boolean leases, boolean mixedSessionLimits) {
+		long operatorNanos, boolean leases, boolean mixedSessionLimits, WitnessOptions witnesses) {
 
 	static final int MAX_COMMAND_BYTES = 200;
 
@@ -143,7 +144,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 				random.nextLong(timeout / 4, 2 * timeout), random.nextDouble(0.05, 0.4), random.nextLong(1000) * MILLI,
 				(random.nextInt(4) == 0) ? 20_000 : 200, checkpoints(seed, timeout), ballast(seed),
 				backgroundNanos(seed), disk(seed, timeout), operatorNanos(seed, timeout), leases(seed),
-				random(seed, 9).nextInt(4) == 0);
+				random(seed, 9).nextInt(4) == 0, WitnessOptions.fromSeed(seed, replicas));
 	}
 
 	/**
@@ -179,7 +180,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	private static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes, long timeoutNanos) {
 		return new SimulatorOptions(seed, replicas, 1, true, PacketOptions.reliable(), 0, false, 0, 0, 0, 0, 0,
 				timeoutNanos, 10, maxBatchBytes, 16, 64, 16, MAX_REPLY_BYTES, 600 * MILLI, 0, 100 * MILLI, 100,
-				Checkpointing.never(), Ballast.NONE, MILLI, null, 0, false, false);
+				Checkpointing.never(), Ballast.NONE, MILLI, null, 0, false, false, WitnessOptions.NONE);
 	}
 
 	/**
@@ -187,7 +188,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * @param options the checkpoint settings
 	 */
 	SimulatorOptions with(CheckpointOptions options) {
-		return with(options, this.disk, this.leases, this.mixedSessionLimits);
+		return with(options, this.disk, this.leases, this.mixedSessionLimits, this.witnesses);
 	}
 
 	/**
@@ -195,32 +196,40 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * @param options the disk settings
 	 */
 	SimulatorOptions with(DiskOptions options) {
-		return with(this.checkpoints, options, this.leases, this.mixedSessionLimits);
+		return with(this.checkpoints, options, this.leases, this.mixedSessionLimits, this.witnesses);
+	}
+
+	/**
+	 * Return a copy of these options with witnesses.
+	 */
+	SimulatorOptions with(WitnessOptions options) {
+		return with(this.checkpoints, this.disk, this.leases, this.mixedSessionLimits, options);
 	}
 
 	/**
 	 * Return a copy of these options with leases.
 	 */
 	SimulatorOptions withLeases() {
-		return with(this.checkpoints, this.disk, true, this.mixedSessionLimits);
+		return with(this.checkpoints, this.disk, true, this.mixedSessionLimits, this.witnesses);
 	}
 
 	/**
 	 * Return a copy of these options in which members have different session limits.
 	 */
 	SimulatorOptions withMixedSessionLimits() {
-		return with(this.checkpoints, this.disk, this.leases, true);
+		return with(this.checkpoints, this.disk, this.leases, true, this.witnesses);
 	}
 
 	private SimulatorOptions with(CheckpointOptions newCheckpoints, @Nullable DiskOptions newDisk, boolean newLeases,
-			boolean newMixedSessionLimits) {
+			boolean newMixedSessionLimits, WitnessOptions newWitnesses) {
 		return new SimulatorOptions(this.seed, this.replicas, this.clients, this.localClients, this.packets,
 				this.faultNanos, this.faultsDuringBootstrap, this.crashIntervalNanos, this.partitionIntervalNanos,
 				this.pauseIntervalNanos, this.clogIntervalNanos, this.clientCrashIntervalNanos,
 				this.viewChangeTimeoutNanos, this.maxBatch, this.maxBatchBytes, this.clientWindow,
 				this.maxRequestsInFlight, this.maxSessions, this.maxReplyBytes, this.minSessionIdleNanos,
 				this.requestProbability, this.maxClockSkewNanos, this.maxDriftPartsPerMillion, newCheckpoints,
-				this.ballast, this.backgroundNanos, newDisk, this.operatorNanos, newLeases, newMixedSessionLimits);
+				this.ballast, this.backgroundNanos, newDisk, this.operatorNanos, newLeases, newMixedSessionLimits,
+				newWitnesses);
 	}
 
 	/**

@@ -30,10 +30,13 @@ class SimulatorTests {
 	/** Requires each kind of fault to occur at least 1,000 times in 20,000 runs. */
 	private static final int RUNS_PER_FAULT = 20;
 
-	/** Events that need a rare order of releases, in the few runs that have maps. */
-	private static final Set<Progress.Kind> RARE = Set.of(Progress.Kind.INDEX_REBUILT, Progress.Kind.ENTRY_MIGRATED);
+	/** Events that need a rare order of steps, in the runs with maps or a witness. */
+	private static final Set<Progress.Kind> RARE = Set.of(Progress.Kind.INDEX_REBUILT, Progress.Kind.ENTRY_MIGRATED,
+			Progress.Kind.WITNESS_FIRST_OF_EPOCH, Progress.Kind.SECOND_WITNESS_REFUSED, Progress.Kind.MEMBER_CONVERTED);
 
 	private static final int RUNS_PER_RARE_EVENT = 100;
+
+	private static final int RUNS_PER_WITNESS = 5;
 
 	private static final int RUNS_PER_SMALL_QUORUM = 6;
 
@@ -43,16 +46,18 @@ class SimulatorTests {
 		long first = Long.getLong("firstSeed", 1);
 		long seeds = Long.getLong("seeds", SEEDS);
 		boolean onlyRestored = Boolean.getBoolean("restored");
+		boolean onlyWitnesses = Boolean.getBoolean("witnesses");
 		long startNanos = System.nanoTime();
 		SimulatorReport total = LongStream.range(first, first + seeds)
 			.parallel()
 			.filter((seed) -> !onlyRestored || SimulatorOptions.fromSeed(seed).restores())
+			.filter((seed) -> !onlyWitnesses || SimulatorOptions.fromSeed(seed).witnesses().hasWitnesses())
 			.mapToObj(SimulatorTests::run)
 			.reduce(SimulatorReport.NONE, SimulatorReport::plus);
 		double minutes = (System.nanoTime() - startNanos) / 60e9;
 		System.out.printf("Simulator, seeds %d to %d: %,.0f seeds per minute%n%s%n", first, first + seeds - 1,
 				seeds / minutes, total.text());
-		if (seeds >= COVERING_SEEDS && !onlyRestored) {
+		if (seeds >= COVERING_SEEDS && !onlyRestored && !onlyWitnesses) {
 			assertCovered(total);
 		}
 	}
@@ -100,6 +105,8 @@ class SimulatorTests {
 		}
 		assertThat(total.progress(Progress.Kind.RUN_WITH_SMALL_QUORUM))
 			.isGreaterThanOrEqualTo(total.runs() / RUNS_PER_SMALL_QUORUM);
+		assertThat(total.progress(Progress.Kind.RUN_WITH_WITNESS))
+			.isGreaterThanOrEqualTo(total.runs() / RUNS_PER_WITNESS);
 		assertThat(total.views()).isPositive();
 		assertThat(total.recoveries()).isPositive();
 		assertThat(total.commits()).isPositive();

@@ -106,6 +106,13 @@ final class StateChecker {
 	}
 
 	/**
+	 * Return the checker that knows who holds the committed entries.
+	 */
+	CommitChecker commits() {
+		return this.commits;
+	}
+
+	/**
 	 * Return the checker for epochs.
 	 */
 	EpochChecker epochs() {
@@ -231,7 +238,9 @@ final class StateChecker {
 				(id) -> new Incarnation(id, incarnationNumber, null));
 		checkNumbers(report, incarnation);
 		checkBounds(report, incarnation.last());
-		this.executions.observe(incarnation, report, history);
+		if (report.membership().witness().kind().keepsState()) {
+			this.executions.observe(incarnation, report, history);
+		}
 		this.views.observe(incarnation, report, this.incarnations.values());
 		this.logs.observe(incarnation, report);
 		incarnation.setLast(report);

@@ -38,7 +38,7 @@ public final class Story extends ChangeStory<Story> {
 
 	private @Nullable Invocation last;
 
-	private Story(SimulatorOptions options) {
+	Story(SimulatorOptions options) {
 		this(options, false);
 	}
 

@@ -133,8 +133,9 @@ final class ViewChecker {
 	private void checkRole(Incarnation incarnation, ReplicaReport report) {
 		int id = report.memberId();
 		boolean primary = report.configuration().primary(report.view()) == id;
-		check(report.role() == (primary ? Role.PRIMARY : Role.BACKUP), "S3-PRIMARY-OF-VIEW",
-				"member %d is %s of view %d", id, report.role(), report.view());
+		Role role = primary ? Role.PRIMARY : Role.BACKUP;
+		check(report.role() == (report.membership().witness().kind().isWitness() ? Role.WITNESS : role),
+				"S3-PRIMARY-OF-VIEW", "member %d is %s of view %d", id, report.role(), report.view());
 		View view = View.of(report);
 		if (primary && this.disks.mayHaveAnnounced(id, view)) {
 			Process me = new Process(report.groupId(), id, incarnation.number());

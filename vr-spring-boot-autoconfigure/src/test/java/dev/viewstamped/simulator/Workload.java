@@ -108,7 +108,7 @@ final class Workload implements ProcessListener {
 	 */
 	@Override
 	public void started(SimulatedReplica replica) {
-		if (this.cluster.options().localClients()) {
+		if (this.cluster.options().localClients() && !replica.isWitness()) {
 			SimulatedClient client = new SimulatedClient(this.lastNode++, replica, this.cluster, this.history,
 					replica.clock());
 			replica.setLocalClient(client);

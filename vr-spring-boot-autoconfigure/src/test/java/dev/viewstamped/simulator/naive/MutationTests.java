@@ -110,6 +110,14 @@ class MutationTests {
 									}
 									Snapshot applied = head.snapshot();"""),
 					"BACKUP-COMMITTED"),
+			Mutation.of("serves its view although it is a witness",
+					NaiveRule.replace("boolean passes = this.state.kind().isWitness() &&", "boolean passes = false &&")
+						.and("primary() == this.self && !kind().isWitness();", "primary() == this.self;"),
+					"S27-NEVER-PRIMARY"),
+			Mutation.of("offers a base as a checkpoint",
+					NaiveRule.replace("this.witnessLog.onInstalled(WitnessBase.of(checkpoint));",
+							"this.witnessLog.onInstalled(WitnessBase.of(checkpoint)); retain(checkpoint);"),
+					"S27-NO-STATE"),
 			Mutation.of("appends a request that is already in the log",
 					NaiveRule.replace(
 							"if (this.applier.inFlight().isKnown(request.session(), request.requestNumber())) {",

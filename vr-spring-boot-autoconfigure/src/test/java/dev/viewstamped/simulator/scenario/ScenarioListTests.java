@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Verifies that each of the scenarios CE1 to CE7 and D1 to D41 in docs/protocol.md has a
+ * Verifies that each of the scenarios CE1 to CE7 and D1 to D43 in docs/protocol.md has a
  * test class in this package.
  */
 class ScenarioListTests {
@@ -26,7 +26,7 @@ class ScenarioListTests {
 
 	private static final int LAST_COUNTER_EXAMPLE = 7;
 
-	private static final int LAST_DEFECT = 41;
+	private static final int LAST_DEFECT = 43;
 
 	@Test
 	void everyScenarioHasTestClass() throws IOException, URISyntaxException {
