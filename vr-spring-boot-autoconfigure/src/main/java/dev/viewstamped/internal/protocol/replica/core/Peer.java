@@ -71,6 +71,9 @@ public final class Peer {
 	 */
 	@Nullable Holdings holdings;
 
+	/** The incarnation of the peer that reported those holdings. */
+	long holdingsIncarnation;
+
 	/** The latest round-trip time, or -1 if none was measured. */
 	long roundTripNanos = -1;
 

@@ -56,7 +56,9 @@ public final class Witnesses {
 	 * Record what another replica has reported in a ping.
 	 */
 	void record(int memberId, Holdings holdings) {
-		this.state.peer(memberId).holdings = holdings;
+		Peer peer = this.state.peer(memberId);
+		peer.holdings = holdings;
+		peer.holdingsIncarnation = this.state.crashVector().get(memberId);
 		int witness = logWitness();
 		if (witness == NONE && this.state.kind().keepsState()) {
 			this.overflowedNanos = Peer.NEVER;
@@ -123,11 +125,18 @@ public final class Witnesses {
 		return Math.max(this.stableOpNumber, holdingsOf(witness).heldOpNumber());
 	}
 
+	/**
+	 * Return what a member holds, ignoring the reports of its earlier incarnations. A
+	 * standby that restarts recovers nothing, and can still become a member.
+	 */
+	private long heldBy(int memberId) {
+		boolean superseded = memberId != this.state.self()
+				&& this.state.peer(memberId).holdingsIncarnation < this.state.crashVector().get(memberId);
+		return superseded ? 0 : holdingsOf(memberId).heldOpNumber();
+	}
+
 	private long heldByQuorum() {
-		long[] held = members((kind) -> kind == MemberKind.FULL).stream()
-			.mapToLong((memberId) -> holdingsOf(memberId).heldOpNumber())
-			.sorted()
-			.toArray();
+		long[] held = members((kind) -> kind == MemberKind.FULL).stream().mapToLong(this::heldBy).sorted().toArray();
 		int quorum = this.state.quorums().replication();
 		return (held.length >= quorum) ? held[held.length - quorum] : 0;
 	}
@@ -164,7 +173,7 @@ public final class Witnesses {
 			int witness = logWitness();
 			long base = holdingsOf(witness).baseOpNumber();
 			List<Integer> lagging = members(MemberKind::keepsState).stream()
-				.filter((memberId) -> holdingsOf(memberId).heldOpNumber() < base)
+				.filter((memberId) -> heldBy(memberId) < base)
 				.toList();
 			return new Condition.UnderReplicated(witness, base, stableOpNumberWith(witness), lagging);
 		}
@@ -186,7 +195,7 @@ public final class Witnesses {
 		List<Integer> absent = new ArrayList<>();
 		for (int memberId : members(MemberKind::keepsState)) {
 			if (memberId == this.state.self() || inContact.test(memberId)) {
-				held = Math.max(held, holdingsOf(memberId).heldOpNumber());
+				held = Math.max(held, heldBy(memberId));
 			}
 			else {
 				absent.add(memberId);
