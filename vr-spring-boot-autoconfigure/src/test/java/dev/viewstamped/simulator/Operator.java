@@ -181,7 +181,7 @@ final class Operator implements ClientEndpoint {
 		List<String> target = target();
 		boolean changesQuorums = this.cluster.options().changesQuorums();
 		// In a group of three, every quorum is a majority
-		int minMembers = (changesQuorums && this.random.nextInt(4) > 0) ? MIN_MEMBERS + 1 : MIN_MEMBERS;
+		int minMembers = (changesQuorums && this.random.nextInt(8) > 0) ? MIN_MEMBERS + 1 : MIN_MEMBERS;
 		if (target.size() >= minMembers && target.size() <= MAX_MEMBERS
 				&& !new TreeSet<>(target).equals(new TreeSet<>(addresses(this.cluster.members())))) {
 			request(target, (changesQuorums && this.random.nextInt(4) == 0) ? QuorumChanges.anyLimit(this.random)

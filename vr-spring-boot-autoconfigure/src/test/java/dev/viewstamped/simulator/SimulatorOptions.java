@@ -330,7 +330,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * quorum. It makes no difference to a group of up to three.
 	 */
 	boolean changesQuorums() {
-		return this.faultNanos > 0 && this.replicas > 3 && random(this.seed, 20).nextInt(3) != 0;
+		return this.faultNanos > 0 && this.replicas > 3 && random(this.seed, 20).nextInt(4) != 0;
 	}
 
 	/**

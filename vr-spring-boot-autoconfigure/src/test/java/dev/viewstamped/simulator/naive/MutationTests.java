@@ -27,16 +27,23 @@ class MutationTests {
 					NaiveRule.replace("reachedBy(this.replication, values)",
 							"reachedBy(Math.max(1, this.replication - 1), values)"),
 					"HELD-BY-QUORUM", "VIEW-HAS-COMMITTED", "SAME-COMMITTED", "AGREEMENT", "NOT-STOPPED"),
-			Mutation.of("commits with one member too few under a limited replication quorum",
-					withLimit("configuration.replicationQuorum() - 1, configuration.viewChangeQuorum()"),
-					"HELD-BY-QUORUM", "LINEARIZABLE-READ"),
-			Mutation.of("changes the view with one member too few under a limited replication quorum",
-					withLimit("configuration.replicationQuorum(), configuration.viewChangeQuorum() - 1"),
-					"FORGOTTEN-PROMISE", "VIEW-HAS-COMMITTED"),
-			Mutation.of("recovers from one member too few under a limited replication quorum", NaiveRule.replace(
-					"Math.min((this.size + 1) / 2, this.size - 1)",
-					"Math.min((this.size + 1) / 2 - ((this.replication < this.majority) ? 1 : 0), this.size - 1)"),
-					"S4-MONOTONE-INCARNATION", "FORGOTTEN-PROMISE", "NO-ACK-AFTER-PROMISE"),
+			Mutation.of("commits with one member fewer than a small replication quorum",
+					NaiveRule.replace("reachedBy(this.replication, values)",
+							"reachedBy(this.replication - ((this.replication < this.majority) ? 1 : 0), values)"),
+					"HELD-BY-QUORUM")
+				.from(18),
+			Mutation.of("starts a view with one member too few beside a small replication quorum", NaiveRule.replace(
+					"return this.byMember.size() >= this.state.quorums().viewChange();",
+					"""
+							var quorums = this.state.quorums();
+							return this.byMember.size() >= quorums.viewChange() - ((quorums.replication() < quorums.majority()) ? 1 : 0);"""),
+					"FORGOTTEN-PROMISE", "VIEW-HAS-COMMITTED")
+				.from(18),
+			Mutation.of("recovers from one member too few",
+					NaiveRule.replace("Math.min((this.size + 1) / 2, this.size - 1)",
+							"Math.max(1, (this.size + 1) / 2 - 1)"),
+					"MONOTONE-INCARNATION", "FORGOTTEN-PROMISE", "NO-ACK-AFTER-PROMISE", "RECOVERED-VIEW",
+					"RECOVERED-LOG", "VIEW-HAS-COMMITTED"),
 			Mutation.of("acknowledges entries that it has not appended",
 					NaiveRule.replace("append(prepare.parent(), prepare.entries());", """
 							append(prepare.parent(), prepare.entries());
@@ -268,19 +275,6 @@ class MutationTests {
 							"KeyRange.ALL.cursor(work.tree(job.map()))"),
 					"S24-MIGRATED-ONCE")
 				.from(128));
-
-	/**
-	 * Use other quorum sizes where the replication quorum is limited, but report the
-	 * correct ones, so that the checks must detect the effect.
-	 */
-	private static NaiveRule withLimit(String sizes) {
-		return NaiveRule.replace("this.quorums = new Quorums(newConfiguration);", """
-				Configuration configuration = newConfiguration;
-				this.quorums = (configuration.replicationQuorumMax() == 0) ? new Quorums(configuration)
-						: new Quorums(configuration.size(), %s, configuration.majority());""".formatted(sizes))
-			.and("new QuorumReport(this.state.quorums().replication(), this.state.quorums().viewChange(),",
-					"new QuorumReport(this.state.configuration().replicationQuorum(), this.state.configuration().viewChangeQuorum(),");
-	}
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
