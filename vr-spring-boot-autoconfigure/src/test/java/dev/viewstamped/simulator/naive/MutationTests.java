@@ -120,11 +120,13 @@ class MutationTests {
 			Mutation.of("serves its view although it is a witness",
 					NaiveRule.replace("boolean passes = this.state.kind().isWitness() &&", "boolean passes = false &&")
 						.and("primary() == this.self && !kind().isWitness();", "primary() == this.self;"),
-					"S27-NEVER-PRIMARY"),
+					"S27-NEVER-PRIMARY")
+				.from(8),
 			Mutation.of("offers a base as a checkpoint",
 					NaiveRule.replace("this.witnessLog.onInstalled(WitnessBase.of(checkpoint));",
 							"this.witnessLog.onInstalled(WitnessBase.of(checkpoint)); retain(checkpoint);"),
-					"S27-NO-STATE"),
+					"S27-NO-STATE")
+				.from(23),
 			Mutation.of("appends a request that is already in the log",
 					NaiveRule.replace(
 							"if (this.applier.inFlight().isKnown(request.session(), request.requestNumber())) {",

@@ -288,6 +288,27 @@ class D42WitnessLogTests {
 			.isCaughtBy(getClass(), "replacedMembersStayUntilTheFullMembersHaveStartedTheEpoch", "S28-OBTAINABLE");
 	}
 
+	/**
+	 * The group grows to five, and A, B and the witness complete the change. Only two
+	 * full members have what the witness has dropped, so the group does not yet survive
+	 * the two failures that its size promises.
+	 */
+	@Test
+	void largerGroupIsUnderReplicatedUntilANewMemberHasWhatTheWitnessDropped() {
+		twoAndOne().start()
+			.join(D, E)
+			.drop(-1, D, Prepare.class, NewState.class)
+			.drop(-1, E, Prepare.class, NewState.class)
+			.writes(2)
+			.later(0.4)
+			.reconfigure(A, B, W, D, E)
+			.eventuallyChecked(1)
+			.later(1.5)
+			.now("A warns", (cluster) -> cluster.replica(A).report().condition() instanceof Condition.UnderReplicated)
+			.converges()
+			.inspect(A, (report) -> assertThat(report.condition()).isNull());
+	}
+
 	@Test
 	void memberRefusesTheDiskOfAnotherKindAndIsConvertedWithAnEmptyOne() {
 		Story story = twoAndOne().durable(true).shortLogs().start();

@@ -134,9 +134,10 @@ final class ConditionText {
 	}
 
 	private static String underReplicated(Condition.UnderReplicated condition) {
-		return ("The log of the witness, member %s, overflowed. It has dropped the entries up to op %s, but enough full "
-				+ "members hold them only up to op %s. One more failure can lose acknowledged commands. Bring back or "
-				+ "replace members %s, and do not stop any other member until they have caught up")
+		return ("The witness, member %s, has dropped the entries up to op %s, but enough full members hold them only up to "
+				+ "op %s. Its log has overflowed, or new members have yet to catch up. One more failure can lose "
+				+ "acknowledged commands. Bring back or replace members %s, and do not stop any other member until they "
+				+ "have caught up")
 			.formatted(condition.witness(), condition.baseOpNumber(), condition.stableOpNumber(), condition.lagging());
 	}
 

@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * The <i>stable op-number</i> is the greatest op-number up to which a replication quorum
  * of full members has held all entries. A member holds an entry only if it knows that the
  * entry is committed, because a view change can remove any other entry from its log. In
- * durable mode, the entry must also be on its disk. The stable op-number never decreases:
- * a member that loses its state counts as failed until it has recovered all committed
- * entries.
+ * durable mode, the entry must also be on its disk. Within an epoch, the stable op-number
+ * never decreases: a member that loses its state counts as failed until it has recovered
+ * all committed entries. The next epoch starts anew, because it may need more copies or
+ * have members that still lack the entries.
  */
 public final class Witnesses {
 
@@ -34,6 +35,9 @@ public final class Witnesses {
 	private final ReplicaState state;
 
 	private long stableOpNumber;
+
+	/** The epoch whose members hold the stable op-number. */
+	private long stableEpoch;
 
 	/** Since when the base of the witness has been after the stable op-number. */
 	private long overflowedNanos = Peer.NEVER;
@@ -49,7 +53,7 @@ public final class Witnesses {
 		MemberKind kind = this.state.kind();
 		return kind.keepsState()
 				? new Holdings(kind, Math.min(this.state.commitNumber(), this.state.durability().durableOpNumber()), 0)
-				: new Holdings(kind, this.stableOpNumber, this.state.log().base().opNumber());
+				: new Holdings(kind, stableOpNumber(), this.state.log().base().opNumber());
 	}
 
 	/**
@@ -107,14 +111,15 @@ public final class Witnesses {
 	 * only the log.
 	 */
 	public long stableOpNumber() {
-		return this.stableOpNumber;
+		return (this.stableEpoch == this.state.epoch()) ? this.stableOpNumber : 0;
 	}
 
 	/**
 	 * Record that an op-number is known to be stable.
 	 */
 	public void raiseStableOpNumber(long opNumber) {
-		this.stableOpNumber = Math.max(this.stableOpNumber, opNumber);
+		this.stableOpNumber = Math.max(stableOpNumber(), opNumber);
+		this.stableEpoch = this.state.epoch();
 	}
 
 	/**
@@ -122,7 +127,7 @@ public final class Witnesses {
 	 * restarted has no reports from members that are still down.
 	 */
 	private long stableOpNumberWith(int witness) {
-		return Math.max(this.stableOpNumber, holdingsOf(witness).heldOpNumber());
+		return Math.max(stableOpNumber(), holdingsOf(witness).heldOpNumber());
 	}
 
 	/**
