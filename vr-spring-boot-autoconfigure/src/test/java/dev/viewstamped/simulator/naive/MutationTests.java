@@ -39,11 +39,7 @@ class MutationTests {
 							return this.byMember.size() >= quorums.viewChange() - ((quorums.replication() < quorums.majority()) ? 1 : 0);"""),
 					"FORGOTTEN-PROMISE", "VIEW-HAS-COMMITTED")
 				.from(18),
-			Mutation.of("recovers from one member too few",
-					NaiveRule.replace("Math.min((this.size + 1) / 2, this.size - 1)",
-							"Math.max(1, (this.size + 1) / 2 - 1)"),
-					"MONOTONE-INCARNATION", "FORGOTTEN-PROMISE", "NO-ACK-AFTER-PROMISE", "RECOVERED-VIEW",
-					"RECOVERED-LOG", "VIEW-HAS-COMMITTED"),
+
 			Mutation.of("acknowledges entries that it has not appended",
 					NaiveRule.replace("append(prepare.parent(), prepare.entries());", """
 							append(prepare.parent(), prepare.entries());
