@@ -331,6 +331,13 @@
 			</properties>
 		</profile>
 		<profile>
+			<!-- Runs only the tests of groups of processes with a witness or a smaller quorum. See CONTRIBUTING.md. -->
+			<id>witness</id>
+			<properties>
+				<skipTests>true</skipTests>
+			</properties>
+		</profile>
+		<profile>
 			<!-- Runs only the test that starts and stops a group's processes as a StatefulSet would. Requires root and network
 				namespaces. -->
 			<id>emulator</id>

@@ -397,6 +397,35 @@
 				</plugins>
 			</build>
 		</profile>
+		<profile>
+			<id>witness</id>
+			<properties>
+				<group.port>29000</group.port>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>default-test</id>
+								<configuration>
+									<skipTests>false</skipTests>
+									<forkCount>1</forkCount>
+									<includes combine.self="override">
+										<include>**/faults/WitnessVerification.java</include>
+									</includes>
+									<systemPropertyVariables>
+										<group.port>${group.port}</group.port>
+									</systemPropertyVariables>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 	</profiles>
 
 </project>

@@ -65,7 +65,7 @@ abstract class AbstractRegisterVerification {
 	void start(int id, int size, String... arguments) throws IOException {
 		List<String> all = new ArrayList<>(List.of(arguments));
 		all.add("--vr.members=" + String.join(",", addresses(IntStream.range(0, size))));
-		start(RegisterApplication.PROGRAM, id, all);
+		start(StarterPrograms.of(RegisterApplication.class, "1g"), id, all);
 	}
 
 	static List<String> addresses(IntStream ids) {

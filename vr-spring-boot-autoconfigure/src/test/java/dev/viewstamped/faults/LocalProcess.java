@@ -41,8 +41,7 @@ final class LocalProcess {
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		command.addAll(program.jvmOptions());
 		command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions",
-				"-XX:-BytecodeVerificationRemote", "-Djdk.net.hosts.file=" + hosts, "-cp",
-				System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+				"-XX:-BytecodeVerificationRemote", "-Djdk.net.hosts.file=" + hosts, "-cp", program.classPath(),
 				Program.class.getName(), program.application().getName()));
 		command.addAll(arguments);
 		this.process = new ProcessBuilder(command).redirectErrorStream(true)
@@ -106,11 +105,8 @@ final class LocalProcess {
 	 * Wait for the process to exit by itself.
 	 * @return the exit code
 	 */
-	int awaitExit() throws InterruptedException {
-		if (!this.process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
-			throw new IllegalStateException(this + " did not exit");
-		}
-		return this.process.exitValue();
+	int awaitExit() {
+		return this.process.onExit().orTimeout(5, TimeUnit.MINUTES).join().exitValue();
 	}
 
 	String readLog() throws IOException {

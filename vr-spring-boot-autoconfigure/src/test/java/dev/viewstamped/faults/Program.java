@@ -13,8 +13,19 @@ import org.springframework.boot.SpringApplication;
  *
  * @param application the configuration class of a Spring Boot application
  * @param jvmOptions the JVM options
+ * @param classPath the class path
  */
-record Program(Class<?> application, List<String> jvmOptions) {
+record Program(Class<?> application, List<String> jvmOptions, String classPath) {
+
+	static final String TEST_CLASS_PATH = System.getProperty("surefire.test.class.path",
+			System.getProperty("java.class.path"));
+
+	/**
+	 * Create a program with the class path of the tests.
+	 */
+	Program(Class<?> application, List<String> jvmOptions) {
+		this(application, jvmOptions, TEST_CLASS_PATH);
+	}
 
 	/**
 	 * Run an application until the parent process exits.

@@ -1,7 +1,6 @@
 package dev.viewstamped.faults;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,9 +40,6 @@ import org.springframework.web.bind.annotation.RestController;
 @EnableAutoConfiguration
 @Import({ RegisterApplication.Register.class, RegisterApplication.RegisterController.class })
 class RegisterApplication {
-
-	static final Program PROGRAM = new Program(RegisterApplication.class,
-			List.of("-Xmx1g", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"));
 
 	private static String valueOf(int key) {
 		return "A value that is as long as a typical setting, for entry " + key;

@@ -46,7 +46,7 @@ class WitnessVerification extends AbstractRegisterVerification {
 	private static final long MEGABYTE = 1 << 20;
 
 	/** Twice as many commands as the log of a witness with 128 MB holds. */
-	private static final int TWICE_THE_LIMIT = 480_000;
+	private static final int TWICE_THE_LIMIT = 510_000;
 
 	private final AtomicInteger acknowledged = new AtomicInteger();
 
@@ -185,8 +185,9 @@ class WitnessVerification extends AbstractRegisterVerification {
 		AtomicBoolean running = new AtomicBoolean(true);
 		List<Future<?>> load = List.of(repeat(running, () -> writeNext(A, B, 3, 4)));
 		for (int id : List.of(3, 4)) {
-			start(RegisterApplication.PROGRAM, id, List.of("--vr.join=" + addresses(IntStream.of(W)).get(0),
-					"--vr.storage.mode=durable", "--vr.application.level=1", "--vr.upgrade.soak=0s"));
+			start(StarterPrograms.of(RegisterApplication.class, "1g"), id,
+					List.of("--vr.join=" + addresses(IntStream.of(W)).get(0), "--vr.storage.mode=durable",
+							"--vr.application.level=1", "--vr.upgrade.soak=0s"));
 		}
 		await("there are two standbys", () -> GroupDriver.describe(A, "").path("standbys").size() == 2);
 		reconfigure(W, Map.of("expectedEpoch", 0, "members", addresses(IntStream.of(W, 3, 4))));
@@ -243,8 +244,7 @@ class WitnessVerification extends AbstractRegisterVerification {
 	}
 
 	private void startWitness(int id, int size) throws IOException {
-		Program program = new Program(WitnessApplication.class, List.of(this.keep.equals("log") ? "-Xmx128m" : "-Xmx1g",
-				"-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"));
+		Program program = StarterPrograms.of(WitnessApplication.class, this.keep.equals("log") ? "128m" : "1g");
 		start(program, id,
 				List.of("--vr.mode=witness", "--vr.witness.keep=" + this.keep, "--vr.storage.mode=" + this.storage,
 						"--vr.members=" + String.join(",", addresses(IntStream.range(0, size)))));

@@ -1,7 +1,17 @@
 package dev.viewstamped.sample.config;
 
-import org.springframework.test.annotation.DirtiesContext;
+import java.net.http.HttpResponse;
+import java.util.List;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.test.annotation.DirtiesContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests the service as a witness, with the defaults that it has as a full member.
