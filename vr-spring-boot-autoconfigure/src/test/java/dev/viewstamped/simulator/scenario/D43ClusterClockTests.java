@@ -36,7 +36,10 @@ class D43ClusterClockTests {
 
 	private static final int HOUR = 3600;
 
-	private static final long[] SEEDS = { 1, 3, 5 };
+	/** Whether to try more seeds and roles, as {@code -Psimulate} does. */
+	private static final boolean THOROUGH = System.getProperty("seeds") != null;
+
+	private static final long[] SEEDS = THOROUGH ? new long[] { 1, 3, 5 } : new long[] { 1 };
 
 	/** Seeds with which the members use locks. */
 	private static final long[] LOCK_SEEDS = { 6, 30 };
@@ -152,7 +155,10 @@ class D43ClusterClockTests {
 	void lockIsSafeWhenOneMachineRunsAtAWrongRate() {
 		for (int wrong = A; wrong <= C; wrong++) {
 			for (int i = 0; i < PERCENTS.length; i++) {
-				pauseHolder(drifting(LOCK_SEEDS[i], wrong, PERCENTS[i]), (wrong == C) ? C : B);
+				// Only a fast primary and a slow holder need the longer wait
+				if (THOROUGH || wrong == ((PERCENTS[i] > 0) ? A : B)) {
+					pauseHolder(drifting(LOCK_SEEDS[i], wrong, PERCENTS[i]), (wrong == C) ? C : B);
+				}
 			}
 		}
 	}
