@@ -4,3 +4,6 @@ apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
 - path: statefulset.yaml
+  # Includes the StatefulSet of a witness.
+  target:
+    kind: StatefulSet

@@ -66,6 +66,17 @@ class VrKubernetesAutoConfigurationTests {
 	}
 
 	@Test
+	void podBesideAWitnessReconciles() {
+		this.api.createMarker(Map.of("state", "FORMED", "groupId", "abc"));
+		this.runner
+			.withPropertyValues(KUBERNETES, "vr.members=vr-0.vr-peers:8080,vr-1.vr-peers:8080,vr-witness-0.vr-peers:8080")
+			.run((context) -> {
+				assertThat(context).hasSingleBean(GroupControllers.class).hasSingleBean(Departure.class);
+				assertThat(context.getBean(BootstrapMarker.class).mayBootstrap()).isFalse();
+			});
+	}
+
+	@Test
 	void backsOffOutsideKubernetes() {
 		this.runner.run((context) -> assertThat(context).hasSingleBean(ReplicaGroup.class)
 			.doesNotHaveBean(GroupControllers.class));

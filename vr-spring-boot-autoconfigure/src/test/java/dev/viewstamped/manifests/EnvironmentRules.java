@@ -87,18 +87,24 @@ final class EnvironmentRules {
 	}
 
 	private void addresses() {
-		StatefulSet set = this.manifests.statefulSet();
-		String pod = set.getMetadata().getName() + "-";
-		String host = "." + set.getSpec().getServiceName() + ":" + this.manifests.value("SERVER_PORT");
+		String host = "." + this.manifests.statefulSet().getSpec().getServiceName() + ":"
+				+ this.manifests.value("SERVER_PORT");
 		List<String> members = List.of(this.manifests.value("VR_MEMBERS").split(","));
-		String expected = IntStream.range(0, members.size())
-			.mapToObj((ordinal) -> pod + ordinal + host)
+		List<String> witness = this.manifests.witness().map((set) -> pod(set, 0)).stream().toList();
+		Stream<String> replicas = IntStream.range(0, members.size() - witness.size())
+			.mapToObj((ordinal) -> pod(this.manifests.replicas(), ordinal));
+		String expected = Stream.concat(replicas, witness.stream())
+			.map((pod) -> pod + host)
 			.collect(Collectors.joining(","));
 		require(expected.equals(String.join(",", members)), "VR_MEMBERS: has to be " + expected);
-		require(members.size() >= 3 && members.size() <= set.getSpec().getReplicas(), "VR_MEMBERS: the "
-				+ members.size() + " initial members do not match the " + set.getSpec().getReplicas() + " pods");
+		require(members.size() >= 3 && members.size() <= this.manifests.groupSize(), "VR_MEMBERS: the "
+				+ members.size() + " initial members do not match the " + this.manifests.groupSize() + " pods");
 		require(("$(POD_NAME)" + host).equals(this.manifests.value("VR_ADDRESS")),
 				"VR_ADDRESS: has to be $(POD_NAME)" + host);
+	}
+
+	private static String pod(Manifests set, int ordinal) {
+		return set.statefulSet().getMetadata().getName() + "-" + ordinal;
 	}
 
 	private void port(String name, String variable) {

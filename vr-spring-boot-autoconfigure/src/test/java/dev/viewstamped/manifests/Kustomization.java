@@ -97,9 +97,15 @@ final class Kustomization {
 	}
 
 	private void patch(Map<String, Object> patch) {
-		Object content = (patch.get("path") instanceof String path)
-				? YamlDocuments.read(this.directory.resolve(path)).get(0)
-				: YamlDocuments.parseOne((String) patch.get("patch"));
+		if (patch.get("path") instanceof String path) {
+			YamlDocuments.read(this.directory.resolve(path)).forEach((content) -> patch(patch, content));
+		}
+		else {
+			patch(patch, YamlDocuments.parseOne((String) patch.get("patch")));
+		}
+	}
+
+	private void patch(Map<String, Object> patch, Object content) {
 		if (content instanceof List) {
 			Map<String, Object> target = YamlDocuments.asMap(patch.get("target"));
 			this.objects.stream()
@@ -108,6 +114,14 @@ final class Kustomization {
 			return;
 		}
 		Map<String, Object> merge = YamlDocuments.asMap(content);
+		if (patch.containsKey("target")) {
+			// The target replaces the name in the patch
+			metadata(merge).remove("name");
+			this.objects.stream()
+				.filter((object) -> selects(YamlDocuments.asMap(patch.get("target")), object))
+				.forEach((object) -> StrategicMerge.merge(object, merge));
+			return;
+		}
 		Map<String, Object> target = this.objects.stream()
 			.filter((object) -> id(object).equals(id(merge)))
 			.findFirst()

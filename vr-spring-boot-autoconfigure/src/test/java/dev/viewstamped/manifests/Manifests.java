@@ -15,17 +15,25 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 
 /**
- * The rendered objects of an overlay, and the problems found in them.
+ * The rendered objects of an overlay as one of its StatefulSets sees them, and the
+ * problems found in them.
  */
 final class Manifests {
 
-	private final List<String> problems = new ArrayList<>();
+	private static final String REPLICAS = "vr";
+
+	private static final String WITNESS = "vr-witness";
+
+	private final List<String> problems;
 
 	private final List<HasMetadata> objects;
 
-	private Manifests(List<Map<String, Object>> rendered) {
-		StrictModel model = new StrictModel(this.problems);
-		this.objects = rendered.stream().map(model::read).filter(Objects::nonNull).toList();
+	private final String set;
+
+	private Manifests(List<HasMetadata> objects, String set, List<String> problems) {
+		this.objects = objects;
+		this.set = set;
+		this.problems = problems;
 	}
 
 	/**
@@ -34,14 +42,44 @@ final class Manifests {
 	 * @return a description of each problem
 	 */
 	static List<String> problemsOf(Path directory) {
-		Manifests manifests = new Manifests(Kustomization.render(directory));
-		if (manifests.problems.isEmpty()) {
-			new WorkloadRules(manifests).check();
-			new EnvironmentRules(manifests).check();
-			new AccessRules(manifests).check();
-			new NetworkRules(manifests).check();
+		List<String> problems = new ArrayList<>();
+		StrictModel model = new StrictModel(problems);
+		List<HasMetadata> objects = Kustomization.render(directory)
+			.stream()
+			.map(model::read)
+			.filter(Objects::nonNull)
+			.toList();
+		if (problems.isEmpty()) {
+			new Manifests(objects, REPLICAS, problems).check();
 		}
-		return manifests.problems;
+		return problems;
+	}
+
+	private void check() {
+		new WorkloadRules(this).check();
+		new EnvironmentRules(this).check();
+		new AccessRules(this).check();
+		new NetworkRules(this).check();
+		witness().ifPresent((witness) -> {
+			new WorkloadRules(witness).checkPods();
+			new EnvironmentRules(witness).check();
+			new WitnessRules(this, witness).check();
+		});
+	}
+
+	/** Return the objects as the StatefulSet of the full members sees them. */
+	Manifests replicas() {
+		return new Manifests(this.objects, REPLICAS, this.problems);
+	}
+
+	/** Return the objects as the StatefulSet of the witness sees them. */
+	Optional<Manifests> witness() {
+		return find(StatefulSet.class, WITNESS).map((found) -> new Manifests(this.objects, WITNESS, this.problems));
+	}
+
+	/** Return the number of pods in all StatefulSets. */
+	int groupSize() {
+		return all(StatefulSet.class).stream().mapToInt((found) -> found.getSpec().getReplicas()).sum();
 	}
 
 	List<HasMetadata> objects() {
@@ -57,7 +95,7 @@ final class Manifests {
 	}
 
 	StatefulSet statefulSet() {
-		return all(StatefulSet.class).get(0);
+		return find(StatefulSet.class, this.set).orElseThrow();
 	}
 
 	PodSpec pod() {

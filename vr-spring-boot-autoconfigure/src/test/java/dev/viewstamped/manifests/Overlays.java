@@ -9,14 +9,14 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * The overlays in {@code k8s/}, plus the production overlay with all optional components
- * enabled.
+ * The overlays in {@code k8s/}, plus variants with all optional components enabled, such
+ * as {@code production-with-all}.
  */
 final class Overlays {
 
 	private static final Path ROOT = Path.of("..", "k8s").toAbsolutePath().normalize();
 
-	private static final String WITH_ALL = "production-with-all";
+	private static final String WITH_ALL = "-with-all";
 
 	private Overlays() {
 	}
@@ -28,7 +28,7 @@ final class Overlays {
 	 * @return the directory of the overlay
 	 */
 	static Path directory(String name, Path scratch) {
-		return WITH_ALL.equals(name) ? copyOf(name, scratch) : ROOT.resolve("overlays").resolve(name);
+		return name.endsWith(WITH_ALL) ? copyOf(name, scratch) : ROOT.resolve("overlays").resolve(name);
 	}
 
 	/**
@@ -38,14 +38,12 @@ final class Overlays {
 	 * @return the directory of the overlay in the copy
 	 */
 	static Path copyOf(String name, Path scratch) {
-		Path overlays = scratch.resolve("k8s").resolve("overlays");
 		copy(ROOT, scratch.resolve("k8s"));
-		if (!WITH_ALL.equals(name)) {
-			return overlays.resolve(name);
+		Path overlay = scratch.resolve("k8s").resolve("overlays").resolve(name.replace(WITH_ALL, ""));
+		if (name.endsWith(WITH_ALL)) {
+			edit(overlay.resolve("kustomization.yaml"), "# - ../../components/", "- ../../components/");
 		}
-		Path production = overlays.resolve("production");
-		edit(production.resolve("kustomization.yaml"), "# - ../../components/", "- ../../components/");
-		return production;
+		return overlay;
 	}
 
 	/**
@@ -71,6 +69,9 @@ final class Overlays {
 				@Override
 				public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
 						throws IOException {
+					if (directory.endsWith("e2e")) {
+						return FileVisitResult.SKIP_SUBTREE;
+					}
 					Files.createDirectories(to.resolve(from.relativize(directory)));
 					return FileVisitResult.CONTINUE;
 				}

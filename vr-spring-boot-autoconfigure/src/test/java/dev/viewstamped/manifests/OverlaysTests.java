@@ -23,7 +23,7 @@ class OverlaysTests {
 	Path scratch;
 
 	@ParameterizedTest
-	@ValueSource(strings = { "dev", "minimal", "production", "production-with-all" })
+	@ValueSource(strings = { "dev", "minimal", "production", "production-with-all", "witness-with-all" })
 	void hasNoProblems(String overlay) {
 		assertThat(Manifests.problemsOf(Overlays.directory(overlay, this.scratch))).isEmpty();
 	}

@@ -37,6 +37,8 @@ class RunbookTests {
 
 	private static final Pattern REASON = Pattern.compile("(?<=`)[a-z]+(-[a-z]+)+(?=`)");
 
+	private static final Pattern SCENARIO_COMMAND = Pattern.compile("(?<=\\.(run|json)\\(\")[^\"]+");
+
 	private final String runbook = read(MANIFESTS.resolve("README.md"));
 
 	@Test
@@ -62,6 +64,17 @@ class RunbookTests {
 					(name) -> conditions.contains(name) || code.contains('"' + name + '"') || manifests.contains(name));
 	}
 
+	/**
+	 * The end-to-end scenarios refuse a command that is not in the runbook, but they are
+	 * not part of this build.
+	 */
+	@Test
+	void commandsOfTheScenariosAreInTheRunbook() {
+		Set<String> commands = find(SCENARIO_COMMAND, text(MANIFESTS.resolve("e2e/scenarios"), ".py"));
+		assertThat(commands).contains("kubectl delete node <node>")
+			.allSatisfy((command) -> assertThat(this.runbook).contains(command));
+	}
+
 	@Test
 	void certificateCoversAllServiceNames() throws IOException, InterruptedException {
 		assumeThat(Path.of("/bin/bash")).isExecutable();
@@ -74,11 +87,11 @@ class RunbookTests {
 			if ("Service".equals(object.get("kind"))) {
 				String name = (String) YamlDocuments.asMap(object.get("metadata")).get("name");
 				boolean headless = "None".equals(YamlDocuments.asMap(object.get("spec")).get("clusterIP"));
-				(headless ? Stream.of("vr-0.", "vr-1.", "vr-2.", "vr-3.", "vr-4.") : Stream.of(""))
+				(headless ? Stream.of("vr-0.", "vr-1.", "vr-2.", "vr-3.", "vr-4.", "vr-witness-0.") : Stream.of(""))
 					.forEach((pod) -> hosts.add(pod + name));
 			}
 		}
-		assertThat(hosts).hasSize(6);
+		assertThat(hosts).hasSize(7);
 		assertThat(names.strip().split(",DNS:")).containsExactlyInAnyOrderElementsOf(
 				Stream.concat(Stream.of(""), hosts.stream().flatMap(RunbookTests::inNamespace)).toList());
 	}

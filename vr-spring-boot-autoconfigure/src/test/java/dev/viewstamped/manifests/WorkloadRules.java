@@ -40,12 +40,15 @@ final class WorkloadRules {
 	}
 
 	void check() {
-		int count = this.manifests.all(StatefulSet.class).size();
-		if (count != 1) {
-			throw new IllegalStateException("There are " + count + " StatefulSets instead of one");
-		}
-		statefulSet(this.manifests.statefulSet().getSpec());
+		int size = this.manifests.groupSize();
+		require(size >= 3 && size % 2 == 1, "StatefulSet: replicas has to be an odd number of at least 3, not " + size);
 		this.manifests.all(Service.class).forEach(this::service);
+		checkPods();
+	}
+
+	/** Check what applies to the witness as well. */
+	void checkPods() {
+		statefulSet(this.manifests.statefulSet().getSpec());
 		headlessService();
 		disruptionBudget();
 		probes(this.manifests.container());
@@ -59,8 +62,6 @@ final class WorkloadRules {
 				"StatefulSet: the selector does not select the pods of the template");
 		require("Parallel".equals(spec.getPodManagementPolicy()),
 				"StatefulSet: members wait for each other, so podManagementPolicy has to be Parallel");
-		require(spec.getReplicas() != null && spec.getReplicas() >= 3 && spec.getReplicas() % 2 == 1,
-				"StatefulSet: replicas has to be an odd number of at least 3, not " + spec.getReplicas());
 		String strategy = spec.getUpdateStrategy().getType();
 		require(List.of("OnDelete", "RollingUpdate").contains(strategy),
 				"StatefulSet: there is no update strategy " + strategy);
@@ -91,6 +92,8 @@ final class WorkloadRules {
 		String name = this.manifests.statefulSet().getSpec().getServiceName();
 		this.manifests.find(Service.class, name).ifPresentOrElse((service) -> {
 			require("None".equals(service.getSpec().getClusterIP()), "Service " + name + ": not headless");
+			require(this.manifests.selectsPods(service.getSpec().getSelector()),
+					"Service " + name + ": does not give every member a name");
 			require(Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses()),
 					"Service " + name + ": pods that are not ready cannot be found by their names");
 		}, () -> require(false, "StatefulSet: serviceName '" + name + "' is not the name of a Service"));
@@ -103,8 +106,15 @@ final class WorkloadRules {
 			PodDisruptionBudgetSpec spec = budget.getSpec();
 			require(this.manifests.selectsPods(spec.getSelector().getMatchLabels()),
 					"PodDisruptionBudget: the selector does not select the pods of the StatefulSet");
-			require(spec.getMinAvailable() == null && new IntOrString(1).equals(spec.getMaxUnavailable()),
-					"PodDisruptionBudget: maxUnavailable has to be 1");
+			if (this.manifests.witness().isPresent()) {
+				int others = this.manifests.groupSize() - 1;
+				require(spec.getMaxUnavailable() == null && new IntOrString(others).equals(spec.getMinAvailable()),
+						"PodDisruptionBudget: minAvailable has to be " + others);
+			}
+			else {
+				require(spec.getMinAvailable() == null && new IntOrString(1).equals(spec.getMaxUnavailable()),
+						"PodDisruptionBudget: maxUnavailable has to be 1");
+			}
 			require("IfHealthyBudget".equals(spec.getUnhealthyPodEvictionPolicy()),
 					"PodDisruptionBudget: a pod that is not ready may hold state that the others need");
 		}

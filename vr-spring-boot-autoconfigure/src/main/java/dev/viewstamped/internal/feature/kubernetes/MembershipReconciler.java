@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * the reconfiguration must succeed without them. A step therefore removes at most two
  * members, which leaves a replication quorum of the old group for any odd size of five or
  * more. With the target annotation, the group shrinks first and the StatefulSet follows.
+ * <p>
+ * A group with a witness has a fixed size, so this reconciler rests.
  */
 final class MembershipReconciler {
 
@@ -53,7 +55,25 @@ final class MembershipReconciler {
 			return new ReconcilerAction.Wait("ordinals", "The ordinals of the StatefulSet start at "
 					+ set.firstOrdinal() + ", but its first pod must be member 0. Remove 'spec.ordinals'");
 		}
+		for (Member member : view.members()) {
+			// A restarted primary does not know the kind of a member that is down
+			if (view.witness().isWitness(member.memberId()) || this.addresses.isWitness(member.address())) {
+				return rest(set, view, member);
+			}
+		}
 		return reconcile(set, view, nowNanos);
+	}
+
+	private ReconcilerAction rest(ObservedStatefulSet set, MembershipView view, Member witness) {
+		String reason = "the size is fixed while the group has the witness " + witness.address();
+		long pods = view.addresses().stream().filter((address) -> this.addresses.ordinal(address) >= 0).count();
+		if (set.replicas() == pods && set.target() == null) {
+			return new ReconcilerAction.Rest("rests, because " + reason);
+		}
+		return new ReconcilerAction.Wait("size-fixed",
+				"The StatefulSet requests another size, but " + reason + ". Scale it to " + pods
+						+ " replicas without the annotation " + ObservedStatefulSet.TARGET_ANNOTATION
+						+ ", or change the membership with POST /actuator/vr/reconfiguration");
 	}
 
 	private ReconcilerAction reconcile(ObservedStatefulSet set, MembershipView view, long nowNanos) {

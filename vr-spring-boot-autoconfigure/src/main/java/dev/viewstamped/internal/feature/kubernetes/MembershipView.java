@@ -47,6 +47,19 @@ record MembershipView(ReplicaReport report, HealthThresholds thresholds) {
 		return Configuration.viewChangeQuorum(size, this.report.configuration().replicationQuorumMax());
 	}
 
+	WitnessReport witness() {
+		return this.report.membership().witness();
+	}
+
+	/**
+	 * Return whether another member last showed normal status.
+	 */
+	boolean isNormal(Member member) {
+		return this.report.peers()
+			.stream()
+			.anyMatch((peer) -> peer.memberId() == member.memberId() && peer.status() == Status.NORMAL);
+	}
+
 	int self() {
 		return this.report.memberId();
 	}

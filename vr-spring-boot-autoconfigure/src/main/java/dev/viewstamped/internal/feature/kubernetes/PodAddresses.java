@@ -8,22 +8,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps the pod ordinals of a StatefulSet to member addresses and back. An address
  * consists of the pod's name, the domain of the governing service and a port, as in
- * {@code vr-0.vr-peers:8080}.
+ * {@code vr-0.vr-peers:8080}. A witness has settings of its own, so it is not one of these
+ * pods.
  */
 public final class PodAddresses {
+
+	private static final int MIN_PODS_BESIDE_WITNESS = 2;
 
 	private final String set;
 
 	private final String suffix;
 
-	private PodAddresses(String set, String suffix) {
+	private final @Nullable String witness;
+
+	private PodAddresses(String set, String suffix, @Nullable String witness) {
 		this.set = set;
 		this.suffix = suffix;
+		this.witness = witness;
 	}
 
 	/**
 	 * Derive the address pattern from the addresses of the first pods.
-	 * @param first the pod addresses as host:port, by ascending ordinal starting at 0
+	 * @param first the pod addresses as host:port, by ascending ordinal starting at 0. Two
+	 * or more may be followed by the address of a witness
 	 * @return the mapping, or {@code null} if the addresses do not belong to the pods of
 	 * a single StatefulSet
 	 */
@@ -36,7 +43,12 @@ public final class PodAddresses {
 		if (pod == null) {
 			return null;
 		}
-		PodAddresses addresses = new PodAddresses(pod.set(), first.get(0).substring(end));
+		PodAddresses addresses = new PodAddresses(pod.set(), first.get(0).substring(end), null);
+		int last = first.size() - 1;
+		if (last >= MIN_PODS_BESIDE_WITNESS && addresses.ordinal(first.get(last)) < 0) {
+			return addresses.first(last).equals(first.subList(0, last))
+					? new PodAddresses(addresses.set, addresses.suffix, first.get(last)) : null;
+		}
 		return addresses.first(first.size()).equals(first) ? addresses : null;
 	}
 
@@ -53,6 +65,15 @@ public final class PodAddresses {
 	 */
 	public String set() {
 		return this.set;
+	}
+
+	/**
+	 * Return whether an address follows the pods in the initial configuration.
+	 * @param address an address as host:port
+	 * @return {@code true} if the address is that of the initial witness
+	 */
+	public boolean isWitness(String address) {
+		return address.equals(this.witness);
 	}
 
 	/**

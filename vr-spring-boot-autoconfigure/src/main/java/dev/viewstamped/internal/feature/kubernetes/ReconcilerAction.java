@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * The next action that a Kubernetes reconciler has chosen: reconfigure the group, scale
- * the StatefulSet, evict a pod, wait, or do nothing.
+ * the StatefulSet, evict a pod, wait, rest, or do nothing.
  */
 sealed interface ReconcilerAction {
 
@@ -19,6 +19,15 @@ sealed interface ReconcilerAction {
 	 */
 	record None() implements ReconcilerAction {
 
+	}
+
+	/**
+	 * Do nothing, because the reconciler does not manage this group. Unlike a
+	 * {@link Wait}, this needs no attention.
+	 *
+	 * @param reason why the reconciler does not manage the group
+	 */
+	record Rest(String reason) implements ReconcilerAction {
 	}
 
 	/**

@@ -33,6 +33,9 @@ final class ReconcilerStatus {
 	}
 
 	void recordDecision(ReconcilerAction decision) {
+		if (decision instanceof ReconcilerAction.Rest rest && !rest.reason().equals(this.report.lastAction())) {
+			recordAction(rest.reason());
+		}
 		block((decision instanceof ReconcilerAction.Wait wait) ? new Blocked(wait.code(), wait.message()) : null);
 	}
 

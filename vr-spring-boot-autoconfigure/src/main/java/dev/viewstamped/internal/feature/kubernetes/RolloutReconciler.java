@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * This reconciler acts only on a StatefulSet with the {@code OnDelete} update strategy.
  * The built-in rolling update continues even while a member is down, which can cost the
  * group its quorum.
+ * <p>
+ * A member outside the StatefulSet, such as a witness, is never evicted. It counts for
+ * the quorum, so it must be normal like any other member.
  *
  * @param addresses the pod addresses
  * @param thresholds the thresholds within which a member counts as healthy
@@ -57,13 +60,14 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds thresholds) {
 			return new ReconcilerAction.Wait("change-under-way", view.change());
 		}
 		List<String> desired = this.addresses.first(set.replicas());
-		if (desired.size() != view.members().size() || !new HashSet<>(desired).containsAll(view.addresses())) {
+		List<String> pods = view.addresses().stream().filter((address) -> this.addresses.ordinal(address) >= 0).toList();
+		if (!Set.copyOf(desired).equals(Set.copyOf(pods))) {
 			return new ReconcilerAction.Wait("scale-pending",
 					"Some pods are outdated, but the rollout cannot start until the members " + view.addresses()
 							+ " match the " + set.replicas() + " pods of the StatefulSet");
 		}
-		if (set.replicas() < MIN_GROUP_SIZE) {
-			return new ReconcilerAction.Wait("group-too-small", "A group of " + set.replicas()
+		if (view.members().size() < MIN_GROUP_SIZE) {
+			return new ReconcilerAction.Wait("group-too-small", "A group of " + view.members().size()
 					+ " loses its quorum when one pod restarts. Delete the outdated pods manually");
 		}
 		for (int ordinal = 0; ordinal < set.replicas(); ordinal++) {
@@ -71,6 +75,12 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds thresholds) {
 			if (pod == null || pod.terminating()) {
 				return new ReconcilerAction.Wait("pod-restarting",
 						"Waiting for pod " + new PodName(this.addresses.set(), ordinal) + ", which is being replaced");
+			}
+		}
+		for (Member member : view.members()) {
+			if (!pods.contains(member.address()) && !(view.isCaughtUp(member) && view.isNormal(member))) {
+				return new ReconcilerAction.Wait("member-not-normal", "The rollout is paused until " + member.address()
+						+ " is in normal status. It is not a pod of the StatefulSet, but counts for the quorum");
 			}
 		}
 		return null;
@@ -97,6 +107,10 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds thresholds) {
 					"The rollout is paused with " + outdated.size()
 							+ " outdated pods until all members are in normal status; not normal: "
 							+ (unhealthy.isEmpty() ? view.absent() + " members" : names(unhealthy)));
+		}
+		if (view.witness().underReplicated()) {
+			return new ReconcilerAction.Wait("under-replicated",
+					"The rollout is paused until the full members hold the entries that the witness has dropped");
 		}
 		if (set.availablePods() < set.replicas()) {
 			return new ReconcilerAction.Wait("pod-not-available", "Only " + set.availablePods() + " of "

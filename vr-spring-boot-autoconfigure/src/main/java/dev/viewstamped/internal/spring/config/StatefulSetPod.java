@@ -63,7 +63,12 @@ public record StatefulSetPod(PodName name, List<String> initialMembers) {
 	 * Return whether this pod joins the group rather than being an initial member.
 	 */
 	boolean joins() {
-		return this.name.ordinal() >= this.initialMembers.size();
+		PodAddresses addresses = addresses();
+		if (addresses == null) {
+			return this.name.ordinal() >= this.initialMembers.size();
+		}
+		// The index that equals this pod's ordinal may be that of the witness
+		return !this.initialMembers.contains(addresses.of(this.name.ordinal()));
 	}
 
 }

@@ -35,6 +35,8 @@ final class Groups {
 
 	static final UUID GROUP_ID = UUID.fromString("00112233-4455-6677-8899-aabbccddeeff");
 
+	static final String WITNESS = "vr-witness-0.vr-peers:8080";
+
 	static final HealthThresholds THRESHOLDS = new HealthThresholds(1000, 100, 60_000);
 
 	long epoch;
@@ -69,12 +71,25 @@ final class Groups {
 	/** Members that are reachable but still recovering. */
 	final Set<Integer> recovering = new HashSet<>();
 
+	/** Members that have reported that they are a witness. */
+	final SortedMap<Integer, MemberKind> witnesses = new TreeMap<>();
+
+	boolean underReplicated;
+
 	/** Create a group of the pods with the lowest ordinals. */
 	static Groups of(int size) {
 		Groups group = new Groups();
 		for (int ordinal = 0; ordinal < size; ordinal++) {
 			group.members.add(new Member(ordinal, address(ordinal)));
 		}
+		return group;
+	}
+
+	/** Create a group of the pods with the lowest ordinals and a witness. */
+	static Groups withWitness(int pods) {
+		Groups group = of(pods);
+		group.members.add(new Member(pods, WITNESS));
+		group.witnesses.put(pods, MemberKind.STATE_WITNESS);
 		return group;
 	}
 
@@ -163,7 +178,7 @@ final class Groups {
 			reachable += (this.silent.contains(id) || this.recovering.contains(id)) ? 0 : 1;
 			if (id != this.self) {
 				peers.add(new PeerReport(id, this.lagging.contains(id) ? 5000 : 3, 1,
-						this.silent.contains(id) ? 9000 : 10, this.stopping.contains(id), Build.OLDEST, null,
+						this.silent.contains(id) ? 9000 : 10, this.stopping.contains(id), Build.OLDEST, this.recovering.contains(id) ? Status.RECOVERING : Status.NORMAL,
 						Role.NONE));
 			}
 		}
@@ -174,7 +189,7 @@ final class Groups {
 				new QuorumReport(configuration.replicationQuorum(), configuration.viewChangeQuorum(), reachable, true),
 				this.condition, peers, ReplicaStatistics.NONE,
 				new MembershipReport(this.formed, new GroupChange(this.epoch, this.phase, List.of(), null), null,
-						this.standbys, Versions.FIRST, this.upgrade));
+						this.standbys, Versions.FIRST, this.upgrade, false, null, new WitnessReport(MemberKind.FULL, this.witnesses, 0, 0, this.underReplicated, 0)));
 	}
 
 	NodeReport node() {

@@ -120,6 +120,31 @@ class MembershipReconcilerTests {
 	}
 
 	@Test
+	void reconcileWithWitnessRestsWithoutBeingBlocked() {
+		ReconcilerStatus status = new ReconcilerStatus("membership");
+		status.recordDecision(reconcile(Sets.of(3), Groups.withWitness(2), 0));
+		status.recordDecision(reconcile(Sets.of(2), Groups.withWitness(2), 0));
+		assertThat(status.report().lastAction()).contains("rests", Groups.WITNESS);
+		assertThat(status.report().blocked()).isNull();
+		assertThat(reconcile(Sets.of(4), Groups.withWitness(4), 0)).isInstanceOf(ReconcilerAction.Rest.class);
+	}
+
+	@Test
+	void reconcileWithWitnessThatWasNeverHeardRests() {
+		Groups group = Groups.withWitness(2).silent(2);
+		group.witnesses.clear();
+		PodAddresses addresses = PodAddresses.of(List.of(Groups.address(0), Groups.address(1), Groups.WITNESS));
+		MembershipReconciler reconciler = new MembershipReconciler(Objects.requireNonNull(addresses), Groups.THRESHOLDS);
+		assertThat(reconciler.reconcile(Sets.of(2).set(), group.report(), 0)).isInstanceOf(ReconcilerAction.Rest.class);
+	}
+
+	@Test
+	void reconcileWithWitnessRefusesAnotherSize() {
+		assertWaits(reconcile(Sets.of(3), Groups.withWitness(2).standby(2), 0), "size-fixed", "Scale it to 2");
+		assertWaits(reconcile(Sets.of(2).target("5"), Groups.withWitness(2), 0), "size-fixed", "annotation");
+	}
+
+	@Test
 	void reconcileAddsBackMemberMissingFromOrdinalRange() {
 		Groups group = Groups.of(3);
 		group.members.remove(1);

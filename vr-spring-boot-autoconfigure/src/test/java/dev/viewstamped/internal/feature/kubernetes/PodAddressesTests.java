@@ -44,6 +44,18 @@ class PodAddressesTests {
 	}
 
 	@Test
+	void ofAcceptsOneWitnessAfterThePods() {
+		String witness = Groups.WITNESS;
+		PodAddresses addresses = Objects.requireNonNull(PodAddresses.of(List.of(FIRST.get(0), FIRST.get(1), witness)));
+		assertThat(addresses.isWitness(witness)).isTrue();
+		assertThat(addresses.ordinal(witness)).isEqualTo(-1);
+		assertThat(addresses.first(3)).isEqualTo(FIRST).noneMatch(addresses::isWitness);
+		assertThat(PodAddresses.of(List.of(FIRST.get(0), witness, FIRST.get(1)))).isNull();
+		assertThat(PodAddresses.of(List.of(FIRST.get(0), FIRST.get(1), witness, "other:8080"))).isNull();
+		assertThat(PodAddresses.of(List.of(FIRST.get(0), FIRST.get(1), Groups.address(3)))).isNull();
+	}
+
+	@Test
 	void ordinalRecognizesOnlyPodsOfTheSet() {
 		PodAddresses addresses = Objects.requireNonNull(PodAddresses.of(FIRST));
 		assertThat(addresses.ordinal("vr-12.vr-peers:8080")).isEqualTo(12);

@@ -111,6 +111,36 @@ class RolloutReconcilerTests {
 		assertWaits(reconcile(Sets.of(1).outdated(0), Groups.of(1)), "group-too-small", "manually");
 	}
 
+	@Test
+	void reconcileCountsWitnessForTheQuorum() {
+		assertEvicts(reconcile(Sets.of(2).outdated(0, 1), Groups.withWitness(2)), 1);
+		assertEvicts(reconcile(Sets.of(2).outdated(0), Groups.withWitness(2)), 0);
+		assertEvicts(reconcile(Sets.of(2).outdated(1).unready(1), Groups.withWitness(2).silent(1)), 1);
+		assertWaits(reconcile(Sets.of(3).outdated(0, 1), Groups.withWitness(2)), "scale-pending", "3 pods");
+	}
+
+	@Test
+	void reconcileWhileWitnessIsNotNormalWaits() {
+		Sets set = Sets.of(2).outdated(0, 1);
+		assertWaits(reconcile(set, Groups.withWitness(2).silent(2)), "member-not-normal", Groups.WITNESS);
+		assertWaits(reconcile(set, Groups.withWitness(2).lagging(2)), "member-not-normal", Groups.WITNESS);
+		assertWaits(reconcile(set, Groups.withWitness(2).recovering(2)), "member-not-normal", Groups.WITNESS);
+		assertWaits(reconcile(set.unready(1), Groups.withWitness(2).silent(2)), "member-not-normal", Groups.WITNESS);
+	}
+
+	@Test
+	void reconcileDoesNotEvictUnreadyPodThatCompletesTheQuorum() {
+		assertWaits(reconcile(Sets.of(2).outdated(0, 1).unready(1), Groups.withWitness(2).recovering(2)),
+				"member-not-normal", Groups.WITNESS);
+	}
+
+	@Test
+	void reconcileWhileUnderReplicatedWaits() {
+		Groups group = Groups.withWitness(2);
+		group.underReplicated = true;
+		assertWaits(reconcile(Sets.of(2).outdated(0, 1), group), "under-replicated", "witness has dropped");
+	}
+
 	private ReconcilerAction reconcile(Sets set, Groups group) {
 		return this.reconciler.reconcile(set.set(), ClusterReconciliation.ifPrimary(group.node()));
 	}

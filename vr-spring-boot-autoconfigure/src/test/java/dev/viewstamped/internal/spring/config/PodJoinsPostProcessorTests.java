@@ -42,6 +42,16 @@ class PodJoinsPostProcessorTests {
 	}
 
 	@Test
+	void podDoesNotTakeThePlaceOfTheWitness() {
+		String members = "vr-0.vr-peers:8080,vr-1.vr-peers:8080,vr-witness-0.vr-peers:8080";
+		process("vr-1", members);
+		process("vr-witness-0", members);
+		assertThat(this.environment.getProperty("vr.join")).isNull();
+		process("vr-2", members);
+		assertThat(this.environment.getProperty("vr.join")).isEqualTo(members);
+	}
+
+	@Test
 	void applicationOutsideKubernetesIsLeftAlone() {
 		this.environment.setProperty("spring.main.cloud-platform", "none");
 		process("vr-3", MEMBERS);
