@@ -337,34 +337,6 @@
 				<skipTests>true</skipTests>
 			</properties>
 		</profile>
-		<profile>
-			<!-- Runs only the test that starts and stops a group's processes as a StatefulSet would. Requires root and network
-				namespaces. -->
-			<id>emulator</id>
-			<properties>
-				<emulator.entries>5000</emulator.entries>
-				<emulator.writers>8</emulator.writers>
-				<emulator.max-gap-millis>10000</emulator.max-gap-millis>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<configuration>
-							<includes combine.self="override">
-								<include>**/emulator/*Emulation.java</include>
-							</includes>
-							<systemPropertyVariables>
-								<emulator.entries>${emulator.entries}</emulator.entries>
-								<emulator.writers>${emulator.writers}</emulator.writers>
-								<emulator.max-gap-millis>${emulator.max-gap-millis}</emulator.max-gap-millis>
-							</systemPropertyVariables>
-						</configuration>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
 	</profiles>
 
 	<build>

@@ -69,7 +69,8 @@ class VrKubernetesAutoConfigurationTests {
 	void podBesideAWitnessReconciles() {
 		this.api.createMarker(Map.of("state", "FORMED", "groupId", "abc"));
 		this.runner
-			.withPropertyValues(KUBERNETES, "vr.members=vr-0.vr-peers:8080,vr-1.vr-peers:8080,vr-witness-0.vr-peers:8080")
+			.withPropertyValues(KUBERNETES,
+					"vr.members=vr-0.vr-peers:8080,vr-1.vr-peers:8080,vr-witness-0.vr-peers:8080")
 			.run((context) -> {
 				assertThat(context).hasSingleBean(GroupControllers.class).hasSingleBean(Departure.class);
 				assertThat(context.getBean(BootstrapMarker.class).mayBootstrap()).isFalse();

@@ -7,11 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 
 /**
  * Checks the container's environment: variables must name existing properties, and
@@ -97,8 +97,8 @@ final class EnvironmentRules {
 			.map((pod) -> pod + host)
 			.collect(Collectors.joining(","));
 		require(expected.equals(String.join(",", members)), "VR_MEMBERS: has to be " + expected);
-		require(members.size() >= 3 && members.size() <= this.manifests.groupSize(), "VR_MEMBERS: the "
-				+ members.size() + " initial members do not match the " + this.manifests.groupSize() + " pods");
+		require(members.size() >= 3 && members.size() <= this.manifests.groupSize(), "VR_MEMBERS: the " + members.size()
+				+ " initial members do not match the " + this.manifests.groupSize() + " pods");
 		require(("$(POD_NAME)" + host).equals(this.manifests.value("VR_ADDRESS")),
 				"VR_ADDRESS: has to be $(POD_NAME)" + host);
 	}

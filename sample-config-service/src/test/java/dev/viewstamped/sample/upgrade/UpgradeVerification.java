@@ -12,9 +12,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.sample.config.Http;
-import dev.viewstamped.sample.emulator.Clients;
-import dev.viewstamped.sample.emulator.RegisterHistory;
-import dev.viewstamped.sample.emulator.WriteGaps;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;

@@ -7,7 +7,9 @@ import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
 import org.jspecify.annotations.Nullable;
 
 /**

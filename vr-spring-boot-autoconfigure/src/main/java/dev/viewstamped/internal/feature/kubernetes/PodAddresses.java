@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps the pod ordinals of a StatefulSet to member addresses and back. An address
  * consists of the pod's name, the domain of the governing service and a port, as in
- * {@code vr-0.vr-peers:8080}. A witness has settings of its own, so it is not one of these
- * pods.
+ * {@code vr-0.vr-peers:8080}. A witness has settings of its own, so it is not one of
+ * these pods.
  */
 public final class PodAddresses {
 
@@ -29,8 +29,8 @@ public final class PodAddresses {
 
 	/**
 	 * Derive the address pattern from the addresses of the first pods.
-	 * @param first the pod addresses as host:port, by ascending ordinal starting at 0. Two
-	 * or more may be followed by the address of a witness
+	 * @param first the pod addresses as host:port, by ascending ordinal starting at 0.
+	 * Two or more may be followed by the address of a witness
 	 * @return the mapping, or {@code null} if the addresses do not belong to the pods of
 	 * a single StatefulSet
 	 */

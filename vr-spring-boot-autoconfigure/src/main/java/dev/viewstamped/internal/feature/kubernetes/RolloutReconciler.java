@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -60,7 +60,10 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds thresholds) {
 			return new ReconcilerAction.Wait("change-under-way", view.change());
 		}
 		List<String> desired = this.addresses.first(set.replicas());
-		List<String> pods = view.addresses().stream().filter((address) -> this.addresses.ordinal(address) >= 0).toList();
+		List<String> pods = view.addresses()
+			.stream()
+			.filter((address) -> this.addresses.ordinal(address) >= 0)
+			.toList();
 		if (!Set.copyOf(desired).equals(Set.copyOf(pods))) {
 			return new ReconcilerAction.Wait("scale-pending",
 					"Some pods are outdated, but the rollout cannot start until the members " + view.addresses()

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 
 import dev.viewstamped.internal.io.runtime.Diagnosis;
@@ -15,6 +17,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -26,6 +29,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -178,8 +182,8 @@ final class Groups {
 			reachable += (this.silent.contains(id) || this.recovering.contains(id)) ? 0 : 1;
 			if (id != this.self) {
 				peers.add(new PeerReport(id, this.lagging.contains(id) ? 5000 : 3, 1,
-						this.silent.contains(id) ? 9000 : 10, this.stopping.contains(id), Build.OLDEST, this.recovering.contains(id) ? Status.RECOVERING : Status.NORMAL,
-						Role.NONE));
+						this.silent.contains(id) ? 9000 : 10, this.stopping.contains(id), Build.OLDEST,
+						this.recovering.contains(id) ? Status.RECOVERING : Status.NORMAL, Role.NONE));
 			}
 		}
 		Configuration configuration = new Configuration(this.epoch, this.members, this.replicationQuorumMax);
@@ -189,7 +193,8 @@ final class Groups {
 				new QuorumReport(configuration.replicationQuorum(), configuration.viewChangeQuorum(), reachable, true),
 				this.condition, peers, ReplicaStatistics.NONE,
 				new MembershipReport(this.formed, new GroupChange(this.epoch, this.phase, List.of(), null), null,
-						this.standbys, Versions.FIRST, this.upgrade, false, null, new WitnessReport(MemberKind.FULL, this.witnesses, 0, 0, this.underReplicated, 0)));
+						this.standbys, Versions.FIRST, this.upgrade, false, null,
+						new WitnessReport(MemberKind.FULL, this.witnesses, 0, 0, this.underReplicated, 0)));
 	}
 
 	NodeReport node() {

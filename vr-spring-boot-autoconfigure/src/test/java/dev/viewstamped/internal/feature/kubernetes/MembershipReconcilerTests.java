@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
@@ -134,7 +135,8 @@ class MembershipReconcilerTests {
 		Groups group = Groups.withWitness(2).silent(2);
 		group.witnesses.clear();
 		PodAddresses addresses = PodAddresses.of(List.of(Groups.address(0), Groups.address(1), Groups.WITNESS));
-		MembershipReconciler reconciler = new MembershipReconciler(Objects.requireNonNull(addresses), Groups.THRESHOLDS);
+		MembershipReconciler reconciler = new MembershipReconciler(Objects.requireNonNull(addresses),
+				Groups.THRESHOLDS);
 		assertThat(reconciler.reconcile(Sets.of(2).set(), group.report(), 0)).isInstanceOf(ReconcilerAction.Rest.class);
 	}
 

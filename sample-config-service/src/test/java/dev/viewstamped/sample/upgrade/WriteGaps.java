@@ -1,4 +1,4 @@
-package dev.viewstamped.sample.emulator;
+package dev.viewstamped.sample.upgrade;
 
 import java.util.concurrent.TimeUnit;
 
@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
  * Measures the longest gap between two acknowledged writes, across all clients. This
  * class is thread-safe.
  */
-public final class WriteGaps {
+final class WriteGaps {
 
 	private long lastNanos = System.nanoTime();
 
@@ -14,21 +14,21 @@ public final class WriteGaps {
 
 	private long acknowledged;
 
-	public synchronized void acknowledged() {
+	synchronized void acknowledged() {
 		long now = System.nanoTime();
 		this.longestNanos = Math.max(this.longestNanos, now - this.lastNanos);
 		this.lastNanos = now;
 		this.acknowledged++;
 	}
 
-	public synchronized long acknowledgedSoFar() {
+	synchronized long acknowledgedSoFar() {
 		return this.acknowledged;
 	}
 
 	/**
 	 * Start measuring a step.
 	 */
-	public synchronized void startStep() {
+	synchronized void startStep() {
 		this.longestNanos = 0;
 	}
 
@@ -36,7 +36,7 @@ public final class WriteGaps {
 	 * Return the longest gap since the step started, including the current gap.
 	 * @return the gap in milliseconds
 	 */
-	public synchronized long longestMillis() {
+	synchronized long longestMillis() {
 		return TimeUnit.NANOSECONDS.toMillis(Math.max(this.longestNanos, System.nanoTime() - this.lastNanos));
 	}
 

@@ -1,4 +1,4 @@
-package dev.viewstamped.sample.emulator;
+package dev.viewstamped.sample.upgrade;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -30,9 +30,9 @@ import tools.jackson.databind.json.JsonMapper;
  * Service do, and retry calls that did not take effect. Each register has two writers and
  * one reader at a time.
  */
-public final class Clients implements AutoCloseable {
+final class Clients implements AutoCloseable {
 
-	private static final String PATH = "/api/v1/configs/emulator/default";
+	private static final String PATH = "/api/v1/configs/upgrade/default";
 
 	private static final int CALLS_PER_REGISTER = 100;
 
@@ -73,8 +73,7 @@ public final class Clients implements AutoCloseable {
 	 * @param timeout how long each client waits for a response
 	 * @param pauseMillis how long each client pauses after a call
 	 */
-	public Clients(Supplier<List<String>> urls, RegisterHistory history, WriteGaps gaps, Duration timeout,
-			long pauseMillis) {
+	Clients(Supplier<List<String>> urls, RegisterHistory history, WriteGaps gaps, Duration timeout, long pauseMillis) {
 		this.urls = urls;
 		this.history = history;
 		this.gaps = gaps;
@@ -86,7 +85,7 @@ public final class Clients implements AutoCloseable {
 	 * Start the clients.
 	 * @param writers the number of writers, which is twice the number of readers
 	 */
-	public void start(int writers) {
+	void start(int writers) {
 		for (int writer = 0; writer < writers; writer++) {
 			int number = writer;
 			this.running.add(this.threads.submit(() -> run("w" + number, "pair" + number / 2, true)));
@@ -97,30 +96,10 @@ public final class Clients implements AutoCloseable {
 	}
 
 	/**
-	 * Fill the state with entries that are never read.
-	 */
-	void fill(int entries) throws Exception {
-		List<Future<?>> fillers = new ArrayList<>();
-		int fillerCount = 32;
-		for (int filler = 0; filler < fillerCount; filler++) {
-			int first = filler;
-			fillers.add(this.threads.submit(() -> {
-				for (int i = first; i < entries; i += fillerCount) {
-					put("fill-" + i, "x".repeat(100));
-				}
-				return null;
-			}));
-		}
-		for (Future<?> filler : fillers) {
-			filler.get();
-		}
-	}
-
-	/**
 	 * Stop the clients and wait for their calls to finish.
 	 * @return the errors that were not retryable
 	 */
-	public List<String> stop() throws Exception {
+	List<String> stop() throws Exception {
 		this.stopped = true;
 		for (Future<?> client : this.running) {
 			client.get();
@@ -133,14 +112,14 @@ public final class Clients implements AutoCloseable {
 	 * Return the writes with an unknown outcome.
 	 * @return a description of each failure
 	 */
-	public List<String> unanswered() {
+	List<String> unanswered() {
 		return List.copyOf(this.unanswered);
 	}
 
 	/**
 	 * Read all registers from one replica.
 	 */
-	public void readAll(String url) throws IOException, InterruptedException {
+	void readAll(String url) throws IOException, InterruptedException {
 		long invoked = System.nanoTime();
 		HttpResponse<String> response = this.http.send(HttpRequest.newBuilder(URI.create(url + PATH)).build(),
 				HttpResponse.BodyHandlers.ofString());
@@ -171,28 +150,23 @@ public final class Clients implements AutoCloseable {
 
 	private void put(String register, String value) throws InterruptedException {
 		String body = "{\"value\":\"" + value + "\"}";
-		boolean recorded = !register.startsWith("fill");
 		while (true) {
 			long invoked = System.nanoTime();
 			HttpResponse<String> response = send(register,
 					(request) -> request.header("Content-Type", "application/json")
 						.PUT(HttpRequest.BodyPublishers.ofString(body)));
 			if (response != null && (response.statusCode() == 200 || response.statusCode() == 201)) {
-				if (recorded) {
-					this.history.wrote(register, value, invoked, System.nanoTime());
-				}
+				this.history.wrote(register, value, invoked, System.nanoTime());
 				this.gaps.acknowledged();
 				return;
 			}
 			if (response == null || response.statusCode() == 504) {
-				if (recorded) {
-					// The write may still take effect, so a retry could write the value
-					// twice
-					this.history.wrote(register, value, invoked, Long.MAX_VALUE);
-					this.unanswered.add(
-							"PUT " + register + ": " + ((response != null) ? response.body() : "the connection ended"));
-					return;
-				}
+				// The write may still take effect, so a retry could write the value
+				// twice
+				this.history.wrote(register, value, invoked, Long.MAX_VALUE);
+				this.unanswered
+					.add("PUT " + register + ": " + ((response != null) ? response.body() : "the connection ended"));
+				return;
 			}
 			else if (!shouldRetry(response)) {
 				this.errors.add("PUT " + register + ": " + response.statusCode() + " " + response.body());

@@ -1,4 +1,4 @@
-package dev.viewstamped.sample.emulator;
+package dev.viewstamped.sample.upgrade;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A write with an unknown outcome may take effect at any time after its invocation, or
  * never. Each value is written only once. This class is thread-safe.
  */
-public final class RegisterHistory {
+final class RegisterHistory {
 
 	private final Map<String, List<Call>> registers = new ConcurrentHashMap<>();
 
@@ -29,7 +29,7 @@ public final class RegisterHistory {
 	 * @param returnedNanos when it was acknowledged, or {@link Long#MAX_VALUE} if it
 	 * never was
 	 */
-	public void wrote(String register, String value, long invokedNanos, long returnedNanos) {
+	void wrote(String register, String value, long invokedNanos, long returnedNanos) {
 		addCall(register, new Call(true, value, invokedNanos, returnedNanos));
 	}
 
@@ -37,7 +37,7 @@ public final class RegisterHistory {
 	 * Record a read.
 	 * @param value the value returned, or {@code null} if the register was empty
 	 */
-	public void read(String register, @Nullable String value, long invokedNanos, long returnedNanos) {
+	void read(String register, @Nullable String value, long invokedNanos, long returnedNanos) {
 		addCall(register, new Call(false, value, invokedNanos, returnedNanos));
 	}
 
@@ -45,7 +45,7 @@ public final class RegisterHistory {
 	 * Record a read of all registers.
 	 * @param values the values returned, by register
 	 */
-	public void readAll(Map<String, String> values, long invokedNanos, long returnedNanos) {
+	void readAll(Map<String, String> values, long invokedNanos, long returnedNanos) {
 		this.registers.keySet()
 			.forEach((register) -> read(register, values.get(register), invokedNanos, returnedNanos));
 	}
@@ -61,7 +61,7 @@ public final class RegisterHistory {
 	 * Return the registers whose calls are not linearizable.
 	 * @return the register names, empty if the history is linearizable
 	 */
-	public List<String> violations() {
+	List<String> violations() {
 		return this.registers.entrySet()
 			.stream()
 			.filter((entry) -> !new Search(entry.getValue()).isLinearizable())
@@ -74,7 +74,7 @@ public final class RegisterHistory {
 	 * Return a summary of how many calls were recorded and how many have an unknown
 	 * outcome.
 	 */
-	public String summary() {
+	String summary() {
 		long calls = this.registers.values().stream().mapToLong(List::size).sum();
 		long unknown = this.registers.values()
 			.stream()

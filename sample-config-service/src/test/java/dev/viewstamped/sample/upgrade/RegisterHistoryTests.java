@@ -1,4 +1,4 @@
-package dev.viewstamped.sample.emulator;
+package dev.viewstamped.sample.upgrade;
 
 import org.junit.jupiter.api.Test;
 
