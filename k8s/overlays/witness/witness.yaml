@@ -54,7 +54,7 @@ spec:
         - name: VR_WITNESS_KEEP
           value: state
         # The position in VR_MEMBERS, which is not the ordinal of this pod.
-        - name: VR_MEMBER_ID
+        - name: VR_MEMBERID
           value: "2"
         # A group forms only if all members consent, so it is enough that the full members read the bootstrap marker.
         - name: VR_KUBERNETES_ENABLED

@@ -61,7 +61,7 @@ class PlantedMistakesTests {
 					witness | overlays/witness/replicas.yaml | app.kubernetes.io/component: replica | app.kubernetes.io/component: witness | Service vr: sends callers to the witness
 					witness | overlays/witness/zones.yaml | topologyKey: topology.kubernetes.io/zone | topologyKey: kubernetes.io/hostname | two members may share a zone
 					witness | overlays/witness/kustomization.yaml | minAvailable: 2 | minAvailable: 1 | minAvailable has to be 2
-					witness | overlays/witness/witness.yaml | value: "2" | value: "0" | VR_MEMBER_ID: has to be 2
+					witness | overlays/witness/witness.yaml | value: "2" | value: "0" | VR_MEMBERID: has to be 2
 					witness | overlays/witness/witness.yaml | type: OnDelete | type: RollingUpdate | while the primary evicts another pod
 					witness-with-all | components/tls/kustomization.yaml | kind: StatefulSet | kind: StatefulSet\\n    name: vr | differs between the witness and the full members
 					minimal | overlays/minimal/statefulset.yaml | automountServiceAccountToken: false | automountServiceAccountToken: true | do not use the API server

@@ -35,7 +35,7 @@ record WitnessRules(Manifests replicas, Manifests witness) {
 				&& this.witness.value("VR_STORAGE_MODE").equals("durable"),
 				"Witness: does not keep the state on a volume");
 		String memberId = String.valueOf(this.replicas.statefulSet().getSpec().getReplicas());
-		require(this.witness.value("VR_MEMBER_ID").equals(memberId), "VR_MEMBER_ID: has to be " + memberId);
+		require(this.witness.value("VR_MEMBERID").equals(memberId), "VR_MEMBERID: has to be " + memberId);
 		require(this.witness.statefulSet().getSpec().getUpdateStrategy().getType().equals("OnDelete"),
 				"Witness: an update would stop it while the primary evicts another pod");
 		Stream.of("VR_GROUP", "VR_TRANSPORT_SECRET", "VR_TRANSPORT_SSLBUNDLE", "SERVER_SSL_BUNDLE", "VR_RESTORE_FROM")
