@@ -61,7 +61,7 @@ async function signOut() {
 export function trouble() {
 	const kept = draft.changes.size > 0 && ' Your unsaved changes stay in this tab.';
 	if (connection.unreachable) {
-		const others = groupStatus?.configuration?.filter((member) => member.memberId !== groupStatus.memberId && member.consoleUrl) ?? [];
+		const others = groupStatus?.configuration?.filter((member) => member.memberId !== groupStatus.memberId && member.consoleUrl && !member.witness) ?? [];
 		return { tone: 'danger', title: `${replicaName()} does not answer.`, details: [
 			connection.answeredAt && `Last update ${formatRelative(connection.answeredAt)}. `, 'This page reconnects by itself.', kept,
 			others.length > 0 && el('.row', others.map(({ memberId, consoleUrl }) =>

@@ -2,7 +2,7 @@
 
 import { read, settings } from './endpoint.js';
 import { Feed } from './feed.js';
-import { healthOf, membersOf, nameOf } from './group.js';
+import { healthOf, membersOf, nameOf, witnessKeeps } from './group.js';
 import backups from './pages/backups.js';
 import indexes from './pages/indexes.js';
 import locks from './pages/locks.js';
@@ -13,6 +13,7 @@ import outbox from './pages/outbox.js';
 import overview from './pages/overview.js';
 import timers from './pages/timers.js';
 import upgrades from './pages/upgrades.js';
+import { askFullMember, consoleLinks } from './parts.js';
 import { onStatus, status } from './status.js';
 import { announce, banner, el, formatNumber, formatRelative, icon, pageHeader, patch, router, shell } from './ui.js';
 
@@ -22,13 +23,14 @@ import { announce, banner, el, formatNumber, formatRelative, icon, pageHeader, p
  *   poll(path or function, { intervalMillis, query }), which returns a Feed and redraws the page on each update,
  *   followStatus(), which redraws the page on each update of the status, and
  *   redraw().
+ * A witness runs none of the application, so it opens only the pages that are marked "onWitness".
  */
 const PAGES = [
 	{ section: 'Group' },
-	{ href: '#/overview', label: 'Overview', icon: 'activity', open: overview },
-	{ href: '#/members', label: 'Members', icon: 'server', open: members },
-	{ href: '#/upgrades', label: 'Upgrades', icon: 'upgrade', open: upgrades },
-	{ href: '#/backups', label: 'Backups', icon: 'archive', open: backups },
+	{ href: '#/overview', label: 'Overview', icon: 'activity', open: overview, onWitness: true },
+	{ href: '#/members', label: 'Members', icon: 'server', open: members, onWitness: true },
+	{ href: '#/upgrades', label: 'Upgrades', icon: 'upgrade', open: upgrades, onWitness: true },
+	{ href: '#/backups', label: 'Backups', icon: 'archive', open: backups, onWitness: true },
 	{ section: 'State' },
 	{ href: '#/maps', label: 'Maps', icon: 'database', open: maps },
 	{ href: '#/indexes', label: 'Indexes', icon: 'list', open: indexes },
@@ -39,7 +41,7 @@ const PAGES = [
 	{ href: '#/outbox', label: 'Outbox', icon: 'send', open: outbox },
 ];
 
-const NOT_FOUND = { label: 'Not found', open: () => () => pageHeader('There is no such page', 'Choose one from the navigation.') };
+const NOT_FOUND = { label: 'Not found', onWitness: true, open: () => () => pageHeader('There is no such page', 'Choose one from the navigation.') };
 
 const app = shell({ title: 'Replication console', href: '#/overview' });
 
@@ -71,9 +73,17 @@ function openPage({ path: [name = 'overview', ...path], query, signal }) {
 		intervalMillis, signal, onupdate: redrawOnce,
 	});
 	currentPage = page;
-	build = page.open({ path, query, signal, poll, redraw, followStatus: () => onStatus(redrawOnce, signal) });
+	const open = (witnessKeeps(status.data) && !page.onWitness) ? unavailableOnWitness(page.label) : page.open;
+	build = open({ path, query, signal, poll, redraw, followStatus: () => onStatus(redrawOnce, signal) });
 	redraw();
 	drawFrame();
+}
+
+function unavailableOnWitness(title) {
+	return (page) => {
+		page.followStatus();
+		return (node) => [pageHeader(title), askFullMember(node, 'runs none of the application')];
+	};
 }
 
 function drawFrame() {
@@ -110,10 +120,7 @@ function connectionBanner(node, error) {
 	const others = node ? membersOf(node).filter((member) => !member.self) : [];
 	return banner('danger', el('strong', `${node ? nameOf(node) : 'The replica'} does not answer. `),
 		node ? `Last update ${formatRelative(Math.min(status.updatedAt, Date.now() - 1000))}. ` : '', error.status ? `${error.message} ` : '',
-		'This page reconnects by itself.', others.length > 0 && [' The group may still be serving:',
-			el('.row', others.map(({ memberId, address, consoleUrl }) => consoleUrl
-				? el('a.button.small', { href: consoleUrl + location.hash }, `Open member ${memberId}`, icon('forward'))
-				: el('span.badge', `Member ${memberId} at ${address}`)))]);
+		'This page reconnects by itself.', others.length > 0 && [' The group may still be serving:', consoleLinks(others)]);
 }
 
 if (!location.hash.slice(2)) {

@@ -9,6 +9,7 @@ const VOTING = ['normal', 'view-change', 'transitioning'];
 const STATES = {
 	primary: { label: 'Primary', tone: 'info' },
 	backup: { label: 'Backup', tone: 'ok' },
+	witness: { label: 'Witness', tone: 'ok' },
 	member: { label: 'Member', tone: 'ok' },
 	standby: { label: 'Standby' },
 	'view-change': { label: 'View change', tone: 'warn' },
@@ -23,9 +24,15 @@ export function isClient(node) {
 	return node.status === undefined;
 }
 
+/** What the instance that answers keeps as a witness: "state" or "log". It is undefined for any other instance. */
+export function witnessKeeps(node) {
+	return node.witness?.keep;
+}
+
 /** What the pages call the instance that answers. */
 export function nameOf(node) {
-	return isClient(node) ? 'Client' : (node.memberId === undefined) ? 'Joining replica' : `Member ${node.memberId}`;
+	const name = isClient(node) ? 'Client' : (node.memberId === undefined) ? 'Joining replica' : `Member ${node.memberId}`;
+	return witnessKeeps(node) ? `${name} (witness)` : name;
 }
 
 /** The members, each with what this replica knows of it. */
@@ -40,26 +47,43 @@ export function standbysOf(node) {
 function describe(node, member, standby) {
 	const self = member.memberId === node.memberId;
 	const peer = node.peers?.find((it) => it.memberId === member.memberId) ?? {};
-	const { status = 'normal', build } = self ? node : peer;
+	const { status = 'normal', build, clock } = self ? node : peer;
 	const reachable = self || Boolean(peer.reachable && peer.connected);
 	// A retired replica does not learn which member is the primary
-	const role = (node.status === 'retired') ? 'member' : (member.memberId === node.primary?.memberId) ? 'primary' : 'backup';
+	const role = (node.status === 'retired') ? 'member' : member.witness ? 'witness'
+		: (member.memberId === node.primary?.memberId) ? 'primary' : 'backup';
 	const state = !reachable ? 'unreachable' : standby ? 'standby' : (status === 'normal') ? role : status;
 	return {
-		...peer, ...member, self, standby, build, reachable, state,
+		...peer, ...member, self, standby, build, clock, reachable, state,
 		available: reachable && (standby || VOTING.includes(status)),
 		...STATES[state] ?? { label: state },
 	};
 }
 
-/** What a group of the given members can survive. "spare" is negative without a quorum. */
-export function tolerance(members) {
+/**
+ * What a group of the given members can survive, with the given replicationQuorumMax or else with majorities:
+ *   replication, viewChange, majority: the sizes of the quorums
+ *   spare: how many more members may fail, the primary among them; negative if no view can start
+ *   spareBackups: how many more may fail while the primary lives
+ *   serving: whether enough members are available for writes
+ */
+export function tolerance(members, { replicationQuorumMax, underReplicated } = {}) {
 	const size = members.length;
 	const available = members.filter((member) => member.available).length;
-	const needed = Math.floor(size / 2) + 1;
-	const spare = available - needed;
-	const tone = (spare < 0) ? 'danger' : (spare === 0 || available < size) ? 'warn' : 'ok';
-	return { size, available, needed, spare, tone };
+	const majority = Math.floor(size / 2) + 1;
+	const replication = replicationQuorumMax ? Math.min(replicationQuorumMax, Math.ceil(size / 2)) : majority;
+	const viewChange = replicationQuorumMax ? size - replication + 1 : majority;
+	// Some commands may then exist only at the primary
+	const spare = Math.min(available - viewChange, underReplicated ? 0 : size);
+	const needed = members.some((member) => member.state === 'primary') ? replication : viewChange;
+	const serving = available >= needed;
+	const tone = !serving ? 'danger' : (spare <= 0 || available < size) ? 'warn' : 'ok';
+	return { size, available, replication, viewChange, majority, needed, spare, spareBackups: available - replication, serving, tone };
+}
+
+/** What the group can survive now. */
+export function toleranceOf(node) {
+	return tolerance(membersOf(node), { replicationQuorumMax: node.quorum?.replicationQuorumMax, underReplicated: node.witness?.underReplicated });
 }
 
 /** The state of the group as { tone, sentence, explanation }. */
@@ -80,21 +104,34 @@ export function healthOf(node) {
 	if (!members.some((member) => member.self)) {
 		return health('info', 'Joining: this replica is not a member yet', 'It becomes a standby, copies the state, and waits until an operator adds it.');
 	}
-	const { size, available, needed, spare, tone } = tolerance(members);
-	if (spare < 0) {
+	const { size, available, replication, viewChange, needed, spare, spareBackups, serving, tone } = toleranceOf(node);
+	if (!serving) {
 		return health(tone, 'No quorum: writes stopped',
 			`As this replica sees it, ${available} of ${size} members can vote, and the group needs ${needed}. Writes resume by themselves when enough are back.`);
+	}
+	if (node.condition?.code === 'missing-entries') {
+		return health('danger', 'Commands are missing: writes stopped',
+			'The witness has dropped commands that no available member has. Writes resume when a member that has them is back with its data.');
 	}
 	if (node.status === 'view-change' || (node.status === 'normal' && !members.some((member) => member.state === 'primary'))) {
 		return health('warn', 'Failing over: choosing a new primary', 'Writes wait until the new view has started.');
 	}
-	const count = `${available} of ${size}, can lose ${spare || 'none'}`;
+	if (node.witness?.underReplicated) {
+		return health('danger', 'Under-replicated: commands have too few copies',
+			'The witness\'s log has overflowed, so one more failure can lose acknowledged commands. Bring all full members up to date, or replace those that are gone.');
+	}
+	if (spare <= 0 && spareBackups > 0) {
+		return health(tone, `At risk: ${available} of ${size}, cannot lose the primary`,
+			`The group accepts writes and can lose ${formatCount(spareBackups, 'backup')}. If the primary fails, choosing a new one needs ${viewChange} other members.`);
+	}
+	const count = `${available} of ${size}, can lose ${(spare > 0) ? spare : 'none'}`;
 	if (size === 1) {
 		return health(tone, `At risk: ${count}`, 'A group of one tolerates no failure. Add two members to make it survive one.');
 	}
-	if (spare === 0) {
+	if (spare <= 0) {
 		return health(tone, `At risk: ${count}`, 'The group accepts writes, but one more failure would stop them.');
 	}
 	return health(tone, `${(available < size) ? 'Degraded' : 'Healthy'}: ${count}`,
-		`A write is acknowledged once ${formatCount(needed, 'member')} have it ${(node.storage === 'durable') ? 'on disk' : 'in memory'}.`);
+		`A write is acknowledged once ${formatCount(replication, 'member')} have it ${(node.storage === 'durable') ? 'on disk' : 'in memory'}.${
+			(spareBackups > spare) ? ` While the primary lives, the group can lose ${spareBackups} backups.` : ''}`);
 }

@@ -2,6 +2,7 @@
 
 import { READ_ONLY, settings } from './endpoint.js';
 import { refreshFeeds } from './feed.js';
+import { membersOf } from './group.js';
 import { status } from './status.js';
 import { badge, banner, dialog, el, icon, link, toast } from './ui.js';
 
@@ -71,7 +72,26 @@ export function memberName(member) {
 	return twoLines([
 		(member.consoleUrl && !member.self) ? el('a.plain', { href: member.consoleUrl + location.hash, title: 'Open its console' }, name) : el('span.name', name),
 		member.self && el('span.muted.small', ' · this one'),
-	], member.address);
+	], [member.address, member.witness && el('div', `Witness, keeps ${(member.witness.keep === 'log') ? 'only the log' : 'the state'}`)]);
+}
+
+export function releaseOf({ build, witness }) {
+	return build?.release ?? el('span.muted', witness ? 'None' : 'Unknown');
+}
+
+/** Buttons that open the current page at other members. */
+export function consoleLinks(members) {
+	return el('.row', members.map(({ memberId, address, consoleUrl }) => consoleUrl
+		? el('a.button.small', { href: consoleUrl + location.hash }, `Open member ${memberId}`, icon('forward'))
+		: el('span.badge', `Member ${memberId} at ${address}`)));
+}
+
+/** What a witness shows in place of a page that it cannot serve. */
+export function askFullMember(node, reason) {
+	const full = membersOf(node).filter((member) => !member.witness && !member.self);
+	const available = full.filter((member) => member.available);
+	return banner('info', el('strong', `This member is a witness, and ${reason}. `), 'Open this page at a full member.',
+		consoleLinks((available.length > 0) ? available : full));
 }
 
 export function stateBadge({ label, tone }) {

@@ -317,6 +317,83 @@ class ConsoleTests {
 		browser.awaitText("h1", "Client: member");
 	}
 
+	@Test
+	void smallerQuorumIsPricedBeforeItIsSetAndCanBeRemoved(Browser browser) {
+		open(browser, 0, "members", "Members");
+		browser.find("[title='Smaller quorums need four or more members.'][aria-disabled=true]");
+		answer(browser, "/vr/reconfiguration", "if (request) window.sent = request");
+		showGroup(browser, 5, 5, "");
+		chooseQuorum(browser, "2", "2 copies instead of 3, perhaps all in one zone. Choosing a new primary needs 4");
+		assertThat(browser.text(".comparison")).containsSubsequence("Can lose 2", "Can lose 1", "or 3 backups");
+		browser.checkAccessibility("members-quorums");
+		confirmAndExpect(browser, "{\"expectedEpoch\":0,\"replicationQuorumMax\":2}");
+		showGroup(browser, 5, 3, "body.quorum.replicationQuorumMax = 2");
+		browser.find("[title^='Choosing a new primary needs 4 members'][aria-disabled=true]");
+		assertThat(browser.text(".stats")).containsSubsequence("Replication quorum", "2", "View-change quorum", "4",
+				"Can lose now", "None", "1 if all", "Backups it can lose", "1", "3 if all");
+		chooseQuorum(browser, "", "3 of 5 available, quorum 3");
+		confirmAndExpect(browser, "{\"expectedEpoch\":0,\"replicationQuorumMax\":null}");
+		browser.press("Overview");
+		browser.awaitText("h1", "At risk: 3 of 5, cannot lose the primary");
+		// Three backups could commit, but cannot choose a primary
+		showGroup(browser, 5, 3, "body.quorum.replicationQuorumMax = 2; body.primary = body.configuration[4]");
+		browser.awaitText("h1", "No quorum: writes stopped");
+	}
+
+	private static void chooseQuorum(Browser browser, String limit, String expectedText) {
+		browser.press("Change quorums");
+		browser.find("option[value='" + limit + "']").click();
+		browser.awaitText("dialog", expectedText);
+	}
+
+	private static void confirmAndExpect(Browser browser, String request) {
+		browser.field("Type config to confirm").sendKeys("config", Keys.ENTER);
+		browser.await().untilAsserted(() -> assertThat(browser.script("return window.sent")).isEqualTo(request));
+	}
+
+	@Test
+	void witnessAndClocksAreShown(Browser browser) {
+		String witness = """
+				body.configuration[2].witness = { keep: 'log' };
+				body.witness = { baseOpNumber: 9000, stableOpNumber: 4000, underReplicated: false };
+				""";
+		open(browser, 0, "members", "Members");
+		showGroup(browser, 3, 3, witness + """
+				body.peers[1].clock = { offsetMillis: -30000, rate: 1, wrong: true, countsForLeases: true };
+				body.peers[2].clock = { offsetMillis: 4, rate: 1.2, wrong: true, countsForLeases: false }""");
+		browser.awaitText("[aria-label=Members]", "Witness, keeps only the log");
+		assertThat(browser.text(".banner")).containsSubsequence("member 1 is 30 s behind", "leases are not affected",
+				"member 2 runs 20% fast", "does not count for read leases");
+		assertThat(browser.text("[aria-label=Clocks]")).containsSubsequence("Wrong time", "Yes", "-30 s", "Wrong rate",
+				"No", "+4 ms", "+20.0%");
+		browser.checkAccessibility("members-witness");
+		showGroup(browser, 3, 3, witness + "body.peers[1].reachable = false");
+		browser.find("[title$='a witness never becomes the primary.'][aria-disabled=true]");
+
+		showGroup(browser, 3, 2, witness + """
+				body.configuration[0].consoleUrl = location.origin + location.pathname;
+				Object.assign(body, { memberId: 2, role: 'witness', state: undefined, checkpoint: undefined });
+				Object.assign(body.witness, { keep: 'log', underReplicated: true, logUsage: 0.97, maxLogBytes: 1 << 24 })""");
+		browser.awaitText(".banner", "Under-replicated");
+		browser.press("Overview");
+		browser.awaitText("h1", "Under-replicated");
+		assertThat(browser.text(".stats")).containsSubsequence("97% full", "of 16 MB", "9,000", "4,000");
+		for (String page : List.of("Maps", "Backups")) {
+			browser.press(page);
+			browser.awaitText("h1", page);
+			assertThat(browser.text(".banner")).containsSubsequence("This member is a witness", "Open member 0");
+		}
+	}
+
+	@Test
+	void memberOfPreviousReleaseIsShownWithMajorities(Browser browser) {
+		open(browser, 0, "members", "Members");
+		showGroup(browser, 5, 5,
+				"delete body.clock; body.quorum = { size: 5, needed: 3, reachable: 5 }; body.versions.protocol = 14");
+		browser.find("[title^='Smaller quorums need protocol version 15'][aria-disabled=true]");
+		assertThat(browser.text("main")).containsPattern("Can lose now\\s+2").doesNotContain("Clocks", "NaN", "undefined");
+	}
+
 	private static void showGroup(Browser browser, int size, int reachable, String change) {
 		answer(browser, "/vr",
 				"""
@@ -382,21 +459,24 @@ class ConsoleTests {
 	}
 
 	/**
-	 * Change what the current page receives for a path, until it is reloaded.
-	 * @param change a script that changes {@code status} and {@code body}; for a write
-	 * operation, the request is not sent
+	 * Change what the current page receives for a path, until it is reloaded. The page
+	 * polls at once, as it does when its tab becomes visible.
+	 * @param change a script that changes {@code status} and {@code body}; a write
+	 * operation is not sent, and its body is in {@code request}
 	 */
 	private static void answer(Browser browser, String pathSuffix, String change) {
 		browser
 			.script("""
 					window.changes ??= {};
-					changes[arguments[0]] = ({ status, body }) => { %s; return Response.json(body, { status }); };
+					changes[arguments[0]] = ({ status, body, request }) => { %s; return Response.json(body, { status }); };
 					window.realFetch ??= fetch;
 					window.fetch = async (url, options) => {
 						const change = Object.entries(changes).find(([suffix]) => url.pathname.endsWith(suffix))?.[1];
 						return !change ? realFetch(url, options)
-							: change({ status: 200, body: options.method ? {} : await (await realFetch(url, options)).json() });
+							: change({ status: 200, request: options.body,
+								body: options.method ? {} : await (await realFetch(url, options)).json() });
 					};
+					document.dispatchEvent(new Event('visibilitychange'));
 					"""
 				.formatted(change), pathSuffix);
 	}

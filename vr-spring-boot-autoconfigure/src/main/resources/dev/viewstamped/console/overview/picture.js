@@ -41,10 +41,12 @@ function line(from, to, count) {
 		class: broken ? (replicating ? 'broken' : 'unused') : replicating ? 'replicating' : null });
 }
 
-function mark({ memberId, x, y, radius, state, tone, label, labelAbove }, labelled) {
+/** A witness is a square, so that it can be told from the others in any state. */
+function mark({ memberId, x, y, radius, state, tone, label, labelAbove, witness }, labelled) {
+	const shape = (name, r) => witness ? svg(`rect.${name}`, { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: r - 0.65 * radius }) : svg(`circle.${name}`, { r });
 	return svg('g', { key: memberId, class: `${state} ${tone ?? 'neutral'}`, transform: `translate(${x} ${y})` },
-		svg('circle.halo', { r: radius + 5 }),
-		svg('circle.body', { r: radius }),
+		shape('halo', radius + 5),
+		shape('body', radius),
 		svg('text.id', { 'font-size': radius * 0.72 }, memberId),
 		labelled && svg('text.label', { y: labelAbove ? -radius - 16 : radius + 17 }, label),
 		state === 'unreachable' && svg('g.cross', { transform: `translate(${radius * 0.75} ${-radius * 0.75})` },

@@ -1,6 +1,7 @@
 import { download } from '../endpoint.js';
-import { isClient, membersOf, tolerance } from '../group.js';
-import { actionButton, loaded, perform, readOnlyNote } from '../parts.js';
+import { isClient, toleranceOf, witnessKeeps } from '../group.js';
+import { actionButton, askFullMember, loaded, perform, readOnlyNote } from '../parts.js';
+import { status } from '../status.js';
 import { banner, card, codeBlock, dialog, el, emptyState, formatDuration, formatNumber, formatRelative, formatSize, formatTime, pageHeader, stats, table, time } from '../ui.js';
 
 const DESCRIPTION = 'A backup is one file with the whole state. Any replica takes it while it serves.';
@@ -10,12 +11,15 @@ let receivedBytes;
 
 export default function backups(page) {
 	page.followStatus();
+	if (witnessKeeps(status.data) === 'log') {
+		return (node) => [pageHeader('Backups'), askFullMember(node, 'keeps only the log')];
+	}
 	const feed = page.poll('backups');
 	return (node) => {
 		if (isClient(node)) {
 			return [pageHeader('Backups', DESCRIPTION), banner('info', 'This application is a client, and has no state to back up. Open the console of a member.')];
 		}
-		const hasQuorum = tolerance(membersOf(node)).spare >= 0;
+		const hasQuorum = toleranceOf(node).serving;
 		const busy = (receivedBytes !== undefined || feed.data?.running) && 'A backup is being taken. One runs at a time.';
 		return [
 			pageHeader('Backups', DESCRIPTION,

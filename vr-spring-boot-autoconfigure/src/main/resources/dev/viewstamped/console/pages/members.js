@@ -1,8 +1,9 @@
 import { write } from '../endpoint.js';
-import { isClient, membersOf, standbysOf, tolerance } from '../group.js';
-import { actionButton, confirmAndPerform, memberName, readOnlyNote, stateBadge, twoLines } from '../parts.js';
-import { banner, card, el, emptyState, formatCount, formatNumber, icon, pageHeader, stats, table } from '../ui.js';
-import { MIN_MEMBERS, changeMembers, joinInstructions } from './reconfiguration.js';
+import { isClient, membersOf, standbysOf, toleranceOf } from '../group.js';
+import { actionButton, confirmAndPerform, memberName, readOnlyNote, releaseOf, stateBadge, twoLines } from '../parts.js';
+import { banner, card, el, emptyState, formatCount, formatNumber, formatSize, icon, pageHeader, stats, table } from '../ui.js';
+import { clockWarnings, clocksCard } from './clocks.js';
+import { MIN_MEMBERS, changeMembers, joinInstructions, whyQuorumsAreFixed } from './reconfiguration.js';
 
 const PHASES = { warming: 'Copying the state', committing: 'Committing', transitioning: 'Starting the epoch', complete: 'Complete' };
 
@@ -24,15 +25,19 @@ export default function members(page) {
 		const refusal = busy || (node.status === 'retired' && 'This replica has left the group. Use the console of a current member.');
 		return [
 			pageHeader('Members', description,
-				actionButton('Transfer leadership', () => transferLeadership(node), { style: '', iconName: 'swap', refusal: current.length === 1 && 'A group of one has no backup.' }),
+				actionButton('Transfer leadership', () => transferLeadership(node), { style: '', iconName: 'swap', refusal: whyNoTransfer(node) }),
+				actionButton('Change quorums', () => changeMembers(node, { onlyQuorums: true }), { style: '', refusal: refusal || whyQuorumsAreFixed(node, current.length) }),
 				actionButton('Add members', () => changeMembers(node), { style: 'primary', iconName: 'plus', refusal })),
 			readOnlyNote(),
 			node.condition?.code === 'diverged' && banner('danger', el('strong', 'This replica has diverged. '), node.condition.message,
 				el('.row', actionButton('Repair', () => repair(node)))),
 			node.controllers?.map(controllerBanner),
-			figures(node, tolerance(current)),
+			clockWarnings(node),
+			figures(node),
 			change.data && change.data.state !== 'none' && progressCard(change.data),
 			card({ key: 'members' }, memberTable(node, current, refusal)),
+			witnessFigures(node),
+			clocksCard(node),
 			standbysCard(node, change.data),
 		];
 	};
@@ -50,12 +55,36 @@ export function connectionsCard(node) {
 	}));
 }
 
-function figures(node, { size, available, needed, spare, tone }) {
+function figures(node) {
+	const { size, available, replication, viewChange, spare, spareBackups, serving, tone } = toleranceOf(node);
+	const max = node.quorum.replicationQuorumMax;
+	const canLose = (now) => !serving ? 'No quorum' : (now > 0) ? now : 'None';
+	const withAll = (quorum, now) => now < size - quorum && el('div', `${size - quorum || 'none'} if all are available`);
+	const differ = replication < viewChange;
 	return stats(
-		{ label: 'Available', value: `${available} of ${size}` },
-		{ label: 'Quorum', value: needed },
-		{ label: 'Can lose', value: (spare < 0) ? 'No quorum' : spare || 'None', tone },
-		{ label: 'Epoch', value: formatNumber(node.epoch) });
+		{ label: 'Available', value: `${available} of ${size}`, detail: `in epoch ${formatNumber(node.epoch)}` },
+		{ label: differ ? 'Replication quorum' : 'Quorum', value: replication,
+			detail: [differ ? 'for a write' : 'for a write or a new primary', max && el('div', `limited to ${max}`)] },
+		differ && { label: 'View-change quorum', value: viewChange, detail: 'for a new primary', tone: available < viewChange && 'warn' },
+		{ label: 'Can lose now', value: canLose(spare), tone, detail: ['including the primary', withAll(viewChange, spare)] },
+		differ && { label: 'Backups it can lose', value: canLose(spareBackups), detail: ['while the primary lives', withAll(replication, spareBackups)] });
+}
+
+/** The log of a witness that keeps nothing else, if the group has one. Only that witness knows how full it is. */
+export function witnessFigures(node) {
+	const member = membersOf(node).find((it) => it.witness?.keep === 'log');
+	if (!member) {
+		return null;
+	}
+	const { baseOpNumber, stableOpNumber, underReplicated, logUsage, maxLogBytes } = node.witness;
+	const usage = (logUsage === undefined)
+		? { value: member.reachable ? formatCount(Math.max(0, node.commitNumber - baseOpNumber), 'entry', 'entries') : 'Unknown',
+			detail: [member.consoleUrl ? el('a', { href: member.consoleUrl + location.hash }, 'Its console') : 'Its console', ' shows how full it is'] }
+		: { value: `${Math.floor(logUsage * 100)}% full`, detail: maxLogBytes && `of ${formatSize(maxLogBytes)}` };
+	return stats(
+		{ label: 'Log of the witness', ...usage, tone: underReplicated ? 'danger' : logUsage > 0.5 && 'warn' },
+		{ label: 'Base op-number', value: formatNumber(baseOpNumber), detail: 'the witness has dropped entries up to here', tone: underReplicated && 'danger' },
+		{ label: 'Stable op-number', value: formatNumber(stableOpNumber), detail: 'enough full members have entries up to here' });
 }
 
 function memberTable(node, current, refusal) {
@@ -65,7 +94,7 @@ function memberTable(node, current, refusal) {
 		columns: [
 			{ label: 'Member', cell: memberName },
 			{ label: 'State', cell: stateBadge },
-			{ label: 'Release', cell: (member) => member.build?.release ?? el('span.muted', 'Unknown') },
+			{ label: 'Release', cell: releaseOf },
 			{ label: 'Actions', class: 'actions', cell: (member) => [
 				actionButton('Replace', () => changeMembers(node, { leaving: member, replace: true }), { name: `Replace member ${member.memberId}`, refusal }),
 				actionButton('Remove', () => changeMembers(node, { leaving: member }), { style: 'small danger', name: `Remove member ${member.memberId}`, refusal: refusal || tooFew }),
@@ -108,10 +137,23 @@ function controllerBanner({ name, lastAction, blocked }) {
 		blocked?.message ?? lastAction);
 }
 
+function whyNoTransfer(node) {
+	const { size, available, viewChange } = toleranceOf(node);
+	if (size === 1) {
+		return 'A group of one has no backup.';
+	}
+	if (available < viewChange) {
+		return `Choosing a new primary needs ${viewChange} members, and the group has ${available} available.`;
+	}
+	const others = membersOf(node).filter((member) => member.available && member.state !== 'primary');
+	return others.every((member) => member.witness) && 'No other full member is available, and a witness never becomes the primary.';
+}
+
 function transferLeadership(node) {
+	const successor = `a backup that is up to date${membersOf(node).some((member) => member.witness) ? ', never to the witness' : ''}`;
 	confirmAndPerform({
 		title: 'Transfer leadership?', confirm: 'Transfer', action: () => write('POST', 'hand-over'),
-		body: `${node.primary ? `Member ${node.primary.memberId}` : 'The primary'} gives its role to a backup that is up to date. Writes pause for a moment, and none is lost.`,
+		body: `${node.primary ? `Member ${node.primary.memberId}` : 'The primary'} gives its role to ${successor}. Writes pause for a moment, and none is lost.`,
 	});
 }
 

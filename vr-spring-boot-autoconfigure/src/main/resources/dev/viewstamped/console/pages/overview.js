@@ -6,7 +6,8 @@ import { pollTimeline, timelineCard } from '../overview/timeline.js';
 import { memberName, stateBadge } from '../parts.js';
 import { status } from '../status.js';
 import { banner, card, el, formatCount, formatDuration, formatNumber, formatSize, icon, stats, table } from '../ui.js';
-import { connectionsCard } from './members.js';
+import { clockWarnings } from './clocks.js';
+import { connectionsCard, witnessFigures } from './members.js';
 
 export default function overview(page) {
 	page.followStatus();
@@ -17,8 +18,10 @@ export default function overview(page) {
 		headline(node),
 		node.condition && !status.error && banner((node.status === 'stopped') ? 'danger' : 'warn', el('strong', `Condition ${node.condition.code}. `),
 			node.condition.message, node.condition.code === 'diverged' && el('.row', el('a.button.small', { href: '#/members' }, 'Go to repair'))),
+		!status.error && clockWarnings(node),
 		demo.data && node.configuration && demoCard(node, demo.data),
 		isClient(node) ? connectionsCard(node) : node.configuration && groupCard(node, demo.data),
+		witnessFigures(node),
 		el('.overview-history', { key: 'history' }, activity(), !isClient(node) && timelineCard(timeline)),
 		node.log && figures(node),
 	];
@@ -65,8 +68,8 @@ function figures({ state, log, checkpoint, journal, transfer }) {
 		state && { label: 'State', value: formatSize(state.sizeBytes), detail: `of a quota of ${formatSize(state.quotaBytes)}`,
 			tone: state.sizeBytes >= 0.8 * state.quotaBytes && 'warn' },
 		{ label: 'Log', value: formatSize(log.bytes), detail: formatCount(log.entries, 'entry', 'entries') },
-		(checkpoint.ageMillis === undefined) ? { label: 'Checkpoint', value: 'None yet' }
-			: { label: 'Checkpoint', value: `${formatDuration(Math.max(1000, Math.round(checkpoint.ageMillis / 1000) * 1000))} ago`, detail: `at op ${formatNumber(checkpoint.opNumber)}` },
+		checkpoint && ((checkpoint.ageMillis === undefined) ? { label: 'Checkpoint', value: 'None yet' }
+			: { label: 'Checkpoint', value: `${formatDuration(Math.max(1000, Math.round(checkpoint.ageMillis / 1000) * 1000))} ago`, detail: `at op ${formatNumber(checkpoint.opNumber)}` }),
 		journal ? { label: 'Journal', value: formatSize(journal.bytes), detail: `last sync took ${formatDuration(journal.lastSyncMillis)}` }
 			: { label: 'Storage', value: 'Memory', detail: 'lost if all members stop' },
 		transfer && { label: 'State transfer', value: `${transfer.percent}%`, detail: `${formatSize(transfer.bytes)} from member ${transfer.from}` });

@@ -1,6 +1,6 @@
 import { write } from '../endpoint.js';
 import { membersOf, standbysOf } from '../group.js';
-import { actionButton, confirmAndPerform, memberName, readOnlyNote, stateBadge } from '../parts.js';
+import { actionButton, confirmAndPerform, memberName, readOnlyNote, releaseOf, stateBadge } from '../parts.js';
 import { badge, banner, card, el, pageHeader, stats, table } from '../ui.js';
 
 const DESCRIPTION = 'The release that each member runs, and the versions on which the group has agreed.';
@@ -31,9 +31,9 @@ export default function upgrades(page) {
 				columns: [
 					{ label: 'Member', cell: memberName },
 					{ label: 'State', cell: stateBadge },
-					{ label: 'Release', cell: (member) => member.build?.release ?? el('span.muted', 'Unknown') },
+					{ label: 'Release', cell: releaseOf },
 					{ label: 'Supports protocol', class: 'num', cell: supported('protocol') },
-					{ label: 'Supports level', class: 'num', cell: supported('level') },
+					{ label: 'Supports level', class: 'num', cell: (member) => member.witness ? 'Any' : supported('level')(member) },
 				],
 			})),
 			card({ title: 'How to upgrade' }, el('ol.card-body.instructions',
