@@ -1,5 +1,5 @@
 # Unit tests of the alerts, for "promtool test rules". See ../../../docs/monitoring.md.
-# In each test, no alert fires after 19 minutes, and exactly one fires after 45.
+# In the test of each alert, no alert fires after 19 minutes, and exactly one fires after 45.
 rule_files:
 - rules.yaml
 tests:
@@ -37,6 +37,50 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrCannotLoseMember"}', value: 1}]}
+- name: VrCannotFailOver
+  interval: 1m
+  input_series:
+  - series: vr_primary{job="vr", instance="vr-0"}
+    values: 1x60
+  - series: vr_quorum_reachable{job="vr", instance="vr-0"}
+    values: 5x19 3x40
+  - series: vr_quorum_needed{job="vr", instance="vr-0"}
+    values: 4x60
+  - series: vr_primary{job="vr", instance="vr-1"}
+    values: 0x60
+  - series: vr_quorum_reachable{job="vr", instance="vr-1"}
+    values: 1x60
+  - series: vr_quorum_needed{job="vr", instance="vr-1"}
+    values: 4x60
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrCannotFailOver"}', value: 1}]}
+- name: VrUnderReplicated
+  interval: 1m
+  input_series:
+  - series: vr_under_replicated{job="vr", instance="vr-0"}
+    values: 0x19 1x40
+  - series: vr_under_replicated{job="vr", instance="vr-2"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrUnderReplicated"}', value: 1}]}
+- name: VrWitnessLogFilling
+  interval: 1m
+  input_series:
+  - series: vr_witness_log_usage_ratio{job="vr", instance="vr-2"}
+    values: 0.01x9 0.6 0.01x8 0.6x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrWitnessLogFilling"}', value: 1}]}
+- name: VrSeveralWitnesses
+  interval: 1m
+  input_series:
+  - series: vr_witnesses{job="vr", instance="vr-0"}
+    values: 1x19 2x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrSeveralWitnesses"}', value: 1}]}
 - name: VrMemberMissing
   interval: 1m
   input_series:
@@ -137,6 +181,30 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrClockWrong"}', value: 1}]}
+- name: VrClockRateWrong
+  interval: 1m
+  input_series:
+  - series: vr_peer_clock_rate{job="vr", instance="vr-0", peer="2"}
+    values: 1.04x19 0.8x40
+  - series: vr_peer_clock_rate{job="vr", instance="vr-1", peer="2"}
+    values: *no-value
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrClockRateWrong"}', value: 1}]}
+- name: VrClockErrorHigh
+  interval: 1m
+  input_series:
+  - series: vr_primary{job="vr", instance="vr-0"}
+    values: 1x60
+  - series: vr_clock_error_seconds{job="vr", instance="vr-0"}
+    values: 0.03x19 4x40
+  - series: vr_primary{job="vr", instance="vr-1"}
+    values: 0x60
+  - series: vr_clock_error_seconds{job="vr", instance="vr-1"}
+    values: *no-value
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrClockErrorHigh"}', value: 1}]}
 - name: VrStateNearQuota
   interval: 1m
   input_series:
@@ -242,3 +310,12 @@ tests:
     values: 1x60
   promql_expr_test:
   - {expr: *firing, eval_time: 45m}
+- name: The error of the clock is high if it is unknown
+  interval: 1m
+  input_series:
+  - series: vr_primary{job="vr", instance="vr-0"}
+    values: 1x60
+  - series: vr_clock_error_seconds{job="vr", instance="vr-0"}
+    values: *no-value
+  promql_expr_test:
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrClockErrorHigh"}', value: 1}]}

@@ -15,6 +15,7 @@ spec:
         severity: critical
       annotations:
         summary: The group has no primary with a quorum, so writes have stopped.
+        runbook: docs/troubleshooting.md#conditions
     - alert: VrGroupUnreachable
       expr: max by (namespace, job) (max_over_time(vr_members[1h])) unless on (namespace, job) vr_members
       for: 3m
@@ -22,13 +23,46 @@ spec:
         severity: critical
       annotations:
         summary: No replica of a group can be scraped.
+        runbook: docs/troubleshooting.md#the-application-does-not-start
     - alert: VrCannotLoseMember
       expr: max by (namespace, job) (vr_quorum_reachable) == max by (namespace, job) (vr_quorum_needed > 1)
       for: 15m
       labels:
         severity: warning
       annotations:
-        summary: Only just enough members are reachable. One more failure stops writes.
+        summary: Only just enough members are reachable. Losing the primary stops writes.
+        runbook: docs/operations.md#add-or-replace
+    - alert: VrCannotFailOver
+      expr: vr_quorum_reachable < vr_quorum_needed and vr_primary == 1
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: The group serves with a smaller quorum, but too few members are reachable to choose a new primary.
+        runbook: docs/operations.md#smaller-quorums
+    - alert: VrUnderReplicated
+      expr: max by (namespace, job) (vr_under_replicated) > 0
+      labels:
+        severity: critical
+      annotations:
+        summary: The witness's log has overflowed. One more failure can lose acknowledged commands.
+        runbook: docs/witnesses.md#under-replicated
+    - alert: VrWitnessLogFilling
+      expr: vr_witness_log_usage_ratio > 0.5
+      for: 1m
+      labels:
+        severity: warning
+      annotations:
+        summary: The witness's log is more than half full, because a full member is down or behind.
+        runbook: docs/witnesses.md#under-replicated
+    - alert: VrSeveralWitnesses
+      expr: max by (namespace, job) (vr_witnesses) > 1
+      for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: More than one member is a witness, so the group survives fewer failures than its size suggests.
+        runbook: docs/troubleshooting.md#witnesses
     - alert: VrMemberMissing
       expr: min by (namespace, job, peer) (vr_peer_connected) < 1
       for: 5m
@@ -36,6 +70,7 @@ spec:
         severity: warning
       annotations:
         summary: A replica has been unreachable for five minutes.
+        runbook: docs/operations.md#add-or-replace
     - alert: VrMemberRecovering
       expr: vr_status{status="recovering"} == 1
       for: 10m
@@ -43,6 +78,7 @@ spec:
         severity: warning
       annotations:
         summary: A replica has been recovering for ten minutes. Its condition gives the reason.
+        runbook: docs/troubleshooting.md#conditions
     - alert: VrMemberLags
       expr: max by (namespace, job, peer) (vr_peer_lag) > 10000
       for: 5m
@@ -50,6 +86,7 @@ spec:
         severity: warning
       annotations:
         summary: A replica is falling behind.
+        runbook: docs/operations.md#checkpoints
     - alert: VrFrequentViewChanges
       expr: max by (namespace, job) (increase(vr_view_changes_total[15m])) > 4
       for: 5m
@@ -57,6 +94,7 @@ spec:
         severity: warning
       annotations:
         summary: The primary changes frequently. The console's timeline gives the reasons.
+        runbook: docs/operations.md#when-the-primary-fails
     - alert: VrSlowNetwork
       expr: max by (namespace, job, peer) (vr_peer_round_trip_seconds) > 0.15
       for: 10m
@@ -64,6 +102,7 @@ spec:
         severity: warning
       annotations:
         summary: Round trips to a replica take more than 150 ms.
+        runbook: docs/operations.md#when-the-primary-fails
     - alert: VrSlowDisk
       expr: rate(vr_journal_sync_time_seconds_total[5m]) / rate(vr_journal_syncs_total[5m]) > 0.5
       for: 10m
@@ -71,6 +110,7 @@ spec:
         severity: warning
       annotations:
         summary: Syncing the journal takes more than 500 ms on average.
+        runbook: docs/operations.md#storage-modes
     - alert: VrDiskAlmostFull
       expr: disk_free_bytes / disk_total_bytes < 0.1 and on (job, instance) vr_journal_size_bytes
       for: 5m
@@ -78,6 +118,7 @@ spec:
         severity: warning
       annotations:
         summary: Less than 10 % of the disk of a durable replica is free.
+        runbook: docs/operations.md#sizing
     - alert: VrRequestsFail
       expr: >-
         sum by (namespace, job) (rate(vr_request_seconds_count{outcome=~"rejected|unavailable|unknown"}[5m]))
@@ -87,18 +128,38 @@ spec:
         severity: warning
       annotations:
         summary: More than 1 % of the calls are rejected or time out.
+        runbook: docs/troubleshooting.md#a-call-fails
     - alert: VrStatesDiffer
       expr: increase(vr_divergence_total[10m]) > 0
       labels:
         severity: critical
       annotations:
         summary: Replicas applied the same commands but have different states.
+        runbook: docs/operations.md#diverged-replicas
     - alert: VrClockWrong
       expr: max by (namespace, job, peer) (abs(vr_peer_clock_ahead_seconds)) > 0
       labels:
         severity: warning
       annotations:
         summary: The clock of a replica differs from the quorum's time, which commands use.
+        runbook: docs/operations.md#clocks
+    - alert: VrClockRateWrong
+      expr: max by (namespace, job, peer) (abs(vr_peer_clock_rate - 1)) > 0.05
+      for: 1m
+      labels:
+        severity: warning
+      annotations:
+        summary: The clock of a replica runs more than 5 % fast or slow, so the replica does not count for read leases.
+        runbook: docs/operations.md#clocks
+    - alert: VrClockErrorHigh
+      # No comparison is true for NaN, so "unless" keeps it.
+      expr: (vr_clock_error_seconds unless vr_clock_error_seconds <= 1) and vr_primary == 1
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: The error of the group's time is above a second, or unknown because no majority of the clocks agrees.
+        runbook: docs/operations.md#clocks
     - alert: VrStateNearQuota
       expr: max by (namespace, job) (vr_state_size_bytes / vr_state_quota_bytes) > 0.8
       for: 5m
@@ -106,18 +167,21 @@ spec:
         severity: warning
       annotations:
         summary: The replicated state is above 80 % of its quota. Once the quota is reached, commands that grow it are rejected.
+        runbook: docs/quota.md#at-the-quota
     - alert: VrCommandsRefusedByQuota
       expr: sum by (namespace, job) (increase(vr_state_refusals_total[10m])) > 0
       labels:
         severity: critical
       annotations:
         summary: The replicated state, or one of its shares, is full.
+        runbook: docs/quota.md#at-the-quota
     - alert: VrIdempotencyKeysRefused
       expr: sum by (namespace, job) (increase(vr_idempotency_refusals_total[10m])) > 0
       labels:
         severity: critical
       annotations:
         summary: The store of idempotency keys is full, so calls with a new key are rejected.
+        runbook: docs/guide/idempotency.md#retention-and-size
     - alert: VrBackupOverdue
       expr: min by (namespace, job) (vr_backup_age_seconds) > 2 * max by (namespace, job) (vr_backup_interval_seconds)
       for: 10m
@@ -125,12 +189,14 @@ spec:
         severity: critical
       annotations:
         summary: The newest scheduled backup is older than two intervals.
+        runbook: docs/backups.md#scheduled-backups
     - alert: VrBackupFails
       expr: increase(vr_backup_failures_total[1h]) > 0
       labels:
         severity: warning
       annotations:
         summary: A scheduled backup failed. The replica's log and the console give the reason.
+        runbook: docs/backups.md#scheduled-backups
     - alert: VrTimersParked
       expr: max by (namespace, job) (vr_timers_parked) > 0
       for: 5m
@@ -138,6 +204,7 @@ spec:
         severity: warning
       annotations:
         summary: Timers have failed, and wait for an operator to retry or discard them.
+        runbook: docs/timers.md#when-a-timer-fails
     - alert: VrEventsParked
       expr: max by (namespace, job, listener) (vr_outbox_parked) > 0
       for: 5m
@@ -145,6 +212,7 @@ spec:
         severity: warning
       annotations:
         summary: Events could not be delivered, and wait for an operator to retry or discard them.
+        runbook: docs/events.md#when-a-delivery-keeps-failing
     - alert: VrOutboxStalled
       expr: max by (namespace, job, listener) (vr_outbox_age_seconds) > 900
       for: 5m
@@ -152,6 +220,7 @@ spec:
         severity: warning
       annotations:
         summary: An event has been waiting for delivery for more than 15 minutes.
+        runbook: docs/events.md#when-a-delivery-keeps-failing
     - alert: VrMigrationFailed
       expr: max by (namespace, job) (vr_migrations_failed) > 0
       for: 5m
@@ -159,6 +228,7 @@ spec:
         severity: warning
       annotations:
         summary: A failure has stopped a migration.
+        runbook: docs/guide/inspecting.md#retrying-a-migration
     - alert: VrIndexFailed
       expr: max by (namespace, job, map, index) (vr_index_failed) > 0
       for: 5m
@@ -166,6 +236,7 @@ spec:
         severity: critical
       annotations:
         summary: A failure has stopped the build of an index, so calls that need it are rejected.
+        runbook: docs/guide/indexes.md#adding-an-index-to-a-map-that-has-entries
     - alert: VrControllerBlocked
       expr: max by (namespace, job, controller) (vr_controller_blocked) > 0
       for: 15m
@@ -173,3 +244,4 @@ spec:
         severity: warning
       annotations:
         summary: A controller on the primary is blocked. See the primary's vr endpoint for the reason.
+        runbook: docs/operations.md#controllers

@@ -36,7 +36,7 @@ final class StrictModel {
 			Set.of("spec", "spec.groups", "spec.groups[].name", "spec.groups[].rules", "spec.groups[].rules[].alert",
 					"spec.groups[].rules[].expr", "spec.groups[].rules[].for", "spec.groups[].rules[].labels",
 					"spec.groups[].rules[].labels.severity", "spec.groups[].rules[].annotations",
-					"spec.groups[].rules[].annotations.summary"));
+					"spec.groups[].rules[].annotations.summary", "spec.groups[].rules[].annotations.runbook"));
 
 	private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 

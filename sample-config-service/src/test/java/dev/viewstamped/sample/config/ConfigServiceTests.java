@@ -175,11 +175,15 @@ class ConfigServiceTests {
 			.lines()
 			.map((line) -> line.split("[{ ]")[0])
 			.toList();
-		assertThat(Monitoring.metricsOf(Monitoring.dashboardQueries())).hasSizeGreaterThan(20).isSubsetOf(exported);
+		assertThat(Monitoring.metricsOf(Monitoring.dashboardQueries())).hasSizeGreaterThan(20)
+			.filteredOn((metric) -> !exported.contains(metric))
+			.as("the metrics that only a witness has")
+			.containsExactly("vr_witness_log_usage_ratio");
 		assertThat(Monitoring.metricsOf(Monitoring.rules().findValuesAsString("expr")))
 			.filteredOn((metric) -> !exported.contains(metric))
 			.as("the metrics of features that this service does not use")
-			.containsExactly("vr_controller_blocked", "vr_index_failed", "vr_outbox_age_seconds", "vr_outbox_parked");
+			.containsExactly("vr_controller_blocked", "vr_index_failed", "vr_outbox_age_seconds", "vr_outbox_parked",
+					"vr_witness_log_usage_ratio");
 	}
 
 	@Test

@@ -23,9 +23,9 @@ final class Monitoring {
 
 	static final Path DIRECTORY = Path.of("..", "k8s", "components", "monitoring");
 
-	/** Matches labels, ranges, operators and functions. */
+	/** Matches labels, ranges, operators, functions and infinity. */
 	private static final Pattern NOT_A_METRIC = Pattern
-		.compile("\\{[^}]*}|\\[[^]]*]|\\b(by|on) \\([^)]*\\)|\\b(and|unless|sum|min|max)\\b|\\w+(?=\\()");
+		.compile("\\{[^}]*}|\\[[^]]*]|\\b(by|on) \\([^)]*\\)|\\b(and|or|unless|sum|avg|min|max|Inf)\\b|\\w+(?=\\()");
 
 	private Monitoring() {
 	}

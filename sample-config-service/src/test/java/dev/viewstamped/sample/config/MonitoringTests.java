@@ -35,12 +35,18 @@ class MonitoringTests {
 		promtool("test", "rules", "tests.yaml");
 	}
 
+	/**
+	 * The tests of the documentation check that its links lead somewhere.
+	 */
 	@Test
-	void everyAlertIsTestedAndDocumented() throws IOException {
-		List<String> alerts = Monitoring.rules().findValuesAsString("alert");
-		assertThat(alerts).isNotEmpty().allSatisfy((alert) -> {
+	void everyAlertIsTestedAndDocumentedWithItsRunbook() throws IOException {
+		assertThat(Monitoring.rules().findParents("alert")).isNotEmpty().allSatisfy((rule) -> {
+			String alert = rule.get("alert").stringValue();
+			String runbook = rule.requiredAt("/annotations/runbook").stringValue();
 			assertThat(TESTS).content().contains("{alertname=\"" + alert + "\"}");
-			assertThat(Path.of("..", "docs", "monitoring.md")).content().contains("`" + alert + "`");
+			assertThat(runbook).startsWith("docs/");
+			assertThat(Path.of("..", "docs", "monitoring.md")).content()
+				.contains("[`" + alert + "`](" + runbook.substring("docs/".length()) + ")");
 		});
 	}
 

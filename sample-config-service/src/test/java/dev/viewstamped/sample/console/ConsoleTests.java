@@ -370,10 +370,11 @@ class ConsoleTests {
 		showGroup(browser, 3, 3, witness + "body.peers[1].reachable = false");
 		browser.find("[title$='a witness never becomes the primary.'][aria-disabled=true]");
 
-		showGroup(browser, 3, 2, witness + """
-				body.configuration[0].consoleUrl = location.origin + location.pathname;
-				Object.assign(body, { memberId: 2, role: 'witness', state: undefined, checkpoint: undefined });
-				Object.assign(body.witness, { keep: 'log', underReplicated: true, logUsage: 0.97, maxLogBytes: 1 << 24 })""");
+		showGroup(browser, 3, 2,
+				witness + """
+						body.configuration[0].consoleUrl = location.origin + location.pathname;
+						Object.assign(body, { memberId: 2, role: 'witness', state: undefined, checkpoint: undefined });
+						Object.assign(body.witness, { keep: 'log', underReplicated: true, logUsage: 0.97, maxLogBytes: 1 << 24 })""");
 		browser.awaitText(".banner", "Under-replicated");
 		browser.press("Overview");
 		browser.awaitText("h1", "Under-replicated");
@@ -391,7 +392,8 @@ class ConsoleTests {
 		showGroup(browser, 5, 5,
 				"delete body.clock; body.quorum = { size: 5, needed: 3, reachable: 5 }; body.versions.protocol = 14");
 		browser.find("[title^='Smaller quorums need protocol version 15'][aria-disabled=true]");
-		assertThat(browser.text("main")).containsPattern("Can lose now\\s+2").doesNotContain("Clocks", "NaN", "undefined");
+		assertThat(browser.text("main")).containsPattern("Can lose now\\s+2")
+			.doesNotContain("Clocks", "NaN", "undefined");
 	}
 
 	private static void showGroup(Browser browser, int size, int reachable, String change) {
@@ -465,20 +467,18 @@ class ConsoleTests {
 	 * operation is not sent, and its body is in {@code request}
 	 */
 	private static void answer(Browser browser, String pathSuffix, String change) {
-		browser
-			.script("""
-					window.changes ??= {};
-					changes[arguments[0]] = ({ status, body, request }) => { %s; return Response.json(body, { status }); };
-					window.realFetch ??= fetch;
-					window.fetch = async (url, options) => {
-						const change = Object.entries(changes).find(([suffix]) => url.pathname.endsWith(suffix))?.[1];
-						return !change ? realFetch(url, options)
-							: change({ status: 200, request: options.body,
-								body: options.method ? {} : await (await realFetch(url, options)).json() });
-					};
-					document.dispatchEvent(new Event('visibilitychange'));
-					"""
-				.formatted(change), pathSuffix);
+		browser.script("""
+				window.changes ??= {};
+				changes[arguments[0]] = ({ status, body, request }) => { %s; return Response.json(body, { status }); };
+				window.realFetch ??= fetch;
+				window.fetch = async (url, options) => {
+					const change = Object.entries(changes).find(([suffix]) => url.pathname.endsWith(suffix))?.[1];
+					return !change ? realFetch(url, options)
+						: change({ status: 200, request: options.body,
+							body: options.method ? {} : await (await realFetch(url, options)).json() });
+				};
+				document.dispatchEvent(new Event('visibilitychange'));
+				""".formatted(change), pathSuffix);
 	}
 
 }
