@@ -20,8 +20,10 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
@@ -61,14 +63,29 @@ public final class DurableReplica implements Network, Time, EchoService {
 	}
 
 	public DurableReplica(int memberId, int size, ScriptedStorage storage, long bootstrapDelayNanos) {
-		this.size = size;
+		this(options(memberId, size, Checkpointing.never()).withBootstrapDelay(bootstrapDelayNanos), storage);
+	}
+
+	private DurableReplica(ReplicaOptions options, ScriptedStorage storage) {
+		this.size = options.configuration().size();
 		this.storage = storage;
-		ReplicaOptions options = new ReplicaOptions(memberId, new UUID(0, 1), configuration(size), true,
-				new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
-				new ReplicaLimits(100, 100, 1 << 16, 10, 10, 1 << 16, 0, 1 << 16, 2_000_000_000), Checkpointing.never())
-			.withBootstrapDelay(bootstrapDelayNanos);
 		this.replica = new Replica(options, this, this, new Random(1), this, Checkpointing.directExecutor(), storage);
 		this.replica.start();
+	}
+
+	private static ReplicaOptions options(int memberId, int size, CheckpointOptions checkpoints) {
+		return new ReplicaOptions(memberId, new UUID(0, 1), configuration(size), true,
+				new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
+				new ReplicaLimits(100, 100, 1 << 16, 10, 10, 1 << 16, 0, 1 << 16, 2_000_000_000), checkpoints);
+	}
+
+	/**
+	 * Restart the last of three members as a witness that keeps only the log.
+	 */
+	public static DurableReplica restartedWitness(long maxLogBytes) {
+		CheckpointOptions checkpoints = new CheckpointOptions(1000, maxLogBytes, 0, 0, 0, maxLogBytes, 1 << 16);
+		return new DurableReplica(options(2, 3, checkpoints).withKind(MemberKind.LOG_WITNESS),
+				new ScriptedStorage(new StoredState(persistentState(3, 0, 0, 0), null, List.of())));
 	}
 
 	/**

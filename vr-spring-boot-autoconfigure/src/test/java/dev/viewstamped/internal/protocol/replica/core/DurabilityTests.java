@@ -2,6 +2,8 @@ package dev.viewstamped.internal.protocol.replica.core;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.ConditionMessages;
 import dev.viewstamped.GroupCondition.Code;
@@ -310,6 +312,19 @@ class DurabilityTests {
 			assertThat(condition.code()).isEqualTo(Code.STORAGE_ERROR);
 			assertThat(ConditionMessages.of(condition)).contains("256 MB");
 		});
+	}
+
+	@Test
+	void witnessWithoutStateTakesNoMoreEntriesThanFitWhileItsDiskHangs() {
+		DurableReplica witness = DurableReplica.restartedWitness(30_000);
+		IntConsumer prepare = (op) -> witness.prepare(0, new Viewstamp(0, 0, op - 1),
+				new Entry(0, 0, op, op, Operation.ACKNOWLEDGE, new UUID(1, op), 0, 0, 0, new byte[1000]));
+		IntStream.rangeClosed(1, 100).forEach(prepare);
+		int taken = (int) witness.report().opNumber();
+		assertThat(taken).isBetween(10, 40);
+		witness.storedAll();
+		prepare.accept(taken + 1);
+		assertThat(witness.report().opNumber()).isEqualTo(taken + 1);
 	}
 
 	@Test
