@@ -124,7 +124,7 @@ function progressCard({ epoch, state, members: progress, waitingFor }) {
 	if (state === 'complete') {
 		return banner('ok', el('strong', `The change to epoch ${epoch} is complete. `),
 			replaced.length > 0 && `You can stop ${replaced.join(' and ')} once retired. `,
-			'Update ', el('code', 'vr.members'), ' on all members and clients. Where it still has the old list, set ', el('code', 'vr.bootstrap=never'), '.');
+			'If the members have changed, update ', el('code', 'vr.members'), ' on all members and clients. Where it still has the old list, set ', el('code', 'vr.bootstrap=never'), '.');
 	}
 	return card({ title: 'The members are changing' }, el('.card-body.stack.tight',
 		el('ol.phases', Object.values(PHASES).map((label, index) => el('li', { 'aria-current': (index === reached) ? 'step' : null },
