@@ -87,7 +87,7 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * Settings for a witness.
 	 *
 	 * @param keep Whether a witness keeps the state and the log, or only the recent log
-	 * entries. Requires 'vr.mode=witness'. Defaults to 'state'.
+	 * entries. Applies only with 'vr.mode=witness'. Defaults to 'state'.
 	 */
 	public record Witness(@Nullable Keep keep) {
 

@@ -219,8 +219,7 @@ class VrReplicaAutoConfigurationTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '"',
 			value = { THREE + " vr.member-id=0 | is the first of 'vr.members' | Move the witness to the end",
 					"vr.members=a:1,b:1 vr.member-id=1 | at least two other members | List two or four full members",
-					"vr.embedded.replicas=3 | cannot be an embedded replica | set 'vr.join'",
-					"vr.mode=replica vr.witness.keep=log | but 'vr.mode' is 'replica' | Set 'vr.mode=witness'" })
+					"vr.embedded.replicas=3 | cannot be an embedded replica | set 'vr.join'" })
 	void runAsWitnessWithSettingsThatCannotWorkFails(String properties, String problem, String fix) {
 		this.webRunner.withPropertyValues("vr.mode=witness")
 			.withPropertyValues(properties.split(" "))

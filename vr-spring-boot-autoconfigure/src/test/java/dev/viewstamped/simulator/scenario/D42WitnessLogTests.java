@@ -309,6 +309,29 @@ class D42WitnessLogTests {
 			.inspect(A, (report) -> assertThat(report.condition()).isNull());
 	}
 
+	/**
+	 * The base on the disk of the witness was stable in the group of three.
+	 */
+	@Test
+	void largerGroupRemainsUnderReplicatedWhenTheWitnessRestarts() {
+		twoAndOne().durable(true)
+			.shortLogs()
+			.start()
+			.join(D, E)
+			.drop(-1, D, Prepare.class, NewState.class, NewCheckpoint.class)
+			.drop(-1, E, Prepare.class, NewState.class, NewCheckpoint.class)
+			.writes(25)
+			.later(0.5)
+			.reconfigure(A, B, W, D, E)
+			.eventuallyChecked(1)
+			.later(0.5)
+			.kill(W)
+			.restart(W)
+			.later(1.5)
+			.now("W warns", (cluster) -> cluster.replica(W).report().condition() instanceof Condition.UnderReplicated)
+			.converges();
+	}
+
 	@Test
 	void memberRefusesTheDiskOfAnotherKindAndIsConvertedWithAnEmptyOne() {
 		Story story = twoAndOne().durable(true).shortLogs().start();

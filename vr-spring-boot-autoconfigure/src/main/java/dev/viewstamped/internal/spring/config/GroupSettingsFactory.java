@@ -70,6 +70,10 @@ public final class GroupSettingsFactory {
 		if (this.properties.mode() == Mode.CLIENT) {
 			return client();
 		}
+		if (this.properties.witness().keep() != null && !this.settings.kind().isWitness()) {
+			logger.warn("'vr.witness.keep' is ignored, because this application is a full member. "
+					+ "Set 'vr.mode=witness' if it is meant to be the witness");
+		}
 		if (!this.settings.kind().keepsState() && StringUtils.hasText(this.properties.backup().directory())) {
 			logger.warn("'vr.backup.directory' is ignored, because a witness with 'vr.witness.keep=log' has no state "
 					+ "to back up. Schedule the backups on the full members, or set 'vr.witness.keep=state'");

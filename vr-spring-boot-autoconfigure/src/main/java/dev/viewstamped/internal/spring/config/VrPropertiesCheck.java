@@ -4,7 +4,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.autoconfigure.VrProperties;
@@ -13,7 +12,6 @@ import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.autoconfigure.VrProperties.Timing;
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.autoconfigure.VrProperties.Upgrade;
-import dev.viewstamped.autoconfigure.VrProperties.Witness.Keep;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.service.common.StartupException;
 import org.jspecify.annotations.Nullable;
@@ -181,13 +179,7 @@ public final class VrPropertiesCheck {
 	}
 
 	private void checkMode() {
-		Keep keep = this.properties.witness().keep();
-		if (keep != null && this.properties.mode() != Mode.WITNESS) {
-			throw StartupException.ofProperty("vr.witness.keep", keep.name().toLowerCase(Locale.ROOT),
-					"it applies only to a witness, but 'vr.mode' is '"
-							+ this.properties.mode().name().toLowerCase(Locale.ROOT) + "'",
-					"Set 'vr.mode=witness', or remove 'vr.witness.keep'.");
-		}
+
 		if (this.properties.storage().mode() == StorageMode.DURABLE && this.properties.mode() == Mode.CLIENT) {
 			throw StartupException.ofProperty("vr.storage.mode", "durable",
 					"with 'vr.mode=client', this application has no replica and stores no state",

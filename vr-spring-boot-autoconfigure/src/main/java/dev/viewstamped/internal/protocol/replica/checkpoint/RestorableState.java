@@ -108,7 +108,8 @@ public final class RestorableState {
 		History history = new History(viewstamp, List.of());
 		Membership membership = Membership.first(founders).withVersions(this.versions);
 		if (this.maps == null) {
-			return new WitnessBase(history, founding.timestampNanos(), membership, founding.opNumber()).toCheckpoint();
+			return new WitnessBase(history, founding.timestampNanos(), membership, founding.opNumber(), 0)
+				.toCheckpoint();
 		}
 		ProtocolSection section = new ProtocolSection(founding.timestampNanos(), 0, history, membership,
 				new ClientTableSnapshot(List.of()));

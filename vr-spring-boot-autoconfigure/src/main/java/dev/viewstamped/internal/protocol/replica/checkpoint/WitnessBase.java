@@ -20,8 +20,10 @@ import dev.viewstamped.internal.protocol.state.Snapshot;
  * @param membership the membership after that entry
  * @param stableOpNumber the stable op-number when the base was made, by which a restarted
  * witness knows whether its log had overflowed
+ * @param stableEpoch the epoch whose members hold the stable op-number
  */
-public record WitnessBase(History history, long timestampNanos, Membership membership, long stableOpNumber) {
+public record WitnessBase(History history, long timestampNanos, Membership membership, long stableOpNumber,
+		long stableEpoch) {
 
 	/** The name of the section that marks a checkpoint as a base. */
 	private static final String MARK = "witness";
@@ -29,7 +31,10 @@ public record WitnessBase(History history, long timestampNanos, Membership membe
 	public Checkpoint toCheckpoint() {
 		ProtocolSection section = new ProtocolSection(this.timestampNanos, 0, this.history, this.membership,
 				new ClientTableSnapshot(List.of()));
-		byte[] mark = ByteBuffer.allocate(Long.BYTES).putLong(this.stableOpNumber).array();
+		byte[] mark = ByteBuffer.allocate(2 * Long.BYTES)
+			.putLong(this.stableOpNumber)
+			.putLong(this.stableEpoch)
+			.array();
 		return Checkpoint.take(section.base().viewstamp(),
 				Snapshot.EMPTY.with(ProtocolSection.NAME, section.encode()).with(MARK, mark));
 	}
@@ -46,9 +51,9 @@ public record WitnessBase(History history, long timestampNanos, Membership membe
 	 */
 	static WitnessBase of(Checkpoint checkpoint) {
 		ProtocolSection section = Checkpoints.section(checkpoint);
-		byte[] mark = Objects.requireNonNull(checkpoint.snapshot().section(MARK));
-		return new WitnessBase(section.history(), section.timestampNanos(), section.membership(),
-				ByteBuffer.wrap(mark).getLong());
+		ByteBuffer mark = ByteBuffer.wrap(Objects.requireNonNull(checkpoint.snapshot().section(MARK)));
+		return new WitnessBase(section.history(), section.timestampNanos(), section.membership(), mark.getLong(),
+				mark.getLong());
 	}
 
 }

@@ -53,7 +53,9 @@ final class WitnessLog {
 	void onInstalled(WitnessBase base) {
 		this.memberships.clear();
 		this.memberships.put(base.history().opNumber(), this.applier.appliedMembership());
-		this.state.witnesses().raiseStableOpNumber(base.stableOpNumber());
+		if (base.stableEpoch() == this.state.epoch()) {
+			this.state.witnesses().raiseStableOpNumber(base.stableOpNumber());
+		}
 	}
 
 	/**
@@ -81,7 +83,8 @@ final class WitnessLog {
 		this.memberships.headMap(atBase.getKey()).clear();
 		if (this.state.durability().isDurable()) {
 			this.state.durability()
-				.checkpoint(new WitnessBase(base.history(), base.timestampNanos(), atBase.getValue(), stableOpNumber)
+				.checkpoint(new WitnessBase(base.history(), base.timestampNanos(), atBase.getValue(), stableOpNumber,
+						this.state.epoch())
 					.toCheckpoint());
 		}
 	}

@@ -144,7 +144,7 @@ public final class ClusterClock {
 				clocks.add(describe(id, this.state.peer(id).wallClock.latest(), time, now, rates));
 			}
 		}
-		return new ClockReport((time != 0) ? time - own : 0, errorNanos(own, now), rates.lead(), clocks);
+		return new ClockReport((time != 0) ? time - own : 0, errorNanos(own, now, rates), rates.lead(), clocks);
 	}
 
 	private double rate(int memberId) {
@@ -170,15 +170,21 @@ public final class ClusterClock {
 
 	/**
 	 * Timestamps never decrease, so they stay ahead of the interval until it has caught
-	 * up with the last one.
+	 * up with the last one. Between two readings, the interval advances with this
+	 * replica's monotonic clock, so the error grows with the drift of that clock.
 	 */
-	private long errorNanos(long own, long now) {
-		Agreement agreed = isAlone() ? new Agreement(Interval.point(own - now), 0) : agreementAt(now);
+	private long errorNanos(long own, long now, Rates rates) {
+		if (isAlone()) {
+			return Math.max(0, this.state.log().lastTimestampNanos() - own);
+		}
+		Agreement agreed = agreementAt(now);
 		if (agreed == null) {
 			return -1;
 		}
 		long aheadNanos = this.state.log().lastTimestampNanos() - (now + agreed.interval().lastNanos());
-		return agreed.errorNanos() + Math.max(0, aheadNanos);
+		long ageNanos = now - (this.agreedUntilNanos - WallClockSamples.maxAgeNanos(this.state.timing()));
+		double drift = Math.abs(1 - 1 / rates.relativeToMedian(1));
+		return agreed.errorNanos() + Math.max(0, aheadNanos) + (long) (Math.min(drift, 1) * ageNanos);
 	}
 
 }

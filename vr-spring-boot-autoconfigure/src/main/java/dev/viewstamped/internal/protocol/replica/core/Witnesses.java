@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * entry is committed, because a view change can remove any other entry from its log. In
  * durable mode, the entry must also be on its disk. Within an epoch, the stable op-number
  * never decreases: a member that loses its state counts as failed until it has recovered
- * all committed entries. The next epoch starts anew, because it may need more copies or
- * have members that still lack the entries.
+ * all committed entries. It starts at 0 in the next epoch, because it may need more
+ * copies or have members that still lack the entries.
  */
 public final class Witnesses {
 

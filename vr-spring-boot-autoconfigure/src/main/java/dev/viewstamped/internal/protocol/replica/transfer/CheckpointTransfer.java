@@ -177,13 +177,12 @@ public final class CheckpointTransfer {
 			this.state.network().ignored(message, "this replica needs the state");
 			return;
 		}
-		// An entry that this epoch committed without its witness is stable. If the
-		// witness
-		// was not a member, an earlier witness may have taken its place in the quorum.
+		// An entry that an epoch committed without its witness is stable in that epoch.
+		// If this witness is not a member, another one may have been in the quorum.
 		Viewstamp last = message.history().viewstamp(message.history().opNumber());
-		boolean stable = this.state.isMember() && last.epoch() == this.state.epoch();
+
 		Checkpoint base = new WitnessBase(message.history(), message.timestampNanos(), message.membership(),
-				stable ? last.opNumber() : this.state.witnesses().stableOpNumber())
+				this.state.isMember() ? last.opNumber() : 0, last.epoch())
 			.toCheckpoint();
 		onOffer(message, Checkpoints.idOf(base), (offer) -> completed(base, offer, message.header().from()));
 	}
