@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.simulator.Disks;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.WitnessStories;
 import dev.viewstamped.simulator.naive.NaiveRule;
@@ -57,6 +58,31 @@ class D42WitnessRoleTests {
 	/**
 	 * Both full members are replaced, which leaves the witness with the lowest ID.
 	 */
+	/**
+	 * A is dead, and B takes long to write the state that it has fetched from the
+	 * witness.
+	 */
+	@Test
+	void primaryDoesNotStepDownWhileItWritesTheStateOfTheWitness() {
+		WitnessStories.groupOf(3)
+			.with(C, MemberKind.STATE_WITNESS)
+			.durable(true)
+			.shortLogs()
+			.start()
+			.isolate(B)
+			.writes(40)
+			.kill(A)
+			.happens(Disks.hang(B))
+			.heal()
+			.eventuallyPrimary(B)
+			.writeAt(B)
+			.later(4)
+			.inspect(B, (report) -> assertThat(report.view()).isEqualTo(1))
+			.happens(Disks.resume(B))
+			.restart(A)
+			.converges();
+	}
+
 	@Test
 	void witnessPassesOnViewZeroOfAnEpoch() {
 		for (MemberKind kind : KINDS) {

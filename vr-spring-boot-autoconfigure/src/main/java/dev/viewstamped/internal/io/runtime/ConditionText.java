@@ -136,7 +136,7 @@ final class ConditionText {
 	private static String underReplicated(Condition.UnderReplicated condition) {
 		return ("The witness, member %s, has dropped the entries up to op %s, but enough full members hold them only up to "
 				+ "op %s. Its log has overflowed, or new members have yet to catch up. One more failure can lose "
-				+ "acknowledged commands. Bring back or replace members %s, and do not stop any other member until they "
+				+ "acknowledged commands. Bring back or replace the lagging members %s, and do not stop any other member until they "
 				+ "have caught up")
 			.formatted(condition.witness(), condition.baseOpNumber(), condition.stableOpNumber(), condition.lagging());
 	}

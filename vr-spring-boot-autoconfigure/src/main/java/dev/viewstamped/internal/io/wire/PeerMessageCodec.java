@@ -318,10 +318,11 @@ public final class PeerMessageCodec {
 		MEMBER_KINDS.write(out, holdings.kind());
 		out.writeNumber(holdings.heldOpNumber());
 		out.writeNumber(holdings.baseOpNumber());
+		out.writeNumber(holdings.maxLogBytes());
 	}
 
 	private static Holdings readHoldings(ByteReader in) throws MalformedDataException {
-		return new Holdings(MEMBER_KINDS.read(in), in.readNumber(), in.readNumber());
+		return new Holdings(MEMBER_KINDS.read(in), in.readNumber(), in.readNumber(), in.readNumber());
 	}
 
 	private static void writeNothing(ByteWriter out, PeerMessage message) {

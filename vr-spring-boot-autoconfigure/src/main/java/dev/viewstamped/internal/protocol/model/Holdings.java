@@ -9,10 +9,11 @@ package dev.viewstamped.internal.protocol.model;
  * which it knows a replication quorum of full members to hold all entries
  * @param baseOpNumber the last op-number that a witness that keeps only the log has
  * dropped, or 0 for a replica with state
+ * @param maxLogBytes the limit of such a witness's log, or 0 for a replica with state
  */
-public record Holdings(MemberKind kind, long heldOpNumber, long baseOpNumber) {
+public record Holdings(MemberKind kind, long heldOpNumber, long baseOpNumber, long maxLogBytes) {
 
 	/** The holdings of a replica that has reported none. */
-	public static final Holdings UNKNOWN = new Holdings(MemberKind.FULL, 0, 0);
+	public static final Holdings UNKNOWN = new Holdings(MemberKind.FULL, 0, 0, 0);
 
 }

@@ -49,7 +49,7 @@ public final class Rates {
 
 	/**
 	 * Return how many times as fast as the slowest member's clock this replica's runs.
-	 * @return the factor, which is at least 1, and infinite if that clock stands still
+	 * @return the factor, which is at least 1, and infinite if that clock has stopped
 	 */
 	public double lead() {
 		return (this.sorted.length > 0 && this.sorted[0] < 1) ? 1 / Math.max(0, this.sorted[0]) : 1;

@@ -98,6 +98,13 @@ public final class Durability {
 	}
 
 	/**
+	 * Return whether the disk is writing a complete state, which may take any time.
+	 */
+	public boolean isInstallingState() {
+		return this.pending.hasWholeState();
+	}
+
+	/**
 	 * Reset the stall timer after the replica was paused.
 	 */
 	public void onPause() {

@@ -63,6 +63,18 @@ final class PendingFlushes {
 		this.waitingBytes += bytes;
 	}
 
+	/**
+	 * Return whether the disk is writing a complete state.
+	 */
+	boolean hasWholeState() {
+		for (Flush flush : this.flushes) {
+			if (flush.wholeState) {
+				return true;
+			}
+		}
+		return false;
+	}
+
 	long waitingBytes() {
 		return this.waitingBytes;
 	}
@@ -170,7 +182,7 @@ final class PendingFlushes {
 	 * Return how long the disk has had pending work without making progress.
 	 */
 	long stalledNanos() {
-		boolean monitored = !this.flushes.isEmpty() && this.flushes.stream().noneMatch((flush) -> flush.wholeState);
+		boolean monitored = !this.flushes.isEmpty() && !hasWholeState();
 		return monitored ? this.state.nowNanos() - this.progressNanos : 0;
 	}
 

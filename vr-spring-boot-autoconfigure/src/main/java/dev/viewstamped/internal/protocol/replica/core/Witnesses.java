@@ -42,6 +42,8 @@ public final class Witnesses {
 	/** Since when the base of the witness has been after the stable op-number. */
 	private long overflowedNanos = Peer.NEVER;
 
+	private long maxUncommittedBytes = Long.MAX_VALUE;
+
 	Witnesses(ReplicaState state) {
 		this.state = state;
 	}
@@ -52,18 +54,22 @@ public final class Witnesses {
 	Holdings own() {
 		MemberKind kind = this.state.kind();
 		return kind.keepsState()
-				? new Holdings(kind, Math.min(this.state.commitNumber(), this.state.durability().durableOpNumber()), 0)
-				: new Holdings(kind, stableOpNumber(), this.state.log().base().opNumber());
+				? new Holdings(kind, Math.min(this.state.commitNumber(), this.state.durability().durableOpNumber()), 0,
+						0)
+				: new Holdings(kind, stableOpNumber(), this.state.log().base().opNumber(),
+						this.state.options().checkpoints().maxLogBytes());
 	}
 
 	/**
 	 * Record what another replica has reported in a ping.
 	 */
-	void record(int memberId, Holdings holdings) {
+	public void record(int memberId, Holdings holdings) {
 		Peer peer = this.state.peer(memberId);
 		peer.holdings = holdings;
 		peer.holdingsIncarnation = this.state.crashVector().get(memberId);
 		int witness = logWitness();
+		this.maxUncommittedBytes = (witness != NONE && holdingsOf(witness).maxLogBytes() > 0)
+				? holdingsOf(witness).maxLogBytes() / 2 : Long.MAX_VALUE;
 		if (witness == NONE && this.state.kind().keepsState()) {
 			this.overflowedNanos = Peer.NEVER;
 			return;
@@ -78,11 +84,19 @@ public final class Witnesses {
 	}
 
 	/**
+	 * Return the limit that a witness without state puts on the primary's uncommitted
+	 * entries. The witness cannot skip those, and needs all of them to enter a view.
+	 */
+	public long maxUncommittedBytes() {
+		return this.maxUncommittedBytes;
+	}
+
+	/**
 	 * Record the kind of another replica at a replica that reads no pings yet.
 	 */
 	public void recordKind(int memberId, MemberKind kind) {
 		if (!isKindKnown(memberId) || kindOf(memberId) != kind) {
-			this.state.peer(memberId).holdings = new Holdings(kind, 0, 0);
+			this.state.peer(memberId).holdings = new Holdings(kind, 0, 0, 0);
 		}
 	}
 
@@ -221,8 +235,7 @@ public final class Witnesses {
 		int witness = logWitness();
 		MemberKind kind = this.state.kind();
 		return new WitnessReport(kind, witnesses, (witness != NONE) ? holdingsOf(witness).baseOpNumber() : 0,
-				(witness != NONE) ? stableOpNumberWith(witness) : 0, isUnderReplicated(),
-				kind.keepsState() ? 0 : this.state.options().checkpoints().maxLogBytes());
+				(witness != NONE) ? stableOpNumberWith(witness) : 0, isUnderReplicated(), own().maxLogBytes());
 	}
 
 }

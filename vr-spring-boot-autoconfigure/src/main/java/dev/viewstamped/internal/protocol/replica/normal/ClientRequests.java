@@ -221,8 +221,10 @@ public final class ClientRequests {
 		if (!acceptsEntries()) {
 			return Reason.NO_PRIMARY;
 		}
+		long maxUncommittedBytes = Math.min(this.state.options().maxUncommittedBytes(),
+				this.state.witnesses().maxUncommittedBytes());
 		if (!this.normalCase.hasCapacity() || this.checkpoints.isLogFull()
-				|| this.applier.inFlight().payloadBytes() > this.state.options().maxUncommittedBytes()) {
+				|| this.applier.inFlight().payloadBytes() > maxUncommittedBytes) {
 			return Reason.BUSY;
 		}
 		int bytes = Math.toIntExact(HeapSize.ofArray(arrival.request().payload().length));

@@ -329,9 +329,8 @@ public final class NormalCase {
 
 	/**
 	 * Return whether this backup can take more entries. A witness that keeps only the log
-	 * may have far less memory than the primary allows for uncommitted entries, which it
-	 * cannot drop. Nor can it drop those that wait for its disk. It fetches the others
-	 * later.
+	 * cannot drop entries that are uncommitted or wait for its disk. It fetches the
+	 * others later.
 	 */
 	private boolean hasMemoryForEntries() {
 		long maxBytes = this.state.options().checkpoints().maxLogBytes();

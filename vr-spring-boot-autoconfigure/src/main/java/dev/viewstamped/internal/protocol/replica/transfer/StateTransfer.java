@@ -62,6 +62,9 @@ public final class StateTransfer {
 
 	private boolean outdated;
 
+	/** Whether the source has responded that it has no further entries. */
+	private boolean sourceExhausted;
+
 	public StateTransfer(ReplicaState state, Checkpoints checkpoints, TransferSources sources,
 			BackgroundExecutor background, Transitions transitions) {
 		this.state = state;
@@ -196,6 +199,9 @@ public final class StateTransfer {
 			this.state.network().ignored(newState, "this replica is not fetching a log");
 			return;
 		}
+		if (newState.header().from() == this.source) {
+			this.sourceExhausted = newState.entries().isEmpty();
+		}
 		boolean progress = false;
 		for (Entry entry : newState.entries()) {
 			if (entry.opNumber() == reachedOpNumber() + 1 && current.history().contains(entry)
@@ -226,6 +232,7 @@ public final class StateTransfer {
 	 * other members may have truncated.
 	 */
 	void continueAfterCheckpoint(int from) {
+		this.sourceExhausted = false;
 		this.fetched = new ArrayList<>();
 		if (this.sources.isInContact(from)) {
 			this.source = from;
@@ -263,7 +270,7 @@ public final class StateTransfer {
 		this.checkpoint.tick();
 		if (current != null && !this.checkpoint.isActive()
 				&& due(this.lastRequestNanos, this.state.timing().heartbeatIntervalNanos() * 2)) {
-			if (this.checkpoint.staged() == null || !this.sources.isInContact(this.source)
+			if (this.checkpoint.staged() == null || !this.sources.isInContact(this.source) || this.sourceExhausted
 					|| due(lastProgressNanos(), this.state.timing().viewChangeTimeoutNanos())) {
 				nextSource();
 			}
@@ -339,6 +346,7 @@ public final class StateTransfer {
 	 */
 	private void nextSource() {
 		this.source = this.sources.after(this.source);
+		this.sourceExhausted = false;
 	}
 
 	private void request(int from, long fromOpNumber) {

@@ -32,6 +32,9 @@ final class StepDown {
 
 	private long silentSinceNanos;
 
+	/** When the disk was last seen writing a checkpoint that this primary has fetched. */
+	private long installingNanos;
+
 	/** When a quorum was last in contact. */
 	private long quorumInContactNanos;
 
@@ -46,6 +49,7 @@ final class StepDown {
 		this.normalCase = normalCase;
 		this.reads = reads;
 		this.votes = votes;
+		this.installingNanos = state.nowNanos();
 	}
 
 	/**
@@ -64,6 +68,9 @@ final class StepDown {
 		boolean quorumInContact = this.failureDetector.reachable() >= this.state.quorums().replication();
 		if (quorumInContact) {
 			this.quorumInContactNanos = this.state.nowNanos();
+		}
+		if (this.state.durability().isInstallingState()) {
+			this.installingNanos = this.state.nowNanos();
 		}
 		// A member counts as in contact until one timeout after its last message
 		boolean isolated = this.state.nowNanos() - this.quorumInContactNanos > timeoutNanos;
@@ -105,14 +112,17 @@ final class StepDown {
 
 	/**
 	 * Return how long commits, view confirmations or the disk have been stalled. The only
-	 * member of a group waits indefinitely, because no other member could take over.
+	 * member of a group waits indefinitely, because no other member could take over. Nor
+	 * is it a stall if a primary writes the state that it fetched from a witness. The
+	 * others can replace it without its vote if they have another candidate.
 	 */
 	private long stalledNanos() {
 		if (this.state.quorums().size() == 1) {
 			return 0;
 		}
 		long responsesNanos = Math.max(this.normalCase.stalledNanos(), this.reads.stalledNanos());
-		return Math.max(responsesNanos, this.state.durability().stalledNanos());
+		return Math.min(Math.max(responsesNanos, this.state.durability().stalledNanos()),
+				this.state.nowNanos() - this.installingNanos);
 	}
 
 }

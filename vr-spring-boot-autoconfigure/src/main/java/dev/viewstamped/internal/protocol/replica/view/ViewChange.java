@@ -372,6 +372,11 @@ public final class ViewChange {
 	}
 
 	private void leaveFor(long view) {
+		if (!this.state.isNormal() && this.state.witnesses().kindOf(this.state.primary()).isWitness()) {
+			// A witness passes at once, so its view is no reason to wait longer for the
+			// next
+			this.failedViews = Math.max(0, this.failedViews - 1);
+		}
 		recordDeparture();
 		this.transitions.enterView(view);
 		startWaiting();

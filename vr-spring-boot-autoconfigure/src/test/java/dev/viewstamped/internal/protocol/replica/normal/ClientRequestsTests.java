@@ -10,12 +10,13 @@ import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.Entries;
 import dev.viewstamped.internal.protocol.replica.LoneReplica;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.session.SessionLimits;
-
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.protocol.replica.Entries.command;
@@ -91,6 +92,17 @@ class ClientRequestsTests {
 		this.replica.request(A, 1, Entries.WINDOW + 1, 1, "y");
 		assertThat(this.replica.replies).isEmpty();
 		assertThat(this.replica.state.log().opNumber()).isEqualTo(3);
+	}
+
+	@Test
+	void uncommittedEntriesAreLimitedToWhatAWitnessCanHold() {
+		this.replica.becameNormal();
+		this.replica.replies.clear();
+		this.replica.state.witnesses().record(2, new Holdings(MemberKind.LOG_WITNESS, 0, 0, 8));
+		this.replica.request(A, 1, 1, 0, "xxxxx");
+		assertThat(this.replica.replies).isEmpty();
+		this.replica.request(A, 1, 2, 0, "x");
+		assertRefused(2, Reason.BUSY);
 	}
 
 	@Test
