@@ -145,7 +145,7 @@ final class WitnessChecker {
 		if (!witness.keepsState() && !report.groupId().equals(Header.NO_GROUP)) {
 			check(witness.stateMachine().changes() == 0 && report.statistics().sessions() == 0, "S27-NO-STATE",
 					"member %d keeps only the log, but has applied a request", id);
-			checkBase(witness, (before != null) ? before.statistics().firstOpNumber() - 1 : 0, report);
+			checkBase(witness, (before != null) ? before : report, report);
 		}
 	}
 
@@ -153,13 +153,15 @@ final class WitnessChecker {
 	 * Check that a witness drops only entries that enough members with state hold, in
 	 * memory and on disk, unless it skips or overflows.
 	 */
-	private void checkBase(SimulatedReplica witness, long baseBefore, ReplicaReport report) {
+	private void checkBase(SimulatedReplica witness, ReplicaReport before, ReplicaReport report) {
 		Dropped known = droppedBy(witness.memberId());
 		long base = this.supply.baseOpNumber(witness);
-		boolean skipped = base > baseBefore && known.offered.remove(base);
+		// An overflow may end at a base that was offered too late, but drops only applied
+		// entries
+		boolean skipped = base > before.commitNumber() && known.offered.remove(base);
 		count(Progress.Kind.WITNESS_SKIPPED, skipped);
 		if (!skipped && base > Math.max(known.opNumber, this.supply.everStableOpNumber())) {
-			long bytes = bytesAfter(baseBefore, witness, report);
+			long bytes = bytesAfter(before.statistics().firstOpNumber() - 1, witness, report);
 			check(bytes > this.cluster.options().witnesses().maxLogBytes(), "S28-STABLE-BASE",
 					"member %d had %d bytes and dropped op %d, but only op %d is stable", witness.memberId(), bytes,
 					base, this.supply.everStableOpNumber());
