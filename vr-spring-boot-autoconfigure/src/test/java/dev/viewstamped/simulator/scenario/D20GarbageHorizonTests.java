@@ -74,7 +74,7 @@ class D20GarbageHorizonTests {
 	@Test
 	void notOfferingCheckpointForTruncatedLogIsCaught() {
 		NaiveRule.replace(
-				"|| (from == 1 && this.checkpoints.latest() != null)) { offerLatest(message.header().from()); return; }",
+				"|| (keepsState && from == 1 && this.checkpoints.latest() != null)) { offerLatest(message.header().from()); return; }",
 				") { return; }")
 			.isCaughtBy(D20GarbageHorizonTests.class, "replicaCatchesUpAfterLogTruncation", "C catches up");
 	}

@@ -128,9 +128,7 @@ class D30StepDownTests {
 
 	@Test
 	void leadingWithADiskThatHangsIsCaught() {
-		NaiveRule
-			.replace("return Math.max(responsesNanos, this.state.durability().stalledNanos());",
-					"return responsesNanos;")
+		NaiveRule.replace("Math.max(responsesNanos, this.state.durability().stalledNanos())", "responsesNanos")
 			.isCaughtBy(getClass(), "primaryWhoseDiskHangsStepsDown", "LIVENESS");
 	}
 

@@ -121,8 +121,8 @@ final class StepDown {
 			return 0;
 		}
 		long responsesNanos = Math.max(this.normalCase.stalledNanos(), this.reads.stalledNanos());
-		return Math.min(Math.max(responsesNanos, this.state.durability().stalledNanos()),
-				this.state.nowNanos() - this.installingNanos);
+		long stalledNanos = Math.max(responsesNanos, this.state.durability().stalledNanos());
+		return Math.min(stalledNanos, this.state.nowNanos() - this.installingNanos);
 	}
 
 }
