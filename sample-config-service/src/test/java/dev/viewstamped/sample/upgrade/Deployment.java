@@ -101,6 +101,8 @@ final class Deployment implements AutoCloseable {
 		this.joined.add(process);
 		await(process + " to be a standby",
 				() -> member(primary()).node().path("standbys").findValuesAsString("address").contains(address));
+		// It connects to the members only after its admission
+		await(process + " to have caught up", () -> process.node().path("commitNumber").asLong(0) > 0);
 		return process;
 	}
 
