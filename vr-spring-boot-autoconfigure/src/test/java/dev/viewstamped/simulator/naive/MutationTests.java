@@ -162,7 +162,7 @@ class MutationTests {
 			Mutation
 				.of("upgrades without waiting for an unreachable member",
 						NaiveRule.replace("survey.silent() == null &&", ""), "ALL-CAN")
-				.from(48),
+				.from(63),
 			Mutation
 				.of("upgrades without checking the standbys",
 						NaiveRule.replace("failureDetector.silentNanos(standby.memberId()) <= resignNanos", "false"),
@@ -174,7 +174,7 @@ class MutationTests {
 							.and("this.applier.appliedMembership().versions().level()",
 									"this.applier.lastMembership().versions().level()"),
 						"LEVEL-AGREED")
-				.from(12),
+				.from(18),
 			Mutation.of("reuses a request-number",
 					NaiveRule.replace("this.inFlight.remove(request); this.repliedNanos = now;", """
 							this.inFlight.remove(request);
@@ -197,7 +197,7 @@ class MutationTests {
 			Mutation
 				.of("expires lock leases early",
 						NaiveRule.replace("return nanos + nanos / DRIFT_DIVISOR;", "return nanos / 10;"), "ONE-HOLDER")
-				.from(222),
+				.from(342),
 			Mutation.of("checks a command against the quota without the state",
 					NaiveRule.replace("countedBytes(reserved), size.totalBytes(), this.quotaBytes",
 							"0, size.totalBytes(), this.quotaBytes"),
@@ -216,7 +216,7 @@ class MutationTests {
 				.of("does not mark an index as stale that its release lacks",
 						NaiveRule.replace("setPhase(tree, Phase.STALE);", ""), "S21-INDEX", "S21-UNIQUE",
 						"An index refers to a missing entry")
-				.from(50),
+				.from(128),
 			Mutation
 				.of("does not maintain an index while it is being built",
 						NaiveRule.replace("if (phase != Phase.STALE) { update(index, phase); }",
@@ -226,7 +226,7 @@ class MutationTests {
 			Mutation
 				.of("accepts new values while a unique index is incomplete",
 						NaiveRule.replace("throw index.refusal(this.view);", ""), "S21-UNIQUE", "S21-INDEX")
-				.from(50),
+				.from(128),
 			Mutation
 				.of("never rebuilds a stale index",
 						NaiveRule.replace("if (status == null || status.phase() != Phase.COMPLETE) {",
@@ -254,7 +254,7 @@ class MutationTests {
 			Mutation.of("accepts a time to live before the group has upgraded", NaiveRule
 				.replace("timeToLive != null && versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL", "false"),
 					"S17-FEATURE-AGREED")
-				.from(11),
+				.from(24),
 			Mutation
 				.of("looks up an idempotency key in the applied state",
 						NaiveRule
