@@ -160,13 +160,17 @@ final class WitnessChecker {
 		// entries
 		boolean skipped = base > before.commitNumber() && known.offered.remove(base);
 		count(Progress.Kind.WITNESS_SKIPPED, skipped);
-		if (!skipped && base > Math.max(known.opNumber, this.supply.everStableOpNumber())) {
+		// What is stable in an earlier epoch may still be dropped only by an overflow
+		long stable = this.supply.everStableOpNumber();
+		long claimed = report.membership().witness().stableOpNumber();
+		if (!skipped && base > Math.max(known.opNumber, Math.min(stable, claimed))) {
 			long bytes = bytesAfter(before.statistics().firstOpNumber() - 1, witness, report);
-			check(bytes > this.cluster.options().witnesses().maxLogBytes(), "S28-STABLE-BASE",
+			boolean overflowed = bytes > this.cluster.options().witnesses().maxLogBytes();
+			check(overflowed || base <= stable, "S28-STABLE-BASE",
 					"member %d had %d bytes and dropped op %d, but only op %d is stable", witness.memberId(), bytes,
-					base, this.supply.everStableOpNumber());
-			count(Progress.Kind.WITNESS_OVERFLOWED, true);
-			if (report.configuration().contains(witness.memberId())) {
+					base, stable);
+			count(Progress.Kind.WITNESS_OVERFLOWED, overflowed);
+			if (overflowed && report.configuration().contains(witness.memberId())) {
 				this.supply.overflowed(base);
 			}
 		}
