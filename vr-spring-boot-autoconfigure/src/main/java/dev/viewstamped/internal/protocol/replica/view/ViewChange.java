@@ -373,8 +373,7 @@ public final class ViewChange {
 
 	private void leaveFor(long view) {
 		if (!this.state.isNormal() && this.state.witnesses().kindOf(this.state.primary()).isWitness()) {
-			// A witness passes at once, so its view is no reason to wait longer for the
-			// next
+			// A witness passes immediately, so its view must not lengthen the timeout
 			this.failedViews = Math.max(0, this.failedViews - 1);
 		}
 		recordDeparture();
