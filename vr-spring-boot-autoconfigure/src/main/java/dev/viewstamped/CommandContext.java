@@ -16,7 +16,9 @@ public interface CommandContext extends CallerContext {
 	/**
 	 * Return the command's position in the replicated log, which can serve as a revision
 	 * number. Op-numbers start at 1 and increase with every command from any client, but
-	 * may have gaps.
+	 * may have gaps. Each group has its own op-numbers, so this method throws
+	 * {@link IllegalStateException} in a command that has {@link PartitionKey partition
+	 * keys}.
 	 * @return the op-number
 	 */
 	long opNumber();
@@ -53,6 +55,10 @@ public interface CommandContext extends CallerContext {
 	 * committed together with the current command's changes, so it is discarded if the
 	 * current command fails. A failover neither loses the timer nor fires it twice. When
 	 * a group in durable mode restarts after a full outage, overdue timers fire first.
+	 * <p>
+	 * A timer belongs to the first partition that its command declares or, if that
+	 * command uses the global state, to the global state. A command that schedules or
+	 * cancels the timer must have declared the same.
 	 * <p>
 	 * Timers fire in chronological order. Each one runs as a separate command with its
 	 * own {@link #time()}. It never fires before {@code when} according to the group's

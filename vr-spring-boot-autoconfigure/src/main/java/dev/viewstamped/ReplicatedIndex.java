@@ -40,6 +40,16 @@ public interface ReplicatedIndex<I, K, V> {
 	boolean isComplete();
 
 	/**
+	 * Return the part of this index that covers one partition of a
+	 * {@link PartitionedMap}. A call that declares exactly one partition need not name
+	 * it.
+	 * @param key the partition key
+	 * @return the index of that partition
+	 * @throws IllegalStateException if the map is not partitioned
+	 */
+	ReplicatedIndex<I, K, V> inPartition(Object key);
+
+	/**
 	 * Return the first entry with the given indexed value, which in a unique index is the
 	 * only one.
 	 * @param value the indexed value

@@ -1,6 +1,7 @@
 package dev.viewstamped;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -135,6 +136,30 @@ public interface VrOperations {
 	 * @return the future result
 	 */
 	<R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query, ReadOptions options);
+
+	/**
+	 * Run a query on all partitions of the {@linkplain PartitionedMap partitioned maps},
+	 * and wait for the partial results. Each run of the handler sees some of the
+	 * partitions, and cannot use the global state. Every partition is read exactly once,
+	 * at some moment during this call, even if it moves to another group meanwhile.
+	 * <p>
+	 * The results together are <strong>not a snapshot</strong>, so they may show half of
+	 * a command that changes several groups. For a consistent result, name the partitions
+	 * with {@link PartitionKey} and use {@link #query(Query)}.
+	 * @param <R> the result type
+	 * @param query a query without partition keys
+	 * @return one or more partial results, in no particular order
+	 * @throws IllegalArgumentException if the query has partition keys
+	 * @throws ReplicaUnavailableException if a group could not serve the query in time
+	 * @throws CommandRejectedException if the query was rejected, for example because a
+	 * partition stayed locked or a size limit was exceeded
+	 * @throws CommandFailedException if the handler threw an exception
+	 * @throws UnsupportedOperationException only from an application's own implementation
+	 * of this interface that does not override this method
+	 */
+	default <R extends @Nullable Object> List<R> queryAll(Query<R> query) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not implement queryAll");
+	}
 
 	/**
 	 * Run a linearizable read on the calling thread.

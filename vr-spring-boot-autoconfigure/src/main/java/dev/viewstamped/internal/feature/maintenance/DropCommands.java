@@ -15,6 +15,7 @@ import dev.viewstamped.internal.service.map.MapIndex;
 import dev.viewstamped.internal.service.map.MapStatus;
 import dev.viewstamped.internal.service.map.MapStatus.IndexStatus;
 import dev.viewstamped.internal.service.map.MapStatus.Phase;
+import dev.viewstamped.internal.service.map.PartitionedMaps;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.service.map.TypedMap;
 import dev.viewstamped.internal.service.map.UnitOfWork;
@@ -70,6 +71,7 @@ public final class DropCommands {
 			}
 		}
 		work.trees().updateStatus(map, (before) -> MapStatus.NONE);
+		PartitionedMaps.update(work.trees(), map, -1);
 		return DropOutcome.DROPPED;
 	}
 

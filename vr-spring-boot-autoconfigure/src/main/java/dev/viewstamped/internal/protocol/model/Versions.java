@@ -16,7 +16,7 @@ public record Versions(int protocol, int level) {
 	public static final int OLDEST_PROTOCOL = 9;
 
 	/** The newest protocol version that this build supports. */
-	public static final int NEWEST_PROTOCOL = 15;
+	public static final int NEWEST_PROTOCOL = 16;
 
 	/**
 	 * The protocol version that introduced the caller's context, idempotency keys,
@@ -32,6 +32,9 @@ public record Versions(int protocol, int level) {
 
 	/** The protocol version that introduced witnesses. */
 	public static final int WITNESS_PROTOCOL = 15;
+
+	/** The protocol version that introduced partitioned maps and several groups. */
+	public static final int PARTITIONS_PROTOCOL = 16;
 
 	/** The application level of a witness, which runs no application code. */
 	public static final int EVERY_LEVEL = Integer.MAX_VALUE;

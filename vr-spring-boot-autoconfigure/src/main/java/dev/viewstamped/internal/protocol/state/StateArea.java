@@ -62,7 +62,7 @@ public enum StateArea {
 		return switch (map) {
 			case "vr.events" -> null;
 			case "vr.outbox", "vr.outbox.parked" -> OUTBOX;
-			case "vr.timers", "vr.timer.failures", "vr.timer.parked" -> TIMERS;
+			case "vr.timers", "vr.timer.failures", "vr.timer.parked", "vr.timer.owners" -> TIMERS;
 			default -> APPLICATION;
 		};
 	}

@@ -21,9 +21,19 @@ public final class HandlerRefusal extends CommandRejectedException {
 	 * @return the refusal
 	 */
 	public static HandlerRefusal upgradePending(String feature) {
+		return upgradePending(feature, Versions.PROGRAMMING_MODEL_PROTOCOL);
+	}
+
+	/**
+	 * Variant of {@link #upgradePending(String)} for another protocol version.
+	 * @param feature the subject of the message
+	 * @param protocol the version that the feature needs
+	 * @return the refusal
+	 */
+	public static HandlerRefusal upgradePending(String feature, int protocol) {
 		return new HandlerRefusal(("%s needs protocol version %s, on which the group has not agreed yet. "
 				+ "Finish upgrading all replicas, and wait for vr.upgrade.soak or send POST /actuator/vr/upgrade")
-			.formatted(feature, Versions.PROGRAMMING_MODEL_PROTOCOL), Reason.UPGRADE_PENDING);
+			.formatted(feature, protocol), Reason.UPGRADE_PENDING);
 	}
 
 }

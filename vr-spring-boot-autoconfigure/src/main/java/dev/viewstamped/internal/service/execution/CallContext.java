@@ -21,6 +21,8 @@ import dev.viewstamped.internal.service.propagation.CallScope;
 import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 /**
  * {@link CommandContext} for one execution of a command on the primary. Gives the handler
  * its op-number, time and ID, and lets it schedule timers and publish events.
@@ -87,6 +89,16 @@ final class CallContext implements InternalCommandContext {
 
 	@Override
 	public long opNumber() {
+		Assert.state(this.work.scope().footprint().partitions().isEmpty(),
+				"A command with partition keys has no op-number, because "
+						+ "those of different groups collide. Use id() to identify it, or count revisions in an entry of the partition");
+		return localOpNumber();
+	}
+
+	/**
+	 * Return the position of the command in the log of the group that executes it.
+	 */
+	long localOpNumber() {
 		return this.invocation.opNumber();
 	}
 
@@ -215,7 +227,7 @@ final class CallContext implements InternalCommandContext {
 
 	@Override
 	public UUID schedule(Instant when, Command<?> command) {
-		return this.timers.schedule(when.isAfter(time()) ? when : time(), opNumber(), this.scheduled++, command,
+		return this.timers.schedule(when.isAfter(time()) ? when : time(), localOpNumber(), this.scheduled++, command,
 				cause());
 	}
 
@@ -229,7 +241,7 @@ final class CallContext implements InternalCommandContext {
 	 */
 	void consumeTimer() {
 		if (this.timer != null) {
-			this.timers.cancel(this.timer.id());
+			this.timers.remove(this.timer.id(), this.timer.owner());
 		}
 	}
 

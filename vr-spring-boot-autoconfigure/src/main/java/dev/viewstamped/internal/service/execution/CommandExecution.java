@@ -35,7 +35,7 @@ final class CommandExecution {
 
 	private final Handler handler;
 
-	private final byte[] command;
+	private final DecodedCall call;
 
 	private final CallContext context;
 
@@ -66,11 +66,11 @@ final class CommandExecution {
 
 	private volatile @Nullable HandlerRefusal handlerRefusal;
 
-	CommandExecution(Handler handler, byte[] command, CallContext context, UnitOfWork work, PayloadMapper mapper,
+	CommandExecution(DecodedCall call, CallContext context, UnitOfWork work, PayloadMapper mapper,
 			HandlerFailures failures, CurrentHandler handlers, ContextPropagation propagation,
 			IdempotencyStore idempotency, int maxReplyBytes) {
-		this.handler = handler;
-		this.command = command;
+		this.handler = call.handler();
+		this.call = call;
 		this.context = context;
 		this.work = work;
 		this.mapper = mapper;
@@ -99,8 +99,8 @@ final class CommandExecution {
 			byte[] reply = this.handlers.run(this.work, () -> {
 				this.context.consumeTimer();
 				return IdempotencyStore.appliesTo(this.handler, this.context)
-						? this.idempotency.execute(this.handler, this.command, this.context, this.work)
-						: this.handler.invoke(this.mapper, this.command, this.context);
+						? this.idempotency.execute(this.handler, this.call.message(), this.context, this.work)
+						: this.call.invoke(this.context);
 			});
 			if (reply.length > this.maxReplyBytes) {
 				return failureRecord(this.failures.resultTooLarge(failedCall(), reply.length, this.maxReplyBytes),

@@ -2,7 +2,10 @@ package dev.viewstamped.internal.service.execution;
 
 import java.util.UUID;
 
+import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.Handler;
+import dev.viewstamped.internal.service.key.Partition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A scheduled command that is due, with the handler that the primary will run for it.
@@ -16,6 +19,14 @@ import dev.viewstamped.internal.service.handler.Handler;
  */
 record DueTimer(UUID position, byte[] command, Handler handler, boolean suspicious, byte[] stored,
 		FailedTimers.History history) {
+
+	/**
+	 * Return the partition that the timer belongs to, or {@code null} for the global
+	 * state.
+	 */
+	@Nullable Partition owner() {
+		return CallEnvelope.ownerIn(this.command);
+	}
 
 	/**
 	 * Return the timer's ID, which is the position that it had before any retry.

@@ -67,7 +67,7 @@ public final class EventPublisher {
 	Publication publish(CallContext command, @Nullable Publication publication, Object object) {
 		Event event = write(object);
 		Publication all = (publication != null) ? publication
-				: new Publication(command.opNumber(), command.uniqueId(), new ArrayList<>(1));
+				: new Publication(command.localOpNumber(), command.uniqueId(), new ArrayList<>(1));
 		// The value is serialized when the command ends. Put it for every event anyway,
 		// so that calls from other threads are rejected
 		this.map.put("", all);

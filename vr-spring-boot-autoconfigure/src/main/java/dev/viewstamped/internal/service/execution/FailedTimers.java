@@ -49,6 +49,8 @@ public final class FailedTimers {
 	 */
 	private final TypedMap<Long, TimerFailure> failures;
 
+	private final TimerOwners owners;
+
 	private final PayloadMapper mapper;
 
 	private final int maxParked;
@@ -57,7 +59,9 @@ public final class FailedTimers {
 
 	private final AtomicLong discarded = new AtomicLong();
 
-	FailedTimers(ReplicatedMaps maps, TypedMap<UUID, ScheduledCommand> queue, PayloadMapper mapper, int maxParked) {
+	FailedTimers(ReplicatedMaps maps, TypedMap<UUID, ScheduledCommand> queue, TimerOwners owners, PayloadMapper mapper,
+			int maxParked) {
+		this.owners = owners;
 		this.queue = queue;
 		this.parked = maps.createMap("vr.timer.parked", UUID.class, ScheduledCommand.class);
 		this.failures = maps.createMap("vr.timer.failures", Long.class, TimerFailure.class);
@@ -98,6 +102,7 @@ public final class FailedTimers {
 				&& (earlier == null || !earlier.timedOut());
 		if (invocation.protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL || isTooLarge(timer)
 				|| (!retry && history.parked() >= this.maxParked)) {
+			this.owners.remove(timer.owner(), timer.id(), record);
 			if (history.stored() != null) {
 				record.remove(this.failures.name(), failureKey(timer.id()), history.stored());
 			}
@@ -205,6 +210,18 @@ public final class FailedTimers {
 		this.queue.put(position, take(failure));
 		this.failures.put(TimerQueue.serial(position),
 				new TimerFailure(failure.id(), position, 0, failure.last(), false));
+	}
+
+	/**
+	 * Find the command of a timer that has failed, from within a handler.
+	 */
+	@Nullable ScheduledCommand commandOf(UUID id) {
+		TimerFailure failure = find(id);
+		if (failure == null || !failure.id().equals(id)) {
+			return null;
+		}
+		UUID position = failure.position();
+		return (position != null) ? this.queue.get(position) : this.parked.get(id);
 	}
 
 	private ScheduledCommand take(TimerFailure failure) {

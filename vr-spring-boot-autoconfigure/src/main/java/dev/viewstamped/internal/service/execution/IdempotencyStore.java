@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,8 +26,10 @@ import dev.viewstamped.internal.service.handler.KeyDeclaration;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.Digests;
 import dev.viewstamped.internal.service.json.Fingerprints;
+import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.map.ExpiryTimes;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.service.map.StateView;
 import dev.viewstamped.internal.service.map.TypedMap;
 import dev.viewstamped.internal.service.map.UnitOfWork;
 import org.apache.commons.logging.Log;
@@ -46,11 +49,17 @@ public final class IdempotencyStore {
 	/** The name of the replicated map. */
 	public static final String MAP = "vr.idempotency";
 
-	private static final String EXPIRY_TIMES = ExpiryTimes.treeName(MAP);
+	/** The calls that have partition keys, which belong to their first partition. */
+	private static final String PARTITIONED_MAP = MAP + ".partitioned";
+
+	private static final List<String> TREES = List.of(MAP, ExpiryTimes.treeName(MAP), PARTITIONED_MAP,
+			ExpiryTimes.treeName(PARTITIONED_MAP));
 
 	private static final Log logger = LogFactory.getLog(IdempotencyStore.class);
 
 	private final TypedMap<UUID, RememberedCall> calls;
+
+	private final TypedMap<PartitionedId, RememberedCall> partitionedCalls;
 
 	private final PayloadMapper mapper;
 
@@ -71,6 +80,7 @@ public final class IdempotencyStore {
 
 	IdempotencyStore(ReplicatedMaps maps, PayloadMapper mapper, IdempotencySettings settings) {
 		this.calls = maps.createMap(MAP, UUID.class, RememberedCall.class);
+		this.partitionedCalls = maps.createMap(PARTITIONED_MAP, PartitionedId.class, RememberedCall.class);
 		this.mapper = mapper;
 		this.fingerprints = new Fingerprints(mapper.json(), mapper.applicationJson());
 		this.settings = settings;
@@ -88,8 +98,7 @@ public final class IdempotencyStore {
 	 * Run a command in the current unit of work, unless its key has already succeeded.
 	 * @return the reply for the caller
 	 */
-	byte[] execute(Handler handler, byte[] command, CallContext context, UnitOfWork work) throws Throwable {
-		Object message = this.mapper.decode(command, handler.type());
+	byte[] execute(Handler handler, Object message, CallContext context, UnitOfWork work) throws Throwable {
 		KeyDeclaration declaration = handler.type().key();
 		String key = (declaration != null) ? declaration.keyIn(handler.name(), message) : null;
 		if (declaration == null || key == null) {
@@ -100,17 +109,31 @@ public final class IdempotencyStore {
 			throw HandlerRefusal.upgradePending(CallEnvelope.KEYED_CALL);
 		}
 		UUID id = idOf(handler.name(), key, declaration, context);
-		RememberedCall first = this.calls.get(id);
+		Partition owner = work.scope().footprint().first();
+		StateView view = (owner != null) ? work.scope().viewOf(owner, PARTITIONED_MAP, work) : work;
+		RememberedCall first = this.calls.handlers()
+			.read(view,
+					() -> Optional.ofNullable((owner != null) ? this.partitionedCalls.get(new PartitionedId(owner, id))
+							: this.calls.get(id)))
+			.orElse(null);
 		if (first != null) {
 			return replay(first, handler, message, context);
 		}
-		checkCapacity(work, context);
+		checkCapacity(view, context);
 		// The handler may modify its arguments
 		byte[] fingerprint = this.fingerprints.of(handler.type().message(), message);
 		context.identifyBy(id);
 		byte[] reply = invoke(handler, message, context);
-		this.calls.put(id, new RememberedCall(fingerprint, reply), this.settings.retention());
-		return reply;
+		RememberedCall call = new RememberedCall(fingerprint, reply);
+		return this.calls.handlers().read(view, () -> {
+			if (owner != null) {
+				this.partitionedCalls.put(new PartitionedId(owner, id), call, this.settings.retention());
+			}
+			else {
+				this.calls.put(id, call, this.settings.retention());
+			}
+			return reply;
+		});
 	}
 
 	private byte[] invoke(Handler handler, Object message, CallContext context) throws Throwable {
@@ -154,8 +177,8 @@ public final class IdempotencyStore {
 		return CallContext.uuid(digest.getLong(), digest.getLong());
 	}
 
-	private void checkCapacity(UnitOfWork work, CallContext context) {
-		long usedBytes = sizeBytes(work::tree);
+	private void checkCapacity(StateView view, CallContext context) {
+		long usedBytes = sizeBytes(view::tree);
 		long limitBytes = this.settings.limitBytes(context.quotaBytes());
 		if (usedBytes < limitBytes) {
 			return;
@@ -172,7 +195,11 @@ public final class IdempotencyStore {
 	}
 
 	private static long sizeBytes(Function<String, PageTree> state) {
-		return state.apply(MAP).sizeBytes() + state.apply(EXPIRY_TIMES).sizeBytes();
+		long bytes = 0;
+		for (String tree : TREES) {
+			bytes += state.apply(tree).sizeBytes();
+		}
+		return bytes;
 	}
 
 	/**
@@ -180,10 +207,11 @@ public final class IdempotencyStore {
 	 */
 	void measure(ChangeFeed changes, StateMaps applied) {
 		Runnable update = () -> {
-			this.keys = applied.entries(MAP).size();
+			this.keys = applied.entries(MAP).size() + applied.entries(PARTITIONED_MAP).size();
 			this.sizeBytes = sizeBytes(applied::entries);
 		};
 		changes.watch(MAP, (key) -> update.run());
+		changes.watch(PARTITIONED_MAP, (key) -> update.run());
 		changes.onReplaced(update);
 	}
 
@@ -222,6 +250,9 @@ public final class IdempotencyStore {
 	 * @param reply its encoded result
 	 */
 	record RememberedCall(byte[] fingerprint, byte[] reply) {
+	}
+
+	private record PartitionedId(Partition owner, UUID id) {
 	}
 
 }

@@ -54,13 +54,14 @@ final class ServiceReader {
 	/**
 	 * Run a query and return its encoded result or failure.
 	 */
-	byte[] runQuery(Handler handler, byte[] query) {
+	byte[] runQuery(DecodedCall query) {
+		Handler handler = query.handler();
 		CallScope scope = CallScope.NONE;
 		String traceId = null;
 		try {
 			scope = this.propagation.receive(HandlerKind.QUERY, handler.name(), this.envelope);
 			traceId = (scope != CallScope.NONE) ? this.propagation.traceId() : null;
-			return call(handler, () -> handler.invoke(this.mapper, query, null));
+			return call(handler, () -> query.invoke(null));
 		}
 		catch (Throwable ex) {
 			Throwable failure = this.envelope.refusalOr(ex);

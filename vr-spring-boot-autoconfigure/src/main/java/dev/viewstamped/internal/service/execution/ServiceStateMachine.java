@@ -1,11 +1,14 @@
 package dev.viewstamped.internal.service.execution;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -23,16 +26,19 @@ import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.common.LongPoll;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
+import dev.viewstamped.internal.service.handler.Footprint;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
+import dev.viewstamped.internal.service.map.PartitionedMaps;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.service.map.StateView;
 import dev.viewstamped.internal.service.map.UnitOfWork;
 import dev.viewstamped.internal.service.propagation.ContextPropagation;
+import dev.viewstamped.internal.service.map.Scope;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,6 +158,9 @@ public final class ServiceStateMachine implements StateMachine {
 		this.idempotency = new IdempotencyStore(maps, mapper, idempotency);
 		this.idempotency.measure(this.changes, this.applied);
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
+		Runnable listed = () -> maps.onPartitionedMaps(this.applied.entries(PartitionedMaps.TREE));
+		this.changes.watch(PartitionedMaps.TREE, (key) -> listed.run());
+		this.changes.onReplaced(listed);
 	}
 
 	/**
@@ -408,8 +417,12 @@ public final class ServiceStateMachine implements StateMachine {
 		StateMaps state = this.speculative.maps();
 		UnitOfWork work = new UnitOfWork(inline ? state::entries : state.snapshot()::map, invocation.timestampNanos(),
 				new Versions(invocation.protocol(), invocation.level()));
+		DecodedCall call = new DecodedCall(handler, command, this.mapper, invocation.protocol());
+		if (call.footprint() != Footprint.GLOBAL) {
+			work.restrictTo(Scope.of(call.footprint()));
+		}
 		CallContext context = new CallContext(invocation, envelope, this.timers, this.events, timer, work, quota);
-		CommandExecution run = new CommandExecution(handler, command, context, work, this.mapper, this.failures,
+		CommandExecution run = new CommandExecution(call, context, work, this.mapper, this.failures,
 				this.maps.handlers(), this.propagation, this.idempotency, this.maxReplyBytes);
 		this.latest = run;
 		this.latestTimer = timer;
@@ -499,14 +512,9 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public byte[] query(byte[] query) {
-		CallEnvelope envelope = CallEnvelope.in(query, this.protocol);
-		byte[] objection = envelope.objection(this.mapper, HandlerKind.QUERY);
-		if (objection != null) {
-			return objection;
-		}
-		String name = this.mapper.nameIn(query);
-		Handler handler = this.registry.query(name);
-		return (handler != null) ? reader(envelope).runQuery(handler, query) : unknown(name);
+		HandlerResult answer = answer(query);
+		Supplier<byte[]> work = answer.work();
+		return (work != null) ? work.get() : Objects.requireNonNull(answer.result());
 	}
 
 	/**
@@ -528,13 +536,16 @@ public final class ServiceStateMachine implements StateMachine {
 			byte[] captured = this.snapshots.answer(query);
 			return HandlerResult.of((captured != null) ? captured : unknown(name));
 		}
-		ServiceReader reader = reader(envelope);
+		DecodedCall call = new DecodedCall(handler, query, this.mapper, this.protocol);
+		BitSet slots = envelope.routing().slots();
+		ServiceReader reader = reader(envelope, (slots != null) ? Scope.ofSlots(slots)
+				: (call.footprint() != Footprint.GLOBAL) ? Scope.of(call.footprint()) : Scope.GLOBAL);
 		LongPoll<Object> poll = handler.isLongPoll() ? longPoll(handler, query) : null;
 		if (poll != null) {
 			return reader.runQuery(handler, poll, () -> signalFor(poll));
 		}
-		return mayRunInline(handler) ? HandlerResult.of(reader.runQuery(handler, query))
-				: HandlerResult.deferred(() -> reader.runQuery(handler, query));
+		return mayRunInline(handler) ? HandlerResult.of(reader.runQuery(call))
+				: HandlerResult.deferred(() -> reader.runQuery(call));
 	}
 
 	/**
@@ -561,9 +572,11 @@ public final class ServiceStateMachine implements StateMachine {
 			.of(poll.maps(), (key != null) ? this.maps.encodeKey(poll.maps().get(0), key) : null);
 	}
 
-	private ServiceReader reader(CallEnvelope envelope) {
+	private ServiceReader reader(CallEnvelope envelope, Scope scope) {
 		this.maps.seal();
-		return new ServiceReader(this.mapper, this.failures, this.maps.handlers(), view(), this.nanoTime,
+		StateView view = view();
+		view.restrictTo(scope);
+		return new ServiceReader(this.mapper, this.failures, this.maps.handlers(), view, this.nanoTime,
 				this.propagation, envelope);
 	}
 

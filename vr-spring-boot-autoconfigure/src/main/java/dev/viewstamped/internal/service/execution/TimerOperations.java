@@ -12,8 +12,10 @@ import dev.viewstamped.internal.service.common.FailedAttempt;
 import dev.viewstamped.internal.service.common.Listing;
 import dev.viewstamped.internal.service.common.LocalQuery;
 import dev.viewstamped.internal.service.common.OperatorOutcome;
+import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.map.TypedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +28,13 @@ public final class TimerOperations {
 
 	private final FailedTimers failed;
 
+	private final TimerOwners owners;
+
 	private final PayloadMapper mapper;
 
-	TimerOperations(TypedMap<UUID, ScheduledCommand> queue, FailedTimers failed, PayloadMapper mapper) {
+	TimerOperations(TypedMap<UUID, ScheduledCommand> queue, FailedTimers failed, TimerOwners owners,
+			PayloadMapper mapper) {
+		this.owners = owners;
 		this.queue = queue;
 		this.failed = failed;
 		this.mapper = mapper;
@@ -88,7 +94,13 @@ public final class TimerOperations {
 	@ReplicatedCommand("vr.timer.discard")
 	OperatorOutcome discard(DiscardTimer command) {
 		if (this.failed.find(command.id()) != null) {
-			return this.failed.cancel(command.id()) ? OperatorOutcome.DONE : OperatorOutcome.NOT_FOUND;
+			ScheduledCommand timer = this.failed.commandOf(command.id());
+			if (timer == null) {
+				return OperatorOutcome.NOT_FOUND;
+			}
+			this.owners.remove(ownerOf(timer), command.id());
+			this.failed.cancel(command.id());
+			return OperatorOutcome.DONE;
 		}
 		ScheduledCommand timer = this.queue.get(command.id());
 		if (timer == null) {
@@ -97,8 +109,13 @@ public final class TimerOperations {
 		if (isOwn(timer)) {
 			return OperatorOutcome.NOT_ALLOWED;
 		}
+		this.owners.remove(ownerOf(timer), command.id());
 		this.queue.remove(command.id());
 		return OperatorOutcome.DONE;
+	}
+
+	private @Nullable Partition ownerOf(ScheduledCommand timer) {
+		return CallEnvelope.ownerIn(timer.command());
 	}
 
 	public record CountTimers() implements LocalQuery<TimerCounts> {

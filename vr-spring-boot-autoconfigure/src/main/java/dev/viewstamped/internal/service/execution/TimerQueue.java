@@ -19,13 +19,17 @@ import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
+import dev.viewstamped.internal.service.handler.Footprint;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
+import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.service.map.StateView;
 import dev.viewstamped.internal.service.map.TypedMap;
+import dev.viewstamped.internal.service.map.UnitOfWork;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +80,8 @@ public final class TimerQueue {
 
 	private final FailedTimers failed;
 
+	private final TimerOwners owners;
+
 	private final HandlerRegistry registry;
 
 	private final PayloadMapper mapper;
@@ -124,7 +130,8 @@ public final class TimerQueue {
 	TimerQueue(ReplicatedMaps maps, HandlerRegistry registry, PayloadMapper mapper, int maxCommandBytes,
 			int maxParked) {
 		this.timers = maps.createMap("vr.timers", UUID.class, ScheduledCommand.class);
-		this.failed = new FailedTimers(maps, this.timers, mapper, maxParked);
+		this.owners = new TimerOwners(maps);
+		this.failed = new FailedTimers(maps, this.timers, this.owners, mapper, maxParked);
 		this.registry = registry;
 		this.mapper = mapper;
 		this.maxCommandBytes = maxCommandBytes;
@@ -169,7 +176,7 @@ public final class TimerQueue {
 	}
 
 	TimerOperations operations() {
-		return new TimerOperations(this.timers, this.failed, this.mapper);
+		return new TimerOperations(this.timers, this.failed, this.owners, this.mapper);
 	}
 
 	/**
@@ -189,11 +196,31 @@ public final class TimerQueue {
 		Assert.notNull(handler,
 				() -> "%s cannot be scheduled because no @ReplicatedCommand method of this application handles it"
 					.formatted(command.getClass().getName()));
-		byte[] payload = this.mapper.encode(CallEnvelope.causedBy(cause), handler.name(), handler.type(), command);
+		Footprint footprint = handler.type().partitions().footprintOf(handler.name(), command);
+		Partition owner = footprint.global() ? null : footprint.first();
+		StateView view = viewOf(owner, handler.name());
+		byte[] payload = this.mapper.encode(CallEnvelope.ofTimer(cause, owner), handler.name(), handler.type(),
+				command);
 		PayloadMapper.checkSize(HandlerKind.COMMAND, handler.name(), payload, this.maxCommandBytes);
 		UUID id = position(when, (opNumber << NUMBER_BITS) | number);
-		this.timers.put(id, new ScheduledCommand(payload));
-		return id;
+		return this.timers.handlers().read(view, () -> {
+			this.timers.put(id, new ScheduledCommand(payload));
+			this.owners.add(owner, id);
+			return id;
+		});
+	}
+
+	/**
+	 * Return the view of the group that has the timers of a partition or of the global
+	 * state, provided that the running command has declared it.
+	 */
+	private StateView viewOf(@Nullable Partition owner, @Nullable String command) {
+		UnitOfWork work = this.timers.handlers().forWriting(this.timers.name());
+		if (owner == null) {
+			work.scope().checkGlobal(new Use(command, null), work);
+			return work;
+		}
+		return work.scope().viewOf(owner, new Use(command, owner), work);
 	}
 
 	/**
@@ -229,6 +256,33 @@ public final class TimerQueue {
 	 * Remove a timer as part of the command that is running on this thread.
 	 */
 	boolean cancel(UUID timer) {
+		UnitOfWork work = this.timers.handlers().forWriting(this.timers.name());
+		Footprint footprint = work.scope().footprint();
+		for (Partition owner : footprint.partitions()) {
+			if (this.timers.handlers()
+				.read(viewOf(owner, null), () -> this.owners.contains(owner, timer) && remove(timer, owner))) {
+				return true;
+			}
+		}
+		if (footprint.global() && work.tree(TimerOwners.MAP).size() == 0) {
+			return remove(timer, null);
+		}
+		ScheduledCommand found = this.timers.containsKey(timer) ? this.timers.get(timer) : this.failed.commandOf(timer);
+		if (found == null) {
+			return false;
+		}
+		Partition owner = CallEnvelope.ownerIn(found.command());
+		// Fails unless the timer is global, or a leftover of a partition that has moved
+		viewOf(owner, this.mapper.nameIn(found.command()));
+		return owner == null && remove(timer, null);
+	}
+
+	/**
+	 * Variant of {@link #cancel} for a timer whose owner is known, which the running
+	 * command need not have declared.
+	 */
+	boolean remove(UUID timer, @Nullable Partition owner) {
+		this.owners.remove(owner, timer);
 		if (!this.timers.containsKey(timer)) {
 			return this.failed.cancel(timer);
 		}
@@ -413,6 +467,19 @@ public final class TimerQueue {
 	 * For how long, and until when, a timer is skipped.
 	 */
 	private record Postponement(long delayNanos, long untilNanos) {
+
+	}
+
+	/**
+	 * Describes an access to a timer, which is formatted only if it is refused.
+	 */
+	private record Use(@Nullable String command, @Nullable Partition owner) {
+
+		@Override
+		public String toString() {
+			return "timer for '%s'%s".formatted(this.command,
+					(this.owner != null) ? " in the partition '%s'".formatted(this.owner) : "");
+		}
 
 	}
 

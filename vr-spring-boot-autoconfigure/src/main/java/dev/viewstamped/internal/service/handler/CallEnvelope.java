@@ -3,6 +3,7 @@ package dev.viewstamped.internal.service.handler;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
+import dev.viewstamped.internal.service.key.Partition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,8 +64,13 @@ public final class CallEnvelope implements CallerContext {
 
 	private static final int HAS_KEY = 5;
 
-	/** The only entry in the trace of a timer. */
+	private static final int ROUTING = 6;
+
+	/** The entry in the trace of a timer that holds the span that scheduled it. */
 	private static final String CAUSE = "cause";
+
+	/** The entry in the trace of a timer that holds the partition that it belongs to. */
+	private static final String OWNER = "owner";
 
 	private static final List<Kind> KINDS = List.of(Kind.NONE, Kind.ANONYMOUS, Kind.REMEMBERED, Kind.FULL);
 
@@ -96,12 +103,15 @@ public final class CallEnvelope implements CallerContext {
 
 	private final boolean hasKey;
 
+	private final CallRouting routing;
+
 	private CallEnvelope(Form form, @Nullable CallerPrincipal principal) {
-		this(form, principal, Map.of(), Map.of(), false);
+		this(form, principal, Map.of(), Map.of(), false, CallRouting.NONE);
 	}
 
 	private CallEnvelope(Form form, @Nullable CallerPrincipal principal, Map<String, String> headers,
-			Map<String, String> trace, boolean hasKey) {
+			Map<String, String> trace, boolean hasKey, CallRouting routing) {
+		this.routing = routing;
 		this.form = form;
 		this.principal = principal;
 		this.headers = headers;
@@ -115,14 +125,14 @@ public final class CallEnvelope implements CallerContext {
 	 */
 	public static CallEnvelope of(CallerPrincipal principal, Map<String, String> headers, Map<String, String> trace) {
 		return (principal.kind() == Kind.NONE && headers.isEmpty() && trace.isEmpty()) ? EMPTY
-				: new CallEnvelope(Form.SENT, principal, headers, trace, false);
+				: new CallEnvelope(Form.SENT, principal, headers, trace, false, CallRouting.NONE);
 	}
 
 	/**
 	 * Return a copy for a call that has an idempotency key among its arguments.
 	 */
 	public CallEnvelope withKey() {
-		return new CallEnvelope(this.form, this.principal, this.headers, this.trace, true);
+		return new CallEnvelope(this.form, this.principal, this.headers, this.trace, true, this.routing);
 	}
 
 	/**
@@ -136,9 +146,56 @@ public final class CallEnvelope implements CallerContext {
 	/**
 	 * Create the envelope with which a timer stores its command.
 	 * @param cause the span that scheduled the timer, if any
+	 * @param owner the partition that the timer belongs to, if any
 	 */
-	public static CallEnvelope causedBy(@Nullable String cause) {
-		return (cause != null) ? of(CallerPrincipal.NONE, Map.of(), Map.of(CAUSE, cause)) : ABSENT;
+	public static CallEnvelope ofTimer(@Nullable String cause, @Nullable Partition owner) {
+		Map<String, String> trace = new LinkedHashMap<>();
+		if (cause != null) {
+			trace.put(CAUSE, cause);
+		}
+		if (owner != null) {
+			trace.put(OWNER, Base64.getEncoder().encodeToString(owner.prefix()));
+		}
+		return trace.isEmpty() ? ABSENT : of(CallerPrincipal.NONE, Map.of(), trace);
+	}
+
+	/**
+	 * Return the partition that a timer belongs to.
+	 * @param command the stored command of the timer
+	 * @return the partition, or {@code null} if the timer belongs to the global state
+	 */
+	public static @Nullable Partition ownerIn(byte[] command) {
+		String owner = in(command, Versions.PROGRAMMING_MODEL_PROTOCOL).trace.get(OWNER);
+		return (owner != null) ? Partition.at(Base64.getDecoder().decode(owner), 0) : null;
+	}
+
+	public CallRouting routing() {
+		return this.routing;
+	}
+
+	/**
+	 * Add a routing to the envelope of a payload.
+	 * @param payload a command or query without a routing
+	 * @param routing the routing
+	 * @return a new payload
+	 */
+	public static byte[] route(byte[] payload, CallRouting routing) {
+		int end = end(payload);
+		ByteWriter fields = new ByteWriter(end + 64);
+		writeField(fields, ROUTING, routing::writeTo);
+		if (end > 0) {
+			// The last byte of the length is the first one without a continuation bit
+			int start = 1;
+			while (payload[start] < 0) {
+				start++;
+			}
+			fields.writeRaw(payload, start + 1, end - start - 1);
+		}
+		ByteWriter routed = new ByteWriter(fields.position() + payload.length - end + Long.BYTES * 2);
+		routed.writeByte(MARKER);
+		routed.writeBytes(fields.buffer(), 0, fields.position());
+		routed.writeRaw(payload, end, payload.length - end);
+		return routed.toByteArray();
 	}
 
 	/**
@@ -237,6 +294,9 @@ public final class CallEnvelope implements CallerContext {
 	public @Nullable String essentialPart() {
 		if (this.hasKey) {
 			return KEYED_CALL;
+		}
+		if (this.routing != CallRouting.NONE) {
+			return "A call to partitioned maps";
 		}
 		return this.headers.isEmpty() ? null : "A call with the headers " + this.headers.keySet();
 	}
@@ -368,6 +428,7 @@ public final class CallEnvelope implements CallerContext {
 		Map<String, String> headers = Map.of();
 		Map<String, String> trace = Map.of();
 		boolean hasKey = false;
+		CallRouting routing = CallRouting.NONE;
 		ByteReader fields = section(payload, new ByteReader(payload, 1, payload.length - 1), payload.length);
 		while (fields.remaining() > 0) {
 			int tag = fields.readByte();
@@ -378,12 +439,13 @@ public final class CallEnvelope implements CallerContext {
 				case HEADERS -> headers = readMap(field);
 				case TRACE -> trace = readMap(field);
 				case HAS_KEY -> hasKey = true;
+				case ROUTING -> routing = CallRouting.readFrom(field);
 				default -> {
 					// The field of a later release
 				}
 			}
 		}
-		return new CallEnvelope(Form.SENT, principal, headers, trace, hasKey);
+		return new CallEnvelope(Form.SENT, principal, headers, trace, hasKey, routing);
 	}
 
 	/**

@@ -69,13 +69,6 @@ public final class Handler {
 	}
 
 	/**
-	 * Deserialize the payload, invoke the method, and serialize its result.
-	 */
-	public byte[] invoke(PayloadMapper mapper, byte[] payload, @Nullable CommandContext context) throws Throwable {
-		return mapper.encodeResult(this.type, invoke(mapper.decode(payload, this.type), context));
-	}
-
-	/**
 	 * Return whether the query type is a {@link LongPoll}.
 	 */
 	public boolean isLongPoll() {

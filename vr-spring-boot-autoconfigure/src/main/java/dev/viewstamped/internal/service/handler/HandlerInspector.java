@@ -11,6 +11,7 @@ import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.json.JsonArguments;
 import dev.viewstamped.internal.service.json.JsonCheck;
@@ -59,7 +60,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 			return new HandlerSignature(name, takesObject ? objectType(name) : argumentsType(name), method(),
 					readOptions());
 		}
-		catch (KeyDeclaration.MisplacedKeyException ex) {
+		catch (MisplacedKeyException ex) {
 			throw ex.in(this.bean);
 		}
 	}
@@ -113,9 +114,11 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		JavaType returned = inspected.resolve(method().getGenericReturnType());
 		checkJson(json, returned, "its result: ");
 		KeyDeclaration key = KeyDeclaration.in(this.kind, inspected.declarations(), parameters);
+		PartitionDeclaration partitions = PartitionDeclaration.in(inspected.declarations(), parameters,
+				usesGlobalState());
 		try {
-			return new MessageType(this.kind, new JsonArguments(json, parameters), JsonType.boxing(json, returned),
-					key);
+			return new MessageType(this.kind, new JsonArguments(json, parameters), JsonType.boxing(json, returned), key,
+					partitions);
 		}
 		catch (IllegalArgumentException ex) {
 			throw invalid(String.valueOf(ex.getMessage()), "Change the name in @JsonProperty or @JsonAlias");
@@ -126,10 +129,15 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		MessageType type = this.mapper.typeOf(this.kind, messageClass(), name);
 		JsonMapper json = this.mapper.json(name);
 		KeyDeclaration.checkNoneOn(new MethodParameters(this.bean, this.kind, json).declarations());
+		PartitionDeclaration.checkNoneOn(new MethodParameters(this.bean, this.kind, json).declarations());
 		checkReturnType(type);
 		checkJson(json, json.constructType(messageClass()), "");
 		checkJson(json, type.result().type(), "");
-		return type;
+		return usesGlobalState() ? type.usingGlobalState() : type;
+	}
+
+	private boolean usesGlobalState() {
+		return this.bean.hasAnnotation(UsesGlobalState.class.getName());
 	}
 
 	private String objectName() {

@@ -1,15 +1,9 @@
 package dev.viewstamped.internal.service.handler;
 
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -17,7 +11,6 @@ import java.util.stream.Stream;
 import dev.viewstamped.Command;
 import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.InvalidIdempotencyKeyException;
-import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.json.JsonArguments;
 import org.jspecify.annotations.Nullable;
 
@@ -72,15 +65,10 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 	 * @throws MisplacedKeyException if the annotation cannot work where it is
 	 */
 	static @Nullable KeyDeclaration in(HandlerKind kind, Class<?> messageClass) {
-		ReflectionUtils.doWithFields(messageClass, (field) -> checkNoneIn(field.getType()), KeyDeclaration::isSent);
+		ReflectionUtils.doWithFields(messageClass, (field) -> checkNoneIn(field.getType()), KeyAnnotations::isSent);
 		List<KeyDeclaration> keys = new ArrayList<>();
-		annotatedFields(messageClass).forEach((field, annotation) -> {
-			if (!isSent(field)) {
-				throw new MisplacedKeyException(
-						"the @IdempotencyKey '%s' is static or transient, so it is not sent".formatted(field.getName()),
-						"Remove the modifier");
-			}
-			ReflectionUtils.makeAccessible(field);
+		KeyAnnotations.onFields(messageClass, IdempotencyKey.class).forEach((field, annotation) -> {
+			KeyAnnotations.prepare(field, annotation);
 			keys.add(new KeyDeclaration(field.getName(), field.getType(), Nullness.forField(field) == Nullness.NULLABLE,
 					List.of(annotation.scopeHeaders()), (message) -> ReflectionUtils.getField(field, message)));
 		});
@@ -99,7 +87,7 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 			int index = i;
 			JsonArguments.Parameter parameter = parameters.get(index);
 			checkNoneIn(parameter.type().getRawClass());
-			List<IdempotencyKey> annotations = annotationsOn(declarations, index);
+			List<IdempotencyKey> annotations = KeyAnnotations.onParameter(declarations, index, IdempotencyKey.class);
 			if (!annotations.isEmpty()) {
 				keys.add(new KeyDeclaration(parameter.name(), parameter.type().getRawClass(), parameter.nullable(),
 						annotations.stream().flatMap((annotation) -> Stream.of(annotation.scopeHeaders())).toList(),
@@ -115,22 +103,11 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 	 */
 	static void checkNoneOn(List<Method> declarations) {
 		for (int i = 0; i < declarations.get(0).getParameterCount(); i++) {
-			if (!annotationsOn(declarations, i).isEmpty()) {
+			if (!KeyAnnotations.onParameter(declarations, i, IdempotencyKey.class).isEmpty()) {
 				throw new MisplacedKeyException("@IdempotencyKey is on a parameter that is not a String or a UUID",
 						"Move the annotation to a component of the command");
 			}
 		}
-	}
-
-	private static boolean isSent(Field field) {
-		return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0;
-	}
-
-	private static List<IdempotencyKey> annotationsOn(List<Method> declarations, int index) {
-		return declarations.stream()
-			.map((method) -> method.getParameters()[index].getAnnotation(IdempotencyKey.class))
-			.filter(Objects::nonNull)
-			.toList();
 	}
 
 	private static @Nullable KeyDeclaration single(HandlerKind kind, List<KeyDeclaration> keys) {
@@ -160,53 +137,11 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 	 * Reject a key inside an argument, unless that is a command with a key of its own.
 	 */
 	private static void checkNoneIn(Class<?> argument) {
-		if (!Command.class.isAssignableFrom(argument) && !annotatedFields(argument).isEmpty()) {
+		if (!Command.class.isAssignableFrom(argument)
+				&& !KeyAnnotations.onFields(argument, IdempotencyKey.class).isEmpty()) {
 			throw new MisplacedKeyException("@IdempotencyKey has no effect inside " + argument.getName(),
 					"Move the key to a parameter of the method, or to a component of the command itself");
 		}
-	}
-
-	private static Map<Field, IdempotencyKey> annotatedFields(Class<?> type) {
-		Map<Field, IdempotencyKey> fields = new LinkedHashMap<>();
-		ReflectionUtils.doWithFields(type, (field) -> fields.put(field, field.getAnnotation(IdempotencyKey.class)),
-				(field) -> field.isAnnotationPresent(IdempotencyKey.class));
-		// Kotlin puts the annotation of a property on the constructor's parameter
-		for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-			for (Parameter parameter : constructor.getParameters()) {
-				IdempotencyKey annotation = parameter.getAnnotation(IdempotencyKey.class);
-				Field field = (annotation != null) ? ReflectionUtils.findField(type, parameter.getName()) : null;
-				if (field != null) {
-					fields.putIfAbsent(field, annotation);
-				}
-				else if (annotation != null && fields.isEmpty()) {
-					throw new MisplacedKeyException("%s has no field for the @IdempotencyKey '%s' of its constructor"
-						.formatted(type.getName(), parameter.getName()), "Move the annotation to the field");
-				}
-			}
-		}
-		return fields;
-	}
-
-	/**
-	 * Thrown when the annotation cannot work where it is.
-	 */
-	@SuppressWarnings("serial")
-	static final class MisplacedKeyException extends IllegalArgumentException {
-
-		private final String reason;
-
-		private final String action;
-
-		MisplacedKeyException(String reason, String action) {
-			super("The call cannot be sent, because %s. %s".formatted(reason, action));
-			this.reason = reason;
-			this.action = action;
-		}
-
-		StartupException in(BeanMethod method) {
-			return method.invalid(this.reason, this.action);
-		}
-
 	}
 
 }

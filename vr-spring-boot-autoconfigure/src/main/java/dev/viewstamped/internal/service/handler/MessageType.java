@@ -17,8 +17,10 @@ import org.springframework.core.ResolvableType;
  * @param message the codec for the command or query object, or for the method's arguments
  * @param result the codec for the result
  * @param key where a command has its idempotency key, or {@code null} if it has none
+ * @param partitions where a call has its partition keys
  */
-public record MessageType(HandlerKind kind, MessageJson message, JsonType result, @Nullable KeyDeclaration key) {
+public record MessageType(HandlerKind kind, MessageJson message, JsonType result, @Nullable KeyDeclaration key,
+		PartitionDeclaration partitions) {
 
 	/**
 	 * Create the message type for a class.
@@ -36,7 +38,12 @@ public record MessageType(HandlerKind kind, MessageJson message, JsonType result
 		JavaType message = mapper.constructType(messageClass);
 		JavaType result = message.findSuperType(messageInterface).containedType(0);
 		return new MessageType(kind, new JsonType(mapper, message), new JsonType(mapper, result),
-				KeyDeclaration.in(kind, messageClass));
+				KeyDeclaration.in(kind, messageClass), PartitionDeclaration.in(messageClass));
+	}
+
+	MessageType usingGlobalState() {
+		return new MessageType(this.kind, this.message, this.result, this.key,
+				new PartitionDeclaration(this.partitions.sources(), true));
 	}
 
 	public Class<?> messageClass() {

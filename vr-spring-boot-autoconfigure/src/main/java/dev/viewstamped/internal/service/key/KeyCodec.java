@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.service.key;
 
+import java.lang.reflect.RecordComponent;
 import java.nio.BufferUnderflowException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -25,15 +26,94 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 
 	private final KeyFormat<K> format;
 
+	/** The stored form of a partitioned map's keys, or {@code null} for any other map. */
+	private final @Nullable PartitionedKeys partitioned;
+
 	/**
 	 * Create a new codec.
 	 * @throws IllegalArgumentException if keys of the type have no defined order; the
 	 * message names the component and suggests a fix
 	 */
-	@SuppressWarnings("unchecked")
 	public KeyCodec(Class<K> type) {
+		this(type, null);
+	}
+
+	@SuppressWarnings("unchecked")
+	private KeyCodec(Class<K> type, @Nullable PartitionedKeys partitioned) {
+		this.partitioned = partitioned;
 		this.type = (Class<K>) ClassUtils.resolvePrimitiveIfNecessary(type);
 		this.format = (KeyFormat<K>) KeyFormat.of(type, List.of());
+	}
+
+	/**
+	 * Create the codec for a partitioned map. Its keys are ordered within each partition.
+	 * @param <K> the type of the keys
+	 * @param type the class of the keys
+	 * @return the codec
+	 * @throws IllegalArgumentException if the type is not supported
+	 */
+	public static <K> KeyCodec<K> partitioned(Class<K> type) {
+		return new KeyCodec<>(type, PartitionedKeys.of(type));
+	}
+
+	/**
+	 * Return the position of the {@link Partition} in the encoded keys. The library's own
+	 * maps have a partition as the first component of a record, after its presence byte.
+	 * @return the position, or -1 if the entries do not belong to partitions
+	 */
+	public int partitionOffset() {
+		if (this.partitioned != null) {
+			return 0;
+		}
+		RecordComponent[] components = this.type.getRecordComponents();
+		return (components != null && components.length > 0 && components[0].getType() == Partition.class) ? 1 : -1;
+	}
+
+	/**
+	 * Return the partition that a partition key of this partitioned map selects.
+	 * @param key the partition key, or a record that starts with it
+	 * @return the partition
+	 * @throws IllegalArgumentException if the key has the wrong type
+	 */
+	public Partition partitionOf(Object key) {
+		return partitionedKeys().partitionOf(key);
+	}
+
+	public boolean isRecord() {
+		return this.type.isRecord();
+	}
+
+	private PartitionedKeys partitionedKeys() {
+		Assert.state(this.partitioned != null, "The map is not partitioned");
+		return this.partitioned;
+	}
+
+	/**
+	 * Encode a key of a partitioned map so that it is ordered across partitions.
+	 * @param key the key
+	 * @return bytes that can be compared with those of {@link #ordered(byte[])}
+	 */
+	public byte[] encodeOrdered(K key) {
+		return write(key, new KeyOutput(true));
+	}
+
+	/**
+	 * Convert a stored key of a partitioned map so that it is ordered across partitions.
+	 * @param stored the result of {@link #encode}
+	 * @return the result of {@link #encodeOrdered}
+	 */
+	public byte[] ordered(byte[] stored) {
+		return partitionedKeys().toOrdered(stored, 0, stored.length);
+	}
+
+	/**
+	 * Convert the encoded leading components of a partitioned map's record key.
+	 * @param first the first component
+	 * @param prefix the result of {@link #encodePrefix}
+	 * @return the bytes with which the stored keys begin
+	 */
+	public byte[] storedPrefix(Object first, byte[] prefix) {
+		return partitionedKeys().toStored(Partition.of(first), prefix);
 	}
 
 	/**
@@ -43,6 +123,10 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	 * or if the key has the wrong type because of an unchecked cast
 	 */
 	public byte[] encode(K key) {
+		if (this.partitioned != null) {
+			byte[] ordered = encodeOrdered(key);
+			return this.partitioned.toStored(Partition.of(key), ordered);
+		}
 		return (key instanceof String string && this.type == String.class) ? KeyOutput.utf8(string)
 				: write(key, new KeyOutput(true));
 	}
@@ -82,7 +166,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 					+ "or the start of a string")
 				.formatted(Arrays.toString(components), this.type.getName()));
 		}
-		if (!indexed) {
+		if (!indexed && this.partitioned == null) {
 			return KeyOutput.utf8(string);
 		}
 		out.writeString(string);
@@ -102,11 +186,13 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 
 	@Override
 	public K decode(byte[] bytes, int start, int end) {
-		if (this.type == String.class) {
+		if (this.type == String.class && this.partitioned == null) {
 			return this.type.cast(new String(bytes, start, end - start, StandardCharsets.UTF_8));
 		}
 		try {
-			KeyInput in = new KeyInput(bytes, start, end);
+			byte[] ordered = (this.partitioned != null) ? this.partitioned.toOrdered(bytes, start, end) : null;
+			KeyInput in = (ordered != null) ? new KeyInput(ordered, 0, ordered.length)
+					: new KeyInput(bytes, start, end);
 			K key = this.format.read(in);
 			Assert.isTrue(in.isAtEnd(), "it had more components");
 			return key;

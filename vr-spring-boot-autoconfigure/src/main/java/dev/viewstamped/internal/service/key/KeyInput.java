@@ -33,6 +33,12 @@ final class KeyInput {
 		return new UUID(this.in.getLong(), this.in.getLong());
 	}
 
+	Partition readPartition() {
+		Partition partition = Partition.at(this.in.array(), this.in.position());
+		this.in.position(this.in.position() + partition.prefix().length);
+		return partition;
+	}
+
 	String readString() {
 		ByteWriter bytes = new ByteWriter(this.in.remaining());
 		for (int character = readByte(); character != 0; character = readByte()) {

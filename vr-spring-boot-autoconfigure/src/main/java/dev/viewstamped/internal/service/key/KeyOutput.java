@@ -67,6 +67,10 @@ final class KeyOutput {
 		this.out.writeByte(value);
 	}
 
+	void writeRaw(byte[] bytes) {
+		this.out.writeRaw(bytes);
+	}
+
 	void writeUuid(UUID value) {
 		this.out.writeUuid(value);
 	}

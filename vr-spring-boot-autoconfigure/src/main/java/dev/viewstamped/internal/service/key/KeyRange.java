@@ -46,6 +46,17 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 		return Arrays.copyOf(key, key.length + 1);
 	}
 
+	public static byte[] concat(byte[] first, byte[] second) {
+		byte[] both = Arrays.copyOf(first, first.length + second.length);
+		System.arraycopy(second, 0, both, first.length, second.length);
+		return both;
+	}
+
+	public boolean contains(byte[] key) {
+		return Arrays.compareUnsigned(key, this.from) >= 0
+				&& (this.to == null || Arrays.compareUnsigned(key, this.to) < 0);
+	}
+
 	public KeyRange inDescendingOrder() {
 		return new KeyRange(this.from, this.to, true);
 	}

@@ -35,6 +35,7 @@ record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reade
 		add(Float.class, (value, out) -> out.writeNumber(value.doubleValue()), (in) -> (float) in.readDouble());
 		add(BigDecimal.class, (value, out) -> out.writeNumber(value), KeyInput::readBigDecimal);
 		add(Boolean.class, (value, out) -> out.writeNumber(value ? 1 : 0), (in) -> in.readLong() == 1);
+		add(Partition.class, (value, out) -> out.writeRaw(value.prefix()), KeyInput::readPartition);
 		add(UUID.class, (value, out) -> out.writeUuid(value), KeyInput::readUuid);
 		add(Instant.class, (value, out) -> {
 			out.writeNumber(value.getEpochSecond());

@@ -1,8 +1,10 @@
 package dev.viewstamped.internal.service.map;
 
 import java.util.Objects;
+import java.util.function.Predicate;
 
 import dev.viewstamped.internal.service.key.KeyCodec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Iterates over the unexpired entries in a range of a map or an index, including the
@@ -20,6 +22,8 @@ final class EntryScan<V> {
 
 	private final ExpiryTimes expiry;
 
+	private @Nullable Predicate<byte[]> filter;
+
 	/**
 	 * Create a scan.
 	 * @param throughIndex whether the cursor iterates over the positions of an
@@ -33,9 +37,20 @@ final class EntryScan<V> {
 		this.expiry = view.expiry(map);
 	}
 
+	/**
+	 * Skip the entries whose encoded key does not match.
+	 */
+	EntryScan<V> filter(Predicate<byte[]> matches) {
+		this.filter = matches;
+		return this;
+	}
+
 	boolean next() {
-		this.map.handlers().requireSame(this.view, this.map.name());
+		this.map.handlers().requireSame(this.view.root(), this.map.name());
 		while (this.cursor.next()) {
+			if (this.filter != null && !this.filter.test(key())) {
+				continue;
+			}
 			if (this.cursor.pending() != null || this.expiry.count() == 0 || !this.expiry.isExpired(key())) {
 				return true;
 			}

@@ -75,7 +75,7 @@ final class IndexOverlay<V> {
 	}
 
 	private void update(byte[] key, @Nullable V value) {
-		List<byte[]> after = this.index.indexKeys(value);
+		List<byte[]> after = this.index.indexKeys(key, value);
 		List<byte[]> before = this.indexKeys.put(key, after);
 		for (byte[] indexKey : (before != null) ? before : IndexTree.indexKeys(this.stored, key)) {
 			this.positions.put(IndexTree.position(indexKey, key), null);

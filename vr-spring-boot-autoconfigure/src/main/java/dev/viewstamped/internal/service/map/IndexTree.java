@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.service.key.KeyRange;
@@ -102,6 +103,16 @@ final class IndexTree {
 	static KeyRange between(byte[] fromInclusive, byte @Nullable [] toExclusive) {
 		return new KeyRange(position(fromInclusive, KeyRange.MIN_KEY),
 				(toExclusive != null) ? position(toExclusive, KeyRange.MIN_KEY) : END_OF_POSITIONS, false);
+	}
+
+	/**
+	 * Return the positions of a range whose index keys have been given a prefix.
+	 */
+	static KeyRange within(byte[] prefix, KeyRange positions) {
+		UnaryOperator<byte[]> prefixed = (bound) -> position(prefix, Arrays.copyOfRange(bound, 1, bound.length));
+		byte[] to = positions.to();
+		return new KeyRange(prefixed.apply(positions.from()),
+				(to != null && to[0] == POSITION) ? prefixed.apply(to) : startingWith(prefix).to(), false);
 	}
 
 	private static byte[] concat(byte part, byte[] first, byte[] second) {

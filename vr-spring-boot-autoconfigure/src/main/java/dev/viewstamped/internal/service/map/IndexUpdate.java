@@ -74,7 +74,7 @@ final class IndexUpdate<V> {
 		IndexTree tree = new IndexTree(this.trees.tree(index.treeName()));
 		List<Runnable> checks = new ArrayList<>(0);
 		for (Change<V> change : this.changes) {
-			List<byte[]> indexKeys = index.indexKeys(change.after());
+			List<byte[]> indexKeys = index.indexKeys(change.key(), change.after());
 			if (index.isUnique() && phase == Phase.BUILDING) {
 				// Only the build may add existing index keys, which may be duplicates
 				indexKeys = retained(indexKeys, IndexTree.indexKeys(this.view.tree(index.treeName()), change.key()));
@@ -90,11 +90,11 @@ final class IndexUpdate<V> {
 	}
 
 	private boolean addsIndexKey(MapIndex<?, ?, V> index, Change<V> change) {
-		List<byte[]> after = index.indexKeys(change.after());
+		List<byte[]> after = index.indexKeys(change.key(), change.after());
 		if (after.isEmpty() || change.before() == null) {
 			return !after.isEmpty();
 		}
-		return retained(after, index.indexKeys(StateView.decode(this.map, change.key(), change.before())))
+		return retained(after, index.indexKeys(change.key(), StateView.decode(this.map, change.key(), change.before())))
 			.size() < after.size();
 	}
 

@@ -32,7 +32,7 @@ final class ManagedMap<V> {
 	private final ExpiryTimes expiry;
 
 	/** The indexes that the command has read. */
-	private final Map<MapIndex<?, ?, V>, IndexOverlay<V>> overlays = new HashMap<>(0);
+	private final Map<String, IndexOverlay<V>> overlays = new HashMap<>(0);
 
 	private final TreeMap<byte[], ManagedValue<V>> values = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -149,7 +149,7 @@ final class ManagedMap<V> {
 	 */
 	EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
 		PageTree positions = this.view.tree(index.treeName());
-		IndexOverlay<V> overlay = this.overlays.computeIfAbsent(index, (key) -> {
+		IndexOverlay<V> overlay = this.overlays.computeIfAbsent(index.treeName(), (key) -> {
 			IndexOverlay<V> created = new IndexOverlay<>(index, positions);
 			this.values.forEach(created::accessed);
 			return created;
@@ -211,6 +211,10 @@ final class ManagedMap<V> {
 		}
 		if (this.stored.size() == 0 && record.changes() > changesBefore) {
 			skipMigrations(trees);
+			if (this.map.isPartitioned() != PartitionedMaps.contains(this.view.tree(PartitionedMaps.TREE),
+					this.map.name())) {
+				PartitionedMaps.update(trees.get(), this.map.name(), this.map.partitionOffset());
+			}
 		}
 	}
 

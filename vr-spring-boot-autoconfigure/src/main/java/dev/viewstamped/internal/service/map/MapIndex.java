@@ -15,11 +15,15 @@ import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.UniqueIndexViolationException;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
+import dev.viewstamped.internal.service.handler.Footprint;
 import dev.viewstamped.internal.service.key.KeyCodec;
 import dev.viewstamped.internal.service.key.KeyRange;
+import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.map.MapStatus.IndexStatus;
 import dev.viewstamped.internal.service.map.MapStatus.Phase;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
 
 /**
  * {@link ReplicatedIndex} implementation. Like its map, it holds no entries.
@@ -42,10 +46,20 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 
 	private final boolean unique;
 
+	/** The partition key that {@link #inPartition} has selected, if any. */
+	private final @Nullable Object partitionKey;
+
 	private final Function<? super V, ? extends @Nullable Collection<? extends @Nullable I>> function;
 
 	MapIndex(TypedMap<K, V> map, String name, KeyCodec<I> codec, boolean unique,
 			Function<? super V, ? extends @Nullable Collection<? extends @Nullable I>> function) {
+		this(map, name, codec, unique, function, null);
+	}
+
+	private MapIndex(TypedMap<K, V> map, String name, KeyCodec<I> codec, boolean unique,
+			Function<? super V, ? extends @Nullable Collection<? extends @Nullable I>> function,
+			@Nullable Object partitionKey) {
+		this.partitionKey = partitionKey;
 		this.map = map;
 		this.name = name;
 		// An index that becomes unique is a different index, because it must be verified
@@ -85,7 +99,40 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 
 	@Override
 	public boolean isComplete() {
-		return phase(this.map.forReading()) == Phase.COMPLETE;
+		StateView view = this.map.forReading();
+		return phase(viewOf(view, partition())) == Phase.COMPLETE;
+	}
+
+	@Override
+	public ReplicatedIndex<I, K, V> inPartition(Object key) {
+		Assert.state(this.map.isPartitioned(),
+				() -> "The %s has no partitions, because its map is not partitioned. Remove the call of inPartition"
+					.formatted(this));
+		Objects.requireNonNull(key, () -> "'key' must not be null in the " + this);
+		return new MapIndex<>(this.map, this.name, this.codec, this.unique, this.function, key);
+	}
+
+	/**
+	 * Return the partition in which this index is read, or {@code null} if its map is not
+	 * partitioned.
+	 */
+	private @Nullable Partition partition() {
+		if (!(this.map instanceof TypedPartitionedMap<K, V> partitioned)) {
+			return null;
+		}
+		if (this.partitionKey != null) {
+			return partitioned.partitionOf(this.partitionKey);
+		}
+		Footprint footprint = this.map.forReading().scope().footprint();
+		Assert.state(footprint.partitions().size() == 1,
+				() -> ("The %s is read within one partition, but the call declares %s. "
+						+ "Select one with inPartition(key). To search across partitions, add a map whose key is the indexed value")
+					.formatted(this, footprint.partitions().size()));
+		return footprint.first();
+	}
+
+	private StateView viewOf(StateView view, @Nullable Partition partition) {
+		return (partition != null) ? this.map.viewOf(view, partition, partition.prefix()) : view;
 	}
 
 	/**
@@ -135,7 +182,10 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	}
 
 	private EntryRange<K, V> select(KeyRange positions) {
-		return new SelectedRange<>(this.map, positions, (view, range) -> {
+		Partition partition = partition();
+		KeyRange selected = (partition != null) ? IndexTree.within(partition.prefix(), positions) : positions;
+		return new SelectedRange<>(this.map, selected, (root, range) -> {
+			StateView view = viewOf(root, partition);
 			if (phase(view) != Phase.COMPLETE) {
 				throw refusal(view);
 			}
@@ -153,14 +203,16 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	}
 
 	/**
-	 * Compute the distinct index keys of a value, in ascending order.
+	 * Compute the distinct index keys of an entry, in ascending order. In a partitioned
+	 * map, they begin with the partition.
 	 * @param value the value, or {@code null} for a removed entry
 	 */
-	List<byte[]> indexKeys(@Nullable V value) {
+	List<byte[]> indexKeys(byte[] key, @Nullable V value) {
+		Partition partition = this.map.partitionAt(key);
 		TreeSet<byte[]> indexKeys = new TreeSet<>(Arrays::compareUnsigned);
 		for (I each : indexedValues(value)) {
 			if (each != null) {
-				indexKeys.add(encode(each));
+				indexKeys.add((partition != null) ? KeyRange.concat(partition.prefix(), encode(each)) : encode(each));
 			}
 		}
 		return new ArrayList<>(indexKeys);
@@ -192,7 +244,7 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	 */
 	public void add(UnitOfWork work, byte[] key, byte[] value) {
 		IndexTree tree = new IndexTree(work.trees().tree(this.treeName));
-		List<byte[]> indexKeys = indexKeys(StateView.decode(this.map, key, value));
+		List<byte[]> indexKeys = indexKeys(key, StateView.decode(this.map, key, value));
 		ExpiryTimes expiry = work.expiry(this.map);
 		if (!expiry.isExpired(key)) {
 			checkUnique(tree, key, indexKeys, (owner) -> !expiry.isExpired(owner));

@@ -1,9 +1,12 @@
 package dev.viewstamped.internal.service.map;
 
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.service.handler.Footprint;
+import dev.viewstamped.internal.service.key.Partition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +28,10 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	public void apply(UnitOfWork work, byte[] key) {
 		V value = work.get(this.map, key);
 		if (value != null) {
+			Partition partition = this.map.partitionAt(key);
+			if (partition != null) {
+				work.restrictTo(Scope.of(new Footprint(Set.of(partition), false)));
+			}
 			V migrated = this.function.apply(this.map.keyCodec().decode(key), value);
 			// The function may have removed the entry, for example to change its key
 			if (work.contains(this.map, key)) {

@@ -36,7 +36,7 @@ public final class PendingTree {
 		return copy;
 	}
 
-	byte @Nullable [] get(byte[] key) {
+	public byte @Nullable [] get(byte[] key) {
 		return this.changes.containsKey(key) ? this.changes.get(key) : this.stored.get(key);
 	}
 

@@ -10,10 +10,12 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 import dev.viewstamped.MapChange;
+import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.ValueType;
+import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.ValueCodec;
@@ -63,6 +65,16 @@ public final class ReplicatedMaps implements ReplicatedState {
 	@Override
 	public <K, V> ReplicatedMap<K, V> map(String name, Class<K> keyType, ValueType<V> valueType) {
 		return createMap(name, keyType, valueType.type());
+	}
+
+	@Override
+	public <K, V> PartitionedMap<K, V> partitionedMap(String name, Class<K> keyType, Class<V> valueType) {
+		return createPartitionedMap(name, keyType, valueType);
+	}
+
+	@Override
+	public <K, V> PartitionedMap<K, V> partitionedMap(String name, Class<K> keyType, ValueType<V> valueType) {
+		return createPartitionedMap(name, keyType, valueType.type());
 	}
 
 	@Override
@@ -159,12 +171,44 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	public <K, V> TypedMap<K, V> createMap(String name, Class<K> keyType, Type valueType) {
+		KeyCodec<K> keys = keyCodec(name, keyType, () -> new KeyCodec<>(keyType));
+		return register(new TypedMap<K, V>(name, keys, valueCodec(name, valueType), this.handlers, this.declarations),
+				keyType, valueType);
+	}
+
+	private <K, V> TypedPartitionedMap<K, V> createPartitionedMap(String name, Class<K> keyType, Type valueType) {
+		KeyCodec<K> keys = keyCodec(name, keyType, () -> KeyCodec.partitioned(keyType));
+		TypedPartitionedMap<K, V> map = new TypedPartitionedMap<>(name, keys, valueCodec(name, valueType),
+				this.handlers, this.declarations);
+		register(map, keyType, valueType);
+		return map;
+	}
+
+	private static <K> KeyCodec<K> keyCodec(String name, Class<K> keyType, Supplier<KeyCodec<K>> factory) {
 		checkType(name, "keyType", keyType);
+		return create(name, "keyType", keyType, factory);
+	}
+
+	private <V> ValueCodec<V> valueCodec(String name, Type valueType) {
 		checkType(name, "valueType", valueType);
-		KeyCodec<K> keys = create(name, "keyType", keyType, () -> new KeyCodec<>(keyType));
-		ValueCodec<V> values = create(name, "valueType", valueType,
-				() -> ValueCodec.of(valueType, this.mapper.json(name)));
-		return register(new TypedMap<>(name, keys, values, this.handlers, this.declarations), keyType, valueType);
+		return create(name, "valueType", valueType, () -> ValueCodec.of(valueType, this.mapper.json(name)));
+	}
+
+	/**
+	 * Return whether the application has declared a partitioned map.
+	 * @return {@code true} if it has
+	 */
+	public boolean hasPartitioned() {
+		return all().stream().anyMatch(PartitionedMap.class::isInstance);
+	}
+
+	/**
+	 * Tell the maps which of them the applied state lists as partitioned. A map whose
+	 * declaration agrees with that need not check its stored form on each access.
+	 * @param list the tree of the {@link PartitionedMaps}
+	 */
+	public void onPartitionedMaps(PageTree list) {
+		all().forEach((map) -> map.setListed(PartitionedMaps.contains(list, map.name())));
 	}
 
 	private <V> TypedValue<V> createValue(String name, Type type, @Nullable V initial) {

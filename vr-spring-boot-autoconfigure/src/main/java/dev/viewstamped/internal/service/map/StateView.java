@@ -32,6 +32,11 @@ public class StateView {
 
 	private final @Nullable Snapshot snapshot;
 
+	private Scope scope = Scope.GLOBAL;
+
+	/** The view of the running call, of which this one may show a part. */
+	private StateView root = this;
+
 	/**
 	 * Create a new view.
 	 * @param state returns the entries of the map with a given name
@@ -56,6 +61,35 @@ public class StateView {
 		this.state = state;
 		this.timeNanos = timeNanos;
 		this.versions = versions;
+	}
+
+	/**
+	 * Set the parts of the application's state that the call may use.
+	 * @param newScope the scope
+	 */
+	public final void restrictTo(Scope newScope) {
+		this.scope = newScope;
+	}
+
+	public final Scope scope() {
+		return this.scope;
+	}
+
+	/**
+	 * Return a view without entries that belongs to the same call.
+	 */
+	final StateView empty() {
+		StateView empty = new StateView((name) -> PageTree.EMPTY, this.timeNanos, this.versions);
+		empty.joinCallOf(this);
+		return empty;
+	}
+
+	final void joinCallOf(StateView view) {
+		this.root = view;
+	}
+
+	final StateView root() {
+		return this.root;
 	}
 
 	public final long timeNanos() {

@@ -15,9 +15,11 @@ import java.util.stream.Stream;
 import dev.viewstamped.EntryRange;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.json.ValueCodec;
 import dev.viewstamped.internal.service.key.KeyCodec;
 import dev.viewstamped.internal.service.key.KeyRange;
+import dev.viewstamped.internal.service.key.Partition;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -29,7 +31,7 @@ import org.springframework.util.Assert;
  * @param <K> the key type
  * @param <V> the value type
  */
-public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
+public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedPartitionedMap {
 
 	private final String name;
 
@@ -44,6 +46,14 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 	private final String expiryTreeName;
 
 	private final byte[] statusKey;
+
+	/** The library's maps belong to each group, and are outside of any {@link Scope}. */
+	private final boolean library;
+
+	private final int partitionOffset;
+
+	/** Whether the applied state has this map among its {@link PartitionedMaps}. */
+	private volatile boolean listed;
 
 	private final List<MapIndex<?, K, V>> indexes = new CopyOnWriteArrayList<>();
 
@@ -60,6 +70,8 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 		this.declarations = declarations;
 		this.expiryTreeName = ExpiryTimes.treeName(name);
 		this.statusKey = MapStatus.keyOf(name);
+		this.library = name.startsWith(HandlerRegistry.OWN_PREFIX);
+		this.partitionOffset = keyCodec.partitionOffset();
 	}
 
 	@Override
@@ -119,38 +131,105 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 		return last.status();
 	}
 
-	StateView forReading() {
-		return this.handlers.forReading(this.name);
+	/**
+	 * Return the partition that an entry belongs to.
+	 * @param key the encoded key
+	 * @return the partition, or {@code null} if this map is not partitioned
+	 */
+	public @Nullable Partition partitionAt(byte[] key) {
+		return isPartitioned() ? Partition.at(key, this.partitionOffset) : null;
 	}
 
-	private UnitOfWork forWriting() {
-		return this.handlers.forWriting(this.name);
+	public boolean isPartitioned() {
+		return this.partitionOffset >= 0;
+	}
+
+	int partitionOffset() {
+		return this.partitionOffset;
+	}
+
+	void setListed(boolean listed) {
+		this.listed = listed;
+	}
+
+	/**
+	 * Return the view of the running call, provided that it may use this map.
+	 */
+	StateView forReading() {
+		return checked(this.handlers.forReading(this.name));
+	}
+
+	UnitOfWork forWriting() {
+		return (UnitOfWork) checked(this.handlers.forWriting(this.name));
+	}
+
+	StateView checked(StateView view) {
+		if (!this.library) {
+			view.scope().checkGlobal(this, view);
+			checkStoredForm(view);
+		}
+		return view;
+	}
+
+	/**
+	 * Return the view through which the running call uses a key.
+	 */
+	StateView viewOf(StateView view, Object key, byte[] encoded) {
+		return checked(view);
+	}
+
+	/**
+	 * Check that the stored keys have the form that this release declares.
+	 */
+	final void checkStoredForm(StateView view) {
+		if (this.listed != isPartitioned() && view.tree(this.name).size() > 0
+				&& PartitionedMaps.contains(view.tree(PartitionedMaps.TREE), this.name) != isPartitioned()) {
+			throw new IllegalStateException(
+					("The map '%s' is declared with %s, but has entries that were stored by %s. "
+							+ "Restore that declaration, add a map with a new name, and move the entries in batches with a "
+							+ "@UsesGlobalState command")
+						.formatted(this.name, isPartitioned() ? "partitionedMap()" : "map()",
+								isPartitioned() ? "map()" : "partitionedMap()"));
+		}
+	}
+
+	private StateView forReading(K key, byte[] encoded) {
+		return viewOf(this.handlers.forReading(this.name), key, encoded);
+	}
+
+	private UnitOfWork forWriting(K key, byte[] encoded) {
+		return (UnitOfWork) viewOf(this.handlers.forWriting(this.name), key, encoded);
 	}
 
 	@Override
 	public @Nullable V get(K key) {
-		return forReading().get(this, encode("key", key));
+		byte[] encoded = encode("key", key);
+		return forReading(key, encoded).get(this, encoded);
 	}
 
 	@Override
 	public boolean containsKey(K key) {
-		return forReading().contains(this, encode("key", key));
+		byte[] encoded = encode("key", key);
+		return forReading(key, encoded).contains(this, encoded);
 	}
 
 	@Override
 	public void put(K key, V value) {
-		forWriting().put(this, encode("key", key), requireValue(value), this.defaultTimeToLive);
+		byte[] encoded = encode("key", key);
+		forWriting(key, encoded).put(this, encoded, requireValue(value), this.defaultTimeToLive);
 	}
 
 	@Override
 	public void put(K key, V value, Duration timeToLive) {
-		forWriting().put(this, encode("key", key), requireValue(value), requirePositive(timeToLive));
+		byte[] encoded = encode("key", key);
+		forWriting(key, encoded).put(this, encoded, requireValue(value), requirePositive(timeToLive));
 	}
 
 	@Override
 	public @Nullable V putIfAbsent(K key, V value) {
 		requireValue(value);
-		V current = forWriting().get(this, encode("key", key));
+		byte[] encoded = encode("key", key);
+		V current = forWriting(key, encoded).get(this, encoded);
 		if (current == null) {
 			put(key, value);
 		}
@@ -159,8 +238,8 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 
 	@Override
 	public @Nullable V compute(K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
-		UnitOfWork work = forWriting();
 		byte[] encoded = encode("key", key);
+		UnitOfWork work = forWriting(key, encoded);
 		V value = function.apply(key, work.get(this, encoded));
 		if (value == null) {
 			work.remove(this, encoded);
@@ -176,7 +255,8 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 
 	@Override
 	public void remove(K key) {
-		forWriting().remove(this, encode("key", key));
+		byte[] encoded = encode("key", key);
+		forWriting(key, encoded).remove(this, encoded);
 	}
 
 	@Override
@@ -191,13 +271,12 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 
 	@Override
 	public Stream<Map.Entry<K, V>> entriesFrom(K fromInclusive) {
-		return select(new KeyRange(encode("fromInclusive", fromInclusive), null, false)).entries();
+		return range(requireKey("fromInclusive", fromInclusive), null).entries();
 	}
 
 	@Override
 	public Stream<Map.Entry<K, V>> entries(K fromInclusive, K toExclusive) {
-		return select(new KeyRange(encode("fromInclusive", fromInclusive), encode("toExclusive", toExclusive), false))
-			.entries();
+		return range(requireKey("fromInclusive", fromInclusive), requireKey("toExclusive", toExclusive)).entries();
 	}
 
 	@Override
@@ -273,8 +352,12 @@ public final class TypedMap<K, V> implements ReplicatedMap<K, V> {
 		return timeToLive;
 	}
 
-	private byte[] encode(String parameter, K key) {
-		Objects.requireNonNull(key, () -> "'%s' must not be null in map '%s'".formatted(parameter, this.name));
+	private K requireKey(String parameter, K key) {
+		return Objects.requireNonNull(key, () -> "'%s' must not be null in map '%s'".formatted(parameter, this.name));
+	}
+
+	final byte[] encode(String parameter, K key) {
+		requireKey(parameter, key);
 		try {
 			return this.keyCodec.encode(key);
 		}

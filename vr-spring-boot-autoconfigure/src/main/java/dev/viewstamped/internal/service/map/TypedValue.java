@@ -22,13 +22,13 @@ record TypedValue<V>(TypedMap<String, V> map, byte[] initial) implements Replica
 
 	@Override
 	public V get() {
-		return this.map.handlers().forReading(name()).get(this.map, KEY, this.initial);
+		return this.map.forReading().get(this.map, KEY, this.initial);
 	}
 
 	@Override
 	public void set(V value) {
 		Objects.requireNonNull(value, () -> "'%s' must not be set to null".formatted(name()));
-		this.map.handlers().forWriting(name()).put(this.map, KEY, value, null);
+		this.map.forWriting().put(this.map, KEY, value, null);
 	}
 
 	@Override

@@ -1,6 +1,9 @@
 package dev.viewstamped.internal.service.template;
 
 import java.time.Duration;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -23,6 +26,8 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.service.common.LocalQuery;
 import dev.viewstamped.internal.service.execution.LocalSnapshots;
 import dev.viewstamped.internal.service.failure.FailureTranslator;
+import dev.viewstamped.internal.service.handler.CallEnvelope;
+import dev.viewstamped.internal.service.handler.CallRouting;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
@@ -31,6 +36,7 @@ import dev.viewstamped.internal.service.handler.KeyDeclaration;
 import dev.viewstamped.internal.service.handler.MessageType;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
+import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.propagation.CallScope;
 import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import dev.viewstamped.internal.service.propagation.OutgoingCall;
@@ -150,6 +156,23 @@ public class VrTemplate implements VrOperations {
 	public <R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query,
 			ReadOptions options) {
 		return this.<R>send(this.client, callOf(HandlerKind.QUERY, query), options).future();
+	}
+
+	@Override
+	public <R extends @Nullable Object> List<R> queryAll(Query<R> query) {
+		Call call = callOf(HandlerKind.QUERY, query);
+		Assert.isTrue(!call.type().partitions().hasKeys(),
+				() -> "'%s' has partition keys, so it cannot run on all partitions. Send it with query()"
+					.formatted(call.name()));
+		BitSet slots = new BitSet();
+		slots.set(0, Partition.SLOTS);
+		return this
+			.<QueryReply, List<R>>start(call,
+					(payload) -> this.client.waiting()
+						.query(CallEnvelope.route(payload, new CallRouting(null, null, false, slots)),
+								Consistency.LINEARIZABLE, 0, this.requestTimeout),
+					(reply) -> Collections.singletonList(this.<R>result(call.name(), call.type(), reply).value()))
+			.await(this.threads, this.requestTimeout.plus(MARGIN));
 	}
 
 	@Override
@@ -327,6 +350,7 @@ public class VrTemplate implements VrOperations {
 
 	private byte[] encode(OutgoingCall call, String name, MessageType type, Object message) {
 		try {
+			type.partitions().footprintOf(name, message);
 			KeyDeclaration key = type.key();
 			boolean hasKey = key != null && key.keyIn(name, message) != null;
 			return this.mapper.encode(hasKey ? call.envelope().withKey() : call.envelope(), name, type, message);

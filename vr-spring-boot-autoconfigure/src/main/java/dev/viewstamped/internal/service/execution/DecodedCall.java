@@ -1,0 +1,86 @@
+package dev.viewstamped.internal.service.execution;
+
+import org.jspecify.annotations.Nullable;
+
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.service.common.HandlerRefusal;
+import dev.viewstamped.internal.service.handler.Footprint;
+import dev.viewstamped.internal.service.handler.Handler;
+import dev.viewstamped.internal.service.handler.PayloadMapper;
+
+/**
+ * A command or query that has arrived, with the state that it declares. A call with
+ * partition keys is decoded on the loop, because they decide whether it can run. Any
+ * other call is decoded on the thread of its handler.
+ */
+final class DecodedCall {
+
+	private final Handler handler;
+
+	private final byte[] payload;
+
+	private final PayloadMapper mapper;
+
+	private Footprint footprint = Footprint.GLOBAL;
+
+	private @Nullable Object message;
+
+	/** Why the partition keys are unknown, which is reported as the call's failure. */
+	private @Nullable Throwable failure;
+
+	DecodedCall(Handler handler, byte[] payload, PayloadMapper mapper, int protocol) {
+		this.handler = handler;
+		this.payload = payload;
+		this.mapper = mapper;
+		if (handler.type().partitions().hasKeys()) {
+			decode(protocol);
+		}
+	}
+
+	private void decode(int protocol) {
+		try {
+			if (protocol < Versions.PARTITIONS_PROTOCOL) {
+				throw HandlerRefusal.upgradePending("A call with partition keys", Versions.PARTITIONS_PROTOCOL);
+			}
+			Object decoded = this.mapper.decode(this.payload, this.handler.type());
+			this.footprint = this.handler.type().partitions().footprintOf(this.handler.name(), decoded);
+			this.message = decoded;
+		}
+		catch (RuntimeException | Error ex) {
+			this.failure = ex;
+		}
+	}
+
+	Handler handler() {
+		return this.handler;
+	}
+
+	Footprint footprint() {
+		return this.footprint;
+	}
+
+	/**
+	 * Return whether the call fails before its handler, and so uses no state.
+	 */
+	boolean isInvalid() {
+		return this.failure != null;
+	}
+
+	/**
+	 * Return the command, the query, or the arguments of the method.
+	 */
+	Object message() throws Throwable {
+		if (this.failure != null) {
+			throw this.failure;
+		}
+		return (this.message != null) ? this.message : this.mapper.decode(this.payload, this.handler.type());
+	}
+
+	/**
+	 * Invoke the handler, and serialize its result.
+	 */
+	byte[] invoke(@Nullable CallContext context) throws Throwable {
+		return this.mapper.encodeResult(this.handler.type(), this.handler.invoke(message(), context));
+	}
+
+}

@@ -1,0 +1,148 @@
+package dev.viewstamped.internal.service.key;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.zip.CRC32C;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+/**
+ * The entries of all partitioned maps that have the same partition key. A partition is
+ * identified by the bytes with which their stored keys begin: the slot, the length of the
+ * encoded partition key, and that key. Partitions and slots are therefore ranges of the
+ * trees, which a replica can find without any class of the application.
+ */
+public final class Partition {
+
+	/** The number of slots. It is part of the stored format and can never change. */
+	public static final int SLOTS = 4096;
+
+	static final int HEADER_BYTES = 2 * Short.BYTES;
+
+	private static final int MAX_KEY_BYTES = 1024;
+
+	private static final ClassValue<KeyFormat<Object>> FORMATS = new ClassValue<>() {
+
+		@Override
+		@SuppressWarnings("unchecked")
+		protected KeyFormat<Object> computeValue(Class<?> type) {
+			return (KeyFormat<Object>) KeyFormat.of(type, List.of());
+		}
+
+	};
+
+	private final byte[] prefix;
+
+	/** The partition key, for messages. It is unknown if the partition was decoded. */
+	private final @Nullable Object key;
+
+	private Partition(byte[] prefix, @Nullable Object key) {
+		this.prefix = prefix;
+		this.key = key;
+	}
+
+	/**
+	 * Return the partition of a key.
+	 * @param key a key; a record stands for its first component
+	 * @return the partition
+	 * @throws IllegalArgumentException if the key is not a valid partition key
+	 */
+	public static Partition of(Object key) {
+		KeyFormat<Object> format = FORMATS
+			.get((key instanceof Enum<?> constant) ? constant.getDeclaringClass() : key.getClass());
+		if (format instanceof KeyRecord record) {
+			Object first = record.components().isEmpty() ? null : record.access().get(key, 0);
+			Assert.notNull(first,
+					() -> "The first component of %s is its partition key, and must not be null".formatted(key));
+			return of(first);
+		}
+		KeyOutput out = new KeyOutput(true);
+		format.write(key, out);
+		byte[] encoded = out.toByteArray();
+		Assert.isTrue(encoded.length <= MAX_KEY_BYTES,
+				() -> "The partition key '%.40s...' has %s bytes, but at most %s are allowed. Use a shorter ID"
+					.formatted(key, encoded.length, MAX_KEY_BYTES));
+		CRC32C checksum = new CRC32C();
+		checksum.update(encoded);
+		return new Partition(ByteBuffer.allocate(HEADER_BYTES + encoded.length)
+			.putShort((short) (checksum.getValue() % SLOTS))
+			.putShort((short) encoded.length)
+			.put(encoded)
+			.array(), key);
+	}
+
+	/**
+	 * Check that the values of a type are partition keys.
+	 * @param type the type
+	 * @throws IllegalArgumentException if they are not; the message suggests a fix
+	 */
+	public static void checkType(Class<?> type) {
+		Assert.isTrue(!(FORMATS.get(type) instanceof KeyRecord record) || !record.components().isEmpty(),
+				() -> "%s has no component that could be the partition key. Add one".formatted(type.getName()));
+	}
+
+	/**
+	 * Return the partition whose prefix is part of a stored key.
+	 * @param stored the key
+	 * @param offset the position of the prefix
+	 * @return the partition
+	 */
+	public static Partition at(byte[] stored, int offset) {
+		int length = ByteBuffer.wrap(stored).getShort(offset + Short.BYTES);
+		return new Partition(Arrays.copyOfRange(stored, offset, offset + HEADER_BYTES + length), null);
+	}
+
+	/**
+	 * Return the slot at the start of a prefix or a stored key.
+	 * @param stored the prefix or key
+	 * @return the slot
+	 */
+	public static int slotOf(byte[] stored) {
+		return (stored[0] & 0xff) << Byte.SIZE | stored[1] & 0xff;
+	}
+
+	/**
+	 * Return the bytes with which the prefixes of all partitions in a slot begin.
+	 * @param slot the slot
+	 * @return the bytes
+	 */
+	public static byte[] slotPrefix(int slot) {
+		return new byte[] { (byte) (slot >>> Byte.SIZE), (byte) slot };
+	}
+
+	public int slot() {
+		return slotOf(this.prefix);
+	}
+
+	/**
+	 * Return the bytes with which the stored keys of this partition begin.
+	 * @return the bytes, which must not be modified
+	 */
+	public byte[] prefix() {
+		return this.prefix;
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof Partition partition && Arrays.equals(this.prefix, partition.prefix);
+	}
+
+	@Override
+	public int hashCode() {
+		return Arrays.hashCode(this.prefix);
+	}
+
+	@Override
+	public String toString() {
+		return Objects
+			.requireNonNullElseGet(this.key,
+					() -> "0x" + HexFormat.of().formatHex(this.prefix, HEADER_BYTES, this.prefix.length))
+			.toString();
+	}
+
+}

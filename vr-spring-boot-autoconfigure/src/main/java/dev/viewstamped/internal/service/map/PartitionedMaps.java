@@ -1,0 +1,52 @@
+package dev.viewstamped.internal.service.map;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.PageTree;
+
+/**
+ * The replicated list of the maps whose entries belong to partitions, with the position
+ * of the partition in their keys. A replica can therefore lock and move the entries of a
+ * map that its release does not declare.
+ */
+public final class PartitionedMaps {
+
+	/** The name of the tree that holds the list. */
+	public static final String TREE = "vr.partitioned";
+
+	private PartitionedMaps() {
+	}
+
+	/**
+	 * Read the list.
+	 * @param list the tree that holds it
+	 * @return the position of the partition in the keys, by the name of the map
+	 */
+	public static Map<String, Integer> in(PageTree list) {
+		Map<String, Integer> offsets = new TreeMap<>();
+		for (Cursor cursor = list.cursor(null, null); cursor.next();) {
+			offsets.put(new String(cursor.key(), StandardCharsets.UTF_8), (int) cursor.value()[0]);
+		}
+		return offsets;
+	}
+
+	static boolean contains(PageTree list, String map) {
+		return list.size() > 0 && list.contains(MapStatus.keyOf(map));
+	}
+
+	/**
+	 * Record the form of a map that has no entries.
+	 * @param trees the changes of the command
+	 * @param map the name of the map
+	 * @param offset the position of the partition in the keys, or -1 if there is none
+	 */
+	public static void update(PendingTrees trees, String map, int offset) {
+		PendingTree list = trees.tree(TREE);
+		byte[] key = MapStatus.keyOf(map);
+		list.change(key, list.get(key), (offset >= 0) ? new byte[] { (byte) offset } : null);
+	}
+
+}
