@@ -29,7 +29,10 @@ enum DirectoryFormat {
 	FORMAT_7(7, 14, "0.2.0"),
 
 	/** Adds the limit of the replication quorum to configurations. */
-	FORMAT_8(8, 15, "0.2.0");
+	FORMAT_8(8, 15, "0.2.0"),
+
+	/** Adds partitioned maps, slots and the directory of groups to the state. */
+	FORMAT_9(9, 16, "0.2.0");
 
 	private final int number;
 
