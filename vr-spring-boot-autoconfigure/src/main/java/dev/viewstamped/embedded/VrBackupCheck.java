@@ -168,6 +168,7 @@ public final class VrBackupCheck {
 				this.entries++;
 				Object key = null;
 				try {
+					map.checkStoredForm(this.state);
 					key = map.keyCodec().decode(cursor.key());
 					Object value = map.valueCodec().decode(cursor.value());
 					this.member.service().checkReadable(value);

@@ -82,6 +82,7 @@ public final class MaintenanceCommands {
 		if (map == null || work.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
 			return 0;
 		}
+		map.checkStoredForm(work);
 		Batch batch = startBatch(
 				Math.min(command.maxEntries(), this.affordableEntries.getOrDefault(job, Integer.MAX_VALUE)));
 		switch (job.kind()) {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -34,6 +35,7 @@ import dev.viewstamped.internal.service.map.TypedMap;
 import dev.viewstamped.internal.service.map.UnitOfWork;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the commands that have an {@link IdempotencyKey}, and remembers their results in a
@@ -108,8 +110,8 @@ public final class IdempotencyStore {
 		if (context.protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
 			throw HandlerRefusal.upgradePending(CallEnvelope.KEYED_CALL);
 		}
-		UUID id = idOf(handler.name(), key, declaration, context);
 		Partition owner = work.scope().footprint().first();
+		UUID id = idOf(handler.name(), key, declaration, context, owner);
 		StateView view = (owner != null) ? work.scope().viewOf(owner, PARTITIONED_MAP, work) : work;
 		RememberedCall first = this.calls.handlers()
 			.read(view,
@@ -163,7 +165,8 @@ public final class IdempotencyStore {
 	 * Derive the ID of a call from its scope and key. A header that is absent contributes
 	 * nothing, so declaring it does not affect the callers that never send it.
 	 */
-	private UUID idOf(String command, String key, KeyDeclaration declaration, CallerContext caller) {
+	private UUID idOf(String command, String key, KeyDeclaration declaration, CallerContext caller,
+			@Nullable Partition owner) {
 		CallerPrincipal principal = caller.principal();
 		// A remembered user who logs in is still the same user
 		String kind = principal.isAuthenticated() ? "USER" : principal.kind().name();
@@ -173,6 +176,10 @@ public final class IdempotencyStore {
 				parts.addAll(List.of(name, value));
 			}
 		});
+		if (owner != null) {
+			// The same key is another call in another partition, so it needs another ID
+			parts.add(HexFormat.of().formatHex(owner.prefix()));
+		}
 		ByteBuffer digest = ByteBuffer.wrap(new Digests().ofStrings(parts));
 		return CallContext.uuid(digest.getLong(), digest.getLong());
 	}

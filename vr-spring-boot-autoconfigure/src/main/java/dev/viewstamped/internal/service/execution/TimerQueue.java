@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.function.LongConsumer;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.PageTree;
@@ -273,7 +274,13 @@ public final class TimerQueue {
 		}
 		Partition owner = CallEnvelope.ownerIn(found.command());
 		// Fails unless the timer is global, or a leftover of a partition that has moved
-		viewOf(owner, this.mapper.nameIn(found.command()));
+		Handler handler = this.registry.command(this.mapper.nameIn(found.command()));
+		Partition named = (owner != null && handler != null)
+				? new DecodedCall(handler, found.command(), this.mapper, Versions.PARTITIONS_PROTOCOL).footprint()
+					.first()
+				: null;
+		// Only a partition from the decoded command knows its key, for the message
+		viewOf(Objects.equals(named, owner) ? named : owner, this.mapper.nameIn(found.command()));
 		return owner == null && remove(timer, null);
 	}
 

@@ -2,20 +2,21 @@ package dev.viewstamped.internal.service.handler;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JavaType;
-
 import dev.viewstamped.PartitionKey;
 import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.service.json.JsonArguments;
 import dev.viewstamped.internal.service.key.Partition;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
 
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -49,11 +50,17 @@ public record PartitionDeclaration(List<Source> sources, boolean usesGlobalState
 		Set<Partition> partitions = new LinkedHashSet<>(4);
 		for (Source source : this.sources) {
 			Object value = source.accessor().apply(message);
+			List<Partition> declared = new ArrayList<>(1);
 			for (Object key : (value instanceof Collection<?> keys) ? keys : Collections.singleton(value)) {
 				Assert.notNull(key, () -> "The partition key '%s' of '%s' is or contains null. Pass a key"
 					.formatted(source.name(), name));
-				partitions.add(Partition.of(key));
+				declared.add(Partition.of(key));
 			}
+			if (value instanceof Set) {
+				// Equal sets must have the same first partition, whatever their order
+				declared.sort(Comparator.comparing(Partition::prefix, Arrays::compareUnsigned));
+			}
+			partitions.addAll(declared);
 		}
 		Assert.isTrue(!partitions.isEmpty(),
 				() -> "'%s' has no partition key, because '%s' is empty. Pass at least one key".formatted(name,

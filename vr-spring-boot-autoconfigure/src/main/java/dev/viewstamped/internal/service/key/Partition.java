@@ -115,6 +115,14 @@ public final class Partition {
 		return new byte[] { (byte) (slot >>> Byte.SIZE), (byte) slot };
 	}
 
+	/**
+	 * Return the partition key.
+	 * @return the key, or {@code null} if the partition was decoded
+	 */
+	public @Nullable Object key() {
+		return this.key;
+	}
+
 	public int slot() {
 		return slotOf(this.prefix);
 	}

@@ -128,7 +128,9 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 				() -> ("The %s is read within one partition, but the call declares %s. "
 						+ "Select one with inPartition(key). To search across partitions, add a map whose key is the indexed value")
 					.formatted(this, footprint.partitions().size()));
-		return footprint.first();
+		Partition declared = Objects.requireNonNull(footprint.first());
+		Object key = declared.key();
+		return (key != null) ? partitioned.partitionOf(key) : declared;
 	}
 
 	private StateView viewOf(StateView view, @Nullable Partition partition) {

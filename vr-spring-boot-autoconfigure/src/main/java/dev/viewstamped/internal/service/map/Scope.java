@@ -131,12 +131,20 @@ public final class Scope {
 		return this.slots;
 	}
 
+	/**
+	 * Name the type too, because keys of different types can look the same.
+	 */
+	private static String describe(Partition partition) {
+		Object key = partition.key();
+		return "'" + partition + "'" + ((key != null) ? " (" + key.getClass().getSimpleName() + ")" : "");
+	}
+
 	private String describePartitions() {
 		Set<Partition> partitions = this.footprint.partitions();
 		return partitions.isEmpty() ? "no partition"
 				: partitions.stream()
 					.limit(LISTED_PARTITIONS)
-					.map((partition) -> "'" + partition + "'")
+					.map(Scope::describe)
 					.collect(Collectors.joining(", ", "only ", (partitions.size() > LISTED_PARTITIONS)
 							? " and %s more".formatted(partitions.size() - LISTED_PARTITIONS) : ""));
 	}

@@ -180,8 +180,10 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	/**
 	 * Check that the stored keys have the form that this release declares.
+	 * @param view the state
+	 * @throws IllegalStateException if they do not
 	 */
-	final void checkStoredForm(StateView view) {
+	public final void checkStoredForm(StateView view) {
 		if (this.listed != isPartitioned() && view.tree(this.name).size() > 0
 				&& PartitionedMaps.contains(view.tree(PartitionedMaps.TREE), this.name) != isPartitioned()) {
 			throw new IllegalStateException(

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.PartitionKey;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
@@ -18,6 +19,7 @@ import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.service.execution.LocalOperations;
 import dev.viewstamped.internal.service.execution.ServiceReplica;
 import dev.viewstamped.internal.service.map.MapStatus;
+import dev.viewstamped.internal.service.map.Scope;
 import dev.viewstamped.internal.service.map.StateView;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -97,6 +99,23 @@ final class MaintainedService {
 		this.operations.execute(new Run());
 	}
 
+	/**
+	 * Run a command that declares partitions.
+	 */
+	void command(List<String> partitions, Runnable command) {
+		this.lambdas.next = command;
+		this.operations.execute(new RunIn(partitions));
+	}
+
+	/**
+	 * Run a query that may read the given parts of the state.
+	 */
+	<T> T query(Scope scope, Supplier<T> query) {
+		StateView view = view();
+		view.restrictTo(scope);
+		return this.replica.maps().handlers().read(view, query::get);
+	}
+
 	<T> T query(Supplier<T> query) {
 		return this.replica.maps().handlers().read(view(), query::get);
 	}
@@ -140,6 +159,9 @@ final class MaintainedService {
 	record Run() implements Command<Void> {
 	}
 
+	record RunIn(@PartitionKey List<String> partitions) implements Command<Void> {
+	}
+
 	static final class Lambdas {
 
 		private transient Runnable next = () -> {
@@ -147,6 +169,11 @@ final class MaintainedService {
 
 		@ReplicatedCommand
 		void run(Run command) {
+			this.next.run();
+		}
+
+		@ReplicatedCommand
+		void run(RunIn command) {
 			this.next.run();
 		}
 

@@ -1,0 +1,11 @@
+package com.example.partitions;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+/**
+ * The application that the examples of {@code docs/partitions.md} run in.
+ */
+@SpringBootApplication
+class PartitionsApplication {
+
+}
