@@ -22,7 +22,7 @@ public final class Layers {
 			below("internal.", "thread"),
 			below("internal.io.", "storage wire websocket", "tomcat", "transport", "runtime"),
 			below("internal.service.", "common", "json", "key", "failure", "handler", "propagation", "map", "execution",
-					"template"),
+					"partition", "template"),
 			below("internal.", "group problem"),
 			below("internal.feature.", "event timer maintenance console backup", "lock", "leader kubernetes session"),
 			below("", "integration shedlock"), below("internal.spring.",

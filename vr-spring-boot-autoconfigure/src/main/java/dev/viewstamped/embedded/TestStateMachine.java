@@ -155,8 +155,8 @@ final class TestStateMachine implements StateMachine {
 	}
 
 	@Override
-	public HandlerResult answer(byte[] query) {
-		return this.service.answer(query);
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
+		return this.service.answer(query, sinceOpNumber);
 	}
 
 	@Override

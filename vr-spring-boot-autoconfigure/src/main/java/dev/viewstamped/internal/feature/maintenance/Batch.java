@@ -2,6 +2,10 @@ package dev.viewstamped.internal.feature.maintenance;
 
 import java.util.function.LongSupplier;
 
+import dev.viewstamped.internal.service.key.Partition;
+import dev.viewstamped.internal.service.map.Ownership;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The budget of one batch of a job, in entries, bytes and time. A batch always has room
  * for its first entry.
@@ -22,6 +26,8 @@ final class Batch {
 	private int entries;
 
 	private long bytes;
+
+	private boolean blocked;
 
 	Batch(int maxEntries, long maxNanos, LongSupplier nanoTime) {
 		this.maxEntries = maxEntries;
@@ -53,6 +59,19 @@ final class Batch {
 
 	private long elapsedNanos() {
 		return this.nanoTime.getAsLong() - this.startNanos;
+	}
+
+	/**
+	 * Return whether the batch must end before an entry, because a transaction has locked
+	 * it.
+	 */
+	boolean endsAt(Ownership ownership, @Nullable Partition partition) {
+		this.blocked = ownership.isLocked(partition);
+		return this.blocked;
+	}
+
+	boolean isBlocked() {
+		return this.blocked;
 	}
 
 	int entries() {

@@ -66,7 +66,7 @@ public final class DropCommands {
 			work.trees().removeEntry(map, key);
 		}
 		for (String tree : status.indexes().keySet()) {
-			if (!MaintenanceCommands.removeAll(work, tree, batch)) {
+			if (!MaintenanceCommands.removeAll(work, tree, false, batch)) {
 				return DropOutcome.UNFINISHED;
 			}
 		}

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.key.KeyRange;
 import dev.viewstamped.internal.service.map.ExpiryTimes;
@@ -50,7 +50,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 		statuses.forEach((name, status) -> {
 			TypedMap<?, ?> map = declared.find(name);
 			List<IndexSummary> own = indexesOf(state, name, map, status);
-			PageTree entries = state.tree(name);
+			Tree entries = state.tree(name);
 			ExpiryTimes expiry = state.expiry(name);
 			maps.add(new MapSummary(name, MapKind.of(name, declared), entries.size(), entries.sizeBytes(),
 					expiry.count(), expiry.tree().sizeBytes(), own.stream().mapToLong(IndexSummary::bytes).sum()));
@@ -97,7 +97,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 		for (Migration<?, ?> migration : declared.migrations()) {
 			String map = migration.map().name();
 			MigrationSummary summary = summarize(state, map, migration.name(), migration.level(), true,
-					migration.status(state), obstacle(migration, unfinished, state.versions()));
+					migration.status(state), obstacle(migration, unfinished, state));
 			if (unfinished == null && summary.state() != MigrationState.COMPLETED) {
 				unfinished = migration;
 			}
@@ -119,9 +119,9 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * @param unfinished the first of the earlier migrations that is not complete
 	 */
 	private static @Nullable String obstacle(Migration<?, ?> migration, @Nullable Migration<?, ?> unfinished,
-			Versions agreed) {
-		if (!migration.mayRun(agreed)) {
-			return Objects.requireNonNullElse(missingProtocol(agreed), "level " + migration.level());
+			StateView state) {
+		if (!migration.mayRun(state)) {
+			return Objects.requireNonNullElse(missingProtocol(state.versions()), "level " + migration.level());
 		}
 		return (unfinished != null) ? unfinished.toString() : null;
 	}
@@ -149,7 +149,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * Return the progress in whole percent, as a fraction. It is an estimate, because
 	 * commands add and remove entries meanwhile.
 	 */
-	private static double progress(boolean complete, long processed, PageTree entries) {
+	private static double progress(boolean complete, long processed, Tree entries) {
 		return complete ? 1 : Math.min(99, 100 * processed / Math.max(1, entries.size())) / 100.0;
 	}
 

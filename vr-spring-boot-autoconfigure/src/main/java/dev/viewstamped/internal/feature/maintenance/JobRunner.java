@@ -124,7 +124,7 @@ final class JobRunner {
 			known.maxEntries = Math.min(MAX_ENTRIES, Math.max(known.maxEntries, 2 * entries));
 			known.problem = null;
 			known.backoffNanos = 0;
-			return (entries == 0 && job.kind() == Job.Kind.EXPIRY) ? IDLE_NANOS : 0;
+			return (entries == RunBatch.BLOCKED || (entries == 0 && job.kind() == Job.Kind.EXPIRY)) ? IDLE_NANOS : 0;
 		}
 		catch (CommandFailedException ex) {
 			if (OVERSIZED.contains(ex.getCode()) && known.maxEntries > 1) {

@@ -13,15 +13,17 @@ import dev.viewstamped.ReplicatedName;
 import dev.viewstamped.UniqueIndexViolationException;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.execution.InternalCommandContext;
 import dev.viewstamped.internal.service.key.KeyRange;
+import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.map.MapIndex;
 import dev.viewstamped.internal.service.map.MapStatus.IndexStatus;
 import dev.viewstamped.internal.service.map.MapStatus.MigrationStatus;
 import dev.viewstamped.internal.service.map.MapStatus.Phase;
 import dev.viewstamped.internal.service.map.Migration;
+import dev.viewstamped.internal.service.map.Ownership;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.service.map.TypedMap;
 import dev.viewstamped.internal.service.map.UnitOfWork;
@@ -94,7 +96,7 @@ public final class MaintenanceCommands {
 			work.onWritten(
 					() -> this.affordableEntries.put(job, batch.entriesWithin(TOTAL_TIME_FACTOR * this.maxBatchNanos)));
 		}
-		return batch.entries();
+		return batch.isBlocked() ? RunBatch.BLOCKED : batch.entries();
 	}
 
 	Batch startBatch(int maxEntries) {
@@ -102,8 +104,13 @@ public final class MaintenanceCommands {
 	}
 
 	private static void removeExpired(UnitOfWork work, TypedMap<?, ?> map, Batch batch) {
-		PageTree entries = work.tree(map.name());
+		Tree entries = work.tree(map.name());
+		Ownership ownership = work.ownership();
 		work.expiry(map).forEachExpired((key) -> {
+			Partition partition = map.partitionAt(key);
+			if (ownership.isForeign(partition) || ownership.isLocked(partition)) {
+				return true;
+			}
 			// Indexes are updated after the batch, at a cost that grows with the value
 			byte[] indexed = map.indexes().isEmpty() ? null : entries.get(key);
 			boolean added = batch.tryAdd(key.length + ((indexed != null) ? indexed.length : 0));
@@ -121,7 +128,7 @@ public final class MaintenanceCommands {
 		if (status == null || status.phase() == Phase.STALE) {
 			// Only a build that has started can report that the quota is full
 			InternalCommandContext.of(context).useQuotaReserve();
-			if (removeAll(work, job.name(), batch)) {
+			if (removeAll(work, job.name(), map.isPartitioned(), batch)) {
 				setStatus(work, job, (index != null)
 						? IndexStatus.of((work.tree(job.map()).size() > 0) ? Phase.BUILDING : Phase.COMPLETE) : null);
 			}
@@ -140,10 +147,12 @@ public final class MaintenanceCommands {
 	 * Remove as many entries from a tree as the batch allows.
 	 * @return whether the tree is empty afterwards
 	 */
-	static boolean removeAll(UnitOfWork work, String tree, Batch batch) {
+	static boolean removeAll(UnitOfWork work, String tree, boolean partitioned, Batch batch) {
+		Ownership ownership = work.ownership();
 		for (Cursor cursor = KeyRange.ALL.cursor(work.tree(tree)); cursor.next();) {
 			byte[] key = cursor.key();
-			if (!batch.tryAdd(key.length)) {
+			// The keys of an index begin with one byte that is not part of the partition
+			if (batch.endsAt(ownership, partitioned ? Partition.at(key, 1) : null) || !batch.tryAdd(key.length)) {
 				return false;
 			}
 			work.trees().tree(tree).change(key, cursor.value(), null);
@@ -155,10 +164,11 @@ public final class MaintenanceCommands {
 		Cursor cursor = KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(index.map().name()));
 		String position = status.position();
 		long processed = status.processed();
+		Ownership ownership = work.ownership();
 		for (; cursor.next(); processed++) {
 			byte[] key = cursor.key();
 			byte[] value = cursor.value();
-			if (!batch.tryAdd(key.length + value.length)) {
+			if (batch.endsAt(ownership, index.map().partitionAt(key)) || !batch.tryAdd(key.length + value.length)) {
 				return new IndexStatus(Phase.BUILDING, position, processed, null);
 			}
 			try {
@@ -181,12 +191,20 @@ public final class MaintenanceCommands {
 		}
 		MigrationStatus status = statusOf(work, migration, now);
 		Cursor cursor = KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(job.map()));
-		byte[] last = KeyRange.MIN_KEY;
+		Ownership ownership = work.ownership();
+		byte[] last = null;
 		boolean more = cursor.next();
-		for (; more && batch.tryAdd(cursor.key().length + cursor.value().length); more = cursor.next()) {
+		for (; more; more = cursor.next()) {
+			Partition partition = migration.map().partitionAt(cursor.key());
+			if (batch.endsAt(ownership, partition) || !batch.tryAdd(cursor.key().length + cursor.value().length)) {
+				break;
+			}
 			last = cursor.key();
 			try {
-				migration.apply(work, last);
+				// A slot moves in only from a group that has completed the migration
+				if (!ownership.isForeign(partition)) {
+					migration.apply(work, last);
+				}
 			}
 			catch (HandlerRefusal ex) {
 				throw ex;
@@ -195,7 +213,8 @@ public final class MaintenanceCommands {
 				throw new IllegalStateException(describe(migration.map(), last, ex), ex);
 			}
 		}
-		setStatus(work, job, new MigrationStatus(migration.level(), more ? KeyRange.position(last) : null,
+		String position = (last != null) ? KeyRange.position(last) : status.position();
+		setStatus(work, job, new MigrationStatus(migration.level(), more ? position : null,
 				status.processed() + batch.entries(), status.startedAt(), more ? null : now, null));
 	}
 
@@ -259,6 +278,10 @@ public final class MaintenanceCommands {
 	 */
 	@ReplicatedName("vr.maps.batch")
 	public record RunBatch(Job job, int maxEntries) implements Command<Integer> {
+
+		/** The result of a batch that has ended at a locked partition. */
+		static final int BLOCKED = -1;
+
 	}
 
 	/**

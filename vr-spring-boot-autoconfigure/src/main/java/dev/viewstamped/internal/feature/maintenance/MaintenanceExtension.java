@@ -14,6 +14,7 @@ import dev.viewstamped.internal.service.execution.ChangeFeed;
 import dev.viewstamped.internal.service.handler.CandidateBean;
 import dev.viewstamped.internal.service.map.ExpiryTimes;
 import dev.viewstamped.internal.service.map.MapStatus;
+import dev.viewstamped.internal.service.map.PartitionedMaps;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.service.map.TypedMap;
 import org.apache.commons.logging.Log;
@@ -82,6 +83,7 @@ public final class MaintenanceExtension implements GroupExtension {
 		ChangeFeed changes = this.group.service().changes();
 		changes.onReplaced(this::wake);
 		changes.watch(MapStatus.MAP, (key) -> wake());
+		changes.watch(PartitionedMaps.LEVEL, (key) -> wake());
 		for (TypedMap<?, ?> map : this.group.maps().all()) {
 			changes.watch(ExpiryTimes.treeName(map.name()), (key) -> {
 				if (ExpiryTimes.timeAt(key) < this.expiryNanos) {

@@ -9,8 +9,8 @@ import dev.viewstamped.ReplicatedName;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.feature.maintenance.Inventory.MapKind;
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.StateSize;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.common.Listing;
 import dev.viewstamped.internal.service.common.LocalQuery;
 import dev.viewstamped.internal.service.key.KeyRange;
@@ -54,7 +54,7 @@ public final class MapQueries {
 	@Nullable Listing<ListedEntry> list(ListEntries query) {
 		StateView state = this.maps.handlers().forReading(query.map());
 		MapKind kind = MapKind.of(query.map(), this.maps);
-		PageTree tree = state.tree(query.map());
+		Tree tree = state.tree(query.map());
 		if (kind == MapKind.LIBRARY || (kind == MapKind.UNDECLARED && tree.size() == 0)) {
 			return null;
 		}

@@ -74,7 +74,7 @@ public record PendingJob(Job job, long dueNanos, boolean failed) {
 	static @Nullable Migration<?, ?> nextMigration(StateView state, ReplicatedMaps maps) {
 		for (Migration<?, ?> migration : maps.migrations()) {
 			if (!migration.isComplete(state)) {
-				return migration.mayRun(state.versions()) ? migration : null;
+				return migration.mayRun(state) ? migration : null;
 			}
 		}
 		return null;

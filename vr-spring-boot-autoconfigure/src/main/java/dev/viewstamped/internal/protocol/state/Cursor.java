@@ -1,78 +1,27 @@
 package dev.viewstamped.internal.protocol.state;
 
-import org.jspecify.annotations.Nullable;
-
 /**
- * Iterator over a key range of a B+tree, in ascending or descending key order.
+ * Iterator over a key range of a {@link Tree}, in ascending or descending key order.
  */
-public final class Cursor {
-
-	private final byte @Nullable [] fromInclusive;
-
-	private final byte @Nullable [] toExclusive;
-
-	/** 1 in ascending order, and -1 in descending order. */
-	private final int step;
-
-	/**
-	 * The branches above the current leaf, indexed by height, and the index of the
-	 * current child in each.
-	 */
-	private final Branch[] path;
-
-	private final int[] childIndexes;
-
-	/** The encoded current leaf, including its buffered changes. */
-	private byte[] page = Leaf.EMPTY.bytes();
-
-	private int index;
-
-	/** The index of the leaf's first entry in the range. */
-	private int start;
-
-	/** The index after the leaf's last entry in the range. */
-	private int end;
-
-	Cursor(Page root, byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {
-		this.fromInclusive = fromInclusive;
-		this.step = descending ? -1 : 1;
-		this.toExclusive = toExclusive;
-		int height = PageBytes.height(root.bytes());
-		this.path = new Branch[height + 1];
-		this.childIndexes = new int[height + 1];
-		descend(root, descending ? toExclusive : fromInclusive);
-	}
+public interface Cursor {
 
 	/**
 	 * Advance to the next entry.
 	 * @return {@code false} if the range has no more entries
 	 */
-	public boolean next() {
-		while (this.index + this.step < this.start || this.index + this.step >= this.end) {
-			boolean endsInLeaf = (this.step > 0) ? this.end < PageBytes.width(this.page) : this.start > 0;
-			if (endsInLeaf || !nextLeaf()) {
-				return false;
-			}
-		}
-		this.index += this.step;
-		return true;
-	}
+	boolean next();
 
 	/**
 	 * Return the key of the current entry.
 	 * @return the key
 	 */
-	public byte[] key() {
-		return PageBytes.key(this.page, this.index);
-	}
+	byte[] key();
 
 	/**
 	 * Return the value of the current entry, which is created on demand.
 	 * @return the value, which must not be modified
 	 */
-	public byte[] value() {
-		return PageBytes.value(this.page, this.index);
-	}
+	byte[] value();
 
 	/**
 	 * Decode the key of the current entry.
@@ -80,9 +29,7 @@ public final class Cursor {
 	 * @param decoder the decoder
 	 * @return the key
 	 */
-	public <T> T key(RangeDecoder<T> decoder) {
-		return PageBytes.key(this.page, this.index, decoder);
-	}
+	<T> T key(RangeDecoder<T> decoder);
 
 	/**
 	 * Decode the value of the current entry.
@@ -90,50 +37,6 @@ public final class Cursor {
 	 * @param decoder the decoder
 	 * @return the value
 	 */
-	public <T> T value(RangeDecoder<T> decoder) {
-		return PageBytes.value(this.page, this.index, decoder);
-	}
-
-	private boolean nextLeaf() {
-		for (int height = 1; height < this.path.length; height++) {
-			int next = this.childIndexes[height] + this.step;
-			if (next >= 0 && next < this.path[height].width()) {
-				this.childIndexes[height] = next;
-				descend(this.path[height].child(next), null);
-				return true;
-			}
-		}
-		return false;
-	}
-
-	/**
-	 * Move to the position before the first entry of a leaf that is in the range.
-	 * @param key a key that selects the leaf, or {@code null} for the first leaf in the
-	 * direction of this cursor
-	 */
-	private void descend(Page top, byte @Nullable [] key) {
-		Page page = top;
-		while (page instanceof Branch branch) {
-			int height = PageBytes.height(branch.bytes());
-			int first = (this.step > 0) ? 0 : branch.width() - 1;
-			int child = (key != null) ? branch.childFor(key) : first;
-			this.path[height] = branch;
-			this.childIndexes[height] = child;
-			page = branch.child(child);
-		}
-		this.page = ((Leaf) page).pack();
-		int width = PageBytes.width(this.page);
-		// A search is needed only in the leaves in which the range starts and ends
-		this.start = (this.fromInclusive != null && width > 0
-				&& PageBytes.compare(this.page, 0, this.fromInclusive) < 0) ? ceiling(this.fromInclusive) : 0;
-		this.end = (this.toExclusive != null && width > 0
-				&& PageBytes.compare(this.page, width - 1, this.toExclusive) >= 0) ? ceiling(this.toExclusive) : width;
-		this.index = (this.step > 0) ? this.start - 1 : this.end;
-	}
-
-	private int ceiling(byte[] key) {
-		int found = PageBytes.find(this.page, key);
-		return (found >= 0) ? found : -found - 1;
-	}
+	<T> T value(RangeDecoder<T> decoder);
 
 }

@@ -57,6 +57,16 @@ public final class HandlerResult {
 	}
 
 	/**
+	 * Create the result for a command that cannot be executed yet. Nothing is appended to
+	 * the log, and the command is passed to the service again after the signal.
+	 * @param signal signals, within a bounded time, that the command may have an outcome
+	 * @return the result
+	 */
+	public static HandlerResult parked(ChangeSignal signal) {
+		return new HandlerResult(null, null, signal, 0);
+	}
+
+	/**
 	 * Return the value that the service returned.
 	 * @return the value, or {@code null} if the result is deferred
 	 */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * are ordered as unsigned bytes. Different versions of a tree share their unchanged
  * pages.
  */
-public final class PageTree {
+public final class PageTree implements Tree {
 
 	/**
 	 * The empty tree.
@@ -34,59 +34,27 @@ public final class PageTree {
 		return this.root;
 	}
 
-	/**
-	 * Look up a value.
-	 * @param key the key
-	 * @return the value, which must not be modified, or {@code null} if there is none
-	 */
+	@Override
 	public byte @Nullable [] get(byte[] key) {
 		return leafFor(key).get(key);
 	}
 
-	/**
-	 * Return whether the tree contains a key.
-	 * @param key the key
-	 * @return {@code true} if the key has a value
-	 */
+	@Override
 	public boolean contains(byte[] key) {
 		return leafFor(key).contains(key);
 	}
 
-	/**
-	 * Return the number of entries.
-	 * @return the number of entries
-	 */
+	@Override
 	public long size() {
 		return this.size;
 	}
 
-	/**
-	 * Iterate over a range of keys. This costs O(log n) to start and O(1) for each entry.
-	 * @param fromInclusive the first key, or {@code null} to start at the first entry
-	 * @param toExclusive the key at which to stop, or {@code null} to continue to the
-	 * last entry
-	 * @return a cursor positioned before the first entry of the range. The range is empty
-	 * if its end precedes its start.
-	 */
-	public Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive) {
-		return cursor(fromInclusive, toExclusive, false);
-	}
-
-	/**
-	 * Iterate over a range of keys in either direction.
-	 * @param fromInclusive the lower bound, or {@code null} for none
-	 * @param toExclusive the upper bound, or {@code null} for none
-	 * @param descending whether to start at the upper bound
-	 * @return a cursor positioned before the first entry in that direction
-	 */
+	@Override
 	public Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {
-		return new Cursor(this.root, fromInclusive, toExclusive, descending);
+		return new PageCursor(this.root, fromInclusive, toExclusive, descending);
 	}
 
-	/**
-	 * Return the size of the entries as the quota counts it.
-	 * @return the size in bytes
-	 */
+	@Override
 	public long sizeBytes() {
 		return sizeBytes(this.size, this.entryBytes);
 	}

@@ -130,6 +130,19 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Variant of {@link #answer(byte[])} for a service whose entries can leave an outcome
+	 * open, such as the lock of a transaction. A query that has to wait for an outcome is
+	 * passed to this method again.
+	 * @param query the query
+	 * @param sinceOpNumber the last entry whose outcome the query must reflect, which is
+	 * the same in each call, or 0 for a stale read
+	 * @return the result
+	 */
+	default HandlerResult answer(byte[] query, long sinceOpNumber) {
+		return answer(query);
+	}
+
+	/**
 	 * Called when the replica has stopped serving its state, at least until the next
 	 * {@link #restore}.
 	 */

@@ -26,6 +26,19 @@ public final class StateSize {
 		this.bytes = bytes;
 	}
 
+	/**
+	 * Create a size from the sizes of the areas.
+	 * @param bytes the result of {@link #toArray()}, possibly of another release
+	 * @return the size
+	 */
+	public static StateSize of(long[] bytes) {
+		return new StateSize(Arrays.copyOf(bytes, AREAS));
+	}
+
+	public long[] toArray() {
+		return this.bytes.clone();
+	}
+
 	static long[] emptyAreas() {
 		return new long[AREAS];
 	}

@@ -44,6 +44,8 @@ public final class WriteSetWriter {
 
 	private boolean removesEntries;
 
+	private @Nullable ChangeObserver observer;
+
 	/**
 	 * Start a new record.
 	 * @param command the name of the command
@@ -64,6 +66,9 @@ public final class WriteSetWriter {
 	 */
 	public void put(String mapName, byte[] key, byte[] value, byte @Nullable [] before) {
 		writeKey(mapName, key);
+		if (this.observer != null) {
+			this.observer.onChange(mapName, key, before, value);
+		}
 		count(StateSize.ofEntry(key, value) - StateSize.ofEntry(key, before));
 		if (before != null && value.length >= LARGE_VALUE_BYTES) {
 			int prefix = commonPrefix(value, before);
@@ -88,6 +93,9 @@ public final class WriteSetWriter {
 	 */
 	public void remove(String mapName, byte[] key, byte[] before) {
 		writeKey(mapName, key);
+		if (this.observer != null) {
+			this.observer.onChange(mapName, key, before, null);
+		}
 		count(-StateSize.ofEntry(key, before));
 		// An update also removes entries from indexes, but frees no space
 		this.removesEntries |= this.area == StateArea.APPLICATION && !mapName.startsWith("vr.");
@@ -113,6 +121,14 @@ public final class WriteSetWriter {
 			remove(mapName, key, before);
 		}
 		return true;
+	}
+
+	/**
+	 * Report all further changes to an observer, with their complete values.
+	 * @param changes the observer
+	 */
+	public void reportTo(ChangeObserver changes) {
+		this.observer = changes;
 	}
 
 	private void count(long bytes) {

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.common.Publication;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
+import dev.viewstamped.internal.service.handler.CallRouting;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.map.UnitOfWork;
 import dev.viewstamped.internal.service.propagation.CallScope;
@@ -54,6 +55,8 @@ final class CallContext implements InternalCommandContext {
 
 	private final StateQuota quota;
 
+	private final long opNumberOffset;
+
 	private @Nullable ContextPropagation propagation;
 
 	private boolean exempt;
@@ -77,7 +80,8 @@ final class CallContext implements InternalCommandContext {
 	 * @param quota the quota, with the size of the state before the command
 	 */
 	CallContext(Invocation invocation, CallEnvelope envelope, TimerQueue timers, EventPublisher publisher,
-			@Nullable DueTimer timer, UnitOfWork work, StateQuota quota) {
+			@Nullable DueTimer timer, UnitOfWork work, StateQuota quota, long opNumberOffset) {
+		this.opNumberOffset = opNumberOffset;
 		this.invocation = invocation;
 		this.envelope = envelope;
 		this.timers = timers;
@@ -112,6 +116,10 @@ final class CallContext implements InternalCommandContext {
 	 */
 	CallScope open(ContextPropagation callPropagation, String name) {
 		this.propagation = callPropagation;
+		if (this.work.isReadOnly()) {
+			this.work.calledBy(this.envelope, name);
+			return callPropagation.receive(HandlerKind.QUERY, name, this.envelope);
+		}
 		this.work.calledBy(this, name);
 		return (this.timer != null) ? callPropagation.follow("timer", name, CallEnvelope.causeIn(this.timer.command()))
 				: callPropagation.receive(HandlerKind.COMMAND, name, this.envelope);
@@ -179,6 +187,10 @@ final class CallContext implements InternalCommandContext {
 		return (excess != null) ? new QuotaRefusal(this.quota, growth, excess, this.timer) : null;
 	}
 
+	StateQuota quota() {
+		return this.quota;
+	}
+
 	long quotaBytes() {
 		return this.quota.quotaBytes();
 	}
@@ -209,12 +221,26 @@ final class CallContext implements InternalCommandContext {
 	 * mixes in the session and the request number.
 	 */
 	UUID uniqueId() {
-		if (this.timer != null) {
-			return this.timer.id();
-		}
-		UUID client = this.invocation.client();
+		return (this.timer != null) ? this.timer.id() : firstRequest().callId();
+	}
+
+	CallRouting.Retry firstRequest() {
+		return firstRequest(this.invocation, this.envelope);
+	}
+
+	/**
+	 * Return the ID and the time of the first request of a call. A call sends another
+	 * request if its partitions were not available.
+	 */
+	static CallRouting.Retry firstRequest(Invocation invocation, CallEnvelope envelope) {
+		CallRouting.Retry first = envelope.routing().retry();
+		return (first != null) ? first : new CallRouting.Retry(requestId(invocation), invocation.timestampNanos());
+	}
+
+	static UUID requestId(Invocation invocation) {
+		UUID client = invocation.client();
 		return uuid(client.getMostSignificantBits(), client.getLeastSignificantBits()
-				+ this.invocation.session() * SPREAD * SPREAD + this.invocation.requestNumber() * SPREAD);
+				+ invocation.session() * SPREAD * SPREAD + invocation.requestNumber() * SPREAD);
 	}
 
 	/**
@@ -227,8 +253,8 @@ final class CallContext implements InternalCommandContext {
 
 	@Override
 	public UUID schedule(Instant when, Command<?> command) {
-		return this.timers.schedule(when.isAfter(time()) ? when : time(), localOpNumber(), this.scheduled++, command,
-				cause());
+		return this.timers.schedule(when.isAfter(time()) ? when : time(), localOpNumber() + this.opNumberOffset,
+				this.scheduled++, command, cause());
 	}
 
 	@Override

@@ -10,9 +10,11 @@ import java.util.function.Consumer;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.ChangeObserver;
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.service.execution.ChangeListener.Change;
 import dev.viewstamped.internal.service.map.StateView;
 import dev.viewstamped.internal.service.map.TypedMap;
@@ -40,6 +42,8 @@ public final class ChangeFeed implements ChangeObserver {
 	private volatile long opNumber;
 
 	private volatile long appliedNumber;
+
+	private boolean moving;
 
 	private long timeNanos;
 
@@ -106,6 +110,15 @@ public final class ChangeFeed implements ChangeObserver {
 		return keys;
 	}
 
+	/**
+	 * Return whether the current change only adds or removes an entry of a slot that
+	 * moves between groups. May be called only from within a listener.
+	 * @return {@code true} if the application's data has not changed
+	 */
+	public boolean isMoving() {
+		return this.moving;
+	}
+
 	private static <K, V> TypedMap<K, V> typed(ReplicatedMap<K, V> map) {
 		if (map instanceof TypedMap<K, V> typed) {
 			return typed;
@@ -121,6 +134,16 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
+	 * Return a signal for the changes to one key. May be used only on the replica's loop.
+	 * @param map the name of the map
+	 * @param key the encoded key
+	 * @return the signal
+	 */
+	public ChangeSignal signalFor(String map, byte[] key) {
+		return this.awaited.of(List.of(map), key);
+	}
+
+	/**
 	 * Called before an entry is applied.
 	 */
 	void beforeApply(long opNumber) {
@@ -130,8 +153,9 @@ public final class ChangeFeed implements ChangeObserver {
 	/**
 	 * Called after an entry has been applied and its changes are visible to queries.
 	 */
-	void applied() {
+	void applied(WriteSet entry) {
 		if (!this.pendingNotifications.isEmpty()) {
+			this.moving = entry.command().equals(Transactions.MOVED_ENTRIES);
 			this.pendingNotifications.forEach(Runnable::run);
 			this.pendingNotifications.clear();
 		}
@@ -168,6 +192,10 @@ public final class ChangeFeed implements ChangeObserver {
 	 */
 	StateView viewOf(Snapshot snapshot) {
 		return new StateView(snapshot, this.timeNanos, this.versions);
+	}
+
+	Versions versions() {
+		return this.versions;
 	}
 
 	@Override

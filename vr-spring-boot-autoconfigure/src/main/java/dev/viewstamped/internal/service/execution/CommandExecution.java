@@ -1,15 +1,16 @@
 package dev.viewstamped.internal.service.execution;
 
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
-import dev.viewstamped.internal.service.failure.FailureTranslator;
-import dev.viewstamped.internal.service.handler.FailedCall;
-
 import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.execution.FailedTimers.Cause;
+import dev.viewstamped.internal.service.failure.FailureTranslator;
+import dev.viewstamped.internal.service.handler.FailedCall;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
@@ -20,6 +21,8 @@ import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
 
 /**
  * One execution of a command on the primary. Calls the handler in a unit of work, and
@@ -40,6 +43,8 @@ final class CommandExecution {
 	private final CallContext context;
 
 	private final UnitOfWork work;
+
+	private final @Nullable Transaction transaction;
 
 	private final PayloadMapper mapper;
 
@@ -66,13 +71,14 @@ final class CommandExecution {
 
 	private volatile @Nullable HandlerRefusal handlerRefusal;
 
-	CommandExecution(DecodedCall call, CallContext context, UnitOfWork work, PayloadMapper mapper,
-			HandlerFailures failures, CurrentHandler handlers, ContextPropagation propagation,
+	CommandExecution(DecodedCall call, CallContext context, UnitOfWork work, @Nullable Transaction transaction,
+			PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers, ContextPropagation propagation,
 			IdempotencyStore idempotency, int maxReplyBytes) {
 		this.handler = call.handler();
 		this.call = call;
 		this.context = context;
 		this.work = work;
+		this.transaction = transaction;
 		this.mapper = mapper;
 		this.failures = failures;
 		this.handlers = handlers;
@@ -102,22 +108,31 @@ final class CommandExecution {
 						? this.idempotency.execute(this.handler, this.call.message(), this.context, this.work)
 						: this.call.invoke(this.context);
 			});
+			if (hasFailedFetch()) {
+				return defer();
+			}
 			if (reply.length > this.maxReplyBytes) {
 				return failureRecord(this.failures.resultTooLarge(failedCall(), reply.length, this.maxReplyBytes),
 						Cause.EXCEPTION);
 			}
 			WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
 			this.work.addTo(record);
+			QuotaRefusal refused = this.context.checkQuota(record.growth());
+			if (this.transaction != null && refused == null) {
+				this.transaction.decide(record, this.context.quota());
+			}
 			if (record.length() > Entry.MAX_PAYLOAD_BYTES) {
 				return failureRecord(this.failures.tooLarge(failedCall(), record.changes(), record.length()),
 						Cause.EXCEPTION);
 			}
-			QuotaRefusal refused = this.context.checkQuota(record.growth());
 			return (refused != null) ? refuse(refused) : record.toByteArray();
 		}
 		catch (Throwable ex) {
 			// Free the unit of work first, in case the failure was an OutOfMemoryError
 			this.work.clear();
+			if (hasFailedFetch()) {
+				return defer();
+			}
 			Throwable failure = this.context.envelope().refusalOr(ex);
 			scope.failed(failure);
 			return failureRecord(this.failures.of(failedCall(), failure), failure);
@@ -127,6 +142,22 @@ final class CommandExecution {
 			recordDuration(nanoTime.getAsLong() - startNanos);
 			scope.close();
 		}
+	}
+
+	private boolean hasFailedFetch() {
+		return this.transaction != null && this.transaction.deferral() != null;
+	}
+
+	/**
+	 * Discard the outcome of a handler that could not read its partitions, whatever it
+	 * has made of the exception. The command's timer stays in place.
+	 */
+	private byte[] defer() {
+		Deferral deferral = Objects.requireNonNull(Objects.requireNonNull(this.transaction).deferral());
+		this.handlerRefusal = new HandlerRefusal(StringUtils.capitalize(deferral.reason()),
+				CommandRejectedException.Reason.BUSY);
+		return new WriteSetWriter(this.handler.name(), deferral.with(this.context.firstRequest()).encode())
+			.toByteArray();
 	}
 
 	private synchronized boolean attachThread() {

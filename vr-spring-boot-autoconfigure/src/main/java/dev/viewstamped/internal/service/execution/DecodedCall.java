@@ -48,6 +48,7 @@ final class DecodedCall {
 		}
 		catch (RuntimeException | Error ex) {
 			this.failure = ex;
+			this.footprint = Footprint.NONE;
 		}
 	}
 
@@ -57,13 +58,6 @@ final class DecodedCall {
 
 	Footprint footprint() {
 		return this.footprint;
-	}
-
-	/**
-	 * Return whether the call fails before its handler, and so uses no state.
-	 */
-	boolean isInvalid() {
-		return this.failure != null;
 	}
 
 	/**

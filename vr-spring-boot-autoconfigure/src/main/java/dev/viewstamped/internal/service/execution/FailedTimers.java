@@ -1,9 +1,11 @@
 package dev.viewstamped.internal.service.execution;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.internal.protocol.model.Entry;
@@ -12,6 +14,7 @@ import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.common.FailedAttempt;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
@@ -81,6 +84,20 @@ public final class FailedTimers {
 		byte[] stored = state.map(this.failures.name()).entries().get(failureKey(position));
 		return new History((stored != null) ? this.failures.valueCodec().decode(stored) : null, stored,
 				state.map(this.parked.name()).entries().size());
+	}
+
+	/**
+	 * Return the keys that a timer has because it has failed.
+	 */
+	List<StoredKey> keysOf(UUID id, Function<String, Tree> state) {
+		byte[] stored = state.apply(this.failures.name()).get(failureKey(id));
+		if (stored == null) {
+			return List.of();
+		}
+		UUID position = this.failures.valueCodec().decode(stored).position();
+		return List.of(new StoredKey(this.failures.name(), failureKey(id)),
+				(position != null) ? new StoredKey(this.queue.name(), this.queue.keyCodec().encode(position))
+						: new StoredKey(this.parked.name(), this.parked.keyCodec().encode(id)));
 	}
 
 	private byte[] failureKey(UUID timer) {

@@ -18,8 +18,8 @@ import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.IdempotencyKeyReusedException;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.Handler;
@@ -201,7 +201,7 @@ public final class IdempotencyStore {
 		throw new HandlerRefusal(message, Reason.BUSY);
 	}
 
-	private static long sizeBytes(Function<String, PageTree> state) {
+	private static long sizeBytes(Function<String, Tree> state) {
 		long bytes = 0;
 		for (String tree : TREES) {
 			bytes += state.apply(tree).sizeBytes();

@@ -17,8 +17,10 @@ public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Exce
 
 	/**
 	 * Describe the refusal and the remedy.
+	 * @param command the name of the command
+	 * @return the message
 	 */
-	String message(String command) {
+	public String message(String command) {
 		StateArea share = this.excess.share();
 		if (share == null) {
 			return ("The command '%s' was rejected because the replicated state is full: it has %s bytes, its quota "

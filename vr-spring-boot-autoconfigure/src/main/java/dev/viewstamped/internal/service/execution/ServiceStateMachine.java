@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -21,11 +22,13 @@ import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.common.LongPoll;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
+import dev.viewstamped.internal.service.handler.CallRouting;
 import dev.viewstamped.internal.service.handler.Footprint;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
@@ -35,10 +38,10 @@ import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
 import dev.viewstamped.internal.service.map.PartitionedMaps;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.service.map.Scope;
 import dev.viewstamped.internal.service.map.StateView;
 import dev.viewstamped.internal.service.map.UnitOfWork;
 import dev.viewstamped.internal.service.propagation.ContextPropagation;
-import dev.viewstamped.internal.service.map.Scope;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +62,9 @@ public final class ServiceStateMachine implements StateMachine {
 	 * thread and the data that it has read.
 	 */
 	private static final int MAX_ABORTED = 4;
+
+	/** How long a query waits for a lock before its caller has to send it again. */
+	private static final long LOCK_WAIT_MILLIS = 1000;
 
 	private final HandlerRegistry registry;
 
@@ -94,6 +100,8 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private volatile IntSupplier memberId = () -> 0;
 
+	private volatile Transactions transactions = Transactions.NONE;
+
 	/**
 	 * The protocol version that the group has agreed on, according to the applied state.
 	 */
@@ -107,6 +115,9 @@ public final class ServiceStateMachine implements StateMachine {
 
 	/** The timer whose entry is appended next. */
 	private @Nullable DueTimer latestTimer;
+
+	/** The transaction whose entry is appended next. */
+	private @Nullable Transaction latestTransaction;
 
 	private final AtomicLong refusals = new AtomicLong();
 
@@ -262,6 +273,50 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
+	 * Let this replica work with other groups. Must be called before it starts.
+	 * @param transactions decides when calls can use their partitions
+	 */
+	public void setTransactions(Transactions transactions) {
+		this.transactions = transactions;
+	}
+
+	public ReplicatedMaps maps() {
+		return this.maps;
+	}
+
+	/**
+	 * Return the application level of the applied state. Must be called on the loop.
+	 * @return the level that the group has agreed on
+	 */
+	public int level() {
+		return this.changes.versions().level();
+	}
+
+	public int maxCommandBytes() {
+		return this.maxReplyBytes;
+	}
+
+	/**
+	 * Return the current entries of the applied state. Must be called on the loop.
+	 * @param name the name of a tree
+	 * @return the entries, which are valid until the next entry is applied
+	 */
+	public Tree appliedTree(String name) {
+		return this.applied.entries(name);
+	}
+
+	/**
+	 * Return the keys under which a timer of a partition may be stored. May be called on
+	 * any thread.
+	 * @param key the timer's key in {@link TimerOwners}
+	 * @param state returns a tree by its name
+	 * @return the keys
+	 */
+	public List<StoredKey> keysOfTimer(byte[] key, Function<String, Tree> state) {
+		return this.timers.keysOf(key, state);
+	}
+
+	/**
 	 * Return what carries the context of calls to the handlers.
 	 * @return the propagation
 	 */
@@ -334,7 +389,9 @@ public final class ServiceStateMachine implements StateMachine {
 	 * @return the view, which any thread may use and which later entries do not affect
 	 */
 	public StateView view() {
-		return this.changes.viewOf(snapshot());
+		StateView view = this.changes.viewOf(snapshot());
+		view.restrictTo(this.transactions.hasGlobalState() ? Scope.GLOBAL : Scope.NONE);
+		return view;
 	}
 
 	@Override
@@ -351,6 +408,7 @@ public final class ServiceStateMachine implements StateMachine {
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.maps.seal();
 		this.speculative.forget();
+		this.transactions.reset();
 		this.snapshots.invalidate();
 		this.applied.restore(snapshot);
 		this.cachedSnapshot = null;
@@ -360,15 +418,22 @@ public final class ServiceStateMachine implements StateMachine {
 	@Override
 	public boolean knows(byte[] command) {
 		String name = this.mapper.nameIn(command);
-		return this.registry.command(name) != null || TimerQueue.RUN.equals(name);
+		return handlerOf(name, command) != null || TimerQueue.RUN.equals(name) || this.transactions.handles(name);
+	}
+
+	/**
+	 * Return the handler of a command, or of a query that was sent as a command.
+	 */
+	private @Nullable Handler handlerOf(@Nullable String name, byte[] command) {
+		return CallEnvelope.isRoutedQuery(command) ? this.registry.query(name) : this.registry.command(name);
 	}
 
 	@Override
 	public boolean readsAll(byte[] command) {
 		String name = this.mapper.nameIn(command);
-		Handler handler = this.registry.command(name);
+		Handler handler = handlerOf(name, command);
 		if (handler == null) {
-			return TimerQueue.RUN.equals(name);
+			return TimerQueue.RUN.equals(name) || this.transactions.handles(name);
 		}
 		boolean ignoresKey = handler.type().key() == null && CallEnvelope.in(command, this.protocol).hasKey();
 		return !ignoresKey && this.mapper.readsAll(command, handler.type());
@@ -377,8 +442,8 @@ public final class ServiceStateMachine implements StateMachine {
 	@Override
 	public boolean answers(byte[] query) {
 		String name = this.mapper.nameIn(query);
-		return this.registry.query(name) != null || CallEnvelope.PROBE.equals(name)
-				|| LocalSnapshots.QUERY.equals(name);
+		return this.registry.query(name) != null || CallEnvelope.PROBE.equals(name) || LocalSnapshots.QUERY.equals(name)
+				|| this.transactions.handles(name);
 	}
 
 	/**
@@ -391,14 +456,18 @@ public final class ServiceStateMachine implements StateMachine {
 	@Override
 	public HandlerResult execute(Invocation invocation, byte[] command) {
 		this.maps.seal();
+		this.latestTransaction = null;
 		String name = this.mapper.nameIn(command);
 		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), this.shares, this.speculative.maps().size());
 		if (TimerQueue.RUN.equals(name)) {
 			DueTimer due = this.timers.next(this.speculative.maps(), invocation, quota);
 			return (due != null) ? execute(due.handler(), due.command(), invocation, due, quota)
-					: HandlerResult.of(new WriteSetWriter(TimerQueue.RUN, this.mapper.encodeVoid()).toByteArray());
+					: withoutChanges(TimerQueue.RUN, this.mapper.encodeVoid());
 		}
-		Handler handler = this.registry.command(name);
+		Handler handler = handlerOf(name, command);
+		if (handler == null && name != null && this.transactions.handles(name)) {
+			return this.transactions.execute(name, command, invocation, this.speculative.maps(), quota);
+		}
 		if (handler == null) {
 			throw new IllegalStateException("No @ReplicatedCommand method handles the command '%s'".formatted(name));
 		}
@@ -410,22 +479,35 @@ public final class ServiceStateMachine implements StateMachine {
 		CallEnvelope envelope = (timer != null) ? CallEnvelope.ABSENT : CallEnvelope.in(command, invocation.protocol());
 		byte[] objection = envelope.objection(this.mapper, HandlerKind.COMMAND);
 		if (objection != null) {
-			return HandlerResult.of(new WriteSetWriter(handler.name(), objection).toByteArray());
+			return withoutChanges(handler.name(), objection);
 		}
+		DecodedCall call = new DecodedCall(handler, command, this.mapper, invocation.protocol());
+		Admission admission = admit(call, envelope, invocation, timer);
+		if (!admission.isGranted()) {
+			return defer(admission, handler, CallContext.firstRequest(invocation, envelope), timer);
+		}
+		Transaction transaction = admission.transaction();
 		boolean suspicious = (timer != null) ? timer.suspicious() : invocation.repeated();
-		boolean inline = mayRunInline(handler) && !suspicious;
+		boolean inline = mayRunInline(handler) && !suspicious && (transaction == null || !transaction.mayFetch());
 		StateMaps state = this.speculative.maps();
 		UnitOfWork work = new UnitOfWork(inline ? state::entries : state.snapshot()::map, invocation.timestampNanos(),
 				new Versions(invocation.protocol(), invocation.level()));
-		DecodedCall call = new DecodedCall(handler, command, this.mapper, invocation.protocol());
-		if (call.footprint() != Footprint.GLOBAL) {
-			work.restrictTo(Scope.of(call.footprint()));
+		if (handler.type().kind() == HandlerKind.QUERY) {
+			work.makeReadOnly();
 		}
-		CallContext context = new CallContext(invocation, envelope, this.timers, this.events, timer, work, quota);
-		CommandExecution run = new CommandExecution(call, context, work, this.mapper, this.failures,
+		work.restrictTo(
+				(transaction != null) ? Scope.of(call.footprint(), (partition) -> transaction.workOf(partition, work))
+						: Scope.of(call.footprint()));
+		CallContext context = new CallContext(invocation, envelope, this.timers, this.events, timer, work, quota,
+				this.transactions.opNumberOffset());
+		CommandExecution run = new CommandExecution(call, context, work, transaction, this.mapper, this.failures,
 				this.maps.handlers(), this.propagation, this.idempotency, this.maxReplyBytes);
 		this.latest = run;
 		this.latestTimer = timer;
+		this.latestTransaction = transaction;
+		if (timer != null) {
+			this.timers.started(timer);
+		}
 		if (inline) {
 			this.onLoop = run;
 			byte[] payload = run.run(this.nanoTime);
@@ -435,6 +517,42 @@ public final class ServiceStateMachine implements StateMachine {
 
 		this.running = run;
 		return HandlerResult.deferred(() -> run.run(this.nanoTime));
+	}
+
+	/**
+	 * Ask whether a command can use the state that it declares. The library's own
+	 * commands use the state of the group that receives them.
+	 */
+	private Admission admit(DecodedCall call, CallEnvelope envelope, Invocation invocation, @Nullable DueTimer timer) {
+		Footprint footprint = (timer != null) ? call.footprint().with(timer.owner()) : call.footprint();
+		if (isUnrestricted(call.handler(), footprint, envelope)) {
+			return Admission.LOCAL;
+		}
+		return this.transactions.admit(
+				new Transactions.Claim((timer != null) ? timer.position() : CallContext.requestId(invocation),
+						call.handler().name(), footprint, envelope.routing().groupId(),
+						CallContext.firstRequest(invocation, envelope).sinceNanos(), invocation.timestampNanos()),
+				this.speculative.maps());
+	}
+
+	private boolean isUnrestricted(Handler handler, Footprint footprint, CallEnvelope envelope) {
+		return footprint == Footprint.NONE || (footprint == Footprint.GLOBAL && envelope.routing() == CallRouting.NONE
+				&& (this.transactions.hasGlobalState() || handler.name().startsWith(HandlerRegistry.OWN_PREFIX)));
+	}
+
+	private HandlerResult defer(Admission admission, Handler handler, CallRouting.Retry first,
+			@Nullable DueTimer timer) {
+		ChangeSignal signal = admission.signal();
+		if (timer != null) {
+			this.timers.await(timer, signal);
+			return withoutChanges(TimerQueue.RUN, this.mapper.encodeVoid());
+		}
+		return (signal != null) ? HandlerResult.parked(signal)
+				: withoutChanges(handler.name(), Objects.requireNonNull(admission.deferral()).with(first).encode());
+	}
+
+	private static HandlerResult withoutChanges(String name, byte[] reply) {
+		return HandlerResult.of(new WriteSetWriter(name, reply).toByteArray());
 	}
 
 	private boolean mayRunInline(Handler handler) {
@@ -462,6 +580,10 @@ public final class ServiceStateMachine implements StateMachine {
 	public void appended(long opNumber, byte[] payload) {
 		this.running = null;
 		this.speculative.appended(opNumber, payload);
+		if (this.latestTransaction != null) {
+			this.latestTransaction.appended(opNumber);
+			this.latestTransaction = null;
+		}
 		DueTimer timer = this.latestTimer;
 		if (timer != null) {
 			this.latestTimer = null;
@@ -489,6 +611,8 @@ public final class ServiceStateMachine implements StateMachine {
 	public void forgetAppended() {
 		this.latestTimer = null;
 		this.latest = null;
+		this.latestTransaction = null;
+		this.transactions.reset();
 		this.timers.reset();
 		this.speculative.forget();
 	}
@@ -500,7 +624,8 @@ public final class ServiceStateMachine implements StateMachine {
 		WriteSet writeSet = this.speculative.apply(viewstamp.opNumber(), payload);
 		this.cachedSnapshot = null;
 
-		this.changes.applied();
+		this.changes.applied(writeSet);
+		this.transactions.applied(viewstamp.opNumber());
 		if (this.failures.isTimeout(writeSet.reply())) {
 			Handler handler = this.registry.command(writeSet.command());
 			if (handler != null) {
@@ -512,9 +637,14 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public byte[] query(byte[] query) {
-		HandlerResult answer = answer(query);
+		HandlerResult answer = answer(query, 0);
 		Supplier<byte[]> work = answer.work();
 		return (work != null) ? work.get() : Objects.requireNonNull(answer.result());
+	}
+
+	@Override
+	public HandlerResult answer(byte[] query) {
+		return answer(query, Long.MAX_VALUE);
 	}
 
 	/**
@@ -523,7 +653,7 @@ public final class ServiceStateMachine implements StateMachine {
 	 * change.
 	 */
 	@Override
-	public HandlerResult answer(byte[] query) {
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
 		CallEnvelope envelope = CallEnvelope.in(query, this.protocol);
 		byte[] objection = envelope.objection(this.mapper, HandlerKind.QUERY);
 		if (objection != null) {
@@ -531,6 +661,9 @@ public final class ServiceStateMachine implements StateMachine {
 		}
 		String name = this.mapper.nameIn(query);
 		Handler handler = this.registry.query(name);
+		if (handler == null && name != null && this.transactions.handles(name)) {
+			return this.transactions.answer(name, query, view());
+		}
 		if (handler == null) {
 			this.maps.seal();
 			byte[] captured = this.snapshots.answer(query);
@@ -538,8 +671,21 @@ public final class ServiceStateMachine implements StateMachine {
 		}
 		DecodedCall call = new DecodedCall(handler, query, this.mapper, this.protocol);
 		BitSet slots = envelope.routing().slots();
-		ServiceReader reader = reader(envelope, (slots != null) ? Scope.ofSlots(slots)
-				: (call.footprint() != Footprint.GLOBAL) ? Scope.of(call.footprint()) : Scope.GLOBAL);
+		StateView view = view();
+		Admission admission = isUnrestricted(handler, call.footprint(), envelope) ? Admission.LOCAL
+				: this.transactions.admit((slots != null) ? Footprint.NONE : call.footprint(),
+						envelope.routing().groupId(), slots, view, sinceOpNumber);
+		Deferral deferral = admission.deferral();
+		if (deferral != null) {
+			ChangeSignal signal = admission.signal();
+			return (signal != null) ? HandlerResult.provisional(deferral.encode(), signal, LOCK_WAIT_MILLIS)
+					: HandlerResult.of(deferral.encode());
+		}
+		view.restrictTo((slots != null) ? Scope.ofSlots(slots) : Scope.of(call.footprint()));
+		ServiceReader reader = reader(envelope, view);
+		if (slots != null) {
+			return HandlerResult.deferred(() -> new PartialResult(slots, reader.runQuery(call)).encode());
+		}
 		LongPoll<Object> poll = handler.isLongPoll() ? longPoll(handler, query) : null;
 		if (poll != null) {
 			return reader.runQuery(handler, poll, () -> signalFor(poll));
@@ -572,10 +718,8 @@ public final class ServiceStateMachine implements StateMachine {
 			.of(poll.maps(), (key != null) ? this.maps.encodeKey(poll.maps().get(0), key) : null);
 	}
 
-	private ServiceReader reader(CallEnvelope envelope, Scope scope) {
+	private ServiceReader reader(CallEnvelope envelope, StateView view) {
 		this.maps.seal();
-		StateView view = view();
-		view.restrictTo(scope);
 		return new ServiceReader(this.mapper, this.failures, this.maps.handlers(), view, this.nanoTime,
 				this.propagation, envelope);
 	}

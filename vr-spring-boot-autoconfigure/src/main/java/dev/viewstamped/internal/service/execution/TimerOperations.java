@@ -1,14 +1,17 @@
 package dev.viewstamped.internal.service.execution;
 
 import java.time.Instant;
+import java.util.Objects;
 import java.util.UUID;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.service.common.FailedAttempt;
+import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.common.Listing;
 import dev.viewstamped.internal.service.common.LocalQuery;
 import dev.viewstamped.internal.service.common.OperatorOutcome;
@@ -16,6 +19,7 @@ import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.key.Partition;
+import dev.viewstamped.internal.service.map.Ownership;
 import dev.viewstamped.internal.service.map.TypedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +87,7 @@ public final class TimerOperations {
 		if (!failure.id().equals(command.id())) {
 			return OperatorOutcome.NOT_FOUND;
 		}
+		ownerOf(Objects.requireNonNull(this.failed.commandOf(command.id())));
 		InternalCommandContext.of(context).exemptFromQuota();
 		this.failed.retry(failure, context.time());
 		return OperatorOutcome.DONE;
@@ -114,8 +119,19 @@ public final class TimerOperations {
 		return OperatorOutcome.DONE;
 	}
 
+	/**
+	 * Return the partition that a timer belongs to.
+	 * @throws HandlerRefusal if this group must not change that partition now
+	 */
 	private @Nullable Partition ownerOf(ScheduledCommand timer) {
-		return CallEnvelope.ownerIn(timer.command());
+		Partition owner = CallEnvelope.ownerIn(timer.command());
+		Ownership ownership = this.queue.handlers().forReading(this.queue.name()).ownership();
+		if (ownership.isLocked(owner) || ownership.isForeign(owner)) {
+			throw new HandlerRefusal(
+					"The partition of the timer is locked, or belongs to another group. Retry at the group that owns it",
+					CommandRejectedException.Reason.BUSY);
+		}
+		return owner;
 	}
 
 	public record CountTimers() implements LocalQuery<TimerCounts> {

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.service.execution;
 
+import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
@@ -17,6 +18,9 @@ public final class TimerOwners {
 
 	/** The name of the replicated map. */
 	public static final String MAP = "vr.timer.owners";
+
+	/** The maps that hold the timers themselves. */
+	public static final List<String> TIMER_MAPS = List.of("vr.timers", "vr.timer.parked", "vr.timer.failures");
 
 	private final TypedMap<Key, Boolean> timers;
 

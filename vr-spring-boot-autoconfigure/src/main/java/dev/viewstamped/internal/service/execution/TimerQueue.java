@@ -1,23 +1,28 @@
 package dev.viewstamped.internal.service.execution;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.StateGrowth;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.Footprint;
@@ -27,6 +32,7 @@ import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
 import dev.viewstamped.internal.service.key.Partition;
+import dev.viewstamped.internal.service.map.Ownership;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.service.map.StateView;
 import dev.viewstamped.internal.service.map.TypedMap;
@@ -91,8 +97,9 @@ public final class TimerQueue {
 
 	/**
 	 * The key at which the scan resumes. The timers before it were skipped because this
-	 * process cannot execute them now. A new timer never sorts before this key, because
-	 * the skipped timers were already due when it was created.
+	 * process cannot execute them now. A new timer sorts before this key only if it comes
+	 * from another group, because the skipped timers were already due when it was
+	 * created.
 	 */
 	private byte @Nullable [] start;
 
@@ -115,6 +122,8 @@ public final class TimerQueue {
 
 	/** The pending timers whose commands could not be served yet in this view. */
 	private final Map<UUID, Postponement> postponements = new HashMap<>();
+
+	private final WaitingTimers waiting = new WaitingTimers();
 
 	/** When {@link #start} was last reset. */
 	private long rewoundNanos;
@@ -327,6 +336,17 @@ public final class TimerQueue {
 				continue;
 			}
 			byte[] command = this.timers.valueCodec().decode(cursor.value()).command();
+			Partition owner = CallEnvelope.ownerIn(command);
+			if (this.waiting.holdsBack(id, owner, nowNanos)) {
+				skipUntil(cursor.key(), nowNanos);
+				continue;
+			}
+			if (owner != null && Ownership.in(state::entries).isForeign(owner)) {
+				// The timer is on its way in, or is a leftover that will be removed
+				this.waiting.add(id, owner, 0);
+				skipUntil(cursor.key(), nowNanos);
+				continue;
+			}
 			Handler handler = this.registry.command(this.mapper.nameIn(command));
 			if (handler != null && this.mapper.canDecode(command, handler.type())) {
 				if (!invocation.newerElsewhere() || this.mapper.readsAll(command, handler.type())) {
@@ -403,6 +423,48 @@ public final class TimerQueue {
 		this.onNextChanged.run();
 	}
 
+	/**
+	 * Skip a timer whose partitions are not available, until a signal or the next rescan.
+	 */
+	void await(DueTimer timer, @Nullable ChangeSignal signal) {
+		UUID position = timer.position();
+		this.waiting.add(position, timer.owner(), this.lastNanos + RESCAN_NANOS);
+		skipUntil(this.timers.keyCodec().encode(position), this.lastNanos);
+		if (signal != null) {
+			signal.subscribe(() -> {
+				if (this.waiting.wake(position)) {
+					resumeAt(position);
+				}
+			});
+		}
+	}
+
+	/**
+	 * Called when a timer's command is about to run, so that it holds back no others.
+	 */
+	void started(DueTimer timer) {
+		this.waiting.remove(timer.position());
+	}
+
+	private void resumeAt(UUID position) {
+		byte[] key = this.timers.keyCodec().encode(position);
+		if (this.start != null && Arrays.compareUnsigned(key, this.start) < 0) {
+			this.start = key;
+			this.onNextChanged.run();
+		}
+	}
+
+	/**
+	 * Return the keys under which a timer may be stored.
+	 * @param key the timer's key in {@link TimerOwners}
+	 */
+	List<StoredKey> keysOf(byte[] key, Function<String, Tree> state) {
+		UUID id = this.owners.timerAt(key);
+		List<StoredKey> keys = new ArrayList<>(this.failed.keysOf(id, state));
+		keys.add(new StoredKey(this.timers.name(), this.timers.keyCodec().encode(id)));
+		return keys;
+	}
+
 	private void skip(byte[] key, @Nullable String command) {
 		this.start = Arrays.copyOf(key, key.length + 1);
 		if (this.unknown.add(command)) {
@@ -419,6 +481,7 @@ public final class TimerQueue {
 	void reset() {
 		this.refusals.clear();
 		this.postponements.clear();
+		this.waiting.clear();
 		this.viewStartNanos = Long.MAX_VALUE;
 		rewind();
 	}
@@ -449,6 +512,9 @@ public final class TimerQueue {
 					TimerQueue.this.refusals.remove(change.key());
 				}
 				TimerQueue.this.postponements.remove(change.key());
+				if (!change.isRemoval() || TimerQueue.this.waiting.remove(change.key())) {
+					resumeAt(change.key());
+				}
 				if (dueNanos(change.key()) <= TimerQueue.this.nextNanos) {
 					TimerQueue.this.onNextChanged.run();
 				}

@@ -169,6 +169,29 @@ public final class CallEnvelope implements CallerContext {
 		return (owner != null) ? Partition.at(Base64.getDecoder().decode(owner), 0) : null;
 	}
 
+	/**
+	 * Return whether a command is a query that has to lock its partitions.
+	 * @param payload the command
+	 * @return {@code true} if its name is that of a query
+	 */
+	public static boolean isRoutedQuery(byte[] payload) {
+		// Parsing is avoided for all other calls, because a routing is the first field
+		int first = precedes(payload) && payload[1] != 0 ? startOfFields(payload) : payload.length;
+		return first < payload.length && payload[first] == ROUTING
+				&& in(payload, Versions.PARTITIONS_PROTOCOL).routing.query();
+	}
+
+	/**
+	 * Skip the marker and the length, whose last byte has no continuation bit.
+	 */
+	private static int startOfFields(byte[] payload) {
+		int last = 1;
+		while (last < payload.length && payload[last] < 0) {
+			last++;
+		}
+		return last + 1;
+	}
+
 	public CallRouting routing() {
 		return this.routing;
 	}
@@ -184,12 +207,8 @@ public final class CallEnvelope implements CallerContext {
 		ByteWriter fields = new ByteWriter(end + 64);
 		writeField(fields, ROUTING, routing::writeTo);
 		if (end > 0) {
-			// The last byte of the length is the first one without a continuation bit
-			int start = 1;
-			while (payload[start] < 0) {
-				start++;
-			}
-			fields.writeRaw(payload, start + 1, end - start - 1);
+			int start = startOfFields(payload);
+			fields.writeRaw(payload, start, end - start);
 		}
 		ByteWriter routed = new ByteWriter(fields.position() + payload.length - end + Long.BYTES * 2);
 		routed.writeByte(MARKER);

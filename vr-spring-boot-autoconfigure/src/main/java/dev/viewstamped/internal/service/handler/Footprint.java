@@ -1,10 +1,10 @@
 package dev.viewstamped.internal.service.handler;
 
+import java.util.LinkedHashSet;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import dev.viewstamped.internal.service.key.Partition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of the state that a call has declared.
@@ -14,8 +14,25 @@ import dev.viewstamped.internal.service.key.Partition;
  */
 public record Footprint(Set<Partition> partitions, boolean global) {
 
+	/** The footprint of a call that uses no state of the application. */
+	public static final Footprint NONE = new Footprint(Set.of(), false);
+
 	/** The footprint of a call without partition keys. */
 	public static final Footprint GLOBAL = new Footprint(Set.of(), true);
+
+	/**
+	 * Return a footprint that also has a partition.
+	 * @param partition the partition, or {@code null} for none
+	 * @return the footprint
+	 */
+	public Footprint with(@Nullable Partition partition) {
+		if (partition == null || this.partitions.contains(partition)) {
+			return this;
+		}
+		Set<Partition> extended = new LinkedHashSet<>(this.partitions);
+		extended.add(partition);
+		return new Footprint(extended, this.global);
+	}
 
 	/**
 	 * Return the first partition.

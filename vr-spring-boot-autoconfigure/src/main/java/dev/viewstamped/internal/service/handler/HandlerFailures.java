@@ -5,6 +5,7 @@ import java.util.function.IntSupplier;
 
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
+import dev.viewstamped.internal.service.common.OversizedChangesException;
 import dev.viewstamped.internal.service.failure.Failure;
 import dev.viewstamped.internal.service.failure.FailureCode;
 import dev.viewstamped.internal.service.failure.FailureTranslator;
@@ -111,6 +112,9 @@ public final class HandlerFailures {
 		if (failure instanceof UnreadableJsonException) {
 			return new Failure("unreadable-" + call.handler().type().kind(),
 					"The %s cannot be read: %s".formatted(call, failure.getMessage()));
+		}
+		if (failure instanceof OversizedChangesException) {
+			return new Failure("changes-too-large", "The %s was not applied: %s".formatted(call, failure.getMessage()));
 		}
 		if (failure instanceof UnwritableResultException) {
 			return new Failure("unwritable-result", "The result of the %s cannot be written as JSON: %s".formatted(call,

@@ -6,7 +6,7 @@ import java.util.NavigableMap;
 
 import dev.viewstamped.InvalidCursorException;
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,7 +105,7 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 		return text.matches("c[\\w-]*") && text.length() % 4 != 2;
 	}
 
-	public Cursor cursor(PageTree tree) {
+	public Cursor cursor(Tree tree) {
 		return tree.cursor((this.from.length > 0) ? this.from : null, this.to, this.descending);
 	}
 

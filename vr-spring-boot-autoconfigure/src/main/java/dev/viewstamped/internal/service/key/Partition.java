@@ -24,7 +24,8 @@ public final class Partition {
 
 	static final int HEADER_BYTES = 2 * Short.BYTES;
 
-	private static final int MAX_KEY_BYTES = 1024;
+	/** Lets the largest number of keys fit into one request for a lock. */
+	private static final int MAX_KEY_BYTES = 512;
 
 	private static final ClassValue<KeyFormat<Object>> FORMATS = new ClassValue<>() {
 
@@ -121,6 +122,15 @@ public final class Partition {
 	 */
 	public @Nullable Object key() {
 		return this.key;
+	}
+
+	/**
+	 * Return whether a prefix is that of a whole slot.
+	 * @param prefix the prefix of a partition or a slot
+	 * @return {@code true} for a slot
+	 */
+	public static boolean isSlot(byte[] prefix) {
+		return prefix.length == Short.BYTES;
 	}
 
 	public int slot() {

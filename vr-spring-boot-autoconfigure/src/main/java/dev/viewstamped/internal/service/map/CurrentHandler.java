@@ -39,7 +39,7 @@ public final class CurrentHandler {
 	 * Return whether this thread is running a command, as opposed to a query or nothing.
 	 */
 	public boolean isRunningCommand() {
-		return this.current.get() instanceof UnitOfWork;
+		return this.current.get() instanceof UnitOfWork work && !work.isReadOnly();
 	}
 
 	/**
@@ -130,7 +130,7 @@ public final class CurrentHandler {
 					+ HOW_TO_CALL)
 				.formatted(map, Thread.currentThread().getName()));
 		}
-		if (!(view instanceof UnitOfWork work)) {
+		if (!(view instanceof UnitOfWork work) || work.isReadOnly()) {
 			throw new IllegalStateException(("'%s' cannot be changed inside a query or read, which runs on one "
 					+ "replica only. Change it in a @ReplicatedCommand method, and call that method from outside the query or read")
 				.formatted(map));

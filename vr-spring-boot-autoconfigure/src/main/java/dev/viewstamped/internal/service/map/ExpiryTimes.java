@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.key.KeyRange;
 
 /**
@@ -17,7 +17,7 @@ import dev.viewstamped.internal.service.key.KeyRange;
  * @param tree the stored tree
  * @param nowNanos the replicated time, in nanoseconds since the Unix epoch
  */
-public record ExpiryTimes(PageTree tree, long nowNanos) {
+public record ExpiryTimes(Tree tree, long nowNanos) {
 
 	/** The expiry time of an entry that does not expire. */
 	public static final long NEVER = Long.MAX_VALUE;

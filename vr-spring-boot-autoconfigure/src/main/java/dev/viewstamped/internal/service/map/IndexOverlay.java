@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.key.KeyRange;
 import dev.viewstamped.internal.service.map.EntryScan.PendingEntry;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ final class IndexOverlay<V> {
 
 	private final MapIndex<?, ?, V> index;
 
-	private final PageTree stored;
+	private final Tree stored;
 
 	/**
 	 * The entry at each position, with {@code null} for stored positions that are gone.
@@ -37,7 +37,7 @@ final class IndexOverlay<V> {
 	 */
 	private final Map<byte[], Unsettled<V>> unsettled = new TreeMap<>(Arrays::compareUnsigned);
 
-	IndexOverlay(MapIndex<?, ?, V> index, PageTree stored) {
+	IndexOverlay(MapIndex<?, ?, V> index, Tree stored) {
 		this.index = index;
 		this.stored = stored;
 	}

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.key.KeyRange;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ final class IndexTree {
 	 * @return whether they differ from the previous ones
 	 */
 	boolean set(byte[] key, List<byte[]> indexKeys) {
-		byte[] recordKey = concat(INDEX_KEYS, KeyRange.MIN_KEY, key);
+		byte[] recordKey = recordKey(key);
 		byte[] before = this.tree.get(recordKey);
 		byte[] after = indexKeys.isEmpty() ? null : encode(indexKeys);
 		if (Arrays.equals(before, after)) {
@@ -75,8 +75,19 @@ final class IndexTree {
 	/**
 	 * Return the stored index keys of an entry.
 	 */
-	static List<byte[]> indexKeys(PageTree stored, byte[] key) {
-		return decode(stored.get(concat(INDEX_KEYS, KeyRange.MIN_KEY, key)));
+	static List<byte[]> indexKeys(Tree stored, byte[] key) {
+		return decode(stored.get(recordKey(key)));
+	}
+
+	/**
+	 * Set or remove a record as another tree has stored it, together with its positions.
+	 */
+	void setRecord(byte[] recordKey, byte @Nullable [] record) {
+		set(Arrays.copyOfRange(recordKey, 1, recordKey.length), decode(record));
+	}
+
+	static byte[] recordKey(byte[] key) {
+		return concat(INDEX_KEYS, KeyRange.MIN_KEY, key);
 	}
 
 	static byte[] position(byte[] indexKey, byte[] key) {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.json.LossyValueException;
 import dev.viewstamped.internal.service.key.KeyRange;
@@ -27,7 +27,7 @@ final class ManagedMap<V> {
 
 	private final StateView view;
 
-	private final PageTree stored;
+	private final Tree stored;
 
 	private final ExpiryTimes expiry;
 
@@ -94,7 +94,9 @@ final class ManagedMap<V> {
 	 * @return the entry
 	 */
 	ManagedValue<V> put(byte[] key, V value, byte @Nullable [] origin) {
-		ManagedValue<V> entry = detach(key);
+		// Only an index needs the old value, which may have to be fetched from another
+		// group
+		ManagedValue<V> entry = detach(key, !this.map.indexes().isEmpty());
 		entry.set(value, origin);
 		this.size++;
 		if (isInEmptyRange(key)) {
@@ -104,7 +106,7 @@ final class ManagedMap<V> {
 	}
 
 	void remove(byte[] key) {
-		detach(key).remove();
+		detach(key, true).remove();
 	}
 
 	/**
@@ -121,9 +123,9 @@ final class ManagedMap<V> {
 	 * Return the entry that is about to be replaced or removed, and subtract it from the
 	 * size.
 	 */
-	private ManagedValue<V> detach(byte[] key) {
+	private ManagedValue<V> detach(byte[] key, boolean exact) {
 		ManagedValue<V> value = this.values.computeIfAbsent(key,
-				(absent) -> ManagedValue.unread(this.stored.get(absent)));
+				(absent) -> ManagedValue.unread(exact ? this.stored.get(absent) : this.stored.peek(absent)));
 		if (value.isSet() ? value.value() != null : value.stored() != null) {
 			this.size--;
 		}
@@ -148,7 +150,7 @@ final class ManagedMap<V> {
 	 * Start a scan over a snapshot of a range of positions in a complete index.
 	 */
 	EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
-		PageTree positions = this.view.tree(index.treeName());
+		Tree positions = this.view.tree(index.treeName());
 		IndexOverlay<V> overlay = this.overlays.computeIfAbsent(index.treeName(), (key) -> {
 			IndexOverlay<V> created = new IndexOverlay<>(index, positions);
 			this.values.forEach(created::accessed);
@@ -229,8 +231,7 @@ final class ManagedMap<V> {
 			if (!migration.isComplete(this.view) && this.view.tree(migration.map().name()).size() > 0) {
 				return;
 			}
-			if (migration.map() == this.map && migration.mayRun(this.view.versions())
-					&& migration.status(this.view) == null) {
+			if (migration.map() == this.map && migration.mayRun(this.view) && migration.status(this.view) == null) {
 				trees.get()
 					.updateStatus(this.map.name(), (status) -> status.withMigration(migration.name(),
 							new MapStatus.MigrationStatus(migration.level(), null, 0, now, now, null)));

@@ -142,6 +142,13 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	 * not know yet is complete if its map is empty.
 	 */
 	public Phase phase(StateView view) {
+		Phase phase = storedPhase(view);
+		// The owner may start to rebuild the index before it applies this command's
+		// changes
+		return (phase == Phase.STALE && view.isRemote()) ? Phase.BUILDING : phase;
+	}
+
+	private Phase storedPhase(StateView view) {
 		if (view.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
 			return Phase.STALE;
 		}

@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
+import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,6 +30,25 @@ public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationS
 
 	public static MapStatus decode(byte @Nullable [] bytes) {
 		return (bytes != null) ? JsonMapper.shared().readValue(bytes, MapStatus.class) : NONE;
+	}
+
+	/**
+	 * Read the status of a map that this release need not declare.
+	 * @param state returns a tree by its name
+	 * @param map the name of the map
+	 * @return the status
+	 */
+	public static MapStatus in(Function<String, Tree> state, String map) {
+		return decode(state.apply(MAP).get(keyOf(map)));
+	}
+
+	/**
+	 * Return whether an index or a migration has work left.
+	 * @return {@code true} if one has
+	 */
+	public boolean hasUnfinishedJob() {
+		return this.indexes.values().stream().anyMatch((index) -> index.phase() != Phase.COMPLETE)
+				|| this.migrations.values().stream().anyMatch((migration) -> migration.completedAt() == null);
 	}
 
 	byte[] encode() {

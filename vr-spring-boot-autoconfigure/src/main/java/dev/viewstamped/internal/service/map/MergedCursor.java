@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.RangeDecoder;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.key.KeyRange;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ final class MergedCursor<T> {
 	 * {@code null} for removed entries. The map must not be modified while the cursor is
 	 * in use
 	 */
-	MergedCursor(KeyRange range, PageTree stored, NavigableMap<byte[], @Nullable T> changes) {
+	MergedCursor(KeyRange range, Tree stored, NavigableMap<byte[], @Nullable T> changes) {
 		this.stored = range.cursor(stored);
 		this.changes = changes.isEmpty() ? Collections.emptyIterator() : range.select(changes).entrySet().iterator();
 		this.direction = range.descending() ? -1 : 1;

@@ -54,10 +54,12 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	}
 
 	/**
-	 * Return whether the group has agreed on the versions that this migration needs.
+	 * Return whether all groups that write the map have agreed on the versions that this
+	 * migration needs.
 	 */
-	public boolean mayRun(Versions agreed) {
-		return agreed.cover(new Versions(Versions.PROGRAMMING_MODEL_PROTOCOL, this.level));
+	public boolean mayRun(StateView view) {
+		return view.versions().cover(new Versions(Versions.PROGRAMMING_MODEL_PROTOCOL, this.level))
+				&& (!this.map.isPartitioned() || PartitionedMaps.commonLevel(view) >= this.level);
 	}
 
 	@Override

@@ -1,11 +1,13 @@
 package dev.viewstamped.internal.service.map;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.service.key.KeyRange;
 
 /**
  * The replicated list of the maps whose entries belong to partitions, with the position
@@ -17,6 +19,12 @@ public final class PartitionedMaps {
 	/** The name of the tree that holds the list. */
 	public static final String TREE = "vr.partitioned";
 
+	/**
+	 * The name of the tree that holds the lowest application level of all groups, under
+	 * an empty key. It is empty while there is only one group.
+	 */
+	public static final String LEVEL = "vr.group.level";
+
 	private PartitionedMaps() {
 	}
 
@@ -25,7 +33,7 @@ public final class PartitionedMaps {
 	 * @param list the tree that holds it
 	 * @return the position of the partition in the keys, by the name of the map
 	 */
-	public static Map<String, Integer> in(PageTree list) {
+	public static Map<String, Integer> in(Tree list) {
 		Map<String, Integer> offsets = new TreeMap<>();
 		for (Cursor cursor = list.cursor(null, null); cursor.next();) {
 			offsets.put(new String(cursor.key(), StandardCharsets.UTF_8), (int) cursor.value()[0]);
@@ -33,7 +41,19 @@ public final class PartitionedMaps {
 		return offsets;
 	}
 
-	static boolean contains(PageTree list, String map) {
+	/**
+	 * Return the level that all writers of partitioned maps have reached.
+	 */
+	static int commonLevel(StateView view) {
+		byte[] level = view.tree(LEVEL).get(KeyRange.MIN_KEY);
+		return (level != null) ? ByteBuffer.wrap(level).getInt() : Integer.MAX_VALUE;
+	}
+
+	public static byte[] encodeLevel(int level) {
+		return ByteBuffer.allocate(Integer.BYTES).putInt(level).array();
+	}
+
+	static boolean contains(Tree list, String map) {
 		return list.size() > 0 && list.contains(MapStatus.keyOf(map));
 	}
 
@@ -44,9 +64,7 @@ public final class PartitionedMaps {
 	 * @param offset the position of the partition in the keys, or -1 if there is none
 	 */
 	public static void update(PendingTrees trees, String map, int offset) {
-		PendingTree list = trees.tree(TREE);
-		byte[] key = MapStatus.keyOf(map);
-		list.change(key, list.get(key), (offset >= 0) ? new byte[] { (byte) offset } : null);
+		trees.tree(TREE).set(MapStatus.keyOf(map), (offset >= 0) ? new byte[] { (byte) offset } : null);
 	}
 
 }

@@ -3,7 +3,7 @@ package dev.viewstamped.internal.service.map;
 import java.util.Arrays;
 import java.util.TreeMap;
 
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.key.KeyRange;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ public final class PendingTree {
 
 	private final String name;
 
-	private final PageTree stored;
+	private final Tree stored;
 
 	/** The new values, with {@code null} for removed entries. */
 	private final TreeMap<byte[], byte @Nullable []> changes = new TreeMap<>(Arrays::compareUnsigned);
@@ -24,7 +24,7 @@ public final class PendingTree {
 	/** The stored value of each changed key, with {@code null} for new entries. */
 	private final TreeMap<byte[], byte @Nullable []> replaced = new TreeMap<>(Arrays::compareUnsigned);
 
-	PendingTree(String name, PageTree stored) {
+	PendingTree(String name, Tree stored) {
 		this.name = name;
 		this.stored = stored;
 	}
@@ -51,6 +51,15 @@ public final class PendingTree {
 			this.replaced.put(key, before);
 		}
 		this.changes.put(key, after);
+	}
+
+	/**
+	 * Set or remove a value whose current value the caller does not know.
+	 * @param key the key
+	 * @param after the value, or {@code null} to remove the entry
+	 */
+	public void set(byte[] key, byte @Nullable [] after) {
+		change(key, get(key), after);
 	}
 
 	MergedCursor<byte[]> cursor(KeyRange range) {

@@ -1,11 +1,14 @@
 package dev.viewstamped.internal.service.map;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.service.map.MapStatus.IndexStatus;
+import dev.viewstamped.internal.service.map.MapStatus.Phase;
 
 /**
  * A command's changes to the maps that the library maintains for the application's maps:
@@ -35,6 +38,11 @@ public final class PendingTrees {
 	 * Change the status of a map.
 	 */
 	public void updateStatus(String map, UnaryOperator<MapStatus> update) {
+		if (this.view.isRemote()) {
+			// No lock covers the status, so the owner updates it with
+			// acceptForeignChanges
+			return;
+		}
 		PendingTree statuses = tree(MapStatus.MAP);
 		byte[] key = MapStatus.keyOf(map);
 		byte[] before = statuses.get(key);
@@ -49,6 +57,30 @@ public final class PendingTrees {
 	public void removeEntry(String map, byte[] key) {
 		tree(map).change(key, tree(map).get(key), null);
 		new IndexTree(tree(ExpiryTimes.treeName(map))).set(key, List.of());
+	}
+
+	/**
+	 * Update the status of a map's indexes for entries that another group has written. An
+	 * index that this writer has not maintained has missed changes.
+	 * @param map the name of the map
+	 * @param maintained the trees of the indexes that the writer has maintained
+	 */
+	public void acceptForeignChanges(String map, Collection<String> maintained) {
+		Phase initial = (this.view.tree(map).size() == 0) ? Phase.COMPLETE : Phase.STALE;
+		updateStatus(map, (before) -> {
+			MapStatus status = before;
+			for (Map.Entry<String, IndexStatus> index : before.indexes().entrySet()) {
+				if (!maintained.contains(index.getKey())) {
+					status = status.withIndex(index.getKey(), IndexStatus.of(Phase.STALE));
+				}
+			}
+			for (String index : maintained) {
+				if (!before.indexes().containsKey(index)) {
+					status = status.withIndex(index, IndexStatus.of(initial));
+				}
+			}
+			return status;
+		});
 	}
 
 	void addTo(WriteSetWriter record) {

@@ -15,7 +15,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.ValueType;
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.ValueCodec;
@@ -207,7 +207,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	 * declaration agrees with that need not check its stored form on each access.
 	 * @param list the tree of the {@link PartitionedMaps}
 	 */
-	public void onPartitionedMaps(PageTree list) {
+	public void onPartitionedMaps(Tree list) {
 		all().forEach((map) -> map.setListed(PartitionedMaps.contains(list, map.name())));
 	}
 

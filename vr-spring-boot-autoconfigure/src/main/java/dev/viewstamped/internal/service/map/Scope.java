@@ -17,10 +17,10 @@ import dev.viewstamped.internal.service.key.Partition;
 public final class Scope {
 
 	/** The scope of a call without partition keys, and of a read in group 0. */
-	public static final Scope GLOBAL = of(Footprint.GLOBAL);
+	public static final Scope GLOBAL = of(Footprint.GLOBAL, (partition) -> null);
 
 	/** The scope of a read in a group that does not have the global state. */
-	public static final Scope NONE = of(new Footprint(Set.of(), false));
+	public static final Scope NONE = of(Footprint.NONE);
 
 	private static final int LISTED_PARTITIONS = 5;
 
@@ -42,7 +42,7 @@ public final class Scope {
 	 * @return the scope
 	 */
 	public static Scope of(Footprint footprint) {
-		return of(footprint, (partition) -> null);
+		return (footprint == Footprint.GLOBAL) ? GLOBAL : of(footprint, (partition) -> null);
 	}
 
 	/**
@@ -62,7 +62,7 @@ public final class Scope {
 	 * @return the scope
 	 */
 	public static Scope ofSlots(BitSet slots) {
-		return new Scope(NONE.footprint, slots, (partition) -> null);
+		return new Scope(Footprint.NONE, slots, (partition) -> null);
 	}
 
 	public Footprint footprint() {

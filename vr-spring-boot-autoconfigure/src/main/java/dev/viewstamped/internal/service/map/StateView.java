@@ -9,6 +9,7 @@ import dev.viewstamped.CallerContext;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.key.KeyRange;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.springframework.util.Assert;
  */
 public class StateView {
 
-	private final Function<String, PageTree> state;
+	private final Function<String, Tree> state;
 
 	private @Nullable CallerContext caller;
 
@@ -44,7 +45,7 @@ public class StateView {
 	 * since the Unix epoch
 	 * @param versions the versions that the group has agreed on
 	 */
-	public StateView(Function<String, PageTree> state, long timeNanos, Versions versions) {
+	public StateView(Function<String, Tree> state, long timeNanos, Versions versions) {
 		this(state, null, timeNanos, versions);
 	}
 
@@ -55,8 +56,7 @@ public class StateView {
 		this(snapshot::map, snapshot, timeNanos, versions);
 	}
 
-	private StateView(Function<String, PageTree> state, @Nullable Snapshot snapshot, long timeNanos,
-			Versions versions) {
+	private StateView(Function<String, Tree> state, @Nullable Snapshot snapshot, long timeNanos, Versions versions) {
 		this.snapshot = snapshot;
 		this.state = state;
 		this.timeNanos = timeNanos;
@@ -88,6 +88,17 @@ public class StateView {
 		this.root = view;
 	}
 
+	/**
+	 * Return whether this view shows locked partitions of another group.
+	 */
+	final boolean isRemote() {
+		return this.root != this;
+	}
+
+	public final Ownership ownership() {
+		return Ownership.in(this.state);
+	}
+
 	final StateView root() {
 		return this.root;
 	}
@@ -103,7 +114,7 @@ public class StateView {
 	/**
 	 * Return the stored entries of a map, without any changes of the current command.
 	 */
-	public final PageTree tree(String name) {
+	public final Tree tree(String name) {
 		return this.state.apply(name);
 	}
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.EntryRange;
 import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.service.json.ValueCodec;
 import dev.viewstamped.internal.service.key.KeyCodec;
 import dev.viewstamped.internal.service.key.KeyRange;
@@ -57,7 +57,7 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 	public long size() {
 		StateView view = forReading();
 		BitSet slots = view.scope().slots("size()", this);
-		PageTree entries = view.tree(name());
+		Tree entries = view.tree(name());
 		long size = entries.size();
 		Cursor cursor = entries.cursor(Partition.slotPrefix(slots.nextClearBit(0)), null);
 		while (cursor.next()) {

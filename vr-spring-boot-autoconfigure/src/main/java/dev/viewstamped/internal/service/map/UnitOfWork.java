@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.function.Function;
 
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
 import dev.viewstamped.internal.service.json.LossyValueException;
@@ -40,6 +40,8 @@ public final class UnitOfWork extends StateView {
 
 	private volatile boolean aborted;
 
+	private boolean readOnly;
+
 	/**
 	 * Create the unit of work for a command.
 	 * @param state returns the entries of the map with a given name, which must not
@@ -47,7 +49,7 @@ public final class UnitOfWork extends StateView {
 	 * @param timeNanos the command's timestamp
 	 * @param versions the versions that the group has agreed on
 	 */
-	public UnitOfWork(Function<String, PageTree> state, long timeNanos, Versions versions) {
+	public UnitOfWork(Function<String, Tree> state, long timeNanos, Versions versions) {
 		super(state, timeNanos, versions);
 	}
 
@@ -56,6 +58,34 @@ public final class UnitOfWork extends StateView {
 	 */
 	public void abort() {
 		this.aborted = true;
+	}
+
+	/**
+	 * Forbid changes, because the call is a query that runs as a command.
+	 */
+	public void makeReadOnly() {
+		this.readOnly = true;
+	}
+
+	public boolean isReadOnly() {
+		return this.readOnly;
+	}
+
+	/**
+	 * Create the unit of work for the partitions that this command has locked in another
+	 * group.
+	 * @param state returns that group's tree by its name
+	 * @return a unit of work whose changes are for that group
+	 */
+	public UnitOfWork remote(Function<String, Tree> state) {
+		UnitOfWork remote = new UnitOfWork(state, timeNanos(), versions());
+		remote.joinCallOf(this);
+		remote.readOnly = this.readOnly;
+		return remote;
+	}
+
+	private UnitOfWork call() {
+		return (UnitOfWork) root();
 	}
 
 	/**
@@ -93,6 +123,9 @@ public final class UnitOfWork extends StateView {
 	 * @throws UniqueIndexViolationException if the changes violate a unique index
 	 */
 	public void addTo(WriteSetWriter record) {
+		if (this.readOnly) {
+			return;
+		}
 		PendingTrees direct = this.trees;
 		this.trees = (direct != null) ? direct.copy() : null;
 		try {
@@ -187,7 +220,8 @@ public final class UnitOfWork extends StateView {
 	 * Set a value without changing the expiry time.
 	 */
 	<V> ManagedValue<V> replace(TypedMap<?, V> map, byte[] key, V value) {
-		Origin origin = (this.origins != null) ? this.origins.get(value) : null;
+		Map<Object, Origin> known = call().origins;
+		Origin origin = (known != null) ? known.get(value) : null;
 		return managed(map).put(key, value,
 				(origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null);
 	}
@@ -212,15 +246,16 @@ public final class UnitOfWork extends StateView {
 		V value = Objects.requireNonNull(managed.value());
 		byte[] origin = managed.unknownOrigin();
 		if (origin != null) {
-			this.origins = (this.origins != null) ? this.origins : new IdentityHashMap<>();
-			this.origins.put(value, new Origin(origin, map.valueCodec()));
+			UnitOfWork call = call();
+			call.origins = (call.origins != null) ? call.origins : new IdentityHashMap<>();
+			call.origins.put(value, new Origin(origin, map.valueCodec()));
 		}
 		return value;
 	}
 
 	@SuppressWarnings("unchecked")
 	private <V> ManagedMap<V> managed(TypedMap<?, V> map) {
-		if (this.aborted) {
+		if (call().aborted) {
 			throw new IllegalStateException(("The command was aborted because it took too long. "
 					+ "Its further changes to '%s' have no effect")
 				.formatted(map.name()));

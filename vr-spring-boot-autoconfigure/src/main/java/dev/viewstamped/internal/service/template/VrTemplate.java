@@ -1,10 +1,10 @@
 package dev.viewstamped.internal.service.template;
 
 import java.time.Duration;
-import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,8 +26,7 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.service.common.LocalQuery;
 import dev.viewstamped.internal.service.execution.LocalSnapshots;
 import dev.viewstamped.internal.service.failure.FailureTranslator;
-import dev.viewstamped.internal.service.handler.CallEnvelope;
-import dev.viewstamped.internal.service.handler.CallRouting;
+import dev.viewstamped.internal.service.handler.Footprint;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
@@ -36,7 +35,7 @@ import dev.viewstamped.internal.service.handler.KeyDeclaration;
 import dev.viewstamped.internal.service.handler.MessageType;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.json.UnreadableJsonException;
-import dev.viewstamped.internal.service.key.Partition;
+import dev.viewstamped.internal.service.partition.Router;
 import dev.viewstamped.internal.service.propagation.CallScope;
 import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import dev.viewstamped.internal.service.propagation.OutgoingCall;
@@ -81,6 +80,11 @@ public class VrTemplate implements VrOperations {
 
 	private volatile @Nullable CallValidator validator;
 
+	private volatile @Nullable Supplier<Router> routers;
+
+	/** The router, once this process has needed one. */
+	private volatile @Nullable Router router;
+
 	/**
 	 * Create a template.
 	 * @param client the client of the group, normally an {@link EnvelopeClient}
@@ -116,6 +120,37 @@ public class VrTemplate implements VrOperations {
 		this.validator = validator;
 	}
 
+	/**
+	 * Set the source of the router, which is asked at the first call with partition keys.
+	 * @param routers returns the same router each time
+	 */
+	public void routeWith(Supplier<Router> routers) {
+		this.routers = routers;
+	}
+
+	/**
+	 * Return the router. From now on, it also gets the application's calls without
+	 * partition keys if there are several groups.
+	 * @return the router
+	 */
+	public Router router() {
+		Router current = this.router;
+		if (current == null) {
+			current = Objects.requireNonNull(this.routers, "This template has no router").get();
+			this.router = current;
+		}
+		return current;
+	}
+
+	/**
+	 * Return whether a call needs the router. The library's calls go to the local group.
+	 */
+	private boolean isRouted(Call call) {
+		Router current = this.router;
+		return (call.type().partitions().hasKeys() && this.routers != null) || (current != null
+				&& current.hasSeveralGroups() && !call.name().startsWith(HandlerRegistry.OWN_PREFIX));
+	}
+
 	public boolean validates() {
 		return this.validator != null;
 	}
@@ -135,7 +170,7 @@ public class VrTemplate implements VrOperations {
 			Duration timeout) {
 		Assert.isTrue(timeout.compareTo(Duration.ZERO) > 0,
 				() -> "'timeout' must be positive, but is " + timeout.toMillis() + " ms");
-		return this.<R>send(this.client, callOf(HandlerKind.COMMAND, command), timeout).future();
+		return this.<R>send(false, callOf(HandlerKind.COMMAND, command), timeout).future();
 	}
 
 	@Override
@@ -155,7 +190,7 @@ public class VrTemplate implements VrOperations {
 	@Override
 	public <R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query,
 			ReadOptions options) {
-		return this.<R>send(this.client, callOf(HandlerKind.QUERY, query), options).future();
+		return this.<R>send(false, callOf(HandlerKind.QUERY, query), options).future();
 	}
 
 	@Override
@@ -164,14 +199,9 @@ public class VrTemplate implements VrOperations {
 		Assert.isTrue(!call.type().partitions().hasKeys(),
 				() -> "'%s' has partition keys, so it cannot run on all partitions. Send it with query()"
 					.formatted(call.name()));
-		BitSet slots = new BitSet();
-		slots.set(0, Partition.SLOTS);
-		return this
-			.<QueryReply, List<R>>start(call,
-					(payload) -> this.client.waiting()
-						.query(CallEnvelope.route(payload, new CallRouting(null, null, false, slots)),
-								Consistency.LINEARIZABLE, 0, this.requestTimeout),
-					(reply) -> Collections.singletonList(this.<R>result(call.name(), call.type(), reply).value()))
+		return this.<List<byte[]>, List<R>>start(call,
+				(payload, footprint) -> router().queryAll(payload, this.requestTimeout),
+				(results) -> results.stream().<R>map((result) -> queryValue(call.name(), call.type(), result)).toList())
 			.await(this.threads, this.requestTimeout.plus(MARGIN));
 	}
 
@@ -254,7 +284,14 @@ public class VrTemplate implements VrOperations {
 	private Call callOf(HandlerKind kind, Object message) {
 		Class<?> messageClass = checkNotNull(kind, message).getClass();
 		String name = this.registry.nameOf(messageClass);
-		return new Call(name, this.mapper.typeOf(kind, messageClass, name), message, null, null);
+		MessageType type = this.mapper.typeOf(kind, messageClass, name);
+		if (type.partitions().hasKeys()) {
+			// The handler's method may declare that it uses the global state
+			Handler handler = (kind == HandlerKind.COMMAND) ? this.registry.commandOf(messageClass)
+					: this.registry.queryOf(messageClass);
+			type = (handler != null) ? handler.type() : type;
+		}
+		return new Call(name, type, message, null, null);
 	}
 
 	private static Object checkNotNull(HandlerKind kind, @Nullable Object message) {
@@ -265,27 +302,35 @@ public class VrTemplate implements VrOperations {
 	}
 
 	private <R extends @Nullable Object> CommandResult<R> awaitCommand(Call call) {
-		return this.<R>send(this.client.waiting(), call, this.requestTimeout)
-			.await(this.threads, this.requestTimeout.plus(MARGIN));
+		return this.<R>send(true, call, this.requestTimeout).await(this.threads, this.requestTimeout.plus(MARGIN));
 	}
 
 	private <R extends @Nullable Object> QueryResult<R> awaitQuery(Call call, ReadOptions options) {
-		return this.<R>send(this.client.waiting(), call, options).await(this.threads, this.requestTimeout.plus(MARGIN));
+		return this.<R>send(true, call, options).await(this.threads, this.requestTimeout.plus(MARGIN));
 	}
 
-	private <R extends @Nullable Object> PendingCall<Reply, CommandResult<R>> send(VrClient client, Call call,
+	private <R extends @Nullable Object> PendingCall<Reply, CommandResult<R>> send(boolean blocking, Call call,
 			Duration timeout) {
-		return start(call, (payload) -> client.submit(payload, timeout),
+		return start(call,
+				(payload, footprint) -> isRouted(call) ? router().submit(footprint, payload, timeout, blocking)
+						: client(blocking).submit(payload, timeout),
 				(reply) -> result(call.name(), call.type(), reply));
 	}
 
-	private <R extends @Nullable Object> PendingCall<QueryReply, QueryResult<R>> send(VrClient client, Call call,
+	private <R extends @Nullable Object> PendingCall<QueryReply, QueryResult<R>> send(boolean blocking, Call call,
 			ReadOptions options) {
 		ReadToken token = tokenOf(options);
-		return start(call,
-				(payload) -> (token != null) ? this.causalReads.read(payload, token)
-						: client.query(payload, options.consistency(), 0, this.requestTimeout),
-				(reply) -> result(call.name(), call.type(), reply));
+		return start(call, (payload, footprint) -> {
+			if (isRouted(call)) {
+				return router().query(footprint, payload, options.consistency(), token, this.requestTimeout, blocking);
+			}
+			return (token != null) ? this.causalReads.read(payload, token)
+					: client(blocking).query(payload, options.consistency(), 0, this.requestTimeout);
+		}, (reply) -> result(call.name(), call.type(), reply));
+	}
+
+	private VrClient client(boolean blocking) {
+		return blocking ? this.client.waiting() : this.client;
 	}
 
 	/**
@@ -294,7 +339,7 @@ public class VrTemplate implements VrOperations {
 	 * @param transmit hands the payload to the client
 	 * @param result converts the reply
 	 */
-	private <A, T> PendingCall<A, T> start(Call call, Function<byte[], CompletableFuture<A>> transmit,
+	private <A, T> PendingCall<A, T> start(Call call, BiFunction<byte[], Footprint, CompletableFuture<A>> transmit,
 			Function<A, T> result) {
 		checkMaySend(call.name());
 		CallValidator constraints = this.validator;
@@ -303,6 +348,7 @@ public class VrTemplate implements VrOperations {
 			return new PendingCall<>(call.kind(), call.name(), this.observer, CallScope.NONE,
 					() -> CompletableFuture.<A>failedFuture(invalid), result);
 		}
+		Footprint footprint = call.type().partitions().footprintOf(call.name(), call.message());
 		OutgoingCall outgoing = this.propagation.send(call.kind(), call.name());
 		byte[] payload = encode(outgoing, call.name(), call.type(), call.message());
 		return new PendingCall<>(call.kind(), call.name(), this.observer, outgoing.scope(), () -> {
@@ -310,7 +356,7 @@ public class VrTemplate implements VrOperations {
 				this.registry.checkName(call.kind(), call.message().getClass(), call.name());
 			}
 			PayloadMapper.checkSize(call.kind(), call.name(), payload, this.maxCommandBytes);
-			return transmit.apply(payload);
+			return transmit.apply(payload, footprint);
 		}, result);
 	}
 
@@ -329,10 +375,14 @@ public class VrTemplate implements VrOperations {
 	}
 
 	private <R extends @Nullable Object> QueryResult<R> result(String name, MessageType type, QueryReply reply) {
+		R value = queryValue(name, type, reply.result());
+		ReadToken token = new ReadToken(reply.groupId(), reply.epoch(), reply.opNumber());
+		return new QueryResult<>(value, reply.opNumber(), token.encode());
+	}
+
+	private <R extends @Nullable Object> R queryValue(String name, MessageType type, byte[] result) {
 		try {
-			R value = value(type, reply.result());
-			ReadToken token = new ReadToken(reply.groupId(), reply.epoch(), reply.opNumber());
-			return new QueryResult<>(value, reply.opNumber(), token.encode());
+			return value(type, result);
 		}
 		catch (UnreadableJsonException ex) {
 			throw new CommandFailedException("unreadable-result",
@@ -350,7 +400,7 @@ public class VrTemplate implements VrOperations {
 
 	private byte[] encode(OutgoingCall call, String name, MessageType type, Object message) {
 		try {
-			type.partitions().footprintOf(name, message);
+
 			KeyDeclaration key = type.key();
 			boolean hasKey = key != null && key.keyIn(name, message) != null;
 			return this.mapper.encode(hasKey ? call.envelope().withKey() : call.envelope(), name, type, message);

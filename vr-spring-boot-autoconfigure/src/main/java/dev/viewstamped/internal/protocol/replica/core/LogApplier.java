@@ -154,10 +154,11 @@ public final class LogApplier {
 	/**
 	 * Run a query against the current state.
 	 * @return the result, or {@code null} if a failure stopped the replica
+	 * @see StateMachine#answer(byte[], long)
 	 */
-	public @Nullable HandlerResult query(byte[] query) {
+	public @Nullable HandlerResult query(byte[] query, long sinceOpNumber) {
 		try {
-			return this.stateMachine.answer(query);
+			return this.stateMachine.answer(query, sinceOpNumber);
 		}
 		catch (Throwable ex) {
 			this.state.stop(new Condition.Failed(Activity.RUN_QUERY, 0, ex));

@@ -18,7 +18,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.session.CachedReply;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
-
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -184,7 +184,7 @@ public final class ClientRequests {
 				this.applier.inFlight().reclaimReply(request.session(), request.requestNumber());
 				return null;
 			}
-			if (this.sequencer.isRunning(arrival)) {
+			if (this.sequencer.isRunning(arrival) || this.sequencer.isParked(arrival)) {
 				return null;
 			}
 			if (session.isBeyondWindow(this.state.limits().clientWindow(), request.requestNumber(),
@@ -236,8 +236,8 @@ public final class ClientRequests {
 			boolean queued = this.sequencer.await(arrival.key(), bytes, () -> on(arrival));
 			return queued ? null : Reason.BUSY;
 		}
-		this.sequencer.append(arrival);
-		return null;
+		ChangeSignal signal = this.sequencer.append(arrival);
+		return (signal == null || this.sequencer.park(arrival, bytes, signal, () -> on(arrival))) ? null : Reason.BUSY;
 	}
 
 	private void refuse(long origin, Request request, Reason reason) {

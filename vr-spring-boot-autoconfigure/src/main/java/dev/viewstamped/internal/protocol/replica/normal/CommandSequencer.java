@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import dev.viewstamped.internal.protocol.replica.session.SessionLimits;
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateMachine;
@@ -88,6 +89,8 @@ public final class CommandSequencer {
 
 	private long waitingBytes;
 
+	private final ParkedRequests parked;
+
 	private boolean resuming;
 
 	private long enteredNanos;
@@ -112,6 +115,7 @@ public final class CommandSequencer {
 		this.releases = releases;
 		this.failureDetector = failureDetector;
 		this.background = background;
+		this.parked = new ParkedRequests(state.limits().maxRequestsInFlight(), state.options().maxUncommittedBytes());
 		this.throttle = new CatchUpThrottle(state.options().maxUncommittedBytes(),
 				THROTTLE_TIMEOUTS * state.timing().viewChangeTimeoutNanos());
 	}
@@ -128,7 +132,11 @@ public final class CommandSequencer {
 	 * Return whether a request that arrives now must be queued.
 	 */
 	public boolean mustWait() {
-		return isBlocked() || (!this.resuming && !this.waiting.isEmpty());
+		return isBlocked() || (!this.resuming && hasQueued());
+	}
+
+	private boolean hasQueued() {
+		return !this.waiting.isEmpty() || this.parked.hasSignalled();
 	}
 
 	/**
@@ -173,6 +181,21 @@ public final class CommandSequencer {
 	}
 
 	/**
+	 * Return whether an earlier transmission of a request is parked.
+	 */
+	boolean isParked(Arrival arrival) {
+		return !this.parked.isEmpty() && this.parked.contains(arrival.key());
+	}
+
+	/**
+	 * Park a request for which {@link #append(Arrival)} has returned a signal.
+	 * @return {@code false} if too many requests are parked
+	 */
+	boolean park(Arrival arrival, int bytes, ChangeSignal signal, Runnable retry) {
+		return this.parked.add(arrival.key(), bytes, signal, retry);
+	}
+
+	/**
 	 * Queue a request until it can be processed.
 	 * @param key identifies the request, so that a retransmission is not queued twice
 	 * @param bytes the memory that the request uses
@@ -199,8 +222,13 @@ public final class CommandSequencer {
 	public void resume() {
 		long startNanos = this.state.time().monotonicNanos();
 		this.resuming = true;
-		while (!isBlocked() && !this.waiting.isEmpty()
-				&& this.state.time().monotonicNanos() - startNanos < LogApplier.MAX_NANOS) {
+		while (!isBlocked() && hasQueued() && this.state.time().monotonicNanos() - startNanos < LogApplier.MAX_NANOS) {
+			if (this.parked.hasSignalled()) {
+				// Such a request has been queued before, and others may wait for its
+				// locks
+				this.parked.retryNext();
+				continue;
+			}
 			Iterator<Waiting> first = this.waiting.values().iterator();
 			Waiting next = first.next();
 			first.remove();
@@ -214,7 +242,7 @@ public final class CommandSequencer {
 	 * Return whether a queued request can be processed now.
 	 */
 	public boolean canResume() {
-		return !this.waiting.isEmpty() && !isBlocked();
+		return hasQueued() && !isBlocked();
 	}
 
 	/**
@@ -247,22 +275,24 @@ public final class CommandSequencer {
 	/**
 	 * Append a request to the log, executing it first if it is a command. Must not be
 	 * called while a command is running.
+	 * @return the signal to wait for if the service cannot execute the command yet
 	 */
-	void append(Arrival arrival) {
+	@Nullable ChangeSignal append(Arrival arrival) {
 		Request request = arrival.request();
 		long timestampNanos = this.normalCase.nextTimestampNanos();
 		if (request.operation() == Operation.REGISTER) {
 			append(arrival, timestampNanos, SessionLimits.of(this.state.options()).encode());
 		}
 		else if (request.operation() == Operation.COMMAND) {
-			execute(arrival, timestampNanos);
+			return execute(arrival, timestampNanos);
 		}
 		else {
 			append(arrival, timestampNanos, request.payload());
 		}
+		return null;
 	}
 
-	private void execute(Arrival arrival, long timestampNanos) {
+	private @Nullable ChangeSignal execute(Arrival arrival, long timestampNanos) {
 		Request request = arrival.request();
 		Invocation invocation = new Invocation(this.state.log().opNumber() + 1, timestampNanos, request.client(),
 				request.session(), request.requestNumber(), request.attempt() > 1 && hasJustTakenOver(),
@@ -275,7 +305,7 @@ public final class CommandSequencer {
 		}
 		catch (Throwable ex) {
 			failed(ex);
-			return;
+			return null;
 		}
 		byte[] payload = handlerResult.result();
 		Supplier<byte[]> work = handlerResult.work();
@@ -294,6 +324,7 @@ public final class CommandSequencer {
 				}
 			});
 		}
+		return handlerResult.signal();
 	}
 
 	/**
@@ -346,6 +377,7 @@ public final class CommandSequencer {
 		abort();
 		this.enteredNanos = this.state.nowNanos();
 		this.stateMachine.forgetAppended();
+		this.parked.signalAll();
 		this.awaitedNumber = 0;
 		if (this.state.isPrimary()) {
 			for (long op = this.applier.appliedNumber() + 1; op <= this.state.log().opNumber(); op++) {

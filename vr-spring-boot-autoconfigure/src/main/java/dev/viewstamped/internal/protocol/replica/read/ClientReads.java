@@ -101,6 +101,11 @@ public final class ClientReads {
 
 		private final long sinceNanos = ClientReads.this.state.nowNanos();
 
+		/**
+		 * The op-number of the first state that was fresh enough, or 0 if there was none.
+		 */
+		private long sinceOpNumber;
+
 		ClientRead(long origin, QueryRequest request) {
 			this.origin = origin;
 			this.request = request;
@@ -133,7 +138,10 @@ public final class ClientReads {
 				refuse(Reason.NO_PRIMARY);
 				return;
 			}
-			HandlerResult answer = ClientReads.this.applier.query(this.request.payload());
+			if (this.sinceOpNumber == 0 && consistency() != Consistency.STALE) {
+				this.sinceOpNumber = ClientReads.this.applier.appliedNumber();
+			}
+			HandlerResult answer = ClientReads.this.applier.query(this.request.payload(), this.sinceOpNumber);
 			if (answer == null) {
 				refuse(Reason.NO_PRIMARY);
 				return;

@@ -1,0 +1,68 @@
+package dev.viewstamped.internal.protocol.state;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Read-only entries of one map, whose keys are ordered as unsigned bytes. They are a
+ * {@link PageTree}, unless they belong to another group.
+ */
+public interface Tree {
+
+	/**
+	 * Look up a value.
+	 * @param key the key
+	 * @return the value, which must not be modified, or {@code null} if there is none
+	 */
+	byte @Nullable [] get(byte[] key);
+
+	/**
+	 * Return whether the tree contains a key.
+	 * @param key the key
+	 * @return {@code true} if the key has a value
+	 */
+	boolean contains(byte[] key);
+
+	/**
+	 * Return the number of entries.
+	 * @return the number of entries
+	 */
+	long size();
+
+	/**
+	 * Iterate over a range of keys. This costs O(log n) to start and O(1) for each entry.
+	 * @param fromInclusive the first key, or {@code null} to start at the first entry
+	 * @param toExclusive the key at which to stop, or {@code null} to continue to the
+	 * last entry
+	 * @return a cursor positioned before the first entry of the range. The range is empty
+	 * if its end precedes its start.
+	 */
+	default Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive) {
+		return cursor(fromInclusive, toExclusive, false);
+	}
+
+	/**
+	 * Iterate over a range of keys in either direction.
+	 * @param fromInclusive the lower bound, or {@code null} for none
+	 * @param toExclusive the upper bound, or {@code null} for none
+	 * @param descending whether to start at the upper bound
+	 * @return a cursor positioned before the first entry in that direction
+	 */
+	Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending);
+
+	/**
+	 * Return the size of the entries as the quota counts it.
+	 * @return the size in bytes
+	 */
+	long sizeBytes();
+
+	/**
+	 * Look up a value that is about to be overwritten, unless that is expensive.
+	 * @param key the key
+	 * @return the value, {@code null} if there is none, or an empty array if it is
+	 * unknown
+	 */
+	default byte @Nullable [] peek(byte[] key) {
+		return get(key);
+	}
+
+}

@@ -1,0 +1,84 @@
+package dev.viewstamped.internal.service.partition;
+
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
+import dev.viewstamped.internal.service.key.Partition;
+import dev.viewstamped.internal.service.map.Ownership.Holder;
+import dev.viewstamped.internal.service.map.PartitionedMaps;
+import dev.viewstamped.internal.service.partition.GroupMessage.Lock;
+import dev.viewstamped.internal.service.partition.GroupMessage.Pause;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group as one of its replicas describes it.
+ *
+ * @param number the number of the group
+ * @param directory its copy of the directory, or {@code null} if it has none
+ * @param slotVersions the version of each slot, or 0 if the group does not serve the slot
+ * @param entries the number of entries in its partitioned maps, including those of slots
+ * that are moving in or have just moved away
+ * @param locks the number of transactions and moves that hold a lock
+ * @param oldestLocks the oldest of these locks
+ * @param decisions the number of decisions that a participant has yet to acknowledge
+ * @param pausedFor the ID of the backup for which the group is paused, if any
+ * @param retired whether the group has been drained and has retired
+ */
+public record GroupDescription(int number, @Nullable Directory directory, long[] slotVersions, long entries, long locks,
+		List<LockSummary> oldestLocks, long decisions, @Nullable UUID pausedFor, boolean retired) {
+
+	private static final int LISTED_LOCKS = 10;
+
+	static GroupDescription of(GroupState state, int number) {
+		long entries = PartitionedMaps.in(state.tree(PartitionedMaps.TREE))
+			.keySet()
+			.stream()
+			.filter((map) -> !map.startsWith(HandlerRegistry.OWN_PREFIX))
+			.mapToLong((map) -> state.tree(map).size())
+			.sum();
+		List<LockSummary> oldest = state.lockHolders()
+			.stream()
+			.sorted(Comparator.comparingLong(Holder::opNumber))
+			.limit(LISTED_LOCKS)
+			.map((holder) -> LockSummary.of(Objects.requireNonNull(state.lock(holder.attempt())), holder))
+			.toList();
+		Pause pause = state.pause();
+		return new GroupDescription(number, state.directory(),
+				(state.obstacle() == null) ? state.ownership().versions() : new long[Partition.SLOTS], entries,
+				state.tree(GroupState.LOCKS).size(), oldest, state.tree(GroupState.DECISIONS).size(),
+				(pause != null) ? pause.cut() : null, state.isRetired());
+	}
+
+	/**
+	 * Return the number of slots that the group serves.
+	 * @return the number
+	 */
+	public int slots() {
+		return (int) Arrays.stream(this.slotVersions).filter((version) -> version > 0).count();
+	}
+
+	/**
+	 * A lock.
+	 *
+	 * @param command the name of the command that holds it
+	 * @param coordinator the number of the coordinator's group, which is the target of a
+	 * move
+	 * @param since when the lock was granted
+	 * @param move whether it covers slots that are moving away, as opposed to partitions
+	 * @param size the number of partitions or slots
+	 */
+	public record LockSummary(String command, int coordinator, Instant since, boolean move, int size) {
+
+		static LockSummary of(Lock lock, Holder holder) {
+			return new LockSummary(lock.command(), lock.coordinator(), Instant.ofEpochSecond(0, holder.timeNanos()),
+					lock.locksSlots(), lock.prefixes().size());
+		}
+
+	}
+
+}
