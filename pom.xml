@@ -337,6 +337,13 @@
 				<skipTests>true</skipTests>
 			</properties>
 		</profile>
+		<profile>
+			<!-- Runs only the tests of partitioned maps in several groups of processes. See CONTRIBUTING.md. -->
+			<id>groups</id>
+			<properties>
+				<skipTests>true</skipTests>
+			</properties>
+		</profile>
 	</profiles>
 
 	<build>

@@ -426,6 +426,38 @@
 				</plugins>
 			</build>
 		</profile>
+		<profile>
+			<id>groups</id>
+			<properties>
+				<group.port>28000</group.port>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>default-test</id>
+								<configuration>
+									<skipTests>false</skipTests>
+									<forkCount>1</forkCount>
+									<includes combine.self="override">
+										<include>**/faults/BankJarVerification.java</include>
+										<include>**/faults/GroupRatiosVerification.java</include>
+										<include>**/faults/GroupsVerification.java</include>
+										<include>**/faults/MapMigrationVerification.java</include>
+									</includes>
+									<systemPropertyVariables>
+										<group.port>${group.port}</group.port>
+									</systemPropertyVariables>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 	</profiles>
 
 </project>
