@@ -72,7 +72,13 @@ public record GroupCondition(Code code, List<String> unreachable, String message
 		 * No view can start, because only members that are unreachable hold some
 		 * committed entries.
 		 */
-		MISSING_ENTRIES;
+		MISSING_ENTRIES,
+
+		/**
+		 * The other groups of the application know a different group under this group's
+		 * number. Either the number is used twice, or the group has lost its state.
+		 */
+		GROUP_REPLACED;
 
 		/**
 		 * Return the code as it appears in logs and in the Actuator endpoint.

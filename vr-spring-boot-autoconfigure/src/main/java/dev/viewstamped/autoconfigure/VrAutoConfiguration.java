@@ -174,8 +174,8 @@ public final class VrAutoConfiguration {
 	}
 
 	private EventExtension events(ReplicaGroup group) {
-		// The outbox uses the group's own locks, not a bean that replaces them
-		return new EventExtension(group, locksOf(group),
+		// The outbox uses the group's own locks, not those of group 0 or another bean
+		return new EventExtension(group, group.extension(LockExtension.class).orElseThrow().groupLocks(),
 				ShutdownTimeout.of(this.context.getEnvironment(), Duration.ZERO));
 	}
 
@@ -184,10 +184,6 @@ public final class VrAutoConfiguration {
 				() -> this.context.getBeanProvider(LeaderLifecycle.class).orderedStream().toList(),
 				this.properties.locks().lease(), ShutdownTimeout.of(this.context.getEnvironment(), Duration.ZERO),
 				group.threads().numbered("leader"), group::isKilled);
-	}
-
-	private static ReplicatedLocks locksOf(ReplicaGroup group) {
-		return group.extension(LockExtension.class).orElseThrow().locks();
 	}
 
 	@Bean
@@ -204,7 +200,7 @@ public final class VrAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ReplicatedLocks vrLocks(ReplicaGroup group) {
-		return locksOf(group);
+		return group.extension(LockExtension.class).orElseThrow().locks();
 	}
 
 	@Bean

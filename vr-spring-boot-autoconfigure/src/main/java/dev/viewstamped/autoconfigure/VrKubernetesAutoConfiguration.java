@@ -8,6 +8,7 @@ import dev.viewstamped.internal.feature.kubernetes.KubernetesExtension;
 import dev.viewstamped.internal.feature.kubernetes.PodAddresses;
 import dev.viewstamped.internal.feature.kubernetes.PodDeparture;
 import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.Departure;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
@@ -64,15 +65,20 @@ public final class VrKubernetesAutoConfiguration {
 	}
 
 	@Bean
-	KubernetesCluster vrKubernetesCluster(KubernetesClient client, VrKubernetesProperties properties,
+	KubernetesCluster vrKubernetesCluster(KubernetesClient client, VrKubernetesProperties properties, VrProperties vr,
 			Environment environment) {
 		return new KubernetesCluster(client, namespace(client, properties, environment), addresses(environment).set(),
-				properties.bootstrapMarker());
+				markerName(properties, vr));
 	}
 
 	@Bean
-	BootstrapMarker vrBootstrapMarker(KubernetesCluster cluster, VrKubernetesProperties properties) {
-		return new BootstrapMarker(cluster, "ConfigMap '" + properties.bootstrapMarker() + "'");
+	BootstrapMarker vrBootstrapMarker(KubernetesCluster cluster, VrKubernetesProperties properties, VrProperties vr) {
+		return new BootstrapMarker(cluster, "ConfigMap '" + markerName(properties, vr) + "'");
+	}
+
+	private static String markerName(VrKubernetesProperties properties, VrProperties vr) {
+		String configured = properties.bootstrapMarker();
+		return (configured != null) ? configured : LinkSettings.nameOf("vr-cluster", vr.groups().number());
 	}
 
 	@Bean

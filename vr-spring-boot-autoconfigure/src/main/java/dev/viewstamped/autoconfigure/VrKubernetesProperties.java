@@ -12,10 +12,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * pods one at a time.
  * @param namespace Namespace of the StatefulSet. Defaults to the namespace of the pod.
  * @param bootstrapMarker Name of the ConfigMap that records that the group has been
- * bootstrapped.
+ * bootstrapped. Defaults to 'vr-cluster', followed by a hyphen and 'vr.groups.number' in
+ * any group but the first.
  */
 @ConfigurationProperties("vr.kubernetes")
 public record VrKubernetesProperties(@DefaultValue("true") boolean enabled, @Nullable String namespace,
-		@DefaultValue("vr-cluster") String bootstrapMarker) {
+		@Nullable String bootstrapMarker) {
 
 }

@@ -32,6 +32,7 @@ import org.springframework.util.unit.DataSize;
  * default.
  * @param bootstrap Whether members bootstrap a new group or wait for the operator when
  * all of them start without state.
+ * @param groups Settings for an application that spreads its state over several groups.
  * @param witness Settings for a witness.
  * @param restore Settings for restoring a backup.
  * @param backup Settings for scheduled backups.
@@ -57,12 +58,13 @@ import org.springframework.util.unit.DataSize;
 public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue("replica") Mode mode,
 		@Nullable String group, @DefaultValue List<String> members, @Nullable String address,
 		@Nullable Integer memberId, @DefaultValue List<String> join, @DefaultValue("auto") Bootstrap bootstrap,
-		@DefaultValue Witness witness, @DefaultValue Restore restore, @DefaultValue Backup backup,
-		@DefaultValue Embedded embedded, @DefaultValue Storage storage, @DefaultValue Timing timing,
-		@DefaultValue Pipeline pipeline, @DefaultValue Client client, @DefaultValue Checkpoint checkpoint,
-		@DefaultValue Log log, @DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
-		@DefaultValue Transport transport, @DefaultValue Drain drain, @DefaultValue Upgrade upgrade,
-		@DefaultValue Application application, @DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
+		@DefaultValue Groups groups, @DefaultValue Witness witness, @DefaultValue Restore restore,
+		@DefaultValue Backup backup, @DefaultValue Embedded embedded, @DefaultValue Storage storage,
+		@DefaultValue Timing timing, @DefaultValue Pipeline pipeline, @DefaultValue Client client,
+		@DefaultValue Checkpoint checkpoint, @DefaultValue Log log, @DefaultValue Limits limits,
+		@DefaultValue Handlers handlers, @DefaultValue Reads reads, @DefaultValue Transport transport,
+		@DefaultValue Drain drain, @DefaultValue Upgrade upgrade, @DefaultValue Application application,
+		@DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
 
 	/**
 	 * How an application participates in the group.
@@ -81,6 +83,18 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		 */
 		WITNESS
 
+	}
+
+	/**
+	 * Settings for an application that spreads its state over several groups.
+	 *
+	 * @param number Number of the group that this replica belongs to, from 0 to 15. Each
+	 * further group takes the next number, and appends it to the name of the group.
+	 * @param first Comma-separated list of some members of group 0, each as host:port or
+	 * ws[s]://host:port[/path]. Required in all other groups, and must not be set in
+	 * group 0.
+	 */
+	public record Groups(@DefaultValue("0") int number, @DefaultValue List<String> first) {
 	}
 
 	/**
@@ -149,10 +163,12 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	/**
 	 * Settings for running several replicas in one JVM.
 	 *
-	 * @param replicas Number of replicas to run in this JVM. Ignored if 'vr.members' or
-	 * 'vr.join' is set.
+	 * @param replicas Number of replicas to run in this JVM for each group. Ignored if
+	 * 'vr.members' or 'vr.join' is set.
+	 * @param groups Number of groups to run in this JVM, from 1 to 16. More than one
+	 * requires partitioned maps. Ignored if 'vr.members' or 'vr.join' is set.
 	 */
-	public record Embedded(@DefaultValue("0") int replicas) {
+	public record Embedded(@DefaultValue("0") int replicas, @DefaultValue("1") int groups) {
 
 	}
 

@@ -27,17 +27,8 @@ final class EmbeddedContexts {
 	private final Queue<FutureTask<ConfigurableApplicationContext>> launched = new ConcurrentLinkedQueue<>();
 
 	/**
-	 * Start each context on its own thread. A new group bootstraps only once all members
-	 * are running, so no context may wait for another to become ready. If any context
-	 * fails to start, all of them are closed.
-	 */
-	void start(Map<Integer, Supplier<ConfigurableApplicationContext>> starters) {
-		launch(starters);
-		awaitLaunched();
-	}
-
-	/**
-	 * Start each context on its own thread, without waiting.
+	 * Start each context on its own thread, without waiting. A new group bootstraps only
+	 * once all members are running, so no context may wait for another to become ready.
 	 */
 	void launch(Map<Integer, Supplier<ConfigurableApplicationContext>> starters) {
 		createTomcatHome();

@@ -9,7 +9,9 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.locks.ReentrantLock;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.internal.io.runtime.HeapBudget;
 import dev.viewstamped.internal.spring.actuate.ManagementPorts;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.env.Environment;
 
@@ -19,6 +21,13 @@ import org.springframework.core.env.Environment;
  */
 final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts {
 
+	private final int number;
+
+	/** Group 0, or {@code null} if this is that group. */
+	private final @Nullable EmbeddedGroup first;
+
+	private final int plannedGroups;
+
 	private final String host;
 
 	private final AtomicIntegerArray ports;
@@ -27,15 +36,45 @@ final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts {
 
 	private final Map<Integer, String> directories = new ConcurrentHashMap<>();
 
-	private final ReentrantLock preparationLock = new ReentrantLock();
+	private final ReentrantLock preparationLock;
 
 	/**
-	 * Create a group on a single host.
+	 * Create group 0 on a single host.
+	 * @param plannedGroups the number of groups that will share the heap
 	 * @param ports the ports in member ID order, with 0 for an ephemeral port
 	 */
-	EmbeddedGroup(String host, int... ports) {
+	EmbeddedGroup(String host, int plannedGroups, int[] ports) {
+		this(0, null, plannedGroups, host, ports);
+	}
+
+	private EmbeddedGroup(int number, @Nullable EmbeddedGroup first, int plannedGroups, String host, int[] ports) {
+		this.number = number;
+		this.first = first;
+		this.plannedGroups = plannedGroups;
 		this.host = host;
 		this.ports = new AtomicIntegerArray(ports);
+		this.preparationLock = (first != null) ? first.preparationLock : new ReentrantLock();
+	}
+
+	/**
+	 * Create a further group of the application whose group 0 this is.
+	 */
+	EmbeddedGroup furtherGroup(int groupNumber, int[] groupPorts) {
+		return new EmbeddedGroup(groupNumber, this, Math.max(this.plannedGroups, groupNumber + 1), this.host,
+				groupPorts);
+	}
+
+	int number() {
+		return this.number;
+	}
+
+	HeapBudget heapBudget() {
+		return HeapBudget.sharedBy(this.plannedGroups * size());
+	}
+
+	@Override
+	public List<String> getFirstGroupMembers() {
+		return (this.first != null) ? this.first.getMembers() : List.of();
 	}
 
 	@Override
@@ -94,7 +133,8 @@ final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts {
 	 * even if the configured directory depends on a port that was not known then.
 	 */
 	String directory(int memberId, String configured) {
-		return this.directories.computeIfAbsent(memberId, (id) -> Path.of(configured, "member-" + id).toString());
+		String prefix = (this.number > 0) ? "group-" + this.number + "-member-" : "member-";
+		return this.directories.computeIfAbsent(memberId, (id) -> Path.of(configured, prefix + id).toString());
 	}
 
 }

@@ -35,7 +35,7 @@ final class EmbeddedLaunch {
 	private static final Map<String, String> NO_DEVTOOLS = Map.of("spring.devtools.restart.enabled", "false",
 			"spring.devtools.livereload.enabled", "false");
 
-	private final EmbeddedGroup group;
+	private final List<EmbeddedGroup> groups;
 
 	private final SpringApplication application;
 
@@ -47,27 +47,29 @@ final class EmbeddedLaunch {
 
 	/**
 	 * Create a launcher for the given application.
+	 * @param groups the groups in the order of their numbers, which have the same size
 	 * @param environment the application's environment, before the properties of member 0
 	 * are added
 	 */
-	EmbeddedLaunch(EmbeddedGroup group, SpringApplication application, String[] args,
+	EmbeddedLaunch(List<EmbeddedGroup> groups, SpringApplication application, String[] args,
 			ConfigurableEnvironment environment) {
-		this.group = group;
+		this.groups = groups;
 		this.application = application;
 		this.args = args;
 		this.environment = environment;
 		environment.getPropertySources().forEach(this.propertySources::add);
 	}
 
-	EmbeddedGroup group() {
-		return this.group;
+	List<EmbeddedGroup> groups() {
+		return this.groups;
 	}
 
 	/**
 	 * Start a member and wait for its startup to complete. A member that has run before
 	 * gets the same ports.
+	 * @param position the position of the member among the members of all groups
 	 */
-	ConfigurableApplicationContext start(int memberId,
+	ConfigurableApplicationContext start(int position,
 			ApplicationContextInitializer<ConfigurableApplicationContext> initializer) {
 		SpringApplication sibling = new SpringApplication(this.application.getResourceLoader());
 		addSources(sibling);
@@ -90,8 +92,11 @@ final class EmbeddedLaunch {
 		addMissing(this.application.getInitializers(), sibling.getInitializers(), sibling::addInitializers);
 		addMissing(this.application.getListeners(), sibling.getListeners(), sibling::addListeners);
 		sibling.addInitializers(initializer);
-		return new EmbeddedMember(this.group, memberId, properties(memberId), this.propertySources).run(sibling,
-				this.args);
+		int size = this.groups.get(0).size();
+		EmbeddedGroup group = this.groups.get(position / size);
+		int memberId = position % size;
+		return new EmbeddedMember(group, memberId, properties(group, memberId, position), this.propertySources)
+			.run(sibling, this.args);
 	}
 
 	private void addSources(SpringApplication sibling) {
@@ -119,15 +124,15 @@ final class EmbeddedLaunch {
 		wanted.stream().filter((object) -> !types.contains(object.getClass())).forEach(add);
 	}
 
-	private Map<String, Object> properties(int memberId) {
+	private Map<String, Object> properties(EmbeddedGroup group, int memberId, int position) {
 		Map<String, Object> properties = new HashMap<>();
-		properties.put("server.port", this.group.port(memberId));
+		properties.put("server.port", group.port(memberId));
 		Integer managementPort = Binder.get(this.environment).bind(MANAGEMENT_PORT, Integer.class).orElse(0);
-		if (this.group.managementPort(memberId) > 0) {
-			properties.put(MANAGEMENT_PORT, this.group.managementPort(memberId));
+		if (group.managementPort(memberId) > 0) {
+			properties.put(MANAGEMENT_PORT, group.managementPort(memberId));
 		}
 		else if (managementPort > 0) {
-			properties.put(MANAGEMENT_PORT, managementPort + memberId);
+			properties.put(MANAGEMENT_PORT, managementPort + position);
 		}
 		properties.put("spring.jmx.enabled", "false");
 		properties.putAll(NO_DEVTOOLS);

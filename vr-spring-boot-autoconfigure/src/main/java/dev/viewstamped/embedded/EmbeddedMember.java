@@ -6,7 +6,6 @@ import java.util.Map;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.internal.io.runtime.BootstrapGuard;
-import dev.viewstamped.internal.io.runtime.HeapBudget;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -35,6 +34,8 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	static final String BEAN_NAME = "vrEmbeddedMember";
 
 	private static final String MEMBER_ID = "vr.member-id";
+
+	private static final String GROUP_NUMBER = "vr.groups.number";
 
 	private static final String ADDRESS = "vr.address";
 
@@ -88,6 +89,9 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 		this.memberId = memberId;
 		this.properties.putAll(properties);
 		this.properties.put(MEMBER_ID, memberId);
+		if (group.number() > 0) {
+			this.properties.put(GROUP_NUMBER, group.number());
+		}
 		this.properties.putIfAbsent(DRAIN_TIMEOUT, NO_DRAIN);
 		this.properties.put(ADDRESS, group.getMembers().get(memberId));
 		this.inherited = List.copyOf(inherited);
@@ -122,7 +126,8 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 	 */
 	static boolean isSibling(ConfigurableEnvironment environment) {
 		return environment.getPropertySources().get(BEAN_NAME) instanceof MapPropertySource properties
-				&& !Integer.valueOf(0).equals(properties.getProperty(MEMBER_ID));
+				&& (!Integer.valueOf(0).equals(properties.getProperty(MEMBER_ID))
+						|| properties.getProperty(GROUP_NUMBER) instanceof Integer number && number > 0);
 	}
 
 	/**
@@ -142,7 +147,7 @@ final class EmbeddedMember implements ApplicationContextInitializer<Configurable
 		context.getBeanFactory().registerSingleton(BEAN_NAME, this);
 		registerConnectionDetails((BeanDefinitionRegistry) context.getBeanFactory());
 		context.getBeanFactory().registerSingleton(BOOTSTRAP_GUARD_BEAN_NAME, AUTHORITATIVE_GUARD);
-		context.getBeanFactory().registerSingleton(HEAP_BUDGET_BEAN_NAME, HeapBudget.sharedBy(this.group.size()));
+		context.getBeanFactory().registerSingleton(HEAP_BUDGET_BEAN_NAME, this.group.heapBudget());
 		context.addApplicationListener(new PortListener(this.group, this.memberId));
 		endPreparation();
 	}

@@ -30,8 +30,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 
 /**
- * Runs the members of an embedded group. It is a bean of the first context, which the
- * application itself started as member 0.
+ * Runs the members of the embedded groups. It is a bean of the first context, which the
+ * application itself started as member 0 of group 0. The members of further groups follow
+ * those of group 0 in one sequence, and the demo controls only the latter.
  * <p>
  * The other members start alongside the first context, which waits for them once its own
  * web server and replica are running. They stop when it closes: after its web server has
@@ -92,14 +93,18 @@ final class EmbeddedReplicas
 	 */
 	void launchSiblings() {
 		Map<Integer, Supplier<ConfigurableApplicationContext>> starters = new TreeMap<>();
-		for (int memberId = 1; memberId < size(); memberId++) {
-			starters.put(memberId, starter(memberId));
+		for (int position = 1; position < this.launch.groups().size() * size(); position++) {
+			starters.put(position, starter(position));
 		}
 		this.contexts.launch(starters);
 	}
 
-	private Supplier<ConfigurableApplicationContext> starter(int memberId) {
-		return () -> this.launch.start(memberId, this::addDemo);
+	private Supplier<ConfigurableApplicationContext> starter(int position) {
+		return () -> this.launch.start(position, (context) -> {
+			if (position < size()) {
+				addDemo(context);
+			}
+		});
 	}
 
 	@Override
@@ -174,7 +179,7 @@ final class EmbeddedReplicas
 
 	@Override
 	public int size() {
-		return this.launch.group().size();
+		return this.launch.groups().get(0).size();
 	}
 
 	@Override
@@ -218,7 +223,7 @@ final class EmbeddedReplicas
 	}
 
 	/**
-	 * Return the contexts of the running members, in member ID order.
+	 * Return the contexts of the running members, ordered by group and member ID.
 	 */
 	List<ConfigurableApplicationContext> members() {
 		List<ConfigurableApplicationContext> members = new ArrayList<>(this.contexts.running());

@@ -12,8 +12,8 @@ import org.springframework.test.context.ContextCustomizerFactories;
 /**
  * Annotation for a {@code @SpringBootTest} class that runs the application as a
  * single-replica group, with real commands and queries. The application may be configured
- * for any group, because other members are ignored. Data on disk goes to a temporary
- * directory, which is deleted when the application context closes.
+ * for any group, because other members and groups are ignored. Data on disk goes to a
+ * temporary directory, which is deleted when the application context closes.
  *
  * <pre class="code">
  * &#64;SpringBootTest
@@ -29,7 +29,7 @@ import org.springframework.test.context.ContextCustomizerFactories;
  * Tests that share a cached context also share the state of the group, just as they would
  * share a database, and the time of its {@link VrTestClock}. Use {@link VrTest} to test
  * handlers on an empty state, and {@link EmbeddedVrCluster} to test with several replicas
- * or to test replica failures.
+ * or groups, or to test replica failures.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,23 +1,15 @@
 package dev.viewstamped.embedded;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.concurrent.CopyOnWriteArrayList;
 
-import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
-import dev.viewstamped.internal.feature.backup.BackupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.service.partition.Directory;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
@@ -37,13 +29,15 @@ import org.springframework.util.Assert;
  * }
  * </pre>
  *
+ * An application with partitioned maps can run as {@linkplain Builder#groups several
+ * groups}. The methods that deal with members then refer to group 0, and
+ * {@link #group(int)} returns the others.
+ * <p>
  * This class is not thread-safe.
  */
 public final class EmbeddedVrCluster implements AutoCloseable {
 
 	private static final String HOST = "localhost";
-
-	private static final long POLL_INTERVAL_MILLIS = 20;
 
 	private final Class<?>[] applicationClasses;
 
@@ -51,9 +45,11 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 
 	private final Duration timeout;
 
-	private final EmbeddedGroup group;
+	private final EmbeddedGroup first;
 
-	private final EmbeddedContexts contexts = new EmbeddedContexts();
+	private final List<EmbeddedVrGroup> groups = new CopyOnWriteArrayList<>();
+
+	private final GroupUnderTest members;
 
 	private final TestSettings settings = new TestSettings();
 
@@ -63,8 +59,21 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		this.applicationClasses = builder.applicationClasses;
 		this.properties = new LinkedHashMap<>(builder.properties);
 		this.timeout = builder.timeout;
-		this.group = new EmbeddedGroup(HOST, new int[builder.size]);
-		this.clock = new VrTestClock(new GroupUnderTest(this.contexts::running, this.timeout), new TestTime());
+		this.first = new EmbeddedGroup(HOST, builder.groups, new int[builder.size]);
+		this.members = new GroupUnderTest(
+				() -> this.groups.stream().flatMap((group) -> group.contexts().running().stream()).toList(),
+				this.timeout);
+		this.clock = new VrTestClock(this.members, new TestTime());
+		while (groups() < builder.groups) {
+			createGroup();
+		}
+	}
+
+	private EmbeddedVrGroup createGroup() {
+		EmbeddedGroup details = this.groups.isEmpty() ? this.first : this.first.furtherGroup(groups(), new int[size()]);
+		EmbeddedVrGroup group = new EmbeddedVrGroup(details, (memberId) -> run(details, memberId), this.timeout);
+		this.groups.add(group);
+		return group;
 	}
 
 	/**
@@ -77,33 +86,93 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Return the number of members.
-	 * @return the size of the cluster
+	 * Return the number of members of each group.
+	 * @return the size of a group
 	 */
 	public int size() {
-		return this.group.size();
+		return this.first.size();
 	}
 
 	/**
-	 * Start all members and wait until they are all available.
+	 * Return the number of groups, including those that were added, drained or stopped.
+	 * @return the number of groups
+	 * @since 0.2.0
+	 */
+	public int groups() {
+		return this.groups.size();
+	}
+
+	/**
+	 * Return one of the groups.
+	 * @param number the number of the group, from 0
+	 * @return the group
+	 * @throws IllegalArgumentException if there is no such group
+	 * @since 0.2.0
+	 */
+	public EmbeddedVrGroup group(int number) {
+		Assert.isTrue(number >= 0 && number < groups(),
+				() -> "'number' must be between 0 and " + (groups() - 1) + ", was " + number);
+		return this.groups.get(number);
+	}
+
+	/**
+	 * Start all members and wait until they are all available. With several groups, also
+	 * wait until they are {@linkplain #awaitBalanced() balanced}.
 	 * @throws IllegalStateException if the cluster's timeout elapses first
 	 */
 	public void start() {
-		Map<Integer, Supplier<ConfigurableApplicationContext>> starters = new TreeMap<>();
-		for (int memberId = 0; memberId < size(); memberId++) {
-			int member = memberId;
-			starters.put(member, () -> run(member));
+		this.groups.forEach(EmbeddedVrGroup::launch);
+		try {
+			this.groups.forEach((group) -> group.contexts().awaitLaunched());
 		}
-		this.contexts.start(starters);
+		catch (RuntimeException ex) {
+			closeMembers();
+			throw ex;
+		}
 		awaitReady();
+		awaitBalanced();
 	}
 
 	/**
-	 * Wait until all running members are available and agree on the primary.
+	 * Start a group with the next number, and wait until its members are available. It
+	 * then receives its share of the entries in the background.
+	 * @return the new group
+	 * @throws IllegalStateException if the cluster has 16 groups, or if its timeout
+	 * elapses first
+	 * @since 0.2.0
+	 * @see #awaitBalanced()
+	 */
+	public EmbeddedVrGroup addGroup() {
+		Assert.state(groups() < Directory.MAX_GROUPS,
+				() -> "A cluster cannot have more than " + Directory.MAX_GROUPS + " groups");
+		EmbeddedVrGroup group = createGroup();
+		group.launch();
+		group.contexts().awaitLaunched();
+		group.awaitReady();
+		return group;
+	}
+
+	/**
+	 * Wait until every group with running members has registered and owns its share of
+	 * the slots, and all members know that. Returns at once if there is only one group.
+	 * @throws IllegalStateException if the cluster's timeout elapses first
+	 * @since 0.2.0
+	 */
+	public void awaitBalanced() {
+		if (groups() > 1) {
+			this.members.awaitBalanced();
+		}
+	}
+
+	/**
+	 * Wait until all running members are available and agree on the primary of their
+	 * group. Any group but the first is left out if it has no running member.
 	 * @throws IllegalStateException if the cluster's timeout elapses first
 	 */
 	public void awaitReady() {
-		await(() -> view().ready());
+		this.groups.stream()
+			.filter((group) -> group.number() == 0 || !group.runningMembers().isEmpty())
+			.forEach(EmbeddedVrGroup::awaitReady);
 	}
 
 	/**
@@ -113,9 +182,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @throws IllegalStateException if the member is not running
 	 */
 	public ConfigurableApplicationContext replica(int memberId) {
-		ConfigurableApplicationContext context = this.contexts.get(memberId);
-		Assert.state(context != null, () -> "Member " + memberId + " is not running");
-		return context;
+		return group(0).replica(memberId);
 	}
 
 	/**
@@ -125,7 +192,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @throws IllegalStateException if the member is not running
 	 */
 	public GroupStatus status(int memberId) {
-		return replica(memberId).getBean(GroupMonitor.class).status();
+		return group(0).status(memberId);
 	}
 
 	/**
@@ -135,9 +202,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @throws IllegalStateException if the cluster's timeout elapses first
 	 */
 	public int primary() {
-		await(() -> view().primary() != null);
-		ReplicaReport primary = view().primary();
-		return (primary != null) ? primary.memberId() : primary();
+		return group(0).primary();
 	}
 
 	/**
@@ -148,11 +213,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * timeout elapses first
 	 */
 	public int backup() {
-		int primary = primary();
-		return runningMembers().stream()
-			.filter((memberId) -> memberId != primary)
-			.findFirst()
-			.orElseThrow(() -> new IllegalStateException("There is no backup, because only the primary is running"));
+		return group(0).backup();
 	}
 
 	/**
@@ -160,7 +221,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @return their IDs, in ascending order
 	 */
 	public List<Integer> runningMembers() {
-		return this.contexts.runningMembers();
+		return group(0).runningMembers();
 	}
 
 	/**
@@ -171,7 +232,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @throws IllegalStateException if the member is not running
 	 */
 	public String baseUrl(int memberId) {
-		return this.group.baseUrl(memberId, replica(memberId).getEnvironment());
+		return group(0).baseUrl(memberId);
 	}
 
 	/**
@@ -195,7 +256,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @throws UncheckedIOException if the file cannot be written
 	 */
 	public void takeBackup(int memberId, Path file) {
-		takeBackup(memberId, file, false);
+		group(0).takeBackup(memberId, file);
 	}
 
 	/**
@@ -209,21 +270,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @throws UncheckedIOException if the file cannot be written
 	 */
 	public void takeStaleBackup(int memberId, Path file) {
-		takeBackup(memberId, file, true);
-	}
-
-	private void takeBackup(int memberId, Path file, boolean stale) {
-		ReplicaGroup member = replica(memberId).getBean(ReplicaGroup.class);
-		try {
-			member.extension(BackupExtension.class).orElseThrow().backups().take(stale, (header, content) -> {
-				try (OutputStream out = Files.newOutputStream(file)) {
-					content.writeTo(out);
-				}
-			});
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Failed to write the backup " + file, ex);
-		}
+		group(0).takeStaleBackup(memberId, file);
 	}
 
 	/**
@@ -236,12 +283,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @param memberId the member ID
 	 */
 	public void kill(int memberId) {
-		ConfigurableApplicationContext context = this.contexts.get(memberId);
-		if (context != null) {
-			context.getBeanProvider(KillableLifecycleProcessor.class).ifAvailable(KillableLifecycleProcessor::kill);
-			context.getBeanProvider(ReplicaGroup.class).ifAvailable(ReplicaGroup::kill);
-			this.contexts.close(memberId);
-		}
+		group(0).kill(memberId);
 	}
 
 	/**
@@ -250,7 +292,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @param memberId the member ID
 	 */
 	public void stop(int memberId) {
-		this.contexts.close(memberId);
+		group(0).stop(memberId);
 	}
 
 	/**
@@ -260,10 +302,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @throws IllegalStateException if the member is running
 	 */
 	public void restart(int memberId) {
-		Assert.state(this.contexts.get(memberId) == null,
-				() -> "Member " + memberId + " is still running. Stop it first");
-		this.group.setPort(memberId, 0);
-		this.contexts.start(memberId, () -> run(memberId));
+		group(0).restart(memberId);
 	}
 
 	/**
@@ -272,11 +311,20 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		this.contexts.close();
+		closeMembers();
 		this.settings.destroy();
 	}
 
-	private ConfigurableApplicationContext run(int memberId) {
+	/**
+	 * Close group 0 last, so that the others can release their locks.
+	 */
+	private void closeMembers() {
+		for (int number = groups() - 1; number >= 0; number--) {
+			group(number).contexts().close();
+		}
+	}
+
+	private ConfigurableApplicationContext run(EmbeddedGroup group, int memberId) {
 		Map<String, Object> properties = this.settings.properties();
 		properties.putAll(this.properties);
 		properties.put("server.port", 0);
@@ -288,27 +336,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		application.addInitializers(KillableLifecycleProcessor::register, this.clock::registerIn);
 		application.setRegisterShutdownHook(false);
 		application.setBannerMode(Banner.Mode.OFF);
-		return new EmbeddedMember(this.group, memberId, properties, List.of()).run(application);
-	}
-
-	private GroupView view() {
-		return GroupView.of(this.contexts.running());
-	}
-
-	private void await(Supplier<Boolean> condition) {
-		long start = System.nanoTime();
-		while (!condition.get()) {
-			if (System.nanoTime() - start > this.timeout.toNanos()) {
-				throw new IllegalStateException("Still waiting after " + this.timeout + ": " + view().describe());
-			}
-			try {
-				TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
-			}
-			catch (InterruptedException ex) {
-				Thread.currentThread().interrupt();
-				throw new IllegalStateException("Interrupted while waiting: " + view().describe(), ex);
-			}
-		}
+		return new EmbeddedMember(group, memberId, properties, List.of()).run(application);
 	}
 
 	/**
@@ -322,6 +350,8 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 
 		private int size = 3;
 
+		private int groups = 1;
+
 		private Duration timeout = Duration.ofSeconds(30);
 
 		private Builder(Class<?>[] applicationClasses) {
@@ -330,13 +360,27 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		}
 
 		/**
-		 * Set the number of members. The default is 3.
+		 * Set the number of members of each group. The default is 3.
 		 * @param size the number of members
 		 * @return this builder
 		 */
 		public Builder size(int size) {
 			Assert.isTrue(size > 0, () -> "'size' must be positive, was " + size);
 			this.size = size;
+			return this;
+		}
+
+		/**
+		 * Set the number of groups. The default is 1. With more, the application must
+		 * declare a partitioned map.
+		 * @param groups the number of groups, from 1 to 16
+		 * @return this builder
+		 * @since 0.2.0
+		 */
+		public Builder groups(int groups) {
+			Assert.isTrue(groups > 0 && groups <= Directory.MAX_GROUPS,
+					() -> "'groups' must be between 1 and " + Directory.MAX_GROUPS + ", was " + groups);
+			this.groups = groups;
 			return this;
 		}
 

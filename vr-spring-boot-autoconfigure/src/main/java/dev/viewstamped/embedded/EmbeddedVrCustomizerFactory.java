@@ -55,7 +55,8 @@ class EmbeddedVrCustomizerFactory implements ContextCustomizerFactory {
 				properties.putAll(SLICE_PROPERTIES);
 				context.getBeanFactory().registerSingleton("vrStateReset", new StateReset(group, time, clock));
 			}
-			new EmbeddedMember(new EmbeddedGroup("localhost", 0), 0, properties, List.of()).initialize(context);
+			new EmbeddedMember(new EmbeddedGroup("localhost", 1, new int[1]), 0, properties, List.of())
+				.initialize(context);
 		}
 
 	}

@@ -2,6 +2,7 @@ package dev.viewstamped.embedded;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -9,21 +10,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.service.key.Partition;
+import dev.viewstamped.internal.service.partition.Directory;
+import dev.viewstamped.internal.service.partition.GroupDescription;
+import dev.viewstamped.internal.service.partition.Topology;
 import dev.viewstamped.internal.spring.context.GroupReadyPublisher;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.Assert;
 
 /**
- * The running members of a test's group. Waits for their background work, each time for a
- * limited time.
+ * The running members of a test's groups. Waits for their background work, each time for
+ * a limited time.
  */
 final class GroupUnderTest {
 
 	private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
+
+	/** Longer, because each round sends queries. */
+	private static final long BALANCE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
 	private final Supplier<List<ConfigurableApplicationContext>> contexts;
 
@@ -47,18 +57,33 @@ final class GroupUnderTest {
 	}
 
 	/**
-	 * Return the primary, waiting until there is one.
+	 * Return the primaries of group 0 and of all other groups that have running members,
+	 * waiting until there are any.
 	 */
-	ReplicaGroup primary() {
+	List<ReplicaGroup> primaries() {
+		return IntStream.concat(IntStream.of(0), members().stream().mapToInt(GroupUnderTest::numberOf))
+			.distinct()
+			.mapToObj(this::primary)
+			.toList();
+	}
+
+	/**
+	 * Return the primary of a group, waiting until there is one.
+	 */
+	ReplicaGroup primary(int number) {
 		long startNanos = System.nanoTime();
 		while (true) {
 			for (ReplicaGroup member : members()) {
-				if (member.monitor().status().isPrimary()) {
+				if (numberOf(member) == number && member.monitor().status().isPrimary()) {
 					return member;
 				}
 			}
-			pause(startNanos, "a primary");
+			pause(startNanos, (number > 0) ? "a primary of group " + number : "a primary");
 		}
+	}
+
+	private static int numberOf(ReplicaGroup member) {
+		return member.settings().links().number();
 	}
 
 	/**
@@ -73,14 +98,52 @@ final class GroupUnderTest {
 		}
 	}
 
+	/**
+	 * Wait until all running groups have registered or retired, and each available member
+	 * has found every slot at the group to which it is due.
+	 */
+	void awaitBalanced() {
+		long startNanos = System.nanoTime();
+		for (String obstacle = obstacleToBalance(); obstacle != null; obstacle = obstacleToBalance()) {
+			pause(startNanos, obstacle);
+			LockSupport.parkNanos(BALANCE_POLL_NANOS);
+		}
+	}
+
+	private @Nullable String obstacleToBalance() {
+		Directory latest = describe(primary(0)).directory();
+		for (ReplicaGroup member : members()) {
+			int number = numberOf(member);
+			if (latest == null || latest.entry(number) == null) {
+				if (number > 0 && !describe(primary(number)).retired()) {
+					return "group " + number + " to register";
+				}
+			}
+			else if (member.monitor().status().available() && !isBalanced(member.partitioning().topology(), latest)) {
+				member.partitioning().topology().refresh();
+				return "the slots to reach their groups";
+			}
+		}
+		return null;
+	}
+
+	private static GroupDescription describe(ReplicaGroup member) {
+		return await(member.partitioning().topology().describe(null));
+	}
+
+	private static boolean isBalanced(Topology topology, Directory latest) {
+		return latest.equals(topology.directory()) && IntStream.range(0, Partition.SLOTS)
+			.allMatch((slot) -> topology.ownerOf(slot) == latest.homeOf(slot));
+	}
+
 	void retryDeliveries() {
 		members().forEach((member) -> events(member).retryDeliveries());
 	}
 
 	/**
-	 * Wait until the available members have applied the same commands, and their
-	 * listeners have nothing to do, including for commands that the listeners themselves
-	 * send.
+	 * Wait until the available members of each group have applied the same commands, and
+	 * their listeners have nothing to do, including for commands that the listeners
+	 * themselves send.
 	 */
 	void awaitListeners() {
 		whenSettled(() -> true);
@@ -96,9 +159,10 @@ final class GroupUnderTest {
 			List<ReplicaGroup> members = members().stream()
 				.filter((member) -> member.monitor().status().available())
 				.toList();
-			Set<Long> applied = appliedNumbers(members);
+			Map<Integer, Set<Long>> applied = appliedNumbers(members);
 			List<String> busy = members.stream().flatMap((member) -> events(member).flush().stream()).toList();
-			if (busy.isEmpty() && applied.size() == 1) {
+			if (busy.isEmpty() && !applied.isEmpty()
+					&& applied.values().stream().allMatch((numbers) -> numbers.size() == 1)) {
 				T observed = observation.get();
 				if (applied.equals(appliedNumbers(members))) {
 					return observed;
@@ -108,8 +172,10 @@ final class GroupUnderTest {
 		}
 	}
 
-	private static Set<Long> appliedNumbers(List<ReplicaGroup> members) {
-		return members.stream().map((member) -> member.service().changes().appliedNumber()).collect(Collectors.toSet());
+	private static Map<Integer, Set<Long>> appliedNumbers(List<ReplicaGroup> members) {
+		return members.stream()
+			.collect(Collectors.groupingBy(GroupUnderTest::numberOf,
+					Collectors.mapping((member) -> member.service().changes().appliedNumber(), Collectors.toSet())));
 	}
 
 	private static EventExtension events(ReplicaGroup member) {

@@ -1,5 +1,7 @@
 package dev.viewstamped.embedded;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -27,7 +29,7 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 
 	private final EmbeddedReplicas replicas;
 
-	private final EmbeddedGroup group;
+	private final List<EmbeddedGroup> groups;
 
 	private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor((task) -> {
 		Thread thread = new Thread(task, "vr-embedded-ready");
@@ -35,9 +37,9 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 		return thread;
 	});
 
-	ReadyAnnouncement(EmbeddedReplicas replicas, EmbeddedGroup group) {
+	ReadyAnnouncement(EmbeddedReplicas replicas, List<EmbeddedGroup> groups) {
 		this.replicas = replicas;
-		this.group = group;
+		this.groups = groups;
 	}
 
 	@Override
@@ -46,27 +48,39 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 	}
 
 	private void announceWhenReady() {
-		GroupView view = GroupView.of(this.replicas.members());
-		if (view.ready() && !this.executor.isShutdown()) {
-			this.logger.info(message(view));
+		List<ConfigurableApplicationContext> members = this.replicas.members();
+		int size = this.replicas.size();
+		if (members.size() < this.groups.size() * size) {
+			return;
+		}
+		List<String> messages = new ArrayList<>();
+		for (EmbeddedGroup group : this.groups) {
+			List<ConfigurableApplicationContext> contexts = members.subList(group.number() * size,
+					(group.number() + 1) * size);
+			GroupView view = GroupView.of(contexts);
+			if (!view.ready()) {
+				return;
+			}
+			messages.add(message(group, contexts, view));
+		}
+		if (!this.executor.isShutdown()) {
+			messages.forEach(this.logger::info);
 			this.executor.shutdown();
 		}
 	}
 
-	private String message(GroupView view) {
+	private static String message(EmbeddedGroup group, List<ConfigurableApplicationContext> contexts, GroupView view) {
 		StringBuilder message = new StringBuilder("Replicated group '" + view.reports().get(0).group() + "' is ready:");
 		for (NodeReport report : view.reports()) {
 			ReplicaReport replica = report.replica();
 			if (replica != null) {
-				ConfigurableApplicationContext context = this.replicas.members().get(replica.memberId());
 				message.append(String.format("%n  member %s (%s): %s", replica.memberId(),
 						replica.role().name().toLowerCase(Locale.ROOT),
-						this.group.baseUrl(replica.memberId(), context.getEnvironment())));
+						group.baseUrl(replica.memberId(), contexts.get(replica.memberId()).getEnvironment())));
 			}
 		}
-		ConsoleUrls consoles = this.replicas.members().get(0).getBeanProvider(ConsoleUrls.class).getIfAvailable();
-		String console = (consoles != null) ? consoles.of(0, this.group.getMembers().get(0), this.group.getMembers())
-				: null;
+		ConsoleUrls consoles = contexts.get(0).getBeanProvider(ConsoleUrls.class).getIfAvailable();
+		String console = (consoles != null) ? consoles.of(0, group.getMembers().get(0), group.getMembers()) : null;
 		if (console != null) {
 			message.append(String.format("%n  console: %s", console));
 		}

@@ -28,7 +28,7 @@ final class StateReset {
 
 	void run() {
 		this.group.awaitReadyListeners();
-		ReplicaGroup member = this.group.primary();
+		ReplicaGroup member = this.group.primary(0);
 		this.group.awaitListeners();
 		this.time.reset();
 		clear(member);

@@ -27,7 +27,10 @@ final class TestSettings implements DisposableBean {
 		properties.put("vr.witness.keep", "");
 		properties.put("vr.members", "");
 		properties.put("vr.join", "");
+		properties.put("vr.groups.number", 0);
+		properties.put("vr.groups.first", "");
 		properties.put("vr.embedded.replicas", 0);
+		properties.put("vr.embedded.groups", 1);
 		properties.put("vr.backup.directory", "");
 		properties.put("vr.storage.directory", this.directory.toString());
 		return properties;

@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.execution.EventPublisher;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.map.PartitionedMaps;
 
 /**
  * Decorates the service of a group under test. Replaces the timestamps of log entries
@@ -95,10 +96,11 @@ final class TestStateMachine implements StateMachine {
 
 	/**
 	 * The process relies on its lock session, and any change of the events map is a
-	 * publication.
+	 * publication. What the group knows of its slots and maps is not the test's data.
 	 */
 	private static boolean isRetained(String map) {
-		return map.equals("vr.locks") || map.startsWith("vr.lock.") || map.equals(EventPublisher.MAP);
+		return map.equals("vr.locks") || map.startsWith("vr.lock.") || map.equals(EventPublisher.MAP)
+				|| map.startsWith("vr.group.") || map.equals(PartitionedMaps.TREE);
 	}
 
 	@Override

@@ -2,6 +2,7 @@ package dev.viewstamped.embedded;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.feature.maintenance.MaintenanceExtension;
@@ -16,7 +17,7 @@ import org.springframework.util.Assert;
  * Moves the time of a group under test, so that a timer of 24 hours is tested in
  * milliseconds. It is a bean in tests with {@link VrTest @VrTest} or
  * {@link EmbeddedVr @EmbeddedVr}, and {@link EmbeddedVrCluster#clock()} returns the one
- * that all members of a cluster share.
+ * that all members of a cluster share, in all of its groups.
  * <p>
  * The clock moves {@code CommandContext.time()}, and with it timers, the expiry of
  * entries and the expiry of HTTP sessions. It does not move {@code Instant.now()},
@@ -85,16 +86,17 @@ public final class VrTestClock {
 	public synchronized void advance(Duration duration) {
 		Assert.isTrue(!duration.isNegative() && duration.compareTo(Duration.between(now(), LATEST)) < 0,
 				() -> "'duration' is %s, but must not be negative or lead beyond %s".formatted(duration, LATEST));
-		Assert.state(!this.group.primary().service().isHandling(), "A handler cannot advance the clock");
+		Assert.state(this.group.members().stream().noneMatch((member) -> member.service().isHandling()),
+				"A handler cannot advance the clock");
 		this.time.pauseAt(0);
 		try {
 			long targetNanos = this.time.nowNanos() + duration.toNanos();
 			this.group.retryDeliveries();
-			triggerTimer();
+			this.group.primaries().forEach(VrTestClock::triggerTimer);
 			runWorkDueBy(targetNanos);
 			this.time.pauseAt(targetNanos);
 			// Queries see the time of the last entry
-			triggerTimer();
+			this.group.primaries().forEach(VrTestClock::triggerTimer);
 			runWorkDueBy(targetNanos);
 		}
 		finally {
@@ -107,8 +109,8 @@ public final class VrTestClock {
 	 * Send a trigger command, which becomes an entry even if no timer is due. The primary
 	 * has then also applied all commands that it received before.
 	 */
-	private void triggerTimer() {
-		GroupUnderTest.await(timers(this.group.primary()).submit());
+	private static void triggerTimer(ReplicaGroup primary) {
+		GroupUnderTest.await(timers(primary).submit());
 	}
 
 	private void runWorkDueBy(long targetNanos) {
@@ -129,13 +131,18 @@ public final class VrTestClock {
 	}
 
 	private Due nextDue() {
-		return this.group.whenSettled(() -> {
-			ReplicaGroup primary = this.group.primary();
-			MaintenanceExtension maps = primary.extension(MaintenanceExtension.class).orElseThrow();
-			Due batch = new Due(maps.dueNanos(), maps::runDue);
-			Due timer = new Due(timers(primary).dueNanos(), this::triggerTimer);
-			return (batch.nanos() <= timer.nanos()) ? batch : timer;
-		});
+		return this.group.whenSettled(() -> this.group.primaries()
+			.stream()
+			.map(VrTestClock::nextDue)
+			.min(Comparator.comparingLong(Due::nanos))
+			.orElseThrow());
+	}
+
+	private static Due nextDue(ReplicaGroup primary) {
+		MaintenanceExtension maps = primary.extension(MaintenanceExtension.class).orElseThrow();
+		Due batch = new Due(maps.dueNanos(), maps::runDue);
+		Due timer = new Due(timers(primary).dueNanos(), () -> triggerTimer(primary));
+		return (batch.nanos() <= timer.nanos()) ? batch : timer;
 	}
 
 	private static TimerDispatcher timers(ReplicaGroup member) {

@@ -23,7 +23,7 @@ class ConfigurationMetadataTests {
 			"vr.backup.directory", "vr.group", "vr.members", "vr.address", "vr.member-id", "vr.join",
 			"vr.client.secret", "vr.transport.secret", "vr.transport.ssl-bundle", "vr.kubernetes.namespace",
 			"vr.application.release", "vr.limits.state-size", "vr.idempotency.max-size", "vr.idempotency.scope-headers",
-			"vr.console.home-url", "vr.console.notice");
+			"vr.console.home-url", "vr.console.notice", "vr.groups.first", "vr.kubernetes.bootstrap-marker");
 
 	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
 			"vr.member-id", "vr.join", "vr.bootstrap", "vr.witness.keep", "vr.restore.from", "vr.embedded.replicas",
@@ -38,7 +38,7 @@ class ConfigurationMetadataTests {
 			"vr.application.release", "vr.application.level", "vr.locks.lease", "vr.console.enabled",
 			"vr.console.home-url", "vr.console.notice", "vr.idempotency.retention", "vr.idempotency.max-size",
 			"vr.idempotency.scope-headers", "vr.kubernetes.enabled", "vr.kubernetes.namespace",
-			"vr.kubernetes.bootstrap-marker");
+			"vr.kubernetes.bootstrap-marker", "vr.groups.number", "vr.groups.first", "vr.embedded.groups");
 
 	@Test
 	void everyPropertyHasDescriptionAndDefault() throws IOException {

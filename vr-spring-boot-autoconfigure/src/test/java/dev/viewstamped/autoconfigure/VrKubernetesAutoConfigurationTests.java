@@ -5,6 +5,7 @@ import java.util.Map;
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.feature.kubernetes.BootstrapMarker;
 import dev.viewstamped.internal.feature.kubernetes.MockKubernetesApi;
 import dev.viewstamped.internal.group.ReplicaGroup;
@@ -106,6 +107,14 @@ class VrKubernetesAutoConfigurationTests {
 	}
 
 	@Test
+	void furtherGroupDoesNotReadTheMarkerOfGroupZero() {
+		this.api.createMarker(Map.of("state", "FORMED", "groupId", "abc"));
+		this.runner.withPropertyValues(KUBERNETES, "vr.groups.number=1", "vr.groups.first=localhost:1")
+			.withBean(Accounts.class)
+			.run((context) -> assertThat(context.getBean(BootstrapMarker.class).mayBootstrap()).isTrue());
+	}
+
+	@Test
 	void bootstrappedGroupIsNotBootstrappedAgain() {
 		this.api.createMarker(Map.of("state", "FORMED", "groupId", "abc"));
 		this.runner.withPropertyValues(KUBERNETES).run((context) -> {
@@ -116,6 +125,14 @@ class VrKubernetesAutoConfigurationTests {
 	}
 
 	record Add(int amount) implements Command<Integer> {
+
+	}
+
+	static class Accounts {
+
+		Accounts(ReplicatedState state) {
+			state.partitionedMap("accounts", String.class, Long.class);
+		}
 
 	}
 

@@ -13,10 +13,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.viewstamped.FreePorts;
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.internal.service.common.StartupException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -183,6 +185,13 @@ class EmbeddedModeTests {
 		assertThatIllegalStateException().isThrownBy(() -> application().listeners(listener).run())
 			.withMessage("refused");
 		assertThat(contexts).hasSize(3).noneMatch(ConfigurableApplicationContext::isActive);
+	}
+
+	@Test
+	void embeddedGroupsCannotHaveAGroupNumber() {
+		assertThatExceptionOfType(StartupException.class)
+			.isThrownBy(() -> application().run("--vr.embedded.groups=2", "--vr.groups.number=1"))
+			.withMessageContaining("'vr.embedded.groups' is 2, and embedded groups are numbered from 0");
 	}
 
 	@Test

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param client the client options, which also apply to a replica
  * @param transport the connection settings
  * @param addresses the member addresses of the initial configuration
+ * @param links the settings for reaching the other groups of the application
  * @param requestTimeout how long a call waits before it fails with an unknown outcome
  * @param viewChangeTimeout how long the primary may be silent before it is suspected
  * @param shares the shares of the state quota that features may use
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param replica the settings of the local replica, or {@code null} in client mode
  */
 public record GroupSettings(ClientOptions client, TransportSettings transport, MemberAddresses addresses,
-		Duration requestTimeout, Duration viewChangeTimeout, StateShares shares, int maxParked,
+		LinkSettings links, Duration requestTimeout, Duration viewChangeTimeout, StateShares shares, int maxParked,
 		IdempotencySettings idempotency, HeapBudget heap, @Nullable LocalReplica replica) {
 
 	/**

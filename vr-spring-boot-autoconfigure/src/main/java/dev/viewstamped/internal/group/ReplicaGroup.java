@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import dev.viewstamped.GroupMonitor;
@@ -84,6 +85,10 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	private final VrTemplate template;
 
+	private final VrTemplate localTemplate;
+
+	private final Partitioning partitioning;
+
 	private final List<GroupExtension> extensions = new ArrayList<>();
 
 	private final Set<Stage> running = ConcurrentHashMap.newKeySet();
@@ -120,11 +125,22 @@ public final class ReplicaGroup implements AutoCloseable {
 			ReplicaReport report = node().report().replica();
 			return (report != null) ? report.memberId() : settings.transport().memberId();
 		});
-		VrClient client = settings.isWitness() ? new WitnessClient()
+		VrClient client = settings.isWitness() ? RefusingClient.WITNESS
 				: new EnvelopeClient(this.runtime.client(), mapper, this.service::readsEnvelopes, System::nanoTime);
-		this.template = new VrTemplate(client, mapper, this.handlers, this.service::isHandling,
+		Supplier<VrTemplate> templates = () -> new VrTemplate(client, mapper, this.handlers, this.service::isHandling,
 				settings.requestTimeout(), maxCommandBytes, observer, this.service.propagation(),
 				(replica != null) ? this.service.snapshots() : null);
+		ClientLinks links = new ClientLinks(settings,
+				new ClientLinks.Link(client, settings.isWitness() ? client : this.runtime.secondClient(),
+						() -> monitor().status().available()),
+				(remote) -> new EnvelopeClient(remote, mapper, () -> false, System::nanoTime), this.time, this.threads);
+		this.partitioning = new Partitioning(this, links);
+		this.template = templates.get();
+		this.template.routeWith(this.partitioning::activate);
+		if (links.first() != links.local()) {
+			this.template.setFirstGroup(links.first().calls());
+		}
+		this.localTemplate = (links.first() != links.local()) ? templates.get() : this.template;
 	}
 
 	/**
@@ -164,6 +180,7 @@ public final class ReplicaGroup implements AutoCloseable {
 			this.handlers.checkState();
 		}
 		this.extensions.forEach((extension) -> extension.register(beans));
+		this.partitioning.register();
 		this.registered = true;
 	}
 
@@ -186,6 +203,7 @@ public final class ReplicaGroup implements AutoCloseable {
 		if (stage == Stage.SERVICE) {
 			watchCommands();
 			this.runtime.start();
+			this.partitioning.start();
 		}
 		extensionsOf(stage).forEach(GroupExtension::start);
 	}
@@ -212,6 +230,7 @@ public final class ReplicaGroup implements AutoCloseable {
 		}
 		if (stage == Stage.SERVICE) {
 			this.runtime.stop(STOP_TIMEOUT);
+			this.partitioning.stop(STOP_TIMEOUT);
 			// Stop the command watchdog last, because the runtime waits for a running
 			// command
 			if (this.commandWatch != null) {
@@ -233,6 +252,7 @@ public final class ReplicaGroup implements AutoCloseable {
 		else {
 			this.runtime.stop(STOP_TIMEOUT);
 		}
+		this.partitioning.stop(STOP_TIMEOUT);
 		reversed(this.extensions).forEach(GroupExtension::kill);
 		stop();
 	}
@@ -244,6 +264,7 @@ public final class ReplicaGroup implements AutoCloseable {
 	public void close() {
 		stop();
 		this.runtime.stop(STOP_TIMEOUT);
+		this.partitioning.stop(STOP_TIMEOUT);
 		this.threads.close();
 	}
 
@@ -338,6 +359,19 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	public VrOperations operations() {
 		return this.template;
+	}
+
+	/**
+	 * Return operations that use the locks of the local group instead of those of group
+	 * 0.
+	 * @return the operations, which in group 0 are the {@link #operations() usual ones}
+	 */
+	public VrOperations localOperations() {
+		return this.localTemplate;
+	}
+
+	public Partitioning partitioning() {
+		return this.partitioning;
 	}
 
 	public VrNode node() {

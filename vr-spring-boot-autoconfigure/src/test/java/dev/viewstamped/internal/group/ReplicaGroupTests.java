@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -27,6 +28,7 @@ import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.lock.LockExtension;
 import dev.viewstamped.internal.feature.timer.TimerExtension;
 import dev.viewstamped.internal.io.runtime.HeapBudget;
+import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.handler.CandidateBean;
 import dev.viewstamped.internal.spring.config.GroupSettingsFactory;
 import dev.viewstamped.internal.spring.config.PropertiesVrConnectionDetails;
@@ -192,6 +194,46 @@ class ReplicaGroupTests {
 	}
 
 	@Test
+	void onlyAnApplicationWithPartitionedMapsFollowsTheGroups() {
+		try (ReplicaGroup plain = builder().build(); ReplicaGroup partitioned = builder().build()) {
+			partitioned.maps().partitionedMap("accounts", String.class, Long.class);
+			plain.register(List.of());
+			partitioned.register(List.of());
+			assertThat(plain.partitioning().isActive()).isFalse();
+			assertThat(partitioned.partitioning().isActive()).isTrue();
+		}
+	}
+
+	@Test
+	void furtherGroupNeedsAPartitionedMap() {
+		this.environment.withProperty("vr.groups.number", "1").withProperty("vr.groups.first", "localhost:1");
+		try (ReplicaGroup group = builder().build()) {
+			assertThatExceptionOfType(StartupException.class).isThrownBy(() -> group.register(List.of()))
+				.withMessageContaining(
+						"'vr.groups.number' has the value '1': the application declares no partitioned map");
+		}
+	}
+
+	@Test
+	void furtherGroupIsAvailableAndHasLocksOfItsOwnWithoutGroupZero() throws InterruptedException {
+		this.environment.withProperty("vr.groups.number", "1").withProperty("vr.groups.first", "localhost:1");
+		try (ReplicaGroup group = withFeatures(builder()).build()) {
+			group.maps().partitionedMap("accounts", String.class, Long.class);
+			group.register(List.of(CandidateBean.of("shop", new Shop(group.maps()))));
+			group.start();
+			awaitPrimary(group);
+			assertThat(group.monitor().status().available()).isTrue();
+			assertThat(group.partitioning().links().first().hasPrimary()).isFalse();
+			group.extension(LockExtension.class).orElseThrow().groupLocks().lock("outbox").close();
+			CompletableFuture<?> global = group.operations().submit(new Reserve("book"));
+			group.kill();
+			assertThat(global).failsWithin(TIMEOUT)
+				.withThrowableThat()
+				.withCauseInstanceOf(ReplicaUnavailableException.class);
+		}
+	}
+
+	@Test
 	void clientHasTheSameFeaturesWithoutReplica() {
 		this.environment.withProperty("vr.mode", "client")
 			.withProperty("vr.members", "localhost:1")
@@ -210,7 +252,7 @@ class ReplicaGroupTests {
 		VrConnectionDetails details = new PropertiesVrConnectionDetails(properties, this.environment, "localhost");
 		return ReplicaGroup
 			.builder(new GroupSettingsFactory(properties, details, this.environment, null, null, HeapBudget.sharedBy(1))
-				.create(false));
+				.create(true));
 	}
 
 	private ReplicaGroup startThreadReporter() {

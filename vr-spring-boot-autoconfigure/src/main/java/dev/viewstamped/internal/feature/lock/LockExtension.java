@@ -1,12 +1,16 @@
 package dev.viewstamped.internal.feature.lock;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.service.execution.ChangeFeed;
@@ -14,14 +18,19 @@ import dev.viewstamped.internal.service.execution.ChangeFeed;
 /**
  * Adds {@link ReplicatedLocks} to a group, in every mode. On a witness, each request for
  * a lock is rejected.
+ * <p>
+ * The application's locks are those of group 0, which any other group uses as a client
+ * does. Such a group also has locks of its own, for work that must go on without group 0.
  */
 public final class LockExtension implements GroupExtension {
 
 	private final LockTable table;
 
-	private final LocalLockRequests requests;
+	private final List<LocalLockRequests> requests = new ArrayList<>();
 
 	private final LeasedLocks locks;
+
+	private final LeasedLocks groupLocks;
 
 	private final Duration stopTimeout;
 
@@ -36,14 +45,21 @@ public final class LockExtension implements GroupExtension {
 	public LockExtension(ReplicaGroup group, Duration lease, Supplier<String> process, Duration stopTimeout) {
 		ScheduledExecutorService scheduler = group.threads().scheduler();
 		this.table = new LockTable(group.maps(), group.timeShift());
-		this.requests = new LocalLockRequests(group.operations(), lease, process, group.time(), UUID::randomUUID,
-				scheduler, group.threads().cachedPool("lock-lost"));
-		this.locks = new LeasedLocks(this.requests, group.operations(), group.time());
+		Executor lossCallbacks = group.threads().cachedPool("lock-lost");
+		Function<VrOperations, LeasedLocks> create = (operations) -> {
+			LocalLockRequests created = new LocalLockRequests(operations, lease, process, group.time(),
+					UUID::randomUUID, scheduler, lossCallbacks);
+			this.requests.add(created);
+			return new LeasedLocks(created, operations, group.time());
+		};
+		this.groupLocks = create.apply(group.localOperations());
+		this.locks = (group.localOperations() != group.operations()) ? create.apply(group.operations())
+				: this.groupLocks;
 		this.stopTimeout = stopTimeout;
 		if (group.hasFullReplica()) {
 			ChangeFeed changes = group.service().changes();
-			this.requests.listen(changes, this.table);
-			new LeaseWatch(group.operations(), () -> group.monitor().status().isPrimary(), group.time(),
+			this.requests.get(0).listen(changes, this.table);
+			new LeaseWatch(group.localOperations(), () -> group.monitor().status().isPrimary(), group.time(),
 					() -> group.replica().report().clock().lead(), scheduler)
 				.listen(changes, this.table);
 		}
@@ -51,6 +67,14 @@ public final class LockExtension implements GroupExtension {
 
 	public ReplicatedLocks locks() {
 		return this.locks;
+	}
+
+	/**
+	 * Return the locks that exclude only the members and clients of this process's group.
+	 * @return the locks, which in group 0 are those of the application
+	 */
+	public ReplicatedLocks groupLocks() {
+		return this.groupLocks;
 	}
 
 	@Override
@@ -74,9 +98,7 @@ public final class LockExtension implements GroupExtension {
 	}
 
 	private void release(Duration timeout) {
-		if (this.requests.isRunning()) {
-			this.requests.stop(timeout);
-		}
+		this.requests.stream().filter(LocalLockRequests::isRunning).forEach((running) -> running.stop(timeout));
 	}
 
 }

@@ -1,14 +1,13 @@
 package dev.viewstamped.internal.io.runtime;
 
-import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.internal.io.transport.ClientTransport;
 import dev.viewstamped.internal.io.transport.ConnectionReport;
-import dev.viewstamped.internal.protocol.client.ClientSession;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ final class ClientLoop implements EventLoop.Handler {
 
 	private final String group;
 
-	private final ClientSession session;
+	private final ClientSessions sessions;
 
 	private final ClientTransport transport;
 
@@ -39,10 +38,10 @@ final class ClientLoop implements EventLoop.Handler {
 
 	private int ticks;
 
-	ClientLoop(String group, ClientSession session, ClientTransport transport, CompletionThreads completions,
+	ClientLoop(String group, ClientSessions sessions, ClientTransport transport, CompletionThreads completions,
 			LongSupplier nanoTime, long graceNanos, Consumer<NodeReport> publisher) {
 		this.group = group;
-		this.session = session;
+		this.sessions = sessions;
 		this.transport = transport;
 		this.completions = completions;
 		this.nanoTime = nanoTime;
@@ -58,16 +57,19 @@ final class ClientLoop implements EventLoop.Handler {
 	@Override
 	public void handle(LoopEvent event) {
 		if (event instanceof LoopEvent.FromMember member) {
-			this.session.onMessage(member.target(), member.message());
+			this.sessions.onMessage(member.target(), member.message());
 		}
 		else if (event instanceof LoopEvent.Call call) {
-			call.dispatch(this.session);
+			this.sessions.dispatch(call);
+		}
+		else if (event instanceof LoopEvent.Members members) {
+			this.transport.updateTargets(members.members());
 		}
 	}
 
 	@Override
 	public void tick() {
-		this.session.tick();
+		this.sessions.tick();
 		this.completions.tick();
 		this.ticks++;
 		if (this.ticks % TICKS_PER_REPORT == 0) {
@@ -96,7 +98,7 @@ final class ClientLoop implements EventLoop.Handler {
 						failure);
 				publish(new Condition.Failed(Activity.EVENT_LOOP, 0, failure));
 			}
-			this.session.close();
+			this.sessions.close();
 		}
 		finally {
 			mailbox.drain((event) -> event.reject("This instance has stopped"));
@@ -106,7 +108,7 @@ final class ClientLoop implements EventLoop.Handler {
 	}
 
 	private void publish(@Nullable Condition failure) {
-		int primary = (failure == null) ? this.session.primary() : -1;
+		int primary = (failure == null) ? this.sessions.primary() : -1;
 		List<ConnectionReport> connections = this.transport.connections();
 		Diagnosis diagnosis = (failure != null) ? new Diagnosis(failure) : null;
 		if (failure == null && primary < 0) {

@@ -2,30 +2,30 @@ package dev.viewstamped.internal.io.runtime;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.io.transport.ClientTransport;
+import dev.viewstamped.internal.io.transport.ConnectionReport;
 import dev.viewstamped.internal.io.transport.MemberAddresses;
 import dev.viewstamped.internal.io.transport.TransportCounters;
 import dev.viewstamped.internal.io.transport.TransportSettings;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
-import dev.viewstamped.internal.protocol.client.ClientSession;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.thread.GroupThreads;
 
 /**
- * Runtime for an application without a replica: a client of the group, with its
- * connections and event loop. Thread-safe.
+ * Runtime of a client, with its connections and event loop. It serves an application
+ * without a replica, or connects an application to a further group. Thread-safe.
  */
 public final class ClientRuntime implements NodeRuntime {
 
@@ -35,9 +35,13 @@ public final class ClientRuntime implements NodeRuntime {
 
 	private final ClientTransport transport;
 
+	private final Mailbox mailbox;
+
 	private final EventLoop loop;
 
 	private final LoopClient client;
+
+	private final LoopClient secondClient;
 
 	private final StatusPublisher status;
 
@@ -58,18 +62,19 @@ public final class ClientRuntime implements NodeRuntime {
 	public ClientRuntime(ClientOptions clientOptions, TransportSettings transportSettings, MemberAddresses addresses,
 			long gapNanos, Time time, RandomGenerator random, GroupThreads threads) {
 		Mailbox mailbox = new Mailbox(transportSettings.maxQueueBytes());
+		this.mailbox = mailbox;
 		CompletionThreads completions = new CompletionThreads(threads, mailbox::wakeIfNotEmpty, time::monotonicNanos);
 		this.transport = new ClientTransport(transportSettings, addresses, mailbox, random, time::monotonicNanos,
 				threads);
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
-		ClientSession session = new ClientSession(clientOptions, this.transport, loopTime, random,
-				new SplittableRandom(random.nextLong()));
+		ClientSessions sessions = new ClientSessions(clientOptions, this.transport, loopTime, random);
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), null, -1, null, List.of(),
 				new TransportCounters(0, 0, 0, 0), null), (task) -> threads.newThread("status", task).start());
-		ClientLoop handler = new ClientLoop(transportSettings.group(), session, this.transport, completions,
+		ClientLoop handler = new ClientLoop(transportSettings.group(), sessions, this.transport, completions,
 				time::monotonicNanos, gapNanos, this.status::publish);
 		this.loop = new EventLoop("client-loop", mailbox, handler, loopTime, gapNanos, threads);
 		this.client = new LoopClient(this.loop, completions, loopTime, mailbox::onCall);
+		this.secondClient = this.client.withSecondSession();
 	}
 
 	@Override
@@ -91,6 +96,35 @@ public final class ClientRuntime implements NodeRuntime {
 		this.status.stop(timeout);
 	}
 
+	/**
+	 * Fail the pending calls and close the connections, without waiting for either.
+	 */
+	public void requestStop() {
+		this.loop.requestStop();
+	}
+
+	/**
+	 * Connect to the given members too, as if the group had named them. Never blocks.
+	 * @param addresses the addresses of all current members, each as host:port
+	 */
+	public void connectTo(List<String> addresses) {
+		if (this.loop.isRunning()) {
+			this.mailbox.put(new LoopEvent.Members(
+					addresses.stream().map((address) -> new Member(TransportSettings.NO_MEMBER, address)).toList()));
+		}
+	}
+
+	/**
+	 * Return whether a primary has been confirmed recently, and a member is connected
+	 * that can take calls for it. Never blocks.
+	 * @return {@code false} if calls would have to wait for the group
+	 */
+	public boolean hasPrimary() {
+		NodeReport report = report();
+		return this.loop.isRunning() && report.primary() >= 0
+				&& report.connections().stream().anyMatch(ConnectionReport::connected);
+	}
+
 	@Override
 	public NodeReport report() {
 		return this.status.report();
@@ -104,6 +138,11 @@ public final class ClientRuntime implements NodeRuntime {
 	@Override
 	public VrClient client() {
 		return this.client;
+	}
+
+	@Override
+	public VrClient secondClient() {
+		return this.secondClient;
 	}
 
 	/**

@@ -30,6 +30,7 @@ final class ConditionText {
 			case STATE_LOST, RETIRED -> outOfService(condition);
 			case UNDER_REPLICATED -> underReplicated((Condition.UnderReplicated) condition);
 			case MISSING_ENTRIES -> missingEntries((Condition.MissingEntries) condition);
+			case GROUP_REPLACED -> ((Condition.GroupReplaced) condition).reason();
 			default -> fault(condition);
 		};
 	}

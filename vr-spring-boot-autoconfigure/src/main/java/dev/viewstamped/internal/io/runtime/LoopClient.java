@@ -47,6 +47,8 @@ final class LoopClient implements VrClient {
 
 	private final Predicate<LoopEvent.Call> mailbox;
 
+	private final boolean secondSession;
+
 	/**
 	 * Create a client.
 	 * @param loop the loop that owns the session
@@ -55,25 +57,26 @@ final class LoopClient implements VrClient {
 	 * @param mailbox queues a call for the loop, or returns {@code false} if it is full
 	 */
 	LoopClient(EventLoop loop, CompletionThreads completions, Time time, Predicate<LoopEvent.Call> mailbox) {
+		this(loop, completions, time, mailbox, false);
+	}
+
+	private LoopClient(EventLoop loop, @Nullable CompletionThreads completions, Time time,
+			Predicate<LoopEvent.Call> mailbox, boolean secondSession) {
 		this.loop = loop;
 		this.completions = completions;
 		this.time = time;
 		this.mailbox = mailbox;
 
-		this.waiting = new LoopClient(this);
+		this.secondSession = secondSession;
+		// The loop can directly complete futures that have no continuations
+		this.waiting = (completions != null) ? new LoopClient(loop, null, time, mailbox, secondSession) : this;
 	}
 
 	/**
-	 * Create a variant for futures without continuations, which the loop can complete
-	 * directly.
+	 * Create a client that uses the second of the loop's {@link ClientSessions}.
 	 */
-	private LoopClient(LoopClient client) {
-		this.loop = client.loop;
-		this.completions = null;
-		this.time = client.time;
-		this.mailbox = client.mailbox;
-
-		this.waiting = this;
+	LoopClient withSecondSession() {
+		return new LoopClient(this.loop, this.completions, this.time, this.mailbox, true);
 	}
 
 	@Override
@@ -178,6 +181,11 @@ final class LoopClient implements VrClient {
 		@Override
 		public long bytes() {
 			return this.bytes;
+		}
+
+		@Override
+		public boolean usesSecondSession() {
+			return LoopClient.this.secondSession;
 		}
 
 		/**

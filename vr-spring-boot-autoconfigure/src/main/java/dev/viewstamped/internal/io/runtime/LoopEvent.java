@@ -19,8 +19,10 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.HeapSize;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 
 /**
  * An input to the event loop of a replica or client, such as a received message, an
@@ -238,6 +240,30 @@ sealed interface LoopEvent {
 	}
 
 	/**
+	 * A task that must run on the loop of a running replica.
+	 *
+	 * @param task the task
+	 */
+	record Task(Runnable task) implements LoopEvent {
+	}
+
+	/**
+	 * A request that the replica stop for good.
+	 *
+	 * @param condition the reason
+	 */
+	record Stop(Condition condition) implements LoopEvent {
+	}
+
+	/**
+	 * The members that a client is to connect to, in addition to its initial addresses.
+	 *
+	 * @param members the members
+	 */
+	record Members(List<Member> members) implements LoopEvent {
+	}
+
+	/**
 	 * A message from a member to this client.
 	 *
 	 * @param target the member that sent the message
@@ -267,6 +293,14 @@ sealed interface LoopEvent {
 		 * @param session the session
 		 */
 		void dispatch(ClientSession session);
+
+		/**
+		 * Return whether the call belongs to the second of the {@link ClientSessions}.
+		 * @return {@code false} for the first session
+		 */
+		default boolean usesSecondSession() {
+			return false;
+		}
 
 		/**
 		 * Fail this call, which never reached the client session.

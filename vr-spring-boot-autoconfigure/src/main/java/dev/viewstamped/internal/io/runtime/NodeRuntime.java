@@ -17,6 +17,13 @@ public interface NodeRuntime extends VrNode {
 	VrClient client();
 
 	/**
+	 * Return a client with a session of its own on the same connections. Its calls do not
+	 * wait for a place in the window of {@link #client()}.
+	 * @return the client
+	 */
+	VrClient secondClient();
+
+	/**
 	 * Return the source of the group's status and its changes.
 	 * @return the monitor
 	 */

@@ -278,10 +278,11 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 * @param time the clocks
 	 * @param random the source of identities
 	 * @param stopRequest stops the loop
+	 * @param tickListener called at each tick of a running replica
 	 * @param threads creates the threads
 	 */
 	record Context(ReplicaTransport transport, Mailbox mailbox, NodeStorage storage, NodePublisher publisher, Time time,
-			RandomGenerator random, Runnable stopRequest, GroupThreads threads) {
+			RandomGenerator random, Runnable stopRequest, Runnable tickListener, GroupThreads threads) {
 	}
 
 }

@@ -7,7 +7,6 @@ import java.util.Set;
 
 import dev.viewstamped.internal.io.transport.ReplicaTransport;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
-import dev.viewstamped.internal.protocol.client.ClientSession;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
@@ -108,11 +107,11 @@ final class ReplicaNetwork implements Network, ClientNetwork {
 	 * Deliver the currently queued messages. Any messages that they trigger wait for the
 	 * next call, so that an endless exchange cannot starve the loop.
 	 * @param replica the replica
-	 * @param session the local client session
+	 * @param sessions the local client sessions
 	 */
-	void deliver(Replica replica, ClientSession session) {
+	void deliver(Replica replica, ClientSessions sessions) {
 		for (int left = this.toSession.size(); left > 0; left--) {
-			session.onMessage(ONLY_TARGET, this.toSession.remove());
+			sessions.onMessage(ONLY_TARGET, this.toSession.remove());
 		}
 		for (int left = this.toReplica.size(); left > 0; left--) {
 			replica.onClientMessage(Network.LOCAL_ORIGIN, this.toReplica.remove());

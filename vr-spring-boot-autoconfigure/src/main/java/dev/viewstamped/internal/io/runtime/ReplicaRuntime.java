@@ -25,6 +25,7 @@ import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -52,6 +53,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private final LoopClient client;
 
+	private final LoopClient secondClient;
+
 	private final long viewChangeTimeoutNanos;
 
 	private final LongSupplier nanoTime;
@@ -61,6 +64,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	private final Timeline timeline;
 
 	private final Runnable onFatalError;
+
+	private volatile Runnable tickListener = () -> {
+	};
 
 	private boolean started;
 
@@ -117,13 +123,14 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 
 		ReplicaLoop.Context context = new ReplicaLoop.Context(this.transport, events, this.storage, publisher, loopTime,
-				random, this::requestStop, threads);
+				random, this::requestStop, () -> this.tickListener.run(), threads);
 		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, completions,
 				address, (join != null)
 						? () -> joinTransport(transportSettings, join.seeds(), events, random, time, threads) : null);
 		this.loop = new EventLoop("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
 				threads);
 		this.client = new LoopClient(this.loop, completions, loopTime, events::onCall);
+		this.secondClient = this.client.withSecondSession();
 	}
 
 	/**
@@ -194,6 +201,34 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		CompletableFuture<Optional<CapturedState>> result = new CompletableFuture<>();
 		this.mailbox.put(new LoopEvent.Capture(minOpNumber, result));
 		return result;
+	}
+
+	/**
+	 * Run a task on the loop. It is dropped unless the replica is in its group and
+	 * running. Never blocks.
+	 * @param task the task, which must not block; an exception stops the replica
+	 */
+	public void execute(Runnable task) {
+		if (this.loop.isRunning()) {
+			this.mailbox.put(new LoopEvent.Task(task));
+		}
+	}
+
+	/**
+	 * Set the task that the loop runs every few milliseconds, under the same conditions
+	 * as those of {@link #execute}.
+	 * @param listener the task
+	 */
+	public void onTick(Runnable listener) {
+		this.tickListener = listener;
+	}
+
+	/**
+	 * Stop the replica for good. Does not wait for it.
+	 * @param condition the reason, which the replica reports from then on
+	 */
+	public void fail(Condition condition) {
+		this.mailbox.put(new LoopEvent.Stop(condition));
 	}
 
 	/**
@@ -318,6 +353,11 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	@Override
 	public VrClient client() {
 		return this.client;
+	}
+
+	@Override
+	public VrClient secondClient() {
+		return this.secondClient;
 	}
 
 	@Override

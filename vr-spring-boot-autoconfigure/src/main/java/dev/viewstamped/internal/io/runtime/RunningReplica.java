@@ -1,16 +1,14 @@
 package dev.viewstamped.internal.io.runtime;
 
-import dev.viewstamped.GroupCondition.Code;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.io.storage.StorageReport;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
-import dev.viewstamped.internal.protocol.client.ClientSession;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -41,7 +39,7 @@ final class RunningReplica implements EventLoop.Handler {
 
 	private final Replica replica;
 
-	private final ClientSession session;
+	private final ClientSessions sessions;
 
 	private final StateMachine stateMachine;
 
@@ -69,8 +67,7 @@ final class RunningReplica implements EventLoop.Handler {
 		this.background = new BackgroundThreads(context.mailbox(), context.threads());
 		this.replica = new Replica(options, this.network, context.time(), context.random(), stateMachine,
 				this.background, context.storage().storage());
-		this.session = new ClientSession(clientOptions, this.network, context.time(), context.random(),
-				new SplittableRandom(context.random().nextLong()));
+		this.sessions = new ClientSessions(clientOptions, this.network, context.time(), context.random());
 	}
 
 	@Override
@@ -81,7 +78,7 @@ final class RunningReplica implements EventLoop.Handler {
 			publisher.publish(publisher.last().withCondition(new Condition.Recovering(Phase.READING_DISK)));
 		}
 		this.replica.start();
-		this.network.deliver(this.replica, this.session);
+		this.network.deliver(this.replica, this.sessions);
 		publish();
 	}
 
@@ -92,6 +89,12 @@ final class RunningReplica implements EventLoop.Handler {
 		}
 		else if (event instanceof LoopEvent.Call call) {
 			dispatch(call);
+		}
+		else if (event instanceof LoopEvent.Task task && !this.awaitingRepair) {
+			task.task().run();
+		}
+		else if (event instanceof LoopEvent.Stop stop) {
+			fail(stop.condition());
 		}
 		else if (event instanceof LoopEvent.StorageFailed failure) {
 			fail(new Condition.DiskFailed(failure.message(), null));
@@ -110,7 +113,7 @@ final class RunningReplica implements EventLoop.Handler {
 			call.reject("This instance has stopped");
 		}
 		else {
-			call.dispatch(this.session);
+			this.sessions.dispatch(call);
 		}
 	}
 
@@ -144,7 +147,7 @@ final class RunningReplica implements EventLoop.Handler {
 	 * take part in.
 	 */
 	private void deliver() {
-		this.network.deliver(this.replica, this.session);
+		this.network.deliver(this.replica, this.sessions);
 		GroupLocation location = this.replica.relocation();
 		if (location == null || this.awaitingRepair || this.ended) {
 			return;
@@ -182,7 +185,8 @@ final class RunningReplica implements EventLoop.Handler {
 		this.replica.tick();
 		this.context.storage().tick(this.context.time().monotonicNanos());
 		if (!this.awaitingRepair) {
-			this.session.tick();
+			this.sessions.tick();
+			this.context.tickListener().run();
 		}
 		deliver();
 		if (!this.ended
@@ -229,7 +233,7 @@ final class RunningReplica implements EventLoop.Handler {
 
 		this.stateMachine.stopped();
 		this.background.close();
-		this.session.close();
+		this.sessions.close();
 	}
 
 	private void publish() {

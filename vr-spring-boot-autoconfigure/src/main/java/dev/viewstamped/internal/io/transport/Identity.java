@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.io.transport;
 
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
@@ -27,6 +28,9 @@ import org.springframework.util.StringUtils;
 record Identity(String group, int memberId, UUID processId, int memberCount, String members, String address) {
 
 	private static final String UNKNOWN_PORT = ":0";
+
+	/** The suffix of the name of any group but the first of an application. */
+	private static final Pattern GROUP_NUMBER = Pattern.compile("-\\d{1,2}$");
 
 	private static final int MAX_GROUP_BYTES = 1 << 10;
 
@@ -70,8 +74,8 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 		if (!own.group().equals(other.group())) {
 			return new Refusal(Refusal.Reason.GROUP_MISMATCH,
 					StringUtils.capitalize(own.describe()) + " belongs to group '" + own.group() + "', but "
-							+ other.describe() + " belongs to group '" + other.group()
-							+ "'. Set vr.group to the same name on all instances");
+							+ other.describe() + " belongs to group '" + other.group() + "'. "
+							+ remedy(own.group(), other.group()));
 		}
 		boolean members = hasList(own) && hasList(other);
 		if (members && (own.memberCount() != other.memberCount() || listsDiffer(own.members(), other.members()))) {
@@ -105,6 +109,15 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 		return new Refusal(Refusal.Reason.MEMBER_MISMATCH,
 				"Expected member " + expected + " at " + targetAddress + ", but found member " + actual
 						+ ". Correct vr.member-id of that process, or the order of vr.members");
+	}
+
+	private static String remedy(String ownGroup, String otherGroup) {
+		boolean sameApplication = GROUP_NUMBER.matcher(ownGroup)
+			.replaceFirst("")
+			.equals(GROUP_NUMBER.matcher(otherGroup).replaceFirst(""));
+		return "Set vr.group to the same name on all instances"
+				+ (sameApplication ? ", and vr.groups.number to the same number on all members of a group. "
+						+ "The vr.members of a client and vr.groups.first must list members of group 0" : "");
 	}
 
 	private static boolean hasList(Identity identity) {

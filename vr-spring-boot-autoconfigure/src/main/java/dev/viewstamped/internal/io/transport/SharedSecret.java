@@ -11,10 +11,11 @@ import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs and verifies handshake transcripts with HMAC-SHA256, so that both ends prove that
- * they know the shared secret without sending it. Without a secret, a signature is empty.
+ * Signs and verifies handshake transcripts and the commands between groups with
+ * HMAC-SHA256, so that the sender proves that it knows the shared secret without sending
+ * it. Without a secret, a signature is empty.
  */
-final class SharedSecret {
+public final class SharedSecret {
 
 	private static final String ALGORITHM = "HmacSHA256";
 
@@ -22,7 +23,7 @@ final class SharedSecret {
 
 	private final @Nullable SecretKeySpec key;
 
-	SharedSecret(@Nullable String secret) {
+	public SharedSecret(@Nullable String secret) {
 		this.key = (secret != null && !secret.isEmpty())
 				? new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM) : null;
 	}
@@ -32,11 +33,11 @@ final class SharedSecret {
 	}
 
 	/**
-	 * Sign a handshake transcript.
+	 * Sign a message.
 	 * @param purpose a label that binds the signature to one purpose, making it invalid
 	 * for any other
 	 */
-	byte[] sign(String purpose, byte[]... parts) {
+	public byte[] sign(String purpose, byte[]... parts) {
 		if (this.key == null) {
 			return NO_SIGNATURE;
 		}

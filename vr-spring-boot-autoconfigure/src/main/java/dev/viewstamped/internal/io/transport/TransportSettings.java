@@ -61,6 +61,17 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	}
 
 	/**
+	 * Return the settings with which this process is a client of another group.
+	 * @param otherGroup the name of that group
+	 * @param addressCount the number of its members whose addresses are known
+	 * @return the settings
+	 */
+	public TransportSettings forClientOf(String otherGroup, int addressCount) {
+		return new TransportSettings(otherGroup, NO_MEMBER, this.processId, addressCount, this.secret,
+				this.clientSecret, this.sslContext, this.maxCommandBytes, this.maxQueueBytes, this.ioTimeout);
+	}
+
+	/**
 	 * Return the maximum size of a frame, and therefore of a message. Larger messages are
 	 * dropped.
 	 * @return the size in bytes

@@ -32,6 +32,11 @@ public record ClientOptions(int window, int maxQueued, int maxCommandBytes, long
 		requirePositive("locateIntervalNanos", locateIntervalNanos);
 	}
 
+	public ClientOptions withLocateInterval(long nanos) {
+		return new ClientOptions(this.window, this.maxQueued, this.maxCommandBytes, this.retryNanos,
+				this.acknowledgeAfterIdleNanos, nanos);
+	}
+
 	private static void requirePositive(String name, long value) {
 		if (value < 1) {
 			throw new IllegalArgumentException("'" + name + "' must be at least 1, but was " + value);

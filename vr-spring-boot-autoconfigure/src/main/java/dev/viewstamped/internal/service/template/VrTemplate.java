@@ -56,6 +56,9 @@ public class VrTemplate implements VrOperations {
 	 */
 	private static final Duration MARGIN = Duration.ofSeconds(1);
 
+	/** The library's calls that use global state. */
+	private static final List<String> GLOBAL_PREFIXES = List.of("vr.lock.", "vr.session.");
+
 	private final VrClient client;
 
 	private final PayloadMapper mapper;
@@ -79,6 +82,8 @@ public class VrTemplate implements VrOperations {
 	private final WaitingThreads threads = new WaitingThreads();
 
 	private volatile @Nullable CallValidator validator;
+
+	private volatile @Nullable VrClient firstGroup;
 
 	private volatile @Nullable Supplier<Router> routers;
 
@@ -143,12 +148,29 @@ public class VrTemplate implements VrOperations {
 	}
 
 	/**
-	 * Return whether a call needs the router. The library's calls go to the local group.
+	 * Return whether a call needs the router. The library's calls do not.
 	 */
 	private boolean isRouted(Call call) {
 		Router current = this.router;
 		return (call.type().partitions().hasKeys() && this.routers != null) || (current != null
 				&& current.hasSeveralGroups() && !call.name().startsWith(HandlerRegistry.OWN_PREFIX));
+	}
+
+	/**
+	 * Make locks and HTTP sessions use group 0, which is not the group of the local
+	 * replica.
+	 * @param firstGroup the client of group 0
+	 */
+	public void setFirstGroup(VrClient firstGroup) {
+		this.firstGroup = firstGroup;
+	}
+
+	/**
+	 * Return the client for a call that does not need the router.
+	 */
+	private VrClient clientFor(String name) {
+		VrClient first = this.firstGroup;
+		return (first != null && GLOBAL_PREFIXES.stream().anyMatch(name::startsWith)) ? first : this.client;
 	}
 
 	public boolean validates() {
@@ -229,7 +251,7 @@ public class VrTemplate implements VrOperations {
 		String name = this.registry.nameOf(query.getClass());
 		checkMaySend(name);
 		Handler handler = this.registry.query(name);
-		return (this.reads != null && handler != null)
+		return (this.reads != null && handler != null && clientFor(name) == this.client)
 				? this.reads.query(handler, query, options.consistency(), tokenOf(options)) : null;
 	}
 
@@ -313,7 +335,7 @@ public class VrTemplate implements VrOperations {
 			Duration timeout) {
 		return start(call,
 				(payload, footprint) -> isRouted(call) ? router().submit(footprint, payload, timeout, blocking)
-						: client(blocking).submit(payload, timeout),
+						: client(call, blocking).submit(payload, timeout),
 				(reply) -> result(call.name(), call.type(), reply));
 	}
 
@@ -325,12 +347,13 @@ public class VrTemplate implements VrOperations {
 				return router().query(footprint, payload, options.consistency(), token, this.requestTimeout, blocking);
 			}
 			return (token != null) ? this.causalReads.read(payload, token)
-					: client(blocking).query(payload, options.consistency(), 0, this.requestTimeout);
+					: client(call, blocking).query(payload, options.consistency(), 0, this.requestTimeout);
 		}, (reply) -> result(call.name(), call.type(), reply));
 	}
 
-	private VrClient client(boolean blocking) {
-		return blocking ? this.client.waiting() : this.client;
+	private VrClient client(Call call, boolean blocking) {
+		VrClient target = clientFor(call.name());
+		return blocking ? target.waiting() : target;
 	}
 
 	/**

@@ -78,7 +78,31 @@ public final class GroupSettingsFactory {
 			logger.warn("'vr.backup.directory' is ignored, because a witness with 'vr.witness.keep=log' has no state "
 					+ "to back up. Schedule the backups on the full members, or set 'vr.witness.keep=state'");
 		}
+		if (this.properties.groups().number() > 0 && !this.settings.kind().isWitness()) {
+			checkFirstGroup();
+		}
 		return this.settings.joins() ? joiningReplica(servletApplication) : initialMember(servletApplication);
+	}
+
+	private void checkFirstGroup() {
+		VrProperties.Groups groups = this.properties.groups();
+		List<MemberEntry> first = this.settings.firstGroupMembers();
+		if (first.isEmpty()) {
+			throw StartupException.ofProperty("vr.groups.first", null,
+					"group " + groups.number() + " ('vr.groups.number') must register with group 0",
+					"List members of group 0, for example 'vr.groups.first=host1:8080,host2:8080,host3:8080'.");
+		}
+		List<MemberEntry> own = this.settings.joins() ? MemberEntry.parseAll("vr.join", this.properties.join(), false)
+				: this.settings.members();
+		for (MemberEntry member : first) {
+			if (member.port() != 0 && own.stream().anyMatch(member::hasSameAddress)) {
+				throw StartupException.ofProperty("vr.groups.first", String.join(",", groups.first()),
+						"'" + member.hostAndPort() + "' is a member of this group, which is group " + groups.number(),
+						"List only members of group 0 in 'vr.groups.first', and only members of group "
+								+ groups.number() + " in 'vr.members' or 'vr.join'.");
+			}
+		}
+		SecretCheck.check(this.properties.transport(), first);
 	}
 
 	private GroupSettings client() {
@@ -113,6 +137,9 @@ public final class GroupSettingsFactory {
 		}
 		if (members.size() > 1) {
 			checkWeb("a replica in a group of " + members.size(), servletApplication);
+		}
+		else if (this.properties.groups().number() > 0) {
+			checkWeb("a replica of group " + this.properties.groups().number(), servletApplication);
 		}
 		List<MemberEntry> others = new ArrayList<>(members);
 		others.remove(memberId);
@@ -163,7 +190,7 @@ public final class GroupSettingsFactory {
 		VrProperties.Timing timing = this.properties.timing();
 		VrProperties.Limits.StateShares shares = this.properties.limits().stateShares();
 		return new GroupSettings(this.settings.client(), this.settings.transport(memberId, memberCount, this.processId),
-				addresses, timing.requestTimeout(), timing.viewChangeTimeout(),
+				addresses, this.settings.links(), timing.requestTimeout(), timing.viewChangeTimeout(),
 				new StateShares(shares.sessions(), shares.outbox(), shares.timers()), this.properties.limits().parked(),
 				idempotency(), this.heap, replica);
 	}

@@ -16,6 +16,7 @@ import dev.viewstamped.autoconfigure.VrProperties.Bootstrap;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.autoconfigure.VrProperties.Witness.Keep;
+import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.io.runtime.HeapBudget;
 import dev.viewstamped.internal.io.runtime.JoinSettings;
 import dev.viewstamped.internal.io.runtime.RestoreFile;
@@ -334,7 +335,33 @@ class NodeSettings {
 				(clientSecret != null) ? clientSecret : secret, sslContext(), commandBytes(), queueBytes, ioTimeout);
 	}
 
+	/**
+	 * Return the name of this process's group.
+	 */
 	String group() {
+		return LinkSettings.nameOf(firstGroupName(), this.properties.groups().number());
+	}
+
+	LinkSettings links() {
+		return new LinkSettings(firstGroupName(), this.properties.groups().number(),
+				(this.properties.groups().number() == 0 || kind().isWitness()) ? null : addresses(this::firstGroup));
+	}
+
+	/**
+	 * Return the known members of group 0, which may be none.
+	 */
+	List<MemberEntry> firstGroupMembers() {
+		boolean discovered = !this.connectionDetails.getFirstGroupMembers().isEmpty();
+		return MemberEntry.parseAll(discovered ? VrConnectionDetails.class.getSimpleName() : "vr.groups.first",
+				firstGroup(), discovered);
+	}
+
+	private List<String> firstGroup() {
+		List<String> discovered = this.connectionDetails.getFirstGroupMembers();
+		return discovered.isEmpty() ? this.properties.groups().first() : discovered;
+	}
+
+	private String firstGroupName() {
 		String group = this.properties.group();
 		if (group != null) {
 			return checked("vr.group", group);

@@ -14,6 +14,7 @@ import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.autoconfigure.VrProperties.Upgrade;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.partition.Directory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.ssl.SslBundles;
@@ -36,6 +37,9 @@ public final class VrPropertiesCheck {
 	private static final Duration MAX_RETENTION = Duration.ofDays(3650);
 
 	private static final DataSize MAX_COMMAND_SIZE = DataSize.ofMegabytes(64);
+
+	/** The commands between groups carry up to half of this in entries. */
+	private static final DataSize MIN_COMMAND_SIZE_OF_GROUPS = DataSize.ofMegabytes(1);
 
 	private static final DataSize MAX_LOG_SIZE = DataSize.ofTerabytes(1);
 
@@ -98,6 +102,7 @@ public final class VrPropertiesCheck {
 				"Use a number that operators can work through, such as 1000.");
 		checkRange("vr.embedded.replicas", this.properties.embedded().replicas(), 0, Integer.MAX_VALUE,
 				"Use 0 for no embedded replicas, or an odd number such as 3.");
+		checkGroups(this.properties.groups());
 		if (this.properties.group() != null && this.properties.group().isBlank()) {
 			throw StartupException.ofProperty("vr.group", this.properties.group(), "the name is empty",
 					"Give the group a name, or remove the property to use the application name.");
@@ -111,6 +116,40 @@ public final class VrPropertiesCheck {
 		checkBackup(this.properties.backup());
 		checkSoak(this.properties.upgrade());
 		checkTransport(this.properties.transport(), sslBundles);
+	}
+
+	private void checkGroups(VrProperties.Groups groups) {
+		checkEmbeddedGroups(this.properties.embedded().groups());
+		checkRange("vr.groups.number", groups.number(), 0, Directory.MAX_GROUPS - 1,
+				"Number the groups consecutively. The first group is 0, and needs no setting.");
+		String first = String.join(",", groups.first());
+		if (this.properties.mode() == Mode.CLIENT && (groups.number() > 0 || !first.isEmpty())) {
+			String property = (groups.number() > 0) ? "vr.groups.number" : "vr.groups.first";
+			throw StartupException.ofProperty(property, (groups.number() > 0) ? groups.number() : first,
+					"with 'vr.mode=client', this application belongs to no group",
+					"Remove 'vr.groups.*', and list members of group 0 in 'vr.members'. "
+							+ "A client finds the other groups by itself.");
+		}
+		if (groups.number() == 0 && !first.isEmpty()) {
+			throw StartupException.ofProperty("vr.groups.first", first,
+					"'vr.groups.number' is 0, so this replica would belong to group 0 itself",
+					"Set 'vr.groups.number' to the number of this group, or remove 'vr.groups.first' in group 0.");
+		}
+		DataSize commandSize = this.properties.limits().commandSize();
+		if (groups.number() > 0 && commandSize.compareTo(MIN_COMMAND_SIZE_OF_GROUPS) < 0) {
+			throw StartupException.ofProperty("vr.limits.command-size", commandSize,
+					"the commands with which several groups commit transactions and move entries do not fit",
+					"Use at least '1MB' in all groups, or remove the property to use its default.");
+		}
+	}
+
+	/**
+	 * Check the value of {@code vr.embedded.groups}, which is needed before the
+	 * properties are bound.
+	 * @param groups the number of groups
+	 */
+	public static void checkEmbeddedGroups(int groups) {
+		checkRange("vr.embedded.groups", groups, 1, Directory.MAX_GROUPS, NUMBER_ACTION);
 	}
 
 	private static void checkStateQuota(VrProperties.Limits limits) {

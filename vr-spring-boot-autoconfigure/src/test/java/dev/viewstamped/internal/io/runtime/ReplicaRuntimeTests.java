@@ -146,6 +146,15 @@ class ReplicaRuntimeTests {
 	}
 
 	@Test
+	void secondClientHasASessionOfItsOwn() {
+		this.runtime.start();
+		Reply first = this.runtime.client().submit(bytes("a"), TIMEOUT).join();
+		Reply second = this.runtime.secondClient().waiting().submit(bytes("b"), TIMEOUT).join();
+		assertThat(text(second.result())).isEqualTo("ab");
+		assertThat(second.client()).isNotEqualTo(first.client());
+	}
+
+	@Test
 	void commandsAreAppliedOnTheLoop() {
 		this.runtime.start();
 		this.runtime.client().waiting().submit(bytes(""), TIMEOUT).join();

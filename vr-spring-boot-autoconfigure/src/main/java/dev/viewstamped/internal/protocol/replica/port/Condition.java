@@ -386,6 +386,20 @@ public sealed interface Condition {
 	}
 
 	/**
+	 * The directory of groups lists a different group under the number of this one.
+	 *
+	 * @param reason the explanation, with the remedy
+	 */
+	record GroupReplaced(String reason) implements Condition {
+
+		@Override
+		public Code code() {
+			return Code.GROUP_REPLACED;
+		}
+
+	}
+
+	/**
 	 * The members on disk differ from the configured members.
 	 */
 	record OtherMembers(List<Integer> stored, List<Integer> configured) implements Condition {

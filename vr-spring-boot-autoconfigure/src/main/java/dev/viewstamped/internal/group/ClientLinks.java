@@ -1,0 +1,203 @@
+package dev.viewstamped.internal.group;
+
+import java.net.URI;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.io.runtime.ClientRuntime;
+import dev.viewstamped.internal.io.transport.MemberAddresses;
+import dev.viewstamped.internal.io.transport.TransportSettings;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.service.partition.GroupEntry;
+import dev.viewstamped.internal.service.partition.GroupLink;
+import dev.viewstamped.internal.service.partition.GroupLinks;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@link GroupLinks} that connect to each other group as a client application does. The
+ * link to group 0 uses the configured addresses. Any other is opened on first use, with
+ * the addresses in the directory.
+ */
+final class ClientLinks implements GroupLinks {
+
+	/**
+	 * How often a link asks for the primary. Three requests without an answer mean that
+	 * the group has none.
+	 */
+	private static final int LOCATIONS_PER_VIEW_CHANGE_TIMEOUT = 5;
+
+	private final GroupSettings settings;
+
+	private final Time time;
+
+	private final GroupThreads threads;
+
+	private final GroupLink local;
+
+	/** The client of group 0, unless that is the local group. */
+	private final @Nullable Remote first;
+
+	/** The clients of the other groups. Changed only under the lock. */
+	private final Map<Target, Remote> further = new ConcurrentHashMap<>();
+
+	private boolean closed;
+
+	/**
+	 * Create the links, without connecting.
+	 * @param local the link to the group of this process
+	 * @param negotiating adapts the client of group 0, which may run an old protocol
+	 * version. All groups in a directory run a recent one
+	 */
+	ClientLinks(GroupSettings settings, GroupLink local, UnaryOperator<VrClient> negotiating, Time time,
+			GroupThreads threads) {
+		this.settings = settings;
+		this.time = time;
+		this.threads = threads;
+		this.local = local;
+		MemberAddresses seeds = settings.links().first();
+		// Discovered members have the scheme and the path of the configured ones
+		this.first = (seeds != null) ? new Remote(0, seeds::peers, negotiating) : null;
+	}
+
+	void start() {
+		if (this.first != null) {
+			this.first.runtime.start();
+		}
+	}
+
+	@Override
+	public GroupLink local() {
+		return this.local;
+	}
+
+	@Override
+	public GroupLink first() {
+		return (this.first != null) ? this.first.link : this.local;
+	}
+
+	@Override
+	public GroupLink to(GroupEntry group) {
+		if (group.number() == 0) {
+			return first();
+		}
+		if (group.number() == this.settings.links().number()) {
+			return this.local;
+		}
+		Remote remote = this.further.get(Target.of(group));
+		return (remote != null) ? remote.link : open(group);
+	}
+
+	private synchronized GroupLink open(GroupEntry group) {
+		if (this.closed) {
+			return unavailable("This instance has stopped");
+		}
+		if (group.addresses().isEmpty()) {
+			return unavailable("Group " + group.number() + " has not registered its members yet");
+		}
+		return this.further.computeIfAbsent(Target.of(group), (target) -> {
+			List<URI> seeds = group.addresses().stream().map(URI::create).toList();
+			Remote remote = new Remote(group.number(), () -> seeds, UnaryOperator.identity());
+			remote.runtime.start();
+			return remote;
+		}).link;
+	}
+
+	private static GroupLink unavailable(String reason) {
+		VrClient client = new RefusingClient(
+				() -> new ReplicaUnavailableException(reason + "; the call was not executed"));
+		return new Link(client, client, () -> false);
+	}
+
+	/**
+	 * {@inheritDoc} A link learns of a reconfiguration from its group, but not if all the
+	 * members that it knows are gone.
+	 */
+	@Override
+	public synchronized void retain(List<GroupEntry> groups) {
+		List<Target> listed = groups.stream().map(Target::of).toList();
+		this.further.forEach((target, remote) -> {
+			if (!listed.contains(target)) {
+				this.further.remove(target);
+				remote.runtime.requestStop();
+			}
+		});
+		for (GroupEntry group : groups) {
+			Remote remote = (group.number() == 0) ? this.first : this.further.get(Target.of(group));
+			if (remote != null && !group.addresses().isEmpty()) {
+				remote.runtime
+					.connectTo(group.addresses().stream().map(URI::create).map(MemberAddresses::hostAndPort).toList());
+			}
+		}
+	}
+
+	/**
+	 * Fail the pending calls and close all connections.
+	 * @param timeout how long to wait for each link, all of which close at the same time
+	 */
+	void close(Duration timeout) {
+		synchronized (this) {
+			this.closed = true;
+		}
+		List<Remote> open = Stream.concat(Stream.ofNullable(this.first), this.further.values().stream()).toList();
+		open.forEach((remote) -> remote.runtime.requestStop());
+		open.forEach((remote) -> remote.runtime.stop(timeout));
+	}
+
+	/**
+	 * A link that consists of its parts.
+	 */
+	record Link(VrClient calls, VrClient settlements, BooleanSupplier primary) implements GroupLink {
+
+		@Override
+		public boolean hasPrimary() {
+			return this.primary.getAsBoolean();
+		}
+
+	}
+
+	/**
+	 * A number is used again after its group has been drained or restored.
+	 */
+	private record Target(int number, @Nullable UUID id) {
+
+		static Target of(GroupEntry group) {
+			return new Target(group.number(), group.id());
+		}
+
+	}
+
+	/**
+	 * The client of another group.
+	 */
+	private final class Remote {
+
+		private final ClientRuntime runtime;
+
+		private final GroupLink link;
+
+		Remote(int number, MemberAddresses seeds, UnaryOperator<VrClient> adapter) {
+			GroupSettings own = ClientLinks.this.settings;
+			long timeoutNanos = own.viewChangeTimeout().toNanos();
+			ClientOptions options = own.client().withLocateInterval(timeoutNanos / LOCATIONS_PER_VIEW_CHANGE_TIMEOUT);
+			TransportSettings transport = own.transport()
+				.forClientOf(LinkSettings.nameOf(own.links().name(), number), seeds.peers().size());
+			this.runtime = new ClientRuntime(options, transport, seeds, timeoutNanos, ClientLinks.this.time,
+					new SecureRandom(), ClientLinks.this.threads);
+			this.link = new Link(adapter.apply(this.runtime.client()), this.runtime.secondClient(),
+					this.runtime::hasPrimary);
+		}
+
+	}
+
+}
