@@ -444,6 +444,7 @@
 									<forkCount>1</forkCount>
 									<includes combine.self="override">
 										<include>**/faults/BankJarVerification.java</include>
+										<include>**/faults/GroupEquivalenceVerification.java</include>
 										<include>**/faults/GroupRatiosVerification.java</include>
 										<include>**/faults/GroupsVerification.java</include>
 										<include>**/faults/MapMigrationVerification.java</include>
