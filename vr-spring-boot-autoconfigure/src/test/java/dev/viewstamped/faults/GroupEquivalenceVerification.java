@@ -1,14 +1,46 @@
 package dev.viewstamped.faults;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 import dev.viewstamped.Command;
-import dev.viewstamped.Command;
-import dev.viewstamped.UsesGlobalState;
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.IdempotencyKey;
+import dev.viewstamped.PartitionKey;
+import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.Query;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedIndex;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ReplicatedValue;
+import dev.viewstamped.UniqueIndexViolationException;
+import dev.viewstamped.UsesGlobalState;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.embedded.EmbeddedVrCluster;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Import;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Sends the same random calls to an application with one group and to one that grows to
- * three, and expects the same results. The calls use every feature of partitioned maps, on
- * partitions that travel with their lock and on larger ones. See {@code CONTRIBUTING.md}.
+ * three, and expects the same results. The calls use every feature of partitioned maps,
+ * on partitions that travel with their lock and on larger ones. See
+ * {@code CONTRIBUTING.md}.
  */
 class GroupEquivalenceVerification {
 
@@ -38,26 +70,36 @@ class GroupEquivalenceVerification {
 				}
 				Function<VrOperations, Object> call = nextCall(step);
 				String expected = outcome(call, one.replica(0));
-				assertThat(outcome(call, several.group(step % several.groups()).replica(0))).as("step %d", step).isEqualTo(expected);
+				assertThat(outcome(call, several.group(step % several.groups()).replica(0))).as("step %d", step)
+					.isEqualTo(expected);
 				if (expected.startsWith("failed")) {
 					this.failures.merge(expected, 1, Integer::sum);
 				}
 			}
 			several.awaitBalanced();
-			assertThat(several.replica(0).getBean(VrOperations.class).queryAll(new ReadAll())).hasSize(3).noneMatch(List::isEmpty);
+			assertThat(several.replica(0).getBean(VrOperations.class).queryAll(new ReadAll())).hasSize(3)
+				.noneMatch(List::isEmpty);
 		}
 		System.out.println(this.failures);
 		assertThat(this.failures).containsOnlyKeys("failed with UniqueIndexViolationException");
 	}
 
 	private static EmbeddedVrCluster start() {
-		EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class).size(1).property("vr.limits.command-time", "10s").property("vr.timing.request-timeout", "30s").build();
+		EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class)
+			.size(1)
+			.property("vr.limits.command-time", "10s")
+			.property("vr.timing.request-timeout", "30s")
+			.build();
 		cluster.start();
 		return cluster;
 	}
 
 	private Function<VrOperations, Object> nextCall(int step) {
-		List<String> owners = this.random.ints(0, OWNERS.size()).distinct().limit(1 + this.random.nextInt(3)).mapToObj(OWNERS::get).toList();
+		List<String> owners = this.random.ints(0, OWNERS.size())
+			.distinct()
+			.limit(1 + this.random.nextInt(3))
+			.mapToObj(OWNERS::get)
+			.toList();
 		long seed = this.random.nextLong();
 		int kind = this.random.nextInt(20);
 		if (kind == 0) {
@@ -69,7 +111,8 @@ class GroupEquivalenceVerification {
 		if (kind < 6) {
 			return (vr) -> vr.query(new Read(owners, seed));
 		}
-		Change change = (kind == 6 && !this.sent.isEmpty()) ? this.sent.get(this.random.nextInt(this.sent.size())) : new Change("call-" + step, owners, seed);
+		Change change = (kind == 6 && !this.sent.isEmpty()) ? this.sent.get(this.random.nextInt(this.sent.size()))
+				: new Change("call-" + step, owners, seed);
 		this.sent.add(change);
 		return (vr) -> vr.execute(change);
 	}
@@ -79,11 +122,13 @@ class GroupEquivalenceVerification {
 			return call.apply(member.getBean(VrOperations.class)).toString();
 		}
 		catch (CommandFailedException ex) {
-			return "failed with " + ((ex.getCause() instanceof UniqueIndexViolationException cause) ? cause.getClass().getSimpleName() : ex);
+			return "failed with " + ((ex.getCause() instanceof UniqueIndexViolationException cause)
+					? cause.getClass().getSimpleName() : ex);
 		}
 	}
 
-	record Change(@IdempotencyKey String id, @PartitionKey List<String> owners, long seed) implements Command<List<String>> {
+	record Change(@IdempotencyKey String id, @PartitionKey List<String> owners,
+			long seed) implements Command<List<String>> {
 	}
 
 	@UsesGlobalState
@@ -158,7 +203,10 @@ class GroupEquivalenceVerification {
 
 		@ReplicatedQuery
 		List<String> read(ReadAll query) {
-			return Stream.concat(this.notes.entries().map((entry) -> entry.getKey() + "=" + entry.getValue().hashCode()), this.ticks.entries().map(String::valueOf)).toList();
+			return Stream
+				.concat(this.notes.entries().map((entry) -> entry.getKey() + "=" + entry.getValue().hashCode()),
+						this.ticks.entries().map(String::valueOf))
+				.toList();
 		}
 
 		private List<String> change(List<String> owners, Random random, CommandContext context) {
@@ -167,14 +215,18 @@ class GroupEquivalenceVerification {
 				NoteKey key = pick(owners.get(random.nextInt(owners.size())), random);
 				// Between two steps of the clock, so that real time makes no difference
 				Duration delay = Duration.ofMinutes(30).plusHours(random.nextInt(10));
-				Note note = new Note(random.nextInt(1000), new ArrayList<>(List.of("t" + random.nextInt(5))), "x".repeat(random.nextInt(100)));
+				Note note = new Note(random.nextInt(1000), new ArrayList<>(List.of("t" + random.nextInt(5))),
+						"x".repeat(random.nextInt(100)));
 				switch (random.nextInt(10)) {
 					case 0, 1 -> this.notes.put(key, note);
 					case 2 -> this.notes.put(key, note, delay);
 					case 3 -> this.notes.remove(key);
-					case 4 -> Optional.ofNullable(this.notes.get(key)).ifPresent((stored) -> stored.tags().set(0, note.tags().get(0)));
-					case 5 -> this.timers.put(key, context.schedule(context.time().plus(delay), new Tick(List.of(key.owner(), OWNERS.get(random.nextInt(OWNERS.size()))))));
-					case 6 -> results.add(String.valueOf(Optional.ofNullable(this.timers.get(key)).map(context::cancel)));
+					case 4 -> Optional.ofNullable(this.notes.get(key))
+						.ifPresent((stored) -> stored.tags().set(0, note.tags().get(0)));
+					case 5 -> this.timers.put(key, context.schedule(context.time().plus(delay),
+							new Tick(List.of(key.owner(), OWNERS.get(random.nextInt(OWNERS.size()))))));
+					case 6 ->
+						results.add(String.valueOf(Optional.ofNullable(this.timers.get(key)).map(context::cancel)));
 					default -> results.add(read(key, random));
 				}
 			}
