@@ -3,18 +3,18 @@ package dev.viewstamped.simulator;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
-
 import org.jspecify.annotations.Nullable;
 
 /**
  * Retains the most recent events of a run, which are printed on failure, and a hash of
  * all its events.
  */
-final class EventLog {
+public final class EventLog {
 
 	private static final int MAX_EVENTS = 60;
 
@@ -28,7 +28,7 @@ final class EventLog {
 
 	private long hash = 1;
 
-	EventLog(SimulatedTime time, boolean printing) {
+	public EventLog(SimulatedTime time, boolean printing) {
 		this.time = time;
 		this.printing = printing;
 	}
@@ -39,7 +39,7 @@ final class EventLog {
 	 * @param packet the packet
 	 */
 	void packet(String description, Packet packet) {
-		add(new Event(this.step, this.time.nowNanos(), description, packet));
+		add(description, packet);
 		mix(packet.from());
 		mix(packet.to());
 		mix(packet.message().getClass().getSimpleName().hashCode());
@@ -56,25 +56,35 @@ final class EventLog {
 	void ignored(int memberId, PeerMessage message, String reason) {
 		Packet packet = new Packet(message.header().from(), memberId, message, false, (arrived) -> {
 		});
-		retain(new Event(this.step, this.time.nowNanos(), "ignored, " + reason, packet));
+		retain(new Event(this.step, this.time.nowNanos(), () -> "ignored, " + reason, packet));
 	}
 
 	/**
 	 * Record an event.
 	 * @param description a description of the event
 	 */
-	void note(String description) {
-		add(new Event(this.step, this.time.nowNanos(), description, null));
+	public void note(String description) {
+		add(description, null);
+	}
+
+	/**
+	 * Record an event whose description is too expensive to create unless it is printed.
+	 * Only its time affects the hash.
+	 * @param description supplies a description of the event
+	 */
+	public void note(Supplier<String> description) {
+		mix(this.time.nowNanos());
+		retain(new Event(this.step, this.time.nowNanos(), description, null));
 	}
 
 	/**
 	 * Record that a step of the run was taken and checked.
 	 */
-	void step() {
+	public void step() {
 		this.step++;
 	}
 
-	long steps() {
+	public long steps() {
 		return this.step;
 	}
 
@@ -87,7 +97,7 @@ final class EventLog {
 		this.hash ^= this.hash >>> 29;
 	}
 
-	long hash() {
+	public long hash() {
 		return this.hash;
 	}
 
@@ -95,16 +105,16 @@ final class EventLog {
 	 * Format the most recent events.
 	 * @return one line per event
 	 */
-	String text() {
+	public String text() {
 		StringBuilder text = new StringBuilder();
 		this.last.forEach((event) -> text.append(event).append('\n'));
 		return text.toString();
 	}
 
-	private void add(Event event) {
-		mix(event.timeNanos());
-		mix(event.description().hashCode());
-		retain(event);
+	private void add(String description, @Nullable Packet packet) {
+		mix(this.time.nowNanos());
+		mix(description.hashCode());
+		retain(new Event(this.step, this.time.nowNanos(), () -> description, packet));
 	}
 
 	private void retain(Event event) {
@@ -121,12 +131,12 @@ final class EventLog {
 		return report.configuration().epoch();
 	}
 
-	private record Event(long step, long timeNanos, String description, @Nullable Packet packet) {
+	private record Event(long step, long timeNanos, Supplier<String> description, @Nullable Packet packet) {
 
 		@Override
 		public String toString() {
 			String text = String.format(Locale.ROOT, "%8d %12.6f  %s", this.step, this.timeNanos / 1e9,
-					this.description);
+					this.description.get());
 			return (this.packet != null) ? String.format("%-32s %d -> %d  %s", text, this.packet.from(),
 					this.packet.to(), MessageText.describe(this.packet.message())) : text;
 		}

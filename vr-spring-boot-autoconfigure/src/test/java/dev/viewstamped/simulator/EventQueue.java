@@ -5,7 +5,7 @@ import java.util.PriorityQueue;
 /**
  * The scheduled events, ordered by time and then by insertion order.
  */
-final class EventQueue {
+public final class EventQueue {
 
 	private final SimulatedTime time;
 
@@ -13,15 +13,15 @@ final class EventQueue {
 
 	private long sequence;
 
-	EventQueue(SimulatedTime time) {
+	public EventQueue(SimulatedTime time) {
 		this.time = time;
 	}
 
-	long nowNanos() {
+	public long nowNanos() {
 		return this.time.nowNanos();
 	}
 
-	void after(long delayNanos, Runnable action) {
+	public void after(long delayNanos, Runnable action) {
 		this.events.add(new Event(this.time.nowNanos() + Math.max(0, delayNanos), this.sequence++, action));
 	}
 
@@ -31,7 +31,7 @@ final class EventQueue {
 	 * @return {@code false} if no event is due, in which case the time advances to the
 	 * limit
 	 */
-	boolean runNext(long limitNanos) {
+	public boolean runNext(long limitNanos) {
 		Event next = this.events.peek();
 		if (next == null || next.timeNanos() > limitNanos) {
 			this.time.advanceTo(limitNanos);

@@ -10,7 +10,7 @@ public final class InvariantViolation extends AssertionError {
 
 	private final String invariant;
 
-	InvariantViolation(String invariant, String detail) {
+	public InvariantViolation(String invariant, String detail) {
 		super(invariant + ": " + detail);
 		this.invariant = invariant;
 	}
@@ -19,11 +19,11 @@ public final class InvariantViolation extends AssertionError {
 	 * Return the name of the violated property.
 	 * @return the name, in upper case
 	 */
-	String invariant() {
+	public String invariant() {
 		return this.invariant;
 	}
 
-	static void check(boolean holds, String invariant, String detail, @Nullable Object... arguments) {
+	public static void check(boolean holds, String invariant, String detail, @Nullable Object... arguments) {
 		if (!holds) {
 			throw new InvariantViolation(invariant, String.format(detail, arguments));
 		}

@@ -15,7 +15,7 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 /**
  * Collects network statistics by message type.
  */
-final class PacketCounts {
+public final class PacketCounts {
 
 	/** The counts by message type, indexed by the ordinal of the {@link Fate}. */
 	private final Map<Class<?>, long[]> counts = new HashMap<>();
@@ -61,7 +61,7 @@ final class PacketCounts {
 	 * @param type the simple name of the message type
 	 * @return {@code true} if the message may arrive twice
 	 */
-	static boolean isRepeatable(String type) {
+	public static boolean isRepeatable(String type) {
 		return !type.equals(Forward.class.getSimpleName()) && Stream.of(ClientMessage.class.getPermittedSubclasses())
 			.noneMatch((other) -> other.getSimpleName().equals(type));
 	}
@@ -71,7 +71,7 @@ final class PacketCounts {
 	 * @param message the message
 	 * @return {@code true} if the message may arrive twice
 	 */
-	static boolean isRepeatable(Message message) {
+	public static boolean isRepeatable(Message message) {
 		// Like a client's own request, a forwarded request is sent once on a connection
 		return message instanceof PeerMessage && !(message instanceof Forward);
 	}

@@ -15,14 +15,14 @@ package dev.viewstamped.simulator;
  * @param linkCapacity the maximum number of packets in flight on a directed link, beyond
  * which packets are dropped
  */
-record PacketOptions(long minDelayNanos, long meanDelayNanos, double spikeProbability, long maxSpikeNanos,
+public record PacketOptions(long minDelayNanos, long meanDelayNanos, double spikeProbability, long maxSpikeNanos,
 		double lossProbability, double duplicateProbability, double parkProbability, int linkCapacity) {
 
 	/**
 	 * Return options for a network without faults.
 	 * @return the options
 	 */
-	static PacketOptions reliable() {
+	public static PacketOptions reliable() {
 		return new PacketOptions(100_000, 200_000, 0, 0, 0, 0, 0, 10_000);
 	}
 

@@ -39,14 +39,14 @@ public final class PacketSimulator {
 
 	private @Nullable Filter filter;
 
-	PacketSimulator(PacketOptions options, EventQueue events, RandomGenerator random, EventLog log) {
+	public PacketSimulator(PacketOptions options, EventQueue events, RandomGenerator random, EventLog log) {
 		this.options = options;
 		this.events = events;
 		this.random = random;
 		this.log = log;
 	}
 
-	void setOptions(PacketOptions options) {
+	public void setOptions(PacketOptions options) {
 		this.options = options;
 	}
 
@@ -54,7 +54,7 @@ public final class PacketSimulator {
 	 * Send a packet on its link.
 	 * @param packet the packet
 	 */
-	void send(Packet packet) {
+	public void send(Packet packet) {
 		this.counts.count(Fate.SENT, packet);
 		Verdict verdict = (this.filter != null) ? this.filter.judge(packet) : Verdict.PASS;
 		if (verdict == Verdict.HOLD) {
@@ -84,11 +84,11 @@ public final class PacketSimulator {
 	 * @param from the source node
 	 * @param to the destination node
 	 */
-	void block(int from, int to) {
+	public void block(int from, int to) {
 		link(from, to).blocked = true;
 	}
 
-	boolean isBlocked(int from, int to) {
+	public boolean isBlocked(int from, int to) {
 		return link(from, to).blocked;
 	}
 
@@ -99,7 +99,7 @@ public final class PacketSimulator {
 	 * @param to the destination node
 	 * @param nanos the duration
 	 */
-	void clog(int from, int to, long nanos) {
+	public void clog(int from, int to, long nanos) {
 		Link link = link(from, to);
 		link.cloggedUntilNanos = Math.max(link.cloggedUntilNanos, this.events.nowNanos() + nanos);
 	}
@@ -110,7 +110,7 @@ public final class PacketSimulator {
 	 * @param others the second set
 	 * @param direction the direction to cut
 	 */
-	void partition(Collection<Integer> some, Collection<Integer> others, Direction direction) {
+	public void partition(Collection<Integer> some, Collection<Integer> others, Direction direction) {
 		for (int one : some) {
 			for (int other : others) {
 				if (direction != Direction.TO_SOME) {
@@ -128,7 +128,7 @@ public final class PacketSimulator {
 	 * @param partition the partition
 	 * @param members the members to partition
 	 */
-	void cut(Partition partition, List<Integer> members) {
+	public void cut(Partition partition, List<Integer> members) {
 		for (int from = 0; from < members.size(); from++) {
 			for (int to = 0; to < members.size(); to++) {
 				if (partition.cuts(from, to)) {
@@ -141,14 +141,14 @@ public final class PacketSimulator {
 	/**
 	 * Restore all cut links. Packets that the filter holds stay held.
 	 */
-	void heal() {
+	public void heal() {
 		this.links.values().forEach((link) -> link.blocked = false);
 	}
 
 	/**
 	 * Unclog all links, so that they deliver their backlog.
 	 */
-	void unclog() {
+	public void unclog() {
 		this.links.values().forEach((link) -> link.cloggedUntilNanos = 0);
 	}
 
@@ -156,7 +156,7 @@ public final class PacketSimulator {
 	 * Set the filter that applies to all packets sent from now on.
 	 * @param filter the filter, or {@code null} for none
 	 */
-	void setFilter(@Nullable Filter filter) {
+	public void setFilter(@Nullable Filter filter) {
 		this.filter = filter;
 	}
 
@@ -164,7 +164,7 @@ public final class PacketSimulator {
 	 * Return the packets that the filter holds, oldest first.
 	 * @return a copy of the list
 	 */
-	List<Packet> held() {
+	public List<Packet> held() {
 		return List.copyOf(this.held);
 	}
 
@@ -172,7 +172,7 @@ public final class PacketSimulator {
 	 * Release held packets.
 	 * @param which selects the packets to release
 	 */
-	void release(Predicate<Packet> which) {
+	public void release(Predicate<Packet> which) {
 		List<Packet> packets = this.held.stream().filter(which).toList();
 		this.held.removeAll(packets);
 		packets.forEach((packet) -> {
@@ -300,7 +300,7 @@ public final class PacketSimulator {
 	/**
 	 * Decides what happens to each packet.
 	 */
-	interface Filter {
+	public interface Filter {
 
 		Verdict judge(Packet packet);
 

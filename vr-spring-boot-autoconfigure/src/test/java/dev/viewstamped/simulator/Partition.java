@@ -10,7 +10,7 @@ import dev.viewstamped.simulator.PacketSimulator.Direction;
 /**
  * A network partition, described by the directed links between members that it cuts.
  */
-final class Partition {
+public final class Partition {
 
 	private final Shape shape;
 
@@ -30,7 +30,7 @@ final class Partition {
 	 * @param random chooses the shape, the direction and the positions of the members
 	 * @return the partition
 	 */
-	static Partition random(int members, RandomGenerator random) {
+	public static Partition random(int members, RandomGenerator random) {
 		Shape[] possible = Arrays.stream(Shape.values())
 			.filter((shape) -> shape.minMembers <= members)
 			.toArray(Shape[]::new);

@@ -11,7 +11,7 @@ import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
  * random time. The work of a task is performed at the moment when its result is due.
  * Pending tasks and results are lost when the process dies.
  */
-final class SimulatedBackground implements BackgroundExecutor {
+public final class SimulatedBackground implements BackgroundExecutor {
 
 	private final EventQueue events;
 
@@ -35,7 +35,7 @@ final class SimulatedBackground implements BackgroundExecutor {
 	 * @param loop posts a result to the event loop of the process, unless the process has
 	 * died
 	 */
-	SimulatedBackground(EventQueue events, RandomGenerator random, long meanNanos, Consumer<Runnable> loop) {
+	public SimulatedBackground(EventQueue events, RandomGenerator random, long meanNanos, Consumer<Runnable> loop) {
 		this(events, random, meanNanos, loop, true);
 	}
 

@@ -9,7 +9,7 @@ import dev.viewstamped.internal.io.storage.StorageDirectory;
 /**
  * A process's view of a disk. The process can die between any two operations.
  */
-final class SimulatedDirectory implements StorageDirectory {
+public final class SimulatedDirectory implements StorageDirectory {
 
 	private final SimulatedStorage disk;
 
@@ -17,7 +17,7 @@ final class SimulatedDirectory implements StorageDirectory {
 
 	private long operationsLeft = Long.MAX_VALUE;
 
-	SimulatedDirectory(SimulatedStorage disk, String location) {
+	public SimulatedDirectory(SimulatedStorage disk, String location) {
 		this.disk = disk;
 		this.location = location;
 	}

@@ -17,7 +17,7 @@ import dev.viewstamped.simulator.SimulatedDirectory.ProcessDied;
  * it would have finished. The exception is a background task, which lets other tasks run
  * whenever it pauses.
  */
-final class SimulatedLanes implements StorageLanes {
+public final class SimulatedLanes implements StorageLanes {
 
 	private static final long MILLI = 1_000_000L;
 
@@ -50,7 +50,7 @@ final class SimulatedLanes implements StorageLanes {
 	 * @param process runs a due task, deferring it while the process is paused and
 	 * dropping it if the process has died
 	 */
-	SimulatedLanes(EventQueue events, RandomGenerator random, long meanNanos, Consumer<Runnable> process) {
+	public SimulatedLanes(EventQueue events, RandomGenerator random, long meanNanos, Consumer<Runnable> process) {
 		this.events = events;
 		this.random = random;
 		this.meanNanos = meanNanos;
@@ -118,7 +118,7 @@ final class SimulatedLanes implements StorageLanes {
 	 * Kill the process partway through its pending tasks.
 	 * @param directory the directory that the tasks use
 	 */
-	void die(SimulatedDirectory directory) {
+	public void die(SimulatedDirectory directory) {
 		directory.dieAfter(this.random.nextInt(MAX_LAST_OPERATIONS));
 		try {
 			while (!this.hanging && this.random.nextInt(4) != 0) {

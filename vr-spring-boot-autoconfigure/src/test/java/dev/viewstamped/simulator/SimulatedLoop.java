@@ -2,20 +2,26 @@ package dev.viewstamped.simulator;
 
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.protocol.replica.Replica;
+
 /**
  * Simulates the event loop of each process of a member. The loop handles inputs one at a
  * time, flushes shortly after each input, and ticks every few milliseconds. This class
  * also simulates what happens to inputs while the process is paused.
  */
-final class SimulatedLoop {
+public final class SimulatedLoop {
 
 	private static final long TICK_NANOS = 5_000_000;
 
 	private static final long MAX_FLUSH_DELAY_NANOS = 100_000;
 
-	private final SimulatedReplica process;
+	private final Host process;
 
-	private final Cluster cluster;
+	private final EventQueue events;
+
+	private final EventLog log;
+
+	private final long viewChangeTimeoutNanos;
 
 	private final RandomGenerator random;
 
@@ -37,10 +43,12 @@ final class SimulatedLoop {
 	 * Create a loop.
 	 * @param afterStep called after each step of the replica
 	 */
-	SimulatedLoop(SimulatedReplica process, Cluster cluster, RandomGenerator random, SimulatedTime.Clock clock,
-			Runnable afterStep) {
+	public SimulatedLoop(Host process, EventQueue events, EventLog log, long viewChangeTimeoutNanos,
+			RandomGenerator random, SimulatedTime.Clock clock, Runnable afterStep) {
 		this.process = process;
-		this.cluster = cluster;
+		this.events = events;
+		this.log = log;
+		this.viewChangeTimeoutNanos = viewChangeTimeoutNanos;
 		this.random = random;
 		this.clock = clock;
 		this.afterStep = afterStep;
@@ -49,7 +57,7 @@ final class SimulatedLoop {
 	/**
 	 * Reset the loop for a new process.
 	 */
-	void reset() {
+	public void reset() {
 		this.paused = false;
 		this.flushScheduled = false;
 		this.waiting.clear();
@@ -58,7 +66,7 @@ final class SimulatedLoop {
 	/**
 	 * Start the replica of the process.
 	 */
-	void run(Runnable start) {
+	public void run(Runnable start) {
 		step(start);
 		scheduleTick(this.process.incarnation());
 	}
@@ -66,17 +74,17 @@ final class SimulatedLoop {
 	/**
 	 * Stop the loop because the process has ended.
 	 */
-	void stop() {
+	public void stop() {
 		this.paused = false;
 		this.suspended = false;
 		this.clock.resume();
 		this.waiting.clear();
 	}
 
-	void pause() {
-		this.cluster.log().note("member " + this.process.memberId() + " pauses");
+	public void pause() {
+		this.log.note(this.process.name() + " pauses");
 		this.paused = true;
-		this.pausedAtNanos = this.cluster.events().nowNanos();
+		this.pausedAtNanos = this.events.nowNanos();
 	}
 
 	void suspend() {
@@ -85,22 +93,22 @@ final class SimulatedLoop {
 		this.clock.suspend();
 	}
 
-	void resume() {
-		long gapNanos = this.cluster.events().nowNanos() - this.pausedAtNanos;
-		this.cluster.log().note("member " + this.process.memberId() + " resumes after " + gapNanos / 1_000_000 + " ms");
+	public void resume() {
+		long gapNanos = this.events.nowNanos() - this.pausedAtNanos;
+		this.log.note(this.process.name() + " resumes after " + gapNanos / 1_000_000 + " ms");
 		this.paused = false;
 		boolean noticed = !this.suspended;
 		this.suspended = false;
 		this.clock.resume();
-		if (noticed && gapNanos > this.cluster.options().viewChangeTimeoutNanos()) {
+		if (noticed && gapNanos > this.viewChangeTimeoutNanos) {
 			this.waiting.dropMessages();
-			this.cluster.connections().closeAll(this.process);
+			this.process.closeConnections();
 			step(() -> this.process.replica().onGap());
 		}
 		this.waiting.run(this.process::isUp);
 	}
 
-	boolean isPaused() {
+	public boolean isPaused() {
 		return this.paused && this.process.isUp();
 	}
 
@@ -111,7 +119,7 @@ final class SimulatedLoop {
 	/**
 	 * Handle an input from outside the process.
 	 */
-	void input(Runnable action) {
+	public void input(Runnable action) {
 		if (!this.process.isUp()) {
 			return;
 		}
@@ -126,14 +134,14 @@ final class SimulatedLoop {
 	/**
 	 * Handle the result of background work. Unlike a message, a result is never dropped.
 	 */
-	void result(Runnable action) {
+	public void result(Runnable action) {
 		later(() -> step(action));
 	}
 
 	/**
 	 * Run an action of a background thread as soon as the process is not paused.
 	 */
-	void later(Runnable action) {
+	public void later(Runnable action) {
 		if (isPaused()) {
 			this.waiting.addResult(action);
 		}
@@ -154,7 +162,7 @@ final class SimulatedLoop {
 		}
 		this.flushScheduled = true;
 		int scheduledIncarnation = this.process.incarnation();
-		this.cluster.events().after(delayNanos, () -> {
+		this.events.after(delayNanos, () -> {
 			if (!isCurrent(scheduledIncarnation)) {
 				return;
 			}
@@ -167,7 +175,7 @@ final class SimulatedLoop {
 	}
 
 	private void scheduleTick(int scheduledIncarnation) {
-		this.cluster.events().after(TICK_NANOS, () -> {
+		this.events.after(TICK_NANOS, () -> {
 			if (!isCurrent(scheduledIncarnation)) {
 				return;
 			}
@@ -180,6 +188,32 @@ final class SimulatedLoop {
 
 	private boolean isCurrent(int incarnation) {
 		return this.process.isUp() && this.process.incarnation() == incarnation;
+	}
+
+	/**
+	 * The member whose processes the loop runs.
+	 */
+	public interface Host {
+
+		/**
+		 * Return the name of the member in the event log.
+		 */
+		String name();
+
+		boolean isUp();
+
+		/**
+		 * Return the sequence number of the current process.
+		 */
+		int incarnation();
+
+		Replica replica();
+
+		/**
+		 * Close the connections from clients.
+		 */
+		void closeConnections();
+
 	}
 
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * A simulated member of the group. It runs a sequence of processes, each with a new
  * replica that starts without in-memory state.
  */
-public final class SimulatedReplica {
+public final class SimulatedReplica implements SimulatedLoop.Host {
 
 	private final int memberId;
 
@@ -73,7 +73,8 @@ public final class SimulatedReplica {
 
 		this.placement = new Placement(this, address, cluster);
 		this.observation = new Observation(this, this.placement, cluster);
-		this.loop = new SimulatedLoop(this, cluster, random, clock, this.observation::onStep);
+		this.loop = new SimulatedLoop(this, cluster.events(), cluster.log(), cluster.options().viewChangeTimeoutNanos(),
+				random, clock, this.observation::onStep);
 		this.backgroundRandom = new SplittableRandom(cluster.options().seed() * 37 + memberId);
 		this.machine = cluster.options().isDurable(memberId) ? new SimulatedMachine(memberId, cluster) : null;
 		this.memberState = new MemberState(this, cluster, this.machine);
@@ -326,18 +327,26 @@ public final class SimulatedReplica {
 		});
 	}
 
+	@Override
+	public void closeConnections() {
+		this.cluster.connections().closeAll(this);
+	}
+
+	@Override
+	public String name() {
+		return "member " + this.memberId;
+	}
+
 	public int memberId() {
 		return this.memberId;
 	}
 
-	/**
-	 * Return the sequence number of the current process.
-	 * @return the number, starting at 1
-	 */
+	@Override
 	public int incarnation() {
 		return this.incarnation;
 	}
 
+	@Override
 	public boolean isUp() {
 		return this.replica != null;
 	}
@@ -424,7 +433,8 @@ public final class SimulatedReplica {
 		this.localClient = localClient;
 	}
 
-	Replica replica() {
+	@Override
+	public Replica replica() {
 		Replica current = this.replica;
 		if (current == null) {
 			throw new IllegalStateException("Member " + this.memberId + " is not up");

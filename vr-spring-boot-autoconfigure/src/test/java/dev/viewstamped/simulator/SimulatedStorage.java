@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Likewise, a file name is guaranteed to survive only after the directory is synced.
  * Processes access the disk through a {@link SimulatedDirectory}.
  */
-final class SimulatedStorage {
+public final class SimulatedStorage {
 
 	private final StorageOptions options;
 
@@ -41,7 +41,7 @@ final class SimulatedStorage {
 	 * @param options the fault settings
 	 * @param random determines which faults occur
 	 */
-	SimulatedStorage(StorageOptions options, RandomGenerator random) {
+	public SimulatedStorage(StorageOptions options, RandomGenerator random) {
 		this.options = options;
 		this.random = random;
 		this.capacityBytes = options.capacityBytes();
@@ -155,7 +155,7 @@ final class SimulatedStorage {
 	 * Simulate a machine crash. Unsynced writes may be lost or torn, only a prefix of the
 	 * pending directory changes survives, and sectors may be corrupted.
 	 */
-	void crash() {
+	public void crash() {
 		int survivors = this.random.nextInt(this.directoryChanges.size() + 1);
 		this.directoryChanges.subList(0, survivors).forEach(Runnable::run);
 		this.directoryChanges.clear();
@@ -173,7 +173,7 @@ final class SimulatedStorage {
 	/**
 	 * Replace the disk with an empty one.
 	 */
-	void replace() {
+	public void replace() {
 		this.directoryChanges.clear();
 		this.files = new TreeMap<>();
 		this.durableFiles = new TreeMap<>();

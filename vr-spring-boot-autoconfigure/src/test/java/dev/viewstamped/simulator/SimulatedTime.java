@@ -6,7 +6,7 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
  * The true time of a run, which no replica can observe, and the clocks that replicas do
  * observe.
  */
-final class SimulatedTime {
+public final class SimulatedTime {
 
 	private static final long NEVER = Long.MIN_VALUE;
 
@@ -20,7 +20,7 @@ final class SimulatedTime {
 	 * Return the true time since the start of the run.
 	 * @return the time in nanoseconds
 	 */
-	long nowNanos() {
+	public long nowNanos() {
 		return this.nowNanos;
 	}
 
@@ -47,7 +47,7 @@ final class SimulatedTime {
 	 * @param driftPartsPerMillion how much faster than true time both clocks run
 	 * @return the clocks
 	 */
-	Clock clock(long monotonicOriginNanos, long wallSkewNanos, long driftPartsPerMillion) {
+	public Clock clock(long monotonicOriginNanos, long wallSkewNanos, long driftPartsPerMillion) {
 		return new Clock(monotonicOriginNanos, wallSkewNanos, driftPartsPerMillion);
 	}
 
@@ -55,7 +55,7 @@ final class SimulatedTime {
 	 * The clocks of one machine. Both keep running while its processes are paused or
 	 * dead. While the machine is suspended, only the wall clock runs.
 	 */
-	final class Clock implements Time {
+	public final class Clock implements Time {
 
 		private final long monotonicOriginNanos;
 
@@ -95,7 +95,7 @@ final class SimulatedTime {
 		 * Adjust the wall clock, as an operator or a time service would.
 		 * @param byNanos the size of the jump, negative for a jump backwards
 		 */
-		void jumpWallClock(long byNanos) {
+		public void jumpWallClock(long byNanos) {
 			this.wallSkewNanos += byNanos;
 		}
 

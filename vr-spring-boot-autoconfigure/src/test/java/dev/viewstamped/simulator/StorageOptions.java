@@ -8,13 +8,13 @@ package dev.viewstamped.simulator;
  * crash
  * @param capacityBytes the maximum total size of all files
  */
-record StorageOptions(double syncErrorProbability, double corruptionProbability, long capacityBytes) {
+public record StorageOptions(double syncErrorProbability, double corruptionProbability, long capacityBytes) {
 
 	/**
 	 * Return options for a disk whose only fault is to lose unsynced writes in a crash.
 	 * @return the options
 	 */
-	static StorageOptions reliable() {
+	public static StorageOptions reliable() {
 		return new StorageOptions(0, 0, 1L << 40);
 	}
 
