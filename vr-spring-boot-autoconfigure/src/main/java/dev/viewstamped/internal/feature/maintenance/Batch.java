@@ -29,6 +29,8 @@ final class Batch {
 
 	private boolean blocked;
 
+	private @Nullable Partition awaited;
+
 	Batch(int maxEntries, long maxNanos, LongSupplier nanoTime) {
 		this.maxEntries = maxEntries;
 		this.nanoTime = nanoTime;
@@ -67,7 +69,19 @@ final class Batch {
 	 */
 	boolean endsAt(Ownership ownership, @Nullable Partition partition) {
 		this.blocked = ownership.isLocked(partition);
+		this.awaited = this.blocked ? partition : null;
 		return this.blocked;
+	}
+
+	void block() {
+		this.blocked = true;
+	}
+
+	/**
+	 * Return the locked partition at which the batch has ended, if any.
+	 */
+	@Nullable Partition awaited() {
+		return this.awaited;
 	}
 
 	boolean isBlocked() {

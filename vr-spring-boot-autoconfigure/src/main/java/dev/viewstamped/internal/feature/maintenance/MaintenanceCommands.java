@@ -96,6 +96,7 @@ public final class MaintenanceCommands {
 			work.onWritten(
 					() -> this.affordableEntries.put(job, batch.entriesWithin(TOTAL_TIME_FACTOR * this.maxBatchNanos)));
 		}
+		InternalCommandContext.of(context).reserve(job, batch.awaited());
 		return batch.isBlocked() ? RunBatch.BLOCKED : batch.entries();
 	}
 
@@ -187,6 +188,10 @@ public final class MaintenanceCommands {
 	private void migrate(UnitOfWork work, Job job, Batch batch, Instant now) {
 		Migration<?, ?> migration = ifNext(work, job);
 		if (migration == null) {
+			return;
+		}
+		if (migration.awaitsTransaction(work)) {
+			batch.block();
 			return;
 		}
 		MigrationStatus status = statusOf(work, migration, now);

@@ -16,7 +16,9 @@ import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.common.Publication;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.CallRouting;
+import dev.viewstamped.internal.service.handler.Footprint;
 import dev.viewstamped.internal.service.handler.HandlerKind;
+import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.map.UnitOfWork;
 import dev.viewstamped.internal.service.propagation.CallScope;
 import dev.viewstamped.internal.service.propagation.ContextPropagation;
@@ -71,6 +73,8 @@ final class CallContext implements InternalCommandContext {
 	private @Nullable UUID keyedId;
 
 	private boolean replayed;
+
+	private Transactions.@Nullable Claim reservation;
 
 	/**
 	 * Create a new context.
@@ -168,6 +172,16 @@ final class CallContext implements InternalCommandContext {
 	@Override
 	public void useQuotaReserve() {
 		this.mayUseReserve = true;
+	}
+
+	@Override
+	public void reserve(Object job, @Nullable Partition partition) {
+		this.reservation = new Transactions.Claim(job, job.toString(), Footprint.NONE.with(partition), null, 0,
+				this.invocation.timestampNanos());
+	}
+
+	Transactions.@Nullable Claim reservation() {
+		return this.reservation;
 	}
 
 	@Override

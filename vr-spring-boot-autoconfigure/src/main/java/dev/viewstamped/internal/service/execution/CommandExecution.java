@@ -189,6 +189,10 @@ final class CommandExecution {
 		return this.refusal;
 	}
 
+	Transactions.@Nullable Claim reservation() {
+		return this.context.reservation();
+	}
+
 	private FailedCall failedCall() {
 		return new FailedCall(this.handler, this.context.envelope().isPresent(), this.traceId);
 	}

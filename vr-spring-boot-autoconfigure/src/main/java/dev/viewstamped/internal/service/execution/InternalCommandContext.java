@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.service.execution;
 
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.internal.service.key.Partition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,14 @@ public interface InternalCommandContext extends CommandContext {
 	 * @return the excess in bytes, or 0 if the changes fit
 	 */
 	long quotaExcessBytes();
+
+	/**
+	 * Let later calls wait briefly for a locked partition, so that the next command of a
+	 * background job finds it free even if it is in constant demand.
+	 * @param job identifies the job, whose earlier reservation ends
+	 * @param partition the partition, or {@code null} for none
+	 */
+	void reserve(Object job, @Nullable Partition partition);
 
 	/**
 	 * Return the internal view of a handler's context.

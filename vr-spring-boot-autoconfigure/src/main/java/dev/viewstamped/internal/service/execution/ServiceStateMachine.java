@@ -528,11 +528,12 @@ public final class ServiceStateMachine implements StateMachine {
 		if (isUnrestricted(call.handler(), footprint, envelope)) {
 			return Admission.LOCAL;
 		}
-		return this.transactions.admit(
-				new Transactions.Claim((timer != null) ? timer.position() : CallContext.requestId(invocation),
-						call.handler().name(), footprint, envelope.routing().groupId(),
-						CallContext.firstRequest(invocation, envelope).sinceNanos(), invocation.timestampNanos()),
-				this.speculative.maps());
+		long sinceNanos = (timer != null) ? TimerQueue.dueNanos(timer.position())
+				: CallContext.firstRequest(invocation, envelope).sinceNanos();
+		return this.transactions
+			.admit(new Transactions.Claim((timer != null) ? timer.position() : CallContext.requestId(invocation),
+					call.handler().name(), footprint, envelope.routing().groupId(), sinceNanos,
+					invocation.timestampNanos()), this.speculative.maps());
 	}
 
 	private boolean isUnrestricted(Handler handler, Footprint footprint, CallEnvelope envelope) {
@@ -588,6 +589,10 @@ public final class ServiceStateMachine implements StateMachine {
 		if (timer != null) {
 			this.latestTimer = null;
 			timerAppended(timer, opNumber, payload);
+		}
+		Transactions.Claim reservation = (this.latest != null) ? this.latest.reservation() : null;
+		if (reservation != null) {
+			this.transactions.reserve(reservation, this.speculative.maps());
 		}
 		QuotaRefusal refusal = (this.latest != null) ? this.latest.refusal() : null;
 		this.latest = null;

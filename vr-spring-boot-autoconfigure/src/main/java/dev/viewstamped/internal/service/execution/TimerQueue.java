@@ -257,7 +257,7 @@ public final class TimerQueue {
 		return Instant.ofEpochSecond(0, dueNanos(position));
 	}
 
-	private static long dueNanos(UUID timer) {
+	static long dueNanos(UUID timer) {
 		long upper = timer.getMostSignificantBits();
 		return ((upper >>> 4 & ~0xfffL) | (upper & 0xfff)) * NANOS_PER_MICRO;
 	}

@@ -107,6 +107,15 @@ public interface Transactions {
 	}
 
 	/**
+	 * Give a background job the next turn at its partitions, in place of its last
+	 * reservation.
+	 * @param claim the job
+	 * @param head the state that the whole log produces
+	 */
+	default void reserve(Claim claim, StateMaps head) {
+	}
+
+	/**
 	 * Called after a command's entry has been applied.
 	 * @param opNumber its op-number
 	 */

@@ -231,7 +231,8 @@ final class ManagedMap<V> {
 			if (!migration.isComplete(this.view) && this.view.tree(migration.map().name()).size() > 0) {
 				return;
 			}
-			if (migration.map() == this.map && migration.mayRun(this.view) && migration.status(this.view) == null) {
+			if (migration.map() == this.map && migration.mayRun(this.view) && migration.status(this.view) == null
+					&& !migration.awaitsTransaction(this.view)) {
 				trees.get()
 					.updateStatus(this.map.name(), (status) -> status.withMigration(migration.name(),
 							new MapStatus.MigrationStatus(migration.level(), null, 0, now, now, null)));

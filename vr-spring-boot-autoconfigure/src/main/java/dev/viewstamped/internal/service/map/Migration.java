@@ -62,6 +62,16 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 				&& (!this.map.isPartitioned() || PartitionedMaps.commonLevel(view) >= this.level);
 	}
 
+	/**
+	 * Return whether this migration must wait for a transaction that an earlier release
+	 * may have decided, although it {@linkplain #mayRun may run}.
+	 * @param view the state
+	 * @return {@code true} if an entry of the old form may yet arrive
+	 */
+	public boolean awaitsTransaction(StateView view) {
+		return this.map.isPartitioned() && PartitionedMaps.hasLockOfEarlierLevel(view);
+	}
+
 	@Override
 	public String toString() {
 		return "migration '%s' of '%s'".formatted(this.name, this.map.name());

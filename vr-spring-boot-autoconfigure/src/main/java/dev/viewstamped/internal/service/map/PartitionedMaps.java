@@ -49,8 +49,34 @@ public final class PartitionedMaps {
 		return (level != null) ? ByteBuffer.wrap(level).getInt() : Integer.MAX_VALUE;
 	}
 
-	public static byte[] encodeLevel(int level) {
-		return ByteBuffer.allocate(Integer.BYTES).putInt(level).array();
+	/**
+	 * Record the lowest application level of all groups, if it has changed.
+	 * @param trees the changes of the command
+	 * @param level the level
+	 * @param opNumber the op-number of the command
+	 */
+	public static void updateLevel(PendingTrees trees, int level, long opNumber) {
+		byte[] stored = trees.tree(LEVEL).get(KeyRange.MIN_KEY);
+		if (stored == null || ByteBuffer.wrap(stored).getInt() != level) {
+			trees.tree(LEVEL)
+				.set(KeyRange.MIN_KEY,
+						ByteBuffer.allocate(Integer.BYTES + Long.BYTES).putInt(level).putLong(opNumber).array());
+		}
+	}
+
+	/**
+	 * Return whether a transaction from before the common level may yet write an old
+	 * form.
+	 */
+	static boolean hasLockOfEarlierLevel(StateView view) {
+		byte[] level = view.tree(LEVEL).get(KeyRange.MIN_KEY);
+		long sinceOpNumber = (level != null) ? ByteBuffer.wrap(level).getLong(Integer.BYTES) : 0;
+		for (Cursor cursor = view.ownership().locked().cursor(null, null); cursor.next();) {
+			if (Ownership.Holder.decode(cursor.value()).opNumber() < sinceOpNumber) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	static boolean contains(Tree list, String map) {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.viewstamped.MapChange;
@@ -40,6 +42,8 @@ public final class ReplicatedMaps implements ReplicatedState {
 	private final PayloadMapper mapper;
 
 	private final Declarations declarations = new Declarations();
+
+	private final List<TypedMap<?, ?>> partitioned = new CopyOnWriteArrayList<>();
 
 	/**
 	 * Create a factory with its own mapper.
@@ -181,6 +185,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 		TypedPartitionedMap<K, V> map = new TypedPartitionedMap<>(name, keys, valueCodec(name, valueType),
 				this.handlers, this.declarations);
 		register(map, keyType, valueType);
+		this.partitioned.add(map);
 		return map;
 	}
 
@@ -199,7 +204,22 @@ public final class ReplicatedMaps implements ReplicatedState {
 	 * @return {@code true} if it has
 	 */
 	public boolean hasPartitioned() {
-		return all().stream().anyMatch(PartitionedMap.class::isInstance);
+		return !this.partitioned.isEmpty();
+	}
+
+	/**
+	 * Find a map that is declared as partitioned, but has entries from before that.
+	 * @param state returns a tree by its name
+	 * @return the name of the map, or {@code null} if there is none
+	 */
+	public @Nullable String findMisdeclared(Function<String, Tree> state) {
+		for (TypedMap<?, ?> map : this.partitioned) {
+			if (state.apply(map.name()).size() > 0
+					&& !PartitionedMaps.contains(state.apply(PartitionedMaps.TREE), map.name())) {
+				return map.name();
+			}
+		}
+		return null;
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
@@ -29,6 +30,12 @@ import org.jspecify.annotations.Nullable;
  * waits therefore holds locks only in higher groups, so there is no deadlock.
  */
 final class Attempt implements Transaction {
+
+	/**
+	 * How long an attempt retains all its locks for a command that may have been
+	 * cancelled.
+	 */
+	private static final long MAX_UNUSED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private final GroupContext context;
 
@@ -57,6 +64,8 @@ final class Attempt implements Transaction {
 
 	private long opNumber;
 
+	private long lockedNanos;
+
 	/**
 	 * Create an attempt.
 	 * @param steps the groups and their partitions, highest group first
@@ -82,6 +91,7 @@ final class Attempt implements Transaction {
 	void lockNext() {
 		Step step = this.steps.peek();
 		if (step == null) {
+			this.lockedNanos = this.context.nowNanos();
 			this.wakeup.fire();
 			return;
 		}
@@ -115,6 +125,9 @@ final class Attempt implements Transaction {
 		Step step = this.steps.peek();
 		if (ageNanos() > this.context.commandTimeout().toNanos()) {
 			abort(Deferral.busy("its partitions could not be locked within vr.limits.command-time"));
+		}
+		else if (step == null && this.context.nowNanos() - this.lockedNanos > MAX_UNUSED_NANOS) {
+			abort(Deferral.busy("the primary did not get to the command while its partitions were locked"));
 		}
 		else if (this.failure == null && step != null && !this.context.links().to(step.group()).hasPrimary()) {
 			abort(withoutPrimary(step.group()));

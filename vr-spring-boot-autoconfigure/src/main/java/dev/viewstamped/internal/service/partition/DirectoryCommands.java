@@ -11,10 +11,8 @@ import dev.viewstamped.internal.service.execution.Deferral;
 import dev.viewstamped.internal.service.key.KeyRange;
 import dev.viewstamped.internal.service.map.Ownership;
 import dev.viewstamped.internal.service.map.PartitionedMaps;
-import dev.viewstamped.internal.service.partition.GroupMessage.Commit;
 import dev.viewstamped.internal.service.partition.GroupMessage.Drain;
 import dev.viewstamped.internal.service.partition.GroupMessage.Leave;
-import dev.viewstamped.internal.service.partition.GroupMessage.Lock;
 import dev.viewstamped.internal.service.partition.GroupMessage.Pause;
 import dev.viewstamped.internal.service.partition.GroupMessage.Register;
 import dev.viewstamped.internal.service.partition.GroupMessage.Resume;
@@ -29,9 +27,6 @@ import org.springframework.util.Assert;
  * group's part in transactions.
  */
 final class DirectoryCommands {
-
-	/** The command size that the largest {@link Lock} and {@link Commit} need. */
-	private static final int MIN_COMMAND_BYTES = 1024 * 1024;
 
 	/** The events that a group has published, and that only it can deliver. */
 	private static final List<String> OUTBOX = List.of("vr.outbox", "vr.outbox.parked");
@@ -75,11 +70,11 @@ final class DirectoryCommands {
 		Directory directory = Objects.requireNonNullElseGet(command.head().directory(),
 				() -> new Directory(0, List.of(own), null));
 		if (!directory.lists(0, own.id())) {
-			Pause pause = command.head().pause();
-			if (pause == null) {
+			UUID cut = command.head().cut();
+			if (cut == null) {
 				return command.defer(Deferral.busy("group 0 was restored from a backup that is not part of a cut"));
 			}
-			directory = directory.restored(pause.cut());
+			directory = directory.restored(cut);
 		}
 		directory = directory.with(own);
 		GroupEntry group = register.group();
@@ -114,8 +109,7 @@ final class DirectoryCommands {
 			return Deferral
 				.busy("the release of group 0 has no partitioned map. Deploy the same release in all groups");
 		}
-		return (this.context.service().maxCommandBytes() < MIN_COMMAND_BYTES)
-				? Deferral.busy("vr.limits.command-size is below 1MB in group 0. Raise it there") : null;
+		return this.context.obstacleToForeignChanges(command.head());
 	}
 
 	private static @Nullable Deferral obstacleToUpdate(Register register, GroupEntry known, Directory directory) {
@@ -253,7 +247,7 @@ final class DirectoryCommands {
 
 	private static void write(Directory directory, GroupCommand command) {
 		command.set(Directory.TREE, KeyRange.MIN_KEY, GroupJson.write(directory));
-		command.set(PartitionedMaps.LEVEL, KeyRange.MIN_KEY, PartitionedMaps.encodeLevel(directory.commonLevel()));
+		PartitionedMaps.updateLevel(command.changes(), directory.commonLevel(), command.invocation().opNumber());
 	}
 
 }

@@ -80,9 +80,7 @@ public final class GroupAdmin {
 	 * decision
 	 */
 	public static @Nullable UUID cutOf(Function<String, Tree> state) {
-		Pause pause = new GroupState(state, 0, null, null).pause();
-		boolean settled = state.apply(GroupState.LOCKS).size() == 0 && state.apply(GroupState.DECISIONS).size() == 0;
-		return (pause != null && settled) ? pause.cut() : null;
+		return new GroupState(state, 0, null, null).cut();
 	}
 
 	private <R> CompletableFuture<R> send(GroupLink link, @Nullable UUID to, GroupMessage<R> message) {

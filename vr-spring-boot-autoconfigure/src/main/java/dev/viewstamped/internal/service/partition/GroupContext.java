@@ -6,7 +6,11 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.service.execution.Deferral;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
+import dev.viewstamped.internal.service.partition.GroupMessage.Commit;
+import dev.viewstamped.internal.service.partition.GroupMessage.Lock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the parts of a {@link GroupMember} share.
@@ -24,6 +28,27 @@ import dev.viewstamped.internal.service.execution.ServiceStateMachine;
 record GroupContext(ServiceStateMachine service, LocalGroup local, GroupLinks links, Topology topology,
 		Messenger messenger, GroupStatistics statistics, Duration commandTimeout, LongSupplier nanoTime,
 		RandomGenerator random) {
+
+	/** The command size that the largest {@link Lock} and {@link Commit} need. */
+	private static final int MIN_COMMAND_BYTES = 1024 * 1024;
+
+	/**
+	 * Return why this replica could not apply what another group writes to its
+	 * partitions.
+	 * @return the deferral, or {@code null} if it could
+	 */
+	@Nullable Deferral obstacleToForeignChanges(GroupState head) {
+		if (this.service.maxCommandBytes() < MIN_COMMAND_BYTES) {
+			return Deferral
+				.busy("vr.limits.command-size is below 1MB in group %s. Raise it there".formatted(this.local.number()));
+		}
+		String map = this.service.maps().findMisdeclared(head::tree);
+		return (map != null)
+				? Deferral.busy(("the map '%s' is declared with partitionedMap(), but group %s has entries that "
+						+ "were stored by map(). Restore that declaration")
+					.formatted(map, this.local.number()))
+				: null;
+	}
 
 	long nowNanos() {
 		return this.nanoTime.getAsLong();

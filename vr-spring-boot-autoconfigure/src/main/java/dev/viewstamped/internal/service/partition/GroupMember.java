@@ -23,6 +23,7 @@ import dev.viewstamped.internal.service.execution.Transactions;
 import dev.viewstamped.internal.service.execution.Transactions.Claim;
 import dev.viewstamped.internal.service.handler.Footprint;
 import dev.viewstamped.internal.service.key.KeyRange;
+import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.map.Ownership;
 import dev.viewstamped.internal.service.map.StateView;
 import dev.viewstamped.internal.service.partition.GroupCodec.Addressed;
@@ -208,6 +209,13 @@ public final class GroupMember implements Transactions {
 		}
 		return (slots != null) ? this.queries.admit(slots, state, sinceOpNumber)
 				: this.queries.admit(footprint, state, sinceOpNumber);
+	}
+
+	@Override
+	public void reserve(Claim claim, StateMaps head) {
+		this.queue.leave(claim.key());
+		this.queue.admit(claim.key(), claim.footprint().partitions().stream().map(Partition::prefix).toList(),
+				claim.sinceNanos(), claim.nowNanos(), Ownership.in(head::entries));
 	}
 
 	private @Nullable Deferral checkRouting(Footprint footprint, @Nullable UUID groupId) {

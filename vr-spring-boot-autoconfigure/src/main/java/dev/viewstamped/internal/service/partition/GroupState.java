@@ -132,6 +132,15 @@ final class GroupState {
 		return (stored != null) ? GroupJson.read(stored, Pause.class) : null;
 	}
 
+	/**
+	 * Return the cut that this state can be part of, because it is paused and has no
+	 * transaction in progress.
+	 */
+	@Nullable UUID cut() {
+		Pause pause = pause();
+		return (pause != null && tree(LOCKS).size() == 0 && tree(DECISIONS).size() == 0) ? pause.cut() : null;
+	}
+
 	@Nullable Lock lock(UUID attempt) {
 		byte[] stored = tree(LOCKS).get(keyOf(attempt));
 		return (stored != null) ? GroupJson.read(stored, Holder.BYTES, Lock.class) : null;

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -17,6 +18,7 @@ import dev.viewstamped.internal.service.execution.Deferral;
 import dev.viewstamped.internal.service.key.KeyRange;
 import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.map.MapStatus;
+import dev.viewstamped.internal.service.map.Migration;
 import dev.viewstamped.internal.service.map.Ownership;
 import dev.viewstamped.internal.service.map.PartitionTree;
 import dev.viewstamped.internal.service.map.PartitionedMaps;
@@ -192,16 +194,6 @@ final class Move {
 	}
 
 	private HandlerResult decide(GroupCommand command) {
-		for (String map : PartitionedMaps.in(this.sourceStatus.map(PartitionedMaps.TREE)).keySet()) {
-			// A migration that has started here would never reach the imported entries
-			if (!MapStatus.in(this.sourceStatus::map, map)
-				.migrations()
-				.keySet()
-				.containsAll(MapStatus.in(command.head()::tree, map).migrations().keySet())) {
-				return command
-					.defer(Deferral.busy("group %s has yet to migrate '%s'".formatted(this.source.number(), map)));
-			}
-		}
 		Grant granted = Objects.requireNonNull(this.grant);
 		RawEntries released = new RawEntries();
 		this.slots.stream().mapToObj(Partition::slotPrefix).forEach((slot) -> {
@@ -229,7 +221,23 @@ final class Move {
 		if (obstacle == null && this.slots.stream().anyMatch(command.head().ownership()::owns)) {
 			obstacle = Deferral.moved("this group still owns a slot");
 		}
+		obstacle = (obstacle != null) ? obstacle : obstacleInMaps(command.head());
 		return (obstacle != null) ? command.defer(obstacle) : current.apply(command);
+	}
+
+	/**
+	 * A migration that has started here would never reach the imported entries.
+	 */
+	private @Nullable Deferral obstacleInMaps(GroupState head) {
+		Set<String> sourceMaps = PartitionedMaps.in(this.sourceStatus.map(PartitionedMaps.TREE)).keySet();
+		for (Migration<?, ?> migration : this.context.service().maps().migrations()) {
+			String map = migration.map().name();
+			if (sourceMaps.contains(map) && MapStatus.in(head::tree, map).migrations().containsKey(migration.name())
+					&& !MapStatus.in(this.sourceStatus::map, map).migrations().containsKey(migration.name())) {
+				return Deferral.busy("group %s has yet to run the %s".formatted(this.source.number(), migration));
+			}
+		}
+		return this.context.obstacleToForeignChanges(head);
 	}
 
 	private void abort(Deferral reason) {

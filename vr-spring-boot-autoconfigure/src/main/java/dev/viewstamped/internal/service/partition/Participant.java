@@ -65,6 +65,7 @@ final class Participant {
 
 	private @Nullable Deferral obstacleTo(Lock lock, GroupState head) {
 		Deferral obstacle = head.obstacleToTransactions();
+		obstacle = (obstacle != null) ? obstacle : this.context.obstacleToForeignChanges(head);
 		if (obstacle != null) {
 			return obstacle;
 		}

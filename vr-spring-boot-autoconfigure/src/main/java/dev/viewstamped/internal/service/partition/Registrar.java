@@ -72,13 +72,13 @@ final class Registrar {
 
 	private void join(GroupEntry own, GroupState applied, boolean primary) {
 		Directory stored = applied.directory();
-		Pause restored = applied.pause();
-		if (stored != null && restored == null) {
+		UUID cut = applied.cut();
+		if (stored != null && cut == null) {
 			this.context.local().stop(whyNotListed(own, stored));
 		}
 		else if (own.number() > 0) {
-			register(new Register(own, primary ? Register.Claim.NEW : Register.Claim.UNKNOWN,
-					(primary && restored != null) ? restored.cut() : null), null);
+			register(new Register(own, primary ? Register.Claim.NEW : Register.Claim.UNKNOWN, primary ? cut : null),
+					null);
 		}
 		else if (primary && stored != null && !stored.lists(0, own.id())) {
 			register(new Register(own, Register.Claim.LISTED, null), null);
@@ -107,22 +107,29 @@ final class Registrar {
 		if (applied.isRetired()) {
 			if (latest.lists(own.number(), own.id())) {
 				send(this.context.links().first(), stored.firstId(), new Leave(own.number(), this.context.groupId()),
-						(left) -> this.context.topology().refresh());
+						(left) -> left(own, left));
 			}
 		}
 		else if (latest != stored && latest.version() > stored.version() && latest.lists(own.number(), own.id())) {
 			store(latest);
 		}
 		else if (listed.draining() && this.commands.mayRetire(applied)) {
-			send(this.context.links().local(), null, new Retire(),
-					(retired) -> logger
-						.info(retired ? "Group %s is drained and has retired. It can be stopped".formatted(own.number())
-								: "Group %s is still draining".formatted(own.number())));
+			send(this.context.links().local(), null, new Retire(), (retired) -> this.context.topology().refresh());
 		}
 		else if (!listed.addresses().equals(own.addresses()) || listed.level() < own.level()
 				|| (answering != null && !answering.equals(stored.firstId()))) {
 			// This also tells a group 0 that has lost its state that it is not alone
 			register(new Register(own, Register.Claim.LISTED, null), stored.firstId());
+		}
+	}
+
+	private void left(GroupEntry own, boolean left) {
+		this.context.topology().refresh();
+		if (left) {
+			logger.info("Group %s is drained and has left the directory. It can be stopped".formatted(own.number()));
+		}
+		else {
+			this.notBeforeNanos = this.context.nowNanos() + RETRY_NANOS;
 		}
 	}
 

@@ -8,6 +8,8 @@ import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.map.PartitionTree;
 import dev.viewstamped.internal.service.partition.GroupMessage.Sweep;
 
+import org.springframework.util.Assert;
+
 /**
  * Removes the entries of slots that the group does not own. They are left over after a
  * slot has moved away, or after a move into the group was aborted.
@@ -74,6 +76,8 @@ final class Sweeper {
 				byte[] key = cursor.key();
 				int slot = Partition.at(key, tree.partitionOffset()).slot();
 				if (!slots.get(slot)) {
+					Assert.state(slot < Partition.SLOTS,
+							() -> "'%s' has a key that belongs to no slot".formatted(tree.name()));
 					cursor = seek(head, tree, slots.nextSetBit(slot));
 					continue;
 				}
