@@ -443,6 +443,7 @@
 									<skipTests>false</skipTests>
 									<forkCount>1</forkCount>
 									<includes combine.self="override">
+										<include>**/embedded/GroupLinksVerification.java</include>
 										<include>**/faults/BankJarVerification.java</include>
 										<include>**/faults/GroupEquivalenceVerification.java</include>
 										<include>**/faults/GroupRatiosVerification.java</include>

@@ -13,9 +13,11 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
+import dev.viewstamped.embedded.LedgerApplication.Auditor;
 import dev.viewstamped.embedded.LedgerApplication.Deposit;
 import dev.viewstamped.embedded.LedgerApplication.DepositLater;
 import dev.viewstamped.embedded.LedgerApplication.FindBalance;
+import dev.viewstamped.embedded.LedgerApplication.Ledger;
 import dev.viewstamped.embedded.LedgerApplication.Receipts;
 import dev.viewstamped.embedded.LedgerApplication.Transfer;
 import dev.viewstamped.internal.feature.lock.ListLocks;
@@ -40,6 +42,7 @@ import org.springframework.session.Session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for two groups of one member each, which have a context path and separate secrets
@@ -123,6 +126,25 @@ class EmbeddedGroupsTests {
 	}
 
 	@Test
+	void oneMemberOfAllGroupsIsTheLeader() {
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.pollInterval(Duration.ofMillis(10))
+			.until(() -> vr(0).query(new ListLocks("leader:", 1))
+				.stream()
+				.anyMatch((lock) -> lock.lock().startsWith("leader:") && lock.waiting() == 1)
+					&& bean(0, Auditor.class).leading != bean(1, Auditor.class).leading);
+	}
+
+	@Test
+	void furtherGroupQueriesGlobalStateButCannotReadItLocally() {
+		Ledger ledger = bean(1, Ledger.class);
+		assertThat(ledger.fee()).isZero();
+		assertThatIllegalStateException().isThrownBy(() -> vr(1).read(ledger::fee))
+			.withMessageContainingAll("'fee'", "group 0");
+	}
+
+	@Test
 	void sessionsAreSharedByAllGroups() {
 		ReplicatedSessionRepository first = bean(0, ReplicatedSessionRepository.class);
 		ReplicatedSessionRepository further = bean(1, ReplicatedSessionRepository.class);
@@ -165,7 +187,14 @@ class EmbeddedGroupsTests {
 				.extracting(GroupCondition::code)
 				.isEqualTo(Code.GROUP_REPLACED));
 		assertThat(monitor.status().available()).isFalse();
-		assertThat(vr(0).submit(new Transfer(kept, lost, 1), Duration.ofMillis(200))).failsWithin(TIMEOUT);
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.pollDelay(Duration.ZERO)
+			.untilAsserted(
+					() -> assertThat(vr(0).submit(new Deposit(lost, 1), Duration.ofMillis(50))).failsWithin(TIMEOUT)
+						.withThrowableThat()
+						.withMessageContaining("The call was not executed, because group 1 has no primary"));
+		assertThat(vr(0).submit(new Transfer(kept, lost, 1), Duration.ofMillis(100))).failsWithin(TIMEOUT);
 		assertThat(vr(0).execute(new Deposit(kept, 1))).isEqualTo(11);
 		assertThat(cluster.status(0).available()).isTrue();
 	}

@@ -55,7 +55,7 @@ class GroupLinksVerification {
 
 	@BeforeEach
 	void findPorts() throws IOException {
-		this.firstPort = FreePorts.find(31_000, 8);
+		this.firstPort = FreePorts.find(Integer.getInteger("group.port", 28_000), 8);
 	}
 
 	@AfterEach

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.PartitionKey;
 import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.Query;
@@ -16,6 +17,7 @@ import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.VrOperations;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -28,7 +30,7 @@ import org.springframework.context.annotation.Import;
  */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
-@Import({ LedgerApplication.Ledger.class, LedgerApplication.Receipts.class })
+@Import({ LedgerApplication.Ledger.class, LedgerApplication.Receipts.class, LedgerApplication.Auditor.class })
 class LedgerApplication {
 
 	/**
@@ -64,11 +66,19 @@ class LedgerApplication {
 
 		private final PartitionedMap<String, Long> balances;
 
+		private final ReplicatedValue<Long> fee;
+
 		private final int group;
 
 		Ledger(ReplicatedState state, @Value("${vr.groups.number:0}") int group) {
 			this.balances = state.partitionedMap("balances", String.class, Long.class);
+			this.fee = state.value("fee", Long.class, 0L);
 			this.group = group;
+		}
+
+		@ReplicatedQuery("ledger.fee")
+		public long fee() {
+			return this.fee.get();
 		}
 
 		@ReplicatedCommand
@@ -106,6 +116,22 @@ class LedgerApplication {
 
 		private long balanceOf(String account) {
 			return Objects.requireNonNullElse(this.balances.get(account), 0L);
+		}
+
+	}
+
+	static class Auditor implements LeaderLifecycle {
+
+		volatile boolean leading;
+
+		@Override
+		public void start(long fencingToken) {
+			this.leading = true;
+		}
+
+		@Override
+		public void stop() {
+			this.leading = false;
 		}
 
 	}

@@ -51,6 +51,9 @@ final class ClientLinks implements GroupLinks {
 	/** The clients of the other groups. Changed only under the lock. */
 	private final Map<Target, Remote> further = new ConcurrentHashMap<>();
 
+	/** The groups of the latest call to {@link #retain}. */
+	private List<GroupEntry> listed = List.of();
+
 	private boolean closed;
 
 	/**
@@ -83,7 +86,7 @@ final class ClientLinks implements GroupLinks {
 
 	@Override
 	public GroupLink first() {
-		return (this.first != null) ? this.first.link : this.local;
+		return (this.first != null) ? this.first : this.local;
 	}
 
 	@Override
@@ -95,7 +98,7 @@ final class ClientLinks implements GroupLinks {
 			return this.local;
 		}
 		Remote remote = this.further.get(Target.of(group));
-		return (remote != null) ? remote.link : open(group);
+		return (remote != null) ? remote : open(group);
 	}
 
 	private synchronized GroupLink open(GroupEntry group) {
@@ -108,15 +111,17 @@ final class ClientLinks implements GroupLinks {
 		return this.further.computeIfAbsent(Target.of(group), (target) -> {
 			List<URI> seeds = group.addresses().stream().map(URI::create).toList();
 			Remote remote = new Remote(group.number(), () -> seeds, UnaryOperator.identity());
+			// The caller may have an older directory
+			this.listed.stream().filter((entry) -> Target.of(entry).equals(target)).forEach(remote::connectTo);
 			remote.runtime.start();
 			return remote;
-		}).link;
+		});
 	}
 
 	private static GroupLink unavailable(String reason) {
 		VrClient client = new RefusingClient(
 				() -> new ReplicaUnavailableException(reason + "; the call was not executed"));
-		return new Link(client, client, () -> false);
+		return new Closed(client);
 	}
 
 	/**
@@ -125,18 +130,18 @@ final class ClientLinks implements GroupLinks {
 	 */
 	@Override
 	public synchronized void retain(List<GroupEntry> groups) {
-		List<Target> listed = groups.stream().map(Target::of).toList();
+		this.listed = groups;
+		List<Target> targets = groups.stream().map(Target::of).toList();
 		this.further.forEach((target, remote) -> {
-			if (!listed.contains(target)) {
+			if (!targets.contains(target)) {
 				this.further.remove(target);
 				remote.runtime.requestStop();
 			}
 		});
 		for (GroupEntry group : groups) {
 			Remote remote = (group.number() == 0) ? this.first : this.further.get(Target.of(group));
-			if (remote != null && !group.addresses().isEmpty()) {
-				remote.runtime
-					.connectTo(group.addresses().stream().map(URI::create).map(MemberAddresses::hostAndPort).toList());
+			if (remote != null) {
+				remote.connectTo(group);
 			}
 		}
 	}
@@ -155,9 +160,31 @@ final class ClientLinks implements GroupLinks {
 	}
 
 	/**
-	 * A link that consists of its parts.
+	 * A link that refuses all requests.
 	 */
-	record Link(VrClient calls, VrClient settlements, BooleanSupplier primary) implements GroupLink {
+	private record Closed(VrClient calls) implements GroupLink {
+
+		@Override
+		public VrClient settlements() {
+			return this.calls;
+		}
+
+		@Override
+		public boolean hasPrimary() {
+			return false;
+		}
+
+		@Override
+		public boolean isClosed() {
+			return true;
+		}
+
+	}
+
+	/**
+	 * The link to the group of this process.
+	 */
+	record Local(VrClient calls, VrClient settlements, BooleanSupplier primary) implements GroupLink {
 
 		@Override
 		public boolean hasPrimary() {
@@ -180,11 +207,11 @@ final class ClientLinks implements GroupLinks {
 	/**
 	 * The client of another group.
 	 */
-	private final class Remote {
+	private final class Remote implements GroupLink {
 
 		private final ClientRuntime runtime;
 
-		private final GroupLink link;
+		private final VrClient calls;
 
 		Remote(int number, MemberAddresses seeds, UnaryOperator<VrClient> adapter) {
 			GroupSettings own = ClientLinks.this.settings;
@@ -194,8 +221,34 @@ final class ClientLinks implements GroupLinks {
 				.forClientOf(LinkSettings.nameOf(own.links().name(), number), seeds.peers().size());
 			this.runtime = new ClientRuntime(options, transport, seeds, timeoutNanos, ClientLinks.this.time,
 					new SecureRandom(), ClientLinks.this.threads);
-			this.link = new Link(adapter.apply(this.runtime.client()), this.runtime.secondClient(),
-					this.runtime::hasPrimary);
+			this.calls = adapter.apply(this.runtime.client());
+		}
+
+		void connectTo(GroupEntry group) {
+			if (!group.addresses().isEmpty()) {
+				this.runtime
+					.connectTo(group.addresses().stream().map(URI::create).map(MemberAddresses::hostAndPort).toList());
+			}
+		}
+
+		@Override
+		public VrClient calls() {
+			return this.calls;
+		}
+
+		@Override
+		public VrClient settlements() {
+			return this.runtime.secondClient();
+		}
+
+		@Override
+		public boolean hasPrimary() {
+			return this.runtime.hasPrimary();
+		}
+
+		@Override
+		public boolean isClosed() {
+			return !this.runtime.isRunning();
 		}
 
 	}

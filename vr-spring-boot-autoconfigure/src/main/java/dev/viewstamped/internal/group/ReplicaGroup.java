@@ -131,7 +131,7 @@ public final class ReplicaGroup implements AutoCloseable {
 				settings.requestTimeout(), maxCommandBytes, observer, this.service.propagation(),
 				(replica != null) ? this.service.snapshots() : null);
 		ClientLinks links = new ClientLinks(settings,
-				new ClientLinks.Link(client, settings.isWitness() ? client : this.runtime.secondClient(),
+				new ClientLinks.Local(client, settings.isWitness() ? client : this.runtime.secondClient(),
 						() -> monitor().status().available()),
 				(remote) -> new EnvelopeClient(remote, mapper, () -> false, System::nanoTime), this.time, this.threads);
 		this.partitioning = new Partitioning(this, links);

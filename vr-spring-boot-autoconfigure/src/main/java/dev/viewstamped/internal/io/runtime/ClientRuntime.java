@@ -108,10 +108,8 @@ public final class ClientRuntime implements NodeRuntime {
 	 * @param addresses the addresses of all current members, each as host:port
 	 */
 	public void connectTo(List<String> addresses) {
-		if (this.loop.isRunning()) {
-			this.mailbox.put(new LoopEvent.Members(
-					addresses.stream().map((address) -> new Member(TransportSettings.NO_MEMBER, address)).toList()));
-		}
+		this.mailbox.put(new LoopEvent.Members(
+				addresses.stream().map((address) -> new Member(TransportSettings.NO_MEMBER, address)).toList()));
 	}
 
 	/**
@@ -121,8 +119,12 @@ public final class ClientRuntime implements NodeRuntime {
 	 */
 	public boolean hasPrimary() {
 		NodeReport report = report();
-		return this.loop.isRunning() && report.primary() >= 0
+		return isRunning() && report.primary() >= 0
 				&& report.connections().stream().anyMatch(ConnectionReport::connected);
+	}
+
+	public boolean isRunning() {
+		return this.loop.isRunning();
 	}
 
 	@Override

@@ -37,6 +37,14 @@ public interface GroupLink {
 	boolean hasPrimary();
 
 	/**
+	 * Return whether this process has stopped using the link.
+	 * @return {@code true} if every request fails at once
+	 */
+	default boolean isClosed() {
+		return false;
+	}
+
+	/**
 	 * Run a causal query, and block the thread of a handler until it is answered.
 	 * @param query the query
 	 * @param afterOpNumber the op-number that the state must have reached

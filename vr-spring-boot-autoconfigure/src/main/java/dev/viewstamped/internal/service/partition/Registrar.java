@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.service.partition;
 
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +35,13 @@ final class Registrar {
 	private final GroupContext context;
 
 	private final DirectoryCommands commands;
+
+	/**
+	 * The version of the directory that group 0 has delivered to each other group.
+	 */
+	private final long[] announced = new long[Directory.MAX_GROUPS];
+
+	private final BitSet announcing = new BitSet();
 
 	private boolean sending;
 
@@ -121,6 +130,25 @@ final class Registrar {
 			// This also tells a group 0 that has lost its state that it is not alone
 			register(new Register(own, Register.Claim.LISTED, null), stored.firstId());
 		}
+		else if (own.number() == 0 && stored.complete()) {
+			stored.groups().stream().skip(1).forEach((group) -> announce(stored, group));
+		}
+	}
+
+	/**
+	 * The other groups poll for the directory, but cannot if all the members of group 0
+	 * that they know have been replaced.
+	 */
+	private void announce(Directory directory, GroupEntry group) {
+		int number = group.number();
+		if (this.announced[number] < directory.version() && !this.announcing.get(number)
+				&& this.context.links().to(group).hasPrimary()) {
+			this.announcing.set(number);
+			this.context.messenger().send(group, new Store(directory), (stored) -> {
+				this.announcing.clear(number);
+				this.announced[number] = directory.version();
+			}, (failure) -> this.announcing.clear(number));
+		}
 	}
 
 	private void left(GroupEntry own, boolean left) {
@@ -197,6 +225,8 @@ final class Registrar {
 	}
 
 	void reset() {
+		Arrays.fill(this.announced, 0);
+		this.announcing.clear();
 		this.sending = false;
 		this.resuming = false;
 	}

@@ -137,19 +137,20 @@ public final class Router {
 	private Target target(int number) {
 		Directory directory = this.topology.directory();
 		if (directory == null) {
-			return new Target(this.links.first(), null);
+			return new Target(0, this.links.first(), null);
 		}
 		GroupEntry group = Objects.requireNonNullElse(directory.entry(number), directory.groups().get(0));
-		return new Target(this.links.to(group), group.id());
+		return new Target(group.number(), this.links.to(group), group.id());
 	}
 
 	/**
 	 * A group to which a request goes.
 	 *
+	 * @param number its number
 	 * @param link the link to it
 	 * @param id the ID that it must have, or {@code null} if only one group is known
 	 */
-	private record Target(GroupLink link, @Nullable UUID id) {
+	private record Target(int number, GroupLink link, @Nullable UUID id) {
 
 		VrClient client(boolean blocking) {
 			return blocking ? this.link.calls().waiting() : this.link.calls();
@@ -224,6 +225,27 @@ public final class Router {
 			});
 		}
 
+		/**
+		 * Plan the call again later if another group cannot take it now. A request stays
+		 * with its group, which may turn out not to be the owner.
+		 * @return whether the call must not be sent now
+		 */
+		final boolean waitsFor(Target target) {
+			GroupLink link = target.link();
+			if (link == Router.this.links.local() || link.hasPrimary() || link.isClosed()) {
+				return false;
+			}
+			if (Router.this.topology.directory() == null) {
+				Router.this.topology.refresh();
+			}
+			if (!sendLater()) {
+				this.result.completeExceptionally(new ReplicaUnavailableException(
+						"The call was not executed, because group %s has no primary that this instance can reach"
+							.formatted(target.number())));
+			}
+			return true;
+		}
+
 		final void retry(Deferral deferral) {
 			if (deferral.kind() == Deferral.Kind.NEEDS_GROUP_ZERO) {
 				// A client does not see an annotation on the method that handles a record
@@ -232,16 +254,26 @@ public final class Router {
 			else if (deferral.kind() != Deferral.Kind.BUSY || Router.this.topology.directory() == null) {
 				Router.this.topology.refresh();
 			}
-			long delayNanos = Router.this.random.nextLong(this.backoffNanos / 2, this.backoffNanos);
-			this.backoffNanos = Math.min(2 * this.backoffNanos, MAX_BACKOFF_NANOS);
 			boolean replaced = deferral.kind() == Deferral.Kind.REPLACED;
-			if (replaced || remaining().toNanos() - delayNanos < Math.min(MIN_REQUEST_NANOS, this.timeoutNanos / 4)) {
+			if (replaced || !sendLater()) {
 				this.result.completeExceptionally(new CommandRejectedException("The call was not executed, because %s%s"
 					.formatted(deferral.reason(), replaced ? "" : ". Try again later"), !replaced));
-				return;
+			}
+		}
+
+		/**
+		 * Schedule the next request.
+		 * @return {@code false} if there is no time left for it
+		 */
+		private boolean sendLater() {
+			long delayNanos = Router.this.random.nextLong(this.backoffNanos / 2, this.backoffNanos);
+			this.backoffNanos = Math.min(2 * this.backoffNanos, MAX_BACKOFF_NANOS);
+			if (remaining().toNanos() - delayNanos < Math.min(MIN_REQUEST_NANOS, this.timeoutNanos / 4)) {
+				return false;
 			}
 			Router.this.scheduler.schedule(Duration.ofNanos(delayNanos),
 					() -> when(CompletableFuture.completedFuture(this), Call::send));
+			return true;
 		}
 
 	}
@@ -263,6 +295,9 @@ public final class Router {
 		@Override
 		void send() {
 			Target target = target(lowestOwner());
+			if (waitsFor(target)) {
+				return;
+			}
 			when(target.client(this.blocking)
 				.submit(target.route(this.payload, this.first, this.query, null), remaining()), (reply) -> {
 					Deferral deferral = Deferral.in(reply.result());
@@ -304,6 +339,11 @@ public final class Router {
 			Target target = target(owner);
 			UUID id = (target.id() != null) ? target.id() : Router.this.topology.firstId();
 			boolean foreign = this.token != null && !this.token.groupId().equals(id);
+			boolean anyReplica = this.consistency == Consistency.STALE
+					|| (this.consistency == Consistency.CAUSAL && !foreign);
+			if ((!anyReplica || target.id() == null) && waitsFor(target)) {
+				return;
+			}
 			when(target.client(this.blocking)
 				.query(target.route(this.payload, null, false, null),
 						foreign ? Consistency.LINEARIZABLE : this.consistency,
@@ -353,6 +393,11 @@ public final class Router {
 			this.unread.stream()
 				.forEach((slot) -> byOwner.computeIfAbsent(Router.this.topology.ownerOf(slot), (owner) -> new BitSet())
 					.set(slot));
+			for (int owner : byOwner.keySet()) {
+				if (waitsFor(target(owner))) {
+					return;
+				}
+			}
 			List<CompletableFuture<QueryReply>> parts = new ArrayList<>();
 			byOwner.forEach((owner, slots) -> {
 				Target target = target(owner);
