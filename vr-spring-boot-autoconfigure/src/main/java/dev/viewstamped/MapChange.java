@@ -26,6 +26,15 @@ public interface MapChange<K, V> {
 	long opNumber();
 
 	/**
+	 * Return the number of the group that owned the entry when it changed. The
+	 * {@linkplain #opNumber() op-number} is a position in that group's log.
+	 * @return the number, which is 0 if the application has only one group
+	 */
+	default int group() {
+		return 0;
+	}
+
+	/**
 	 * Return the key whose value changed.
 	 * @return the key
 	 */

@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -28,11 +30,14 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.execution.LocalSnapshots;
 import dev.viewstamped.internal.service.execution.ServiceStateMachine;
 import dev.viewstamped.internal.service.handler.CandidateBean;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.service.partition.GroupEntry;
+import dev.viewstamped.internal.service.partition.GroupLink;
 import dev.viewstamped.internal.service.template.CommandObserver;
 import dev.viewstamped.internal.service.template.EnvelopeClient;
 import dev.viewstamped.internal.service.template.VrTemplate;
@@ -87,7 +92,9 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	private final VrTemplate localTemplate;
 
-	private final Partitioning partitioning;
+	private final Function<GroupLink, VrOperations> remoteOperations;
+
+private final Partitioning partitioning;
 
 	private final List<GroupExtension> extensions = new ArrayList<>();
 
@@ -127,20 +134,21 @@ public final class ReplicaGroup implements AutoCloseable {
 		});
 		VrClient client = settings.isWitness() ? RefusingClient.WITNESS
 				: new EnvelopeClient(this.runtime.client(), mapper, this.service::readsEnvelopes, System::nanoTime);
-		Supplier<VrTemplate> templates = () -> new VrTemplate(client, mapper, this.handlers, this.service::isHandling,
-				settings.requestTimeout(), maxCommandBytes, observer, this.service.propagation(),
-				(replica != null) ? this.service.snapshots() : null);
+		BiFunction<VrClient, @Nullable LocalSnapshots, VrTemplate> templates = (target, local) -> new VrTemplate(target, mapper, this.handlers, this.service::isHandling,
+				settings.requestTimeout(), maxCommandBytes, observer, this.service.propagation(), local);
+		LocalSnapshots snapshots = (replica != null) ? this.service.snapshots() : null;
+		this.remoteOperations = (link) -> templates.apply(link.calls(), null);
 		ClientLinks links = new ClientLinks(settings,
 				new ClientLinks.Local(client, settings.isWitness() ? client : this.runtime.secondClient(),
 						() -> monitor().status().available()),
 				(remote) -> new EnvelopeClient(remote, mapper, () -> false, System::nanoTime), this.time, this.threads);
 		this.partitioning = new Partitioning(this, links);
-		this.template = templates.get();
+		this.template = templates.apply(client, snapshots);
 		this.template.routeWith(this.partitioning::activate);
 		if (links.first() != links.local()) {
 			this.template.setFirstGroup(links.first().calls());
 		}
-		this.localTemplate = (links.first() != links.local()) ? templates.get() : this.template;
+		this.localTemplate = (links.first() != links.local()) ? templates.apply(client, snapshots) : this.template;
 	}
 
 	/**
@@ -368,6 +376,15 @@ public final class ReplicaGroup implements AutoCloseable {
 	 */
 	public VrOperations localOperations() {
 		return this.localTemplate;
+	}
+
+	/**
+	 * Return operations that send the library's calls to another group.
+	 * @param other the group
+	 * @return new operations, which work as long as that group is in the directory
+	 */
+	public VrOperations operationsOf(GroupEntry other) {
+		return this.remoteOperations.apply(this.partitioning.links().to(other));
 	}
 
 	public Partitioning partitioning() {

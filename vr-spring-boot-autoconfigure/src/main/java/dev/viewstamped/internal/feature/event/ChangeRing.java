@@ -2,11 +2,12 @@ package dev.viewstamped.internal.feature.event;
 
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
+import dev.viewstamped.EventsMissed;
 import dev.viewstamped.internal.service.execution.ChangeListener.Change;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounded ring buffer of recent changes to replicated maps, from which listeners are fed.
+ * Bounded ring buffer of one group's recent changes to replicated maps, from which listeners are fed.
  * A single writer adds changes and never blocks. Any number of readers each track their
  * own position, and can detect that a change was dropped. Positions are consecutive,
  * except that one position is skipped to mark each gap of unknown changes.
@@ -27,9 +28,13 @@ final class ChangeRing {
 
 	private final AtomicReferenceArray<@Nullable ChangeRecord> slots;
 
-	private final long maxBytes;
+	private final int group;
 
-	private final Signal signal = new Signal();
+private volatile long maxBytes;
+
+	private final Signal signal;
+
+private volatile @Nullable EventsMissed lastMove;
 
 	private volatile long start;
 
@@ -47,13 +52,46 @@ final class ChangeRing {
 
 	/**
 	 * Create an empty ring.
+	 * @param group the number of the group
+	 * @param signal raised when there is something to read
 	 * @param size the maximum number of changes, which must be a power of two
 	 * @param maxBytes the maximum total size of the keys and values; the latest change is
 	 * always retained
 	 */
-	ChangeRing(int size, long maxBytes) {
+	ChangeRing(int group, Signal signal, int size, long maxBytes) {
+this.group = group;
+this.signal = signal;
 		this.slots = new AtomicReferenceArray<>(size);
 		this.maxBytes = maxBytes;
+	}
+
+	int group() {
+		return this.group;
+	}
+
+	/**
+	 * Change the size limit, which takes effect with the next change.
+	 */
+	void setMaxBytes(long maxBytes) {
+		this.maxBytes = maxBytes;
+	}
+
+	/**
+	 * Record that the group has given up slots. A reader may already have seen later
+	 * changes of their new owner.
+	 * @param opNumber the op-number up to which the ring has the group's changes to them
+	 */
+	void slotsMovedAway(long opNumber) {
+		this.lastMove = new EventsMissed(opNumber, this.group);
+		this.signal.raise();
+	}
+
+	/**
+	 * Return the notification for the latest {@link #slotsMovedAway move}. Each move has
+	 * its own instance. Call this before {@link #end()}.
+	 */
+	@Nullable EventsMissed lastMove() {
+		return this.lastMove;
 	}
 
 	/**
@@ -166,12 +204,7 @@ final class ChangeRing {
 		return this.droppedNumber;
 	}
 
-	/**
-	 * Return the signal that is raised when there are changes to read.
-	 */
-	Signal signal() {
-		return this.signal;
-	}
+	
 
 	private int slot(long position) {
 		return (int) position & (this.slots.length() - 1);

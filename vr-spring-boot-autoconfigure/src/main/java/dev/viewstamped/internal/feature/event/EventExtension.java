@@ -32,7 +32,9 @@ public final class EventExtension implements GroupExtension {
 
 	private final EventListeners listeners;
 
-	private final Duration stopTimeout;
+	private final ChangePollers pollers;
+
+private final Duration stopTimeout;
 
 	/**
 	 * The consumers that wait for the listeners, or {@code null} once these are known.
@@ -56,7 +58,8 @@ public final class EventExtension implements GroupExtension {
 		Outbox outbox = group.hasReplica() ? new Outbox(group.maps(), group.settings().maxParked()) : null;
 		this.listeners = new EventListeners(group.maps(), group.service(), recent, outbox, group.operations(), locks,
 				() -> group.monitor().status().isPrimary(), group.threads());
-		this.group = group;
+		this.pollers = new ChangePollers(group, recent);
+this.group = group;
 		this.stopTimeout = stopTimeout;
 		if (outbox != null) {
 			this.handlers.add(outbox);
@@ -158,10 +161,14 @@ public final class EventExtension implements GroupExtension {
 	@Override
 	public void start() {
 		this.listeners.start();
+if (this.listeners.hasSubscribers()) {
+this.pollers.start();
+}
 	}
 
 	@Override
 	public void stop() {
+this.pollers.stop();
 		if (!this.group.isKilled()) {
 			this.listeners.stop(this.stopTimeout);
 		}
@@ -169,6 +176,7 @@ public final class EventExtension implements GroupExtension {
 
 	@Override
 	public void kill() {
+this.pollers.stop();
 		this.listeners.kill();
 	}
 

@@ -70,7 +70,7 @@ final class EventListeners {
 
 	private @Nullable ListenerThreads listenerThreads;
 
-	private @Nullable Thread remote;
+	
 
 	private boolean detached;
 
@@ -124,7 +124,7 @@ final class EventListeners {
 		}
 		this.subscribers
 			.computeIfAbsent(method.beanName(),
-					(beanName) -> new Subscriber(beanName, this.recent.ring(), this.service.events(), this.missed,
+					(beanName) -> new Subscriber(beanName, this.recent.rings(), this.service.events(), this.missed,
 							System::nanoTime))
 			.add(method);
 	}
@@ -156,7 +156,7 @@ final class EventListeners {
 					"Move the method to the application that runs the replicas, or remove 'delivery = "
 							+ "ONE_INSTANCE'");
 		}
-		OutboxDelivery delivery = new OutboxDelivery(method, this.service.events(), this.service.propagation(),
+		OutboxDelivery delivery = new OutboxDelivery(method, this.service.changes().group(), this.service.events(), this.service.propagation(),
 				this.operations, this.locks, this.primary, System::nanoTime);
 		if (this.deliveries.putIfAbsent(method.id(), delivery) != null) {
 			throw method.invalid("another listener already has the ID '%s'".formatted(method.id()),
@@ -278,26 +278,30 @@ final class EventListeners {
 	}
 
 	/**
+	 * Return whether any listener runs on every instance.
+	 */
+	boolean hasSubscribers() {
+		return !this.subscribers.isEmpty();
+	}
+
+	/**
 	 * Start invoking listeners.
 	 */
 	void start() {
 		if (!this.subscribers.isEmpty()) {
-			this.listenerThreads = new ListenerThreads(List.copyOf(this.subscribers.values()), this.recent.ring(),
+			this.listenerThreads = new ListenerThreads(List.copyOf(this.subscribers.values()), this.recent.rings(),
 					this.groupThreads);
 			this.listenerThreads.start();
-			if (this.outbox == null) {
-				this.remote = start(new RemoteChanges(this.recent, this.maps, this.operations, System::nanoTime),
-						"event-poll");
-			}
+			
 		}
 		this.deliveries.forEach((id, delivery) -> start(delivery, "outbox-" + id));
 	}
 
-	private Thread start(Runnable task, String name) {
+	private void start(Runnable task, String name) {
 		Thread thread = this.groupThreads.newThread(name, task);
 		this.threads.add(thread);
 		thread.start();
-		return thread;
+		
 	}
 
 	/**
@@ -334,9 +338,7 @@ final class EventListeners {
 
 	private void stop(Duration timeout, Duration outboxTimeout) {
 		this.deliveries.values().forEach(OutboxDelivery::stop);
-		if (this.remote != null) {
-			this.remote.interrupt();
-		}
+		
 		if (this.listenerThreads != null) {
 			this.listenerThreads.stop(timeout);
 		}

@@ -7,7 +7,7 @@ import dev.viewstamped.internal.service.execution.EncodedChange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Long-poll query with which a client-only application fetches the changes to replicated
+ * Long-poll query with which a client or a member of another group fetches the changes to replicated
  * maps after a given op-number.
  *
  * @param maps the names of the maps
@@ -32,11 +32,15 @@ record FindChanges(List<String> maps, long after, long waitMillis) implements Lo
 	 * @param changes the changes, in log order
 	 * @param unknown the requested maps that do not exist in the replica's release, or
 	 * {@code null} if there are none
+	 * @param partitioned the partitioned maps of the application, or {@code null} if there
+	 * are none
+	 * @param moved {@code true} if the group has given up slots within this page, and
+	 * otherwise {@code null}, as from a release that has no groups
 	 */
-	record Page(boolean missed, long upTo, List<EncodedChange> changes, @Nullable List<String> unknown) {
+	record Page(boolean missed, long upTo, List<EncodedChange> changes, @Nullable List<String> unknown, @Nullable List<String> partitioned, @Nullable Boolean moved) {
 
 		boolean isReady() {
-			return this.missed || !this.changes.isEmpty();
+			return this.missed || !this.changes.isEmpty() || this.moved != null;
 		}
 
 	}

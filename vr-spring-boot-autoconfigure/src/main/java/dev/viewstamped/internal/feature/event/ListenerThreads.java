@@ -28,7 +28,7 @@ final class ListenerThreads {
 
 	private final List<Subscriber> subscribers;
 
-	private final ChangeRing ring;
+	private final ChangeRings rings;
 
 	private final Queue<Subscriber> due = new ConcurrentLinkedQueue<>();
 
@@ -42,12 +42,12 @@ final class ListenerThreads {
 
 	/**
 	 * Create an instance without starting any threads.
-	 * @param ring the buffer of changes to deliver to the subscribers
+	 * @param rings the buffers of changes to deliver to the subscribers
 	 * @param threads creates the threads
 	 */
-	ListenerThreads(List<Subscriber> subscribers, ChangeRing ring, GroupThreads threads) {
+	ListenerThreads(List<Subscriber> subscribers, ChangeRings rings, GroupThreads threads) {
 		this.subscribers = subscribers;
-		this.ring = ring;
+		this.rings = rings;
 		this.executor = threads.cachedPool("events");
 		this.thread = threads.newThread("events", this::dispatch);
 	}
@@ -58,13 +58,14 @@ final class ListenerThreads {
 
 	private void dispatch() {
 		while (!this.stopped) {
-			this.ring.signal()
+			// Time alone can make a notification about a move due
+			this.rings.signal()
 				.await(() -> this.stopped || !this.due.isEmpty()
-						|| this.subscribers.stream().anyMatch(Subscriber::isDue), Long.MAX_VALUE);
+						|| this.subscribers.stream().anyMatch(Subscriber::isDueSoon), Long.MAX_VALUE);
 			int slow = 0;
-			long read = Long.MAX_VALUE;
+			
 			for (Subscriber subscriber : this.subscribers) {
-				read = Math.min(read, subscriber.position());
+				
 				if (subscriber.isDue()) {
 					subscriber.markQueued();
 					this.due.add(subscriber);
@@ -73,13 +74,21 @@ final class ListenerThreads {
 					slow++;
 				}
 			}
-			this.ring.readUpTo(read);
+			this.rings.all().forEach(this::releaseRead);
 			if (!this.due.isEmpty() && this.runners.get() <= slow) {
 				this.runners.incrementAndGet();
 				this.executor.execute(this::runDue);
 			}
 			LockSupport.parkNanos(INTERVAL_NANOS);
 		}
+	}
+
+	private void releaseRead(ChangeRing ring) {
+		long read = Long.MAX_VALUE;
+		for (Subscriber subscriber : this.subscribers) {
+			read = Math.min(read, subscriber.position(ring));
+		}
+		ring.readUpTo(read);
 	}
 
 	/**
@@ -109,7 +118,7 @@ final class ListenerThreads {
 	void stop(Duration timeout) {
 		this.stopped = true;
 		this.subscribers.forEach(Subscriber::stop);
-		this.ring.signal().raise();
+		this.rings.signal().raise();
 		boolean interrupted = false;
 		try {
 			this.thread.join(timeout.toMillis());

@@ -78,8 +78,8 @@ final class Outbox {
 	 */
 	void store(String listener, CommandContext command, Publication publication, int index) {
 		Publication.Event event = publication.events().get(index);
-		EventContext context = EventPublisher.context(publication, index);
-		this.events.put(new Key(listener, context.opNumber(), index), new StoredEvent(context.id(), event,
+		
+		this.events.put(new Key(listener, publication.opNumber(), index), new StoredEvent(EventPublisher.idOf(publication, index), event,
 				command.time().toEpochMilli(), InternalCommandContext.of(command).cause(), null));
 	}
 

@@ -62,7 +62,9 @@ final class OutboxDelivery implements Runnable {
 
 	private final ListenerMethod listener;
 
-	private final EventPublisher publisher;
+	private final int group;
+
+private final EventPublisher publisher;
 
 	private final ContextPropagation propagation;
 
@@ -117,10 +119,11 @@ final class OutboxDelivery implements Runnable {
 	 * @param primary whether the local replica is the primary
 	 * @param nanoTime a monotonic clock
 	 */
-	OutboxDelivery(ListenerMethod listener, EventPublisher publisher, ContextPropagation propagation,
+	OutboxDelivery(ListenerMethod listener, int group, EventPublisher publisher, ContextPropagation propagation,
 			VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary, LongSupplier nanoTime) {
 		this.listener = listener;
-		this.publisher = publisher;
+		this.group = group;
+this.publisher = publisher;
 		this.propagation = propagation;
 		this.operations = operations;
 		this.locks = locks;
@@ -326,7 +329,7 @@ final class OutboxDelivery implements Runnable {
 		CallScope scope = this.propagation.follow("outbox", this.listener.id(), stored.cause());
 		try {
 			Object value = decode(stored);
-			this.listener.invoke(value, new EventContext(stored.opNumber(event.key()), stored.id()));
+			this.listener.invoke(value, new EventContext(stored.opNumber(event.key()), stored.id(), this.group));
 			return true;
 		}
 		catch (Throwable ex) {

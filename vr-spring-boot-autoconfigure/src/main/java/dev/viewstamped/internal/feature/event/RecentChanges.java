@@ -9,22 +9,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
+import dev.viewstamped.EventsMissed;
+import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.service.execution.ChangeFeed;
 import dev.viewstamped.internal.service.execution.ChangeListener;
 import dev.viewstamped.internal.service.execution.EncodedChange;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.service.map.TypedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers the recent committed changes to watched maps, and serves them to local
- * listeners and to client-only applications that poll for them.
+ * listeners and to the clients and members of other groups that poll for them.
  */
 final class RecentChanges {
 
-	/** Enough for a few seconds of changes in a busy group. */
-	private static final int MAX_CHANGES = 1 << 16;
+	
 
 	private static final long MAX_PAGE_BYTES = 1 << 20;
 
@@ -35,7 +37,9 @@ final class RecentChanges {
 
 	private final ChangeFeed feed;
 
-	private final ChangeRing ring;
+	private final ChangeRings rings;
+
+private final ChangeRing ring;
 
 	private final Map<String, Observation> observed = new ConcurrentHashMap<>();
 
@@ -44,7 +48,10 @@ final class RecentChanges {
 	/** The time at which the last client subscription expires. */
 	private volatile long sharedUntilNanos;
 
-	/**
+	/** The names of the partitioned maps, once a client has asked. */
+private volatile @Nullable List<String> partitioned;
+
+/**
 	 * Create a buffer that does not observe any maps yet.
 	 * @param maps the maps of this application
 	 * @param feed the feed of changes that the local replica applies, if there is one
@@ -52,22 +59,24 @@ final class RecentChanges {
 	 * @param nanoTime a monotonic clock
 	 */
 	RecentChanges(ReplicatedMaps maps, ChangeFeed feed, long maxBytes, LongSupplier nanoTime) {
-		this.ring = new ChangeRing(MAX_CHANGES, maxBytes);
+		this.rings = new ChangeRings(feed.group(), maxBytes);
+this.ring = this.rings.own();
 		this.nanoTime = nanoTime;
 		this.sharedUntilNanos = nanoTime.getAsLong();
 		this.maps = maps;
 		this.feed = feed;
+feed.onSlotMovedAway(this.ring::slotsMovedAway);
 	}
 
-	ChangeRing ring() {
-		return this.ring;
-	}
+	ChangeRings rings() {
+return this.rings;
+}
 
 	/**
-	 * Return the names of the maps whose changes are buffered.
+	 * Return the names of the maps that listeners in this process need.
 	 */
-	Set<String> observed() {
-		return this.observed.keySet();
+	List<String> observed() {
+		return this.observed.entrySet().stream().filter((entry) -> entry.getValue().local).map(Map.Entry::getKey).toList();
 	}
 
 	/**
@@ -84,7 +93,9 @@ final class RecentChanges {
 
 				@Override
 				public void onChange(Change<K, V> change) {
-					add(change, observation);
+					if (!RecentChanges.this.feed.isMoving()) {
+add(change, observation);
+}
 				}
 
 				@Override
@@ -153,8 +164,19 @@ final class RecentChanges {
 		// Check this last, because changes may have been dropped during the read
 		incomplete = Math.max(incomplete, this.ring.droppedNumber());
 		boolean missed = query.after() < incomplete;
+		EventsMissed move = this.ring.lastMove();
+		boolean moved = !missed && move != null && move.opNumber() > query.after() && move.opNumber() <= last;
 		return new FindChanges.Page(missed, missed ? Math.max(upTo, incomplete) : last, missed ? List.of() : changes,
-				unknown.isEmpty() ? null : unknown);
+				unknown.isEmpty() ? null : unknown, partitioned().isEmpty() ? null : partitioned(), moved ? Boolean.TRUE : null);
+	}
+
+	private List<String> partitioned() {
+		List<String> names = this.partitioned;
+		if (names == null) {
+			names = this.maps.all().stream().filter(PartitionedMap.class::isInstance).map(TypedMap::name).toList();
+			this.partitioned = names;
+		}
+		return names;
 	}
 
 	/**

@@ -1,14 +1,18 @@
 package dev.viewstamped.internal.feature.event;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.event.RemoteSubscriptions.Subscribe;
@@ -20,11 +24,11 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polling loop with which a client-only application fetches committed changes from the
- * group for its listeners. While changes keep arriving, it polls at intervals so that one
+ * Polling loop with which a process fetches committed changes for its listeners from a
+ * group of which it is not a member. While changes keep arriving, it polls at intervals so that one
  * query fetches many of them. Otherwise it long-polls.
  */
-final class RemoteChanges implements Runnable {
+final class RemoteChanges {
 
 	private static final Log logger = LogFactory.getLog(RemoteChanges.class);
 
@@ -44,13 +48,19 @@ final class RemoteChanges implements Runnable {
 
 	private static final long RENEWAL_NANOS = RecentChanges.SUBSCRIPTION_NANOS / 5;
 
-	private final RecentChanges recent;
+	private final ChangeRing ring;
+
+private final List<String> observed;
 
 	private final ReplicatedMaps maps;
 
 	private final VrOperations operations;
 
-	private final LongSupplier nanoTime;
+	private final Runnable onPartitioned;
+
+private final LongSupplier nanoTime;
+
+private final Map<String, ReplicatedMap<?, ?>> partitioned = new HashMap<>();
 
 	private long subscribedNanos;
 
@@ -69,31 +79,36 @@ final class RemoteChanges implements Runnable {
 
 	private boolean failing;
 
-	RemoteChanges(RecentChanges recent, ReplicatedMaps maps, VrOperations operations, LongSupplier nanoTime) {
+	/**
+	 * Create a loop for one group.
+	 * @param ring receives the changes
+	 * @param observed the names of the maps to fetch
+	 * @param operations sends calls to that group
+	 * @param onPartitioned called for each page if the application has partitioned maps
+	 */
+	RemoteChanges(ChangeRing ring, List<String> observed, ReplicatedMaps maps, VrOperations operations, Runnable onPartitioned, LongSupplier nanoTime) {
 		this.nanoTime = nanoTime;
-		this.recent = recent;
+		this.ring = ring;
+this.observed = observed;
+this.onPartitioned = onPartitioned;
 		this.maps = maps;
 		this.operations = operations;
 	}
 
 	/**
-	 * Poll until the thread is interrupted.
+	 * Poll until the group has retired and has no further changes. It may have been stopped
+	 * before its last changes were fetched, so the listeners then reload.
+	 * @param listed whether the group still belongs to the application
 	 */
-	@Override
-	public void run() {
-		try {
-			long waitMillis = 0;
-			while (true) {
-				boolean updated = poll(waitMillis);
-				waitMillis = updated ? 0 : MAX_WAIT_MILLIS;
-				if (updated) {
-					TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
-				}
+	void pollWhile(BooleanSupplier listed) throws InterruptedException {
+		boolean updated = true;
+		while (updated || listed.getAsBoolean()) {
+			updated = poll(updated ? 0 : MAX_WAIT_MILLIS);
+			if (updated) {
+				TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
 			}
 		}
-		catch (InterruptedException ex) {
-			logger.debug("Event delivery stopped because the application is shutting down");
-		}
+		this.ring.slotsMovedAway(Math.max(0, this.position));
 	}
 
 	/**
@@ -101,23 +116,23 @@ final class RemoteChanges implements Runnable {
 	 * @return whether there were any updates
 	 */
 	boolean poll(long waitMillis) throws InterruptedException {
-		List<String> observed = List.copyOf(this.recent.observed());
+		
 		try {
 			// Read causally, because a replica that lags behind the previous one cannot
 			// supply the next changes
 			ReadOptions options = (this.token != null) ? ReadOptions.causalAfter(this.token) : ReadOptions.stale();
 			QueryResult<FindChanges.Page> result = this.operations
-				.queryForResult(new FindChanges(observed, this.position, waitMillis), options);
+				.queryForResult(new FindChanges(this.observed, this.position, waitMillis), options);
 			this.token = result.token();
 			this.failing = false;
-			subscribe(observed);
-			process(result.value());
+			subscribe();
+process(result.value());
 			return result.value().isReady();
 		}
 		catch (VrException ex) {
 			if (!this.failing && !Thread.currentThread().isInterrupted()) {
 				logger.warn("Event delivery to this application's listeners is paused until the "
-						+ "group responds again: " + ex);
+						+ ((this.ring.group() == 0) ? "group" : "group " + this.ring.group()) + " responds again: " + ex);
 			}
 			this.failing = true;
 			TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
@@ -132,12 +147,12 @@ final class RemoteChanges implements Runnable {
 		}
 	}
 
-	private void subscribe(List<String> observed) {
+	private void subscribe() {
 		long nowNanos = this.nanoTime.getAsLong();
 		if (this.subscription == null || this.subscription.isCompletedExceptionally()
 				|| nowNanos - this.subscribedNanos >= RENEWAL_NANOS) {
 			this.subscribedNanos = nowNanos;
-			this.subscription = this.operations.submit(new Subscribe(observed), SUBSCRIBE_TIMEOUT)
+			this.subscription = this.operations.submit(new Subscribe(this.observed), SUBSCRIBE_TIMEOUT)
 				.exceptionallyComposeAsync((failure) -> {
 					logger.debug("Failed to subscribe to the maps that this application listens to; retrying", failure);
 					return CompletableFuture.failedFuture(failure);
@@ -154,15 +169,27 @@ final class RemoteChanges implements Runnable {
 					+ "that has these maps")
 				.formatted(this.unknown));
 		}
-		if (page.missed() || !this.unknown.containsAll(before)) {
-			this.recent.ring().restart(page.upTo());
+		if (page.partitioned() != null) {
+this.onPartitioned.run();
+}
+if (page.missed() || !this.unknown.containsAll(before)) {
+			this.ring.restart(page.upTo());
 		}
 		else {
 			for (EncodedChange change : page.changes()) {
-				this.recent.ring().add(Change.of(Objects.requireNonNull(this.maps.find(change.map())), change));
+				this.ring.add(Change.of(declarationOf(change.map(), page), this.ring.group(), change));
+			}
+			if (page.moved() != null) {
+				this.ring.slotsMovedAway(page.upTo());
 			}
 		}
 		this.position = page.upTo();
+	}
+
+	private ReplicatedMap<?, ?> declarationOf(String map, FindChanges.Page page) {
+		return (page.partitioned() != null && page.partitioned().contains(map))
+				? this.partitioned.computeIfAbsent(map, this.maps::asPartitioned)
+				: Objects.requireNonNull(this.maps.find(map));
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.event;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +12,18 @@ import java.util.function.LongSupplier;
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.internal.feature.event.ChangeRecord.Published;
 import dev.viewstamped.internal.service.execution.EventPublisher;
+import dev.viewstamped.internal.service.partition.Directory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers changes and events in order to the listener methods of one bean, tracking its
- * position in the {@link ChangeRing}. Runs on only one thread at a time.
+ * position in the {@link ChangeRing} of each group. Runs on only one thread at a time.
+ * <p>
+ * There is no order between groups. After a slot has moved, a change of its old owner may
+ * therefore overwrite a later one of the new owner in the bean's data. The old owner's
+ * {@link EventsMissed} follows all of its changes to the slot, so the reload repairs that.
  */
 final class Subscriber implements Runnable {
 
@@ -29,11 +35,17 @@ final class Subscriber implements Runnable {
 
 	private static final long MAX_BACKOFF_MILLIS = 10_000;
 
+	/** The pause between the reloads that a long series of moves causes. */
+	static final long MOVE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
 	private final Signal stopping = new Signal();
 
 	private final String beanName;
 
-	private final ChangeRing ring;
+	private final ChangeRings rings;
+
+	/** The progress in each ring, by the number of its group. */
+	private final Progress[] progress = new Progress[Directory.MAX_GROUPS];
 
 	private final EventPublisher publisher;
 
@@ -61,7 +73,7 @@ final class Subscriber implements Runnable {
 	 */
 	private volatile boolean detached;
 
-	private volatile long position;
+	private volatile long moveReportedNanos;
 
 	private volatile long runningSinceNanos;
 
@@ -74,9 +86,11 @@ final class Subscriber implements Runnable {
 	 * @param missed the counter for changes that slow subscribers missed
 	 * @param nanoTime a monotonic clock
 	 */
-	Subscriber(String beanName, ChangeRing ring, EventPublisher publisher, LongAdder missed, LongSupplier nanoTime) {
+	Subscriber(String beanName, ChangeRings rings, EventPublisher publisher, LongAdder missed, LongSupplier nanoTime) {
 		this.beanName = beanName;
-		this.ring = ring;
+		this.rings = rings;
+Arrays.setAll(this.progress, (group) -> new Progress());
+this.moveReportedNanos = nanoTime.getAsLong() - MOVE_INTERVAL_NANOS;
 		this.publisher = publisher;
 		this.missed = missed;
 		this.nanoTime = nanoTime;
@@ -98,8 +112,8 @@ final class Subscriber implements Runnable {
 	/**
 	 * Return the position of the first undelivered change.
 	 */
-	long position() {
-		return this.position;
+	long position(ChangeRing ring) {
+return this.progress[ring.group()].position;
 	}
 
 	/**
@@ -107,14 +121,35 @@ final class Subscriber implements Runnable {
 	 * nor running.
 	 */
 	boolean isDue() {
-		return this.state == State.IDLE && (this.position < this.ring.end() || this.detached);
+		return this.state == State.IDLE && (this.detached || hasPending(mayReportMove()));
+	}
+
+	/**
+	 * Return whether this subscriber is due, or becomes due without a signal.
+	 */
+	boolean isDueSoon() {
+		return this.state == State.IDLE && (this.detached || hasPending(true));
 	}
 
 	/**
 	 * Return whether the bean has handled all changes so far.
 	 */
 	boolean isSettled() {
-		return this.position >= this.ring.end();
+		return !hasPending(true);
+	}
+
+	private boolean hasPending(boolean includingMoves) {
+		for (ChangeRing ring : this.rings.all()) {
+			Progress reached = this.progress[ring.group()];
+			if (reached.position < ring.end() || (includingMoves && reached.move != ring.lastMove())) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private boolean mayReportMove() {
+		return this.nanoTime.getAsLong() - this.moveReportedNanos >= MOVE_INTERVAL_NANOS;
 	}
 
 	/**
@@ -123,7 +158,7 @@ final class Subscriber implements Runnable {
 	 */
 	void detach() {
 		this.detached = true;
-		this.ring.signal().raise();
+this.rings.signal().raise();
 	}
 
 	/**
@@ -153,29 +188,44 @@ final class Subscriber implements Runnable {
 		this.runningSinceNanos = this.nanoTime.getAsLong();
 		this.state = State.RUNNING;
 		try {
-			long end = this.ring.end();
-			long next = this.position;
-			while (next < end && !this.stopped) {
-				ChangeRecord changeRecord = this.ring.get(next);
-				if (changeRecord != null) {
-					deliver(changeRecord);
-					next++;
-				}
-				else {
-					next = skipMissed(next);
-				}
+			boolean reportMoves = mayReportMove();
+			for (ChangeRing ring : this.rings.all()) {
+				read(ring, reportMoves);
 			}
-			this.position = next;
-			if (this.detached && next == this.ring.end()) {
+			ChangeRing own = this.rings.own();
+			if (this.detached && position(own) == own.end()) {
 				this.detached = false;
-				this.missedListeners.forEach((method) -> deliverWithRetry(method, new EventsMissed(Long.MAX_VALUE)));
+				deliver(new EventsMissed(Long.MAX_VALUE, own.group()));
 			}
 		}
 		finally {
 			this.state = State.IDLE;
-			if (isDue()) {
-				this.ring.signal().raise();
+			if (isDueSoon()) {
+				this.rings.signal().raise();
 			}
+		}
+	}
+
+	private void read(ChangeRing ring, boolean reportMove) {
+		Progress reached = this.progress[ring.group()];
+		EventsMissed move = ring.lastMove();
+		long end = ring.end();
+		long next = reached.position;
+		while (next < end && !this.stopped) {
+			ChangeRecord changeRecord = ring.get(next);
+			if (changeRecord != null) {
+				deliver(changeRecord);
+				next++;
+			}
+			else {
+				next = skipMissed(ring, next);
+			}
+		}
+		reached.position = next;
+		if (reportMove && move != null && move != reached.move) {
+			deliver(move);
+			reached.move = move;
+			this.moveReportedNanos = this.nanoTime.getAsLong();
 		}
 	}
 
@@ -210,20 +260,24 @@ final class Subscriber implements Runnable {
 	 * before the rebuild completes.
 	 * @return the new position
 	 */
-	private long skipMissed(long from) {
-		long end = this.ring.end();
-		boolean slow = !this.ring.isAtGap(from);
-		ChangeRecord latest = (slow && !this.missedListeners.isEmpty()) ? this.ring.get(end - 1) : null;
-		long next = (latest != null) ? end : this.ring.start();
+	private long skipMissed(ChangeRing ring, long from) {
+		long end = ring.end();
+		boolean slow = !ring.isAtGap(from);
+		ChangeRecord latest = (slow && !this.missedListeners.isEmpty()) ? ring.get(end - 1) : null;
+		long next = (latest != null) ? end : ring.start();
 		EventsMissed event = new EventsMissed(
-				(latest != null) ? latest.change().opNumber() : this.ring.droppedNumber());
+				(latest != null) ? latest.change().opNumber() : ring.droppedNumber(), ring.group());
 		if (slow) {
 			this.missed.add(next - from);
 			this.missedSinceWarning += next - from;
 			warn();
 		}
-		this.missedListeners.forEach((method) -> deliverWithRetry(method, event));
+		deliver(event);
 		return next;
+	}
+
+	private void deliver(EventsMissed event) {
+		this.missedListeners.forEach((method) -> deliverWithRetry(method, event));
 	}
 
 	/**
@@ -248,6 +302,17 @@ final class Subscriber implements Runnable {
 			this.warnedNanos = now;
 			this.missedSinceWarning = 0;
 		}
+	}
+
+	/**
+	 * What the bean has received from one group.
+	 */
+	private static final class Progress {
+
+		private volatile long position;
+
+		private volatile @Nullable EventsMissed move;
+
 	}
 
 	private enum State {

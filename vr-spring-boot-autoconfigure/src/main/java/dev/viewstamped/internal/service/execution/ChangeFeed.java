@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -16,6 +17,8 @@ import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.service.execution.ChangeListener.Change;
+import dev.viewstamped.internal.service.key.Partition;
+import dev.viewstamped.internal.service.map.Ownership;
 import dev.viewstamped.internal.service.map.StateView;
 import dev.viewstamped.internal.service.map.TypedMap;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +46,9 @@ public final class ChangeFeed implements ChangeObserver {
 
 	private volatile long appliedNumber;
 
-	private boolean moving;
+	private volatile int group;
+
+private boolean moving;
 
 	private long timeNanos;
 
@@ -51,6 +56,18 @@ public final class ChangeFeed implements ChangeObserver {
 
 	ChangeFeed(StateMaps applied) {
 		this.applied = applied;
+	}
+
+	/**
+	 * Return the number of the local replica's group. May be called from any thread.
+	 * @return the number
+	 */
+	public int group() {
+		return this.group;
+	}
+
+	void setGroup(int group) {
+		this.group = group;
 	}
 
 	/**
@@ -86,6 +103,19 @@ public final class ChangeFeed implements ChangeObserver {
 	 */
 	public void watch(String map, Consumer<byte[]> watcher) {
 		this.watchers.merge(map, watcher, Consumer::andThen);
+	}
+
+	/**
+	 * Register a listener for the slots that move to another group.
+	 * @param listener receives the op-number of the entry that gave up a slot, on the
+	 * replica's loop
+	 */
+	public void onSlotMovedAway(LongConsumer listener) {
+		watch(Ownership.SLOTS, (key) -> {
+			if (Partition.isSlot(key) && !Ownership.in(this.applied::entries).owns(Partition.slotOf(key))) {
+				listener.accept(this.opNumber);
+			}
+		});
 	}
 
 	/**
@@ -206,7 +236,7 @@ public final class ChangeFeed implements ChangeObserver {
 	@Override
 	public void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
 		for (Subscription<?, ?> subscription : this.subscriptions.getOrDefault(map, List.of())) {
-			this.pendingNotifications.add(subscription.changed(this.opNumber, key, before, after));
+			this.pendingNotifications.add(subscription.changed(this.group, this.opNumber, key, before, after));
 		}
 		Consumer<byte[]> watcher = this.watchers.get(map);
 		if (watcher != null) {
@@ -220,8 +250,8 @@ public final class ChangeFeed implements ChangeObserver {
 	 */
 	private record Subscription<K, V>(TypedMap<K, V> map, ChangeListener<K, V> listener) {
 
-		private Runnable changed(long opNumber, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
-			Change<K, V> change = new Change<>(this.map, opNumber, key, before, after);
+		private Runnable changed(int group, long opNumber, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+			Change<K, V> change = new Change<>(this.map, group, opNumber, key, before, after);
 			return () -> this.listener.onChange(change);
 		}
 

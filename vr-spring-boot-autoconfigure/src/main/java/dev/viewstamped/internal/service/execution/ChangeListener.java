@@ -39,7 +39,9 @@ public interface ChangeListener<K, V> {
 
 		private final TypedMap<K, V> map;
 
-		private final long opNumber;
+		private final int group;
+
+private final long opNumber;
 
 		private final byte[] encodedKey;
 
@@ -53,8 +55,9 @@ public interface ChangeListener<K, V> {
 
 		private volatile @Nullable V after;
 
-		Change(TypedMap<K, V> map, long opNumber, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+		Change(TypedMap<K, V> map, int group, long opNumber, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
 			this.map = map;
+this.group = group;
 			this.opNumber = opNumber;
 			this.encodedKey = key;
 			this.encodedBefore = before;
@@ -64,13 +67,14 @@ public interface ChangeListener<K, V> {
 		/**
 		 * Create a change from one that was received from another process.
 		 * @param map the local declaration of the map
+		 * @param group the number of the group that made the change
 		 * @param encoded the serialized change
 		 * @param <K> the key type
 		 * @param <V> the value type
 		 * @return the change
 		 */
-		public static <K, V> Change<K, V> of(ReplicatedMap<K, V> map, EncodedChange encoded) {
-			return new Change<>((TypedMap<K, V>) map, encoded.opNumber(), encoded.key(), encoded.before(),
+		public static <K, V> Change<K, V> of(ReplicatedMap<K, V> map, int group, EncodedChange encoded) {
+			return new Change<>((TypedMap<K, V>) map, group, encoded.opNumber(), encoded.key(), encoded.before(),
 					encoded.after());
 		}
 
@@ -88,6 +92,11 @@ public interface ChangeListener<K, V> {
 		}
 
 		@Override
+public int group() {
+return this.group;
+}
+
+@Override
 		public long opNumber() {
 			return this.opNumber;
 		}

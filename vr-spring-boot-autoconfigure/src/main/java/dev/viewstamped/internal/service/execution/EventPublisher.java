@@ -4,6 +4,7 @@ import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.viewstamped.CommandContext;
@@ -77,13 +78,13 @@ public final class EventPublisher {
 	}
 
 	/**
-	 * Return the context of an event.
+	 * Return the ID of an event.
 	 * @param publication the events of a command
 	 * @param index the index of the event
-	 * @return the context, which is the same on every instance
+	 * @return the ID, which is the same on every instance
 	 */
-	public static EventContext context(Publication publication, int index) {
-		return new EventContext(publication.opNumber(), CallContext.deriveId(publication.command(), index));
+	public static UUID idOf(Publication publication, int index) {
+return CallContext.deriveId(publication.command(), index);
 	}
 
 	private Event write(Object event) {

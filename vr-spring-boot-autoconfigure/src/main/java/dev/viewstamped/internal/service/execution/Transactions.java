@@ -30,11 +30,19 @@ public interface Transactions {
 	String MOVED_ENTRIES = PREFIX + "move";
 
 	/**
+	 * Return the number of this group. May be called on any thread.
+	 * @return the number
+	 */
+	default int groupNumber() {
+		return 0;
+	}
+
+	/**
 	 * Return whether this group has the global state. May be called on any thread.
 	 * @return {@code true} in group 0
 	 */
 	default boolean hasGlobalState() {
-		return true;
+		return groupNumber() == 0;
 	}
 
 	/**

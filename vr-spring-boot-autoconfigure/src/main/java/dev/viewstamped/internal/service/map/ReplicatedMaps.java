@@ -126,6 +126,18 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
+	 * Return a declaration that decodes the keys of a map which the replicas have
+	 * declared as partitioned. A client cannot know that from its listeners.
+	 * @param name the name of a declared map
+	 * @return the map, or an unregistered one with the same types
+	 */
+	public synchronized TypedMap<?, ?> asPartitioned(String name) {
+		Declared known = Objects.requireNonNull(this.declared.get(name));
+		return known.map().isPartitioned() ? known.map() : new TypedPartitionedMap<>(name,
+				KeyCodec.partitioned(known.change().getGeneric(0).toClass()), known.map().valueCodec(), this.handlers, this.declarations);
+	}
+
+	/**
 	 * Find a map by name.
 	 * @param name the name of the map
 	 * @return the map, or {@code null} if no bean has declared it

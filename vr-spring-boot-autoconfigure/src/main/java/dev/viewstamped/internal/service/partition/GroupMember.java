@@ -176,8 +176,8 @@ public final class GroupMember implements Transactions {
 	}
 
 	@Override
-	public boolean hasGlobalState() {
-		return this.context.local().number() == 0;
+	public int groupNumber() {
+return this.context.local().number();
 	}
 
 	@Override

@@ -12,11 +12,11 @@ class ChangeRingTests {
 
 	private final ReplicatedMap<String, Integer> map = new ReplicatedMaps().map("stock", String.class, Integer.class);
 
-	private final ChangeRing ring = new ChangeRing(4, 100);
+	private final ChangeRing ring = new ChangeRing(0, new Signal(), 4, 100);
 
 	@Test
 	void consumedChangesUseAtMostAnEighthOfTheCapacity() {
-		ChangeRing large = new ChangeRing(64, 800);
+		ChangeRing large = new ChangeRing(0, new Signal(), 64, 800);
 		for (int i = 0; i < 10; i++) {
 			large.add(change(i, 50));
 		}
@@ -56,7 +56,7 @@ class ChangeRingTests {
 
 	@Test
 	void consumedChangesAreTrimmedUnlessRingIsShared() {
-		ChangeRing large = new ChangeRing(1 << 13, Long.MAX_VALUE);
+		ChangeRing large = new ChangeRing(0, new Signal(), 1 << 13, Long.MAX_VALUE);
 		for (int i = 0; i < 5000; i++) {
 			large.add(change(i, 1));
 		}
@@ -88,7 +88,7 @@ class ChangeRingTests {
 	}
 
 	private Change<?, ?> change(long opNumber, int bytes) {
-		return Change.of(this.map, new EncodedChange("stock", opNumber, new byte[bytes], null, null));
+		return Change.of(this.map, 0, new EncodedChange("stock", opNumber, new byte[bytes], null, null));
 	}
 
 }

@@ -202,8 +202,8 @@ class EventListenersTests {
 	}
 
 	private void change(long opNumber) {
-		this.recent.ring()
-			.add(Change.of(this.stock, new EncodedChange("stock", opNumber, "key".getBytes(StandardCharsets.UTF_8),
+		this.recent.rings().own()
+			.add(Change.of(this.stock, 0, new EncodedChange("stock", opNumber, "key".getBytes(StandardCharsets.UTF_8),
 					null, Long.toString(opNumber).getBytes(StandardCharsets.UTF_8))));
 	}
 

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.feature.event;
 
+import static org.assertj.core.api.Assertions.fail;
+import static org.assertj.core.api.Assertions.fail;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +41,7 @@ class RemoteChangesTests {
 	private final RecentChanges recent = new RecentChanges(this.client.maps(), this.client.service().changes(),
 			16 << 20, () -> this.nowNanos);
 
-	private final RemoteChanges remote = new RemoteChanges(this.recent, this.client.maps(), this.group,
+	private final RemoteChanges remote = new RemoteChanges(this.recent.rings().own(), List.of("stock", "prices"), this.client.maps(), this.group, () -> fail("No map is partitioned"),
 			() -> this.nowNanos);
 
 	private long position;
@@ -114,7 +116,7 @@ class RemoteChangesTests {
 
 	private List<String> received() throws InterruptedException {
 		this.remote.poll(0);
-		ChangeRing ring = this.recent.ring();
+		ChangeRing ring = this.recent.rings().own();
 		List<String> received = new ArrayList<>((this.position < ring.start()) ? List.of("missed") : List.of());
 		for (this.position = Math.max(this.position, ring.start()); this.position < ring.end(); this.position++) {
 			ChangeRecord next = Objects.requireNonNull(ring.get(this.position));

@@ -70,7 +70,7 @@ class IdempotencyStoreTests {
 		created.protocol = Versions.PROGRAMMING_MODEL_PROTOCOL;
 		created.service()
 			.events()
-			.observe((command, published, index) -> this.eventIds.add(EventPublisher.context(published, index).id()));
+			.observe((command, published, index) -> this.eventIds.add(EventPublisher.idOf(published, index)));
 		return created;
 	}
 

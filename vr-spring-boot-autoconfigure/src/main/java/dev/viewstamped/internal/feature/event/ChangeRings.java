@@ -1,0 +1,68 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The {@link ChangeRing} of each group that listeners hear. The rings of the other groups
+ * together have the same size limit as the own one. Thread-safe.
+ */
+final class ChangeRings {
+
+	/** Enough for a few seconds of changes in a busy group. */
+	private static final int MAX_CHANGES = 1 << 16;
+
+	private final Signal signal = new Signal();
+
+	private final List<ChangeRing> all = new CopyOnWriteArrayList<>();
+
+	private final ChangeRing own;
+
+	private final long maxBytes;
+
+	/**
+	 * Create the ring of this process's group.
+	 * @param maxBytes the maximum total size of its keys and values
+	 */
+	ChangeRings(int group, long maxBytes) {
+		this.maxBytes = maxBytes;
+		this.own = new ChangeRing(group, this.signal, MAX_CHANGES, maxBytes);
+		this.all.add(this.own);
+	}
+
+	/**
+	 * Return the ring of the local replica's group, or that of group 0 in a client.
+	 */
+	ChangeRing own() {
+		return this.own;
+	}
+
+	/**
+	 * Return the ring of a group, which is created on first use. It remains when the
+	 * group retires, and serves the next group with that number.
+	 */
+	synchronized ChangeRing of(int group) {
+		for (ChangeRing ring : this.all) {
+			if (ring.group() == group) {
+				return ring;
+			}
+		}
+		long shareBytes = this.maxBytes / this.all.size();
+		this.all.stream().skip(1).forEach((ring) -> ring.setMaxBytes(shareBytes));
+		ChangeRing added = new ChangeRing(group, this.signal, MAX_CHANGES, shareBytes);
+		this.all.add(added);
+		return added;
+	}
+
+	List<ChangeRing> all() {
+		return this.all;
+	}
+
+	/**
+	 * Return the signal that is raised when any ring has something to read.
+	 */
+	Signal signal() {
+		return this.signal;
+	}
+
+}
