@@ -293,6 +293,20 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrIndexFailed"}', value: 1}]}
+- name: VrPartitionLocked
+  interval: 1m
+  input_series:
+  - series: vr_partition_lock_oldest_seconds{job="vr", instance="vr-0"}
+    values: 9x19 11+60x40
+  - series: vr_primary{job="vr", instance="vr-0"}
+    values: 1x60
+  - series: vr_partition_lock_oldest_seconds{job="vr", instance="vr-1"}
+    values: 0+60x60
+  - series: vr_primary{job="vr", instance="vr-1"}
+    values: 0x60
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrPartitionLocked"}', value: 1}]}
 - name: VrControllerBlocked
   interval: 1m
   input_series:

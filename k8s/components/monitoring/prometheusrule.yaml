@@ -237,6 +237,14 @@ spec:
       annotations:
         summary: A failure has stopped the build of an index, so calls that need it are rejected.
         runbook: docs/guide/indexes.md#adding-an-index-to-a-map-that-has-entries
+    - alert: VrPartitionLocked
+      # A backup that is cut off from its group would never see the release.
+      expr: max by (namespace, job) (vr_partition_lock_oldest_seconds unless vr_primary == 0) > 10
+      labels:
+        severity: critical
+      annotations:
+        summary: A partition has been locked for more than 10 s, so calls that need it fail.
+        runbook: docs/groups.md#a-lock-that-stays
     - alert: VrControllerBlocked
       expr: max by (namespace, job, controller) (vr_controller_blocked) > 0
       for: 15m

@@ -23,5 +23,4 @@ public record EventContext(long opNumber, UUID id, int group) {
 		this(opNumber, id, 0);
 	}
 
-
 }

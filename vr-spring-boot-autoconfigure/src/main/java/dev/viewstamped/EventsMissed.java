@@ -30,5 +30,4 @@ public record EventsMissed(long opNumber, int group) {
 		this(opNumber, 0);
 	}
 
-
 }

@@ -49,6 +49,7 @@ public final class VrEndpointAutoConfiguration {
 				controllers.getIfAvailable(() -> List::of), operations.getIfAvailable(),
 				(group != null) ? group.maps() : null, properties.showValues(),
 				(group != null) ? group.extension(BackupExtension.class).orElse(null) : null);
+		groups.ifAvailable(endpoint::addGroups);
 		consoleUrls.ifAvailable((urls) -> endpoint.addConsole(activity.getObject(), urls));
 		return endpoint;
 	}

@@ -4,6 +4,7 @@ import { read, settings } from './endpoint.js';
 import { Feed } from './feed.js';
 import { healthOf, membersOf, nameOf, witnessKeeps } from './group.js';
 import backups from './pages/backups.js';
+import groups from './pages/groups.js';
 import indexes from './pages/indexes.js';
 import locks from './pages/locks.js';
 import maps from './pages/maps.js';
@@ -24,6 +25,8 @@ import { announce, banner, el, formatNumber, formatRelative, icon, pageHeader, p
  *   followStatus(), which redraws the page on each update of the status, and
  *   redraw().
  * A witness runs none of the application, so it opens only the pages that are marked "onWitness".
+ * A page that is marked "partitioned" is listed only if the application has partitioned maps, and one that is marked
+ * "ownGroup" then says that it leaves out the other groups.
  */
 const PAGES = [
 	{ section: 'Group' },
@@ -32,13 +35,14 @@ const PAGES = [
 	{ href: '#/upgrades', label: 'Upgrades', icon: 'upgrade', open: upgrades, onWitness: true },
 	{ href: '#/backups', label: 'Backups', icon: 'archive', open: backups, onWitness: true },
 	{ section: 'State' },
-	{ href: '#/maps', label: 'Maps', icon: 'database', open: maps },
-	{ href: '#/indexes', label: 'Indexes', icon: 'list', open: indexes },
-	{ href: '#/migrations', label: 'Migrations', icon: 'swap', open: migrations },
+	{ href: '#/groups', label: 'Groups', icon: 'grid', open: groups, partitioned: true },
+	{ href: '#/maps', label: 'Maps', icon: 'database', open: maps, ownGroup: true },
+	{ href: '#/indexes', label: 'Indexes', icon: 'list', open: indexes, ownGroup: true },
+	{ href: '#/migrations', label: 'Migrations', icon: 'swap', open: migrations, ownGroup: true },
 	{ section: 'Work' },
 	{ href: '#/locks', label: 'Locks', icon: 'lock', open: locks },
-	{ href: '#/timers', label: 'Timers', icon: 'clock', open: timers },
-	{ href: '#/outbox', label: 'Outbox', icon: 'send', open: outbox },
+	{ href: '#/timers', label: 'Timers', icon: 'clock', open: timers, ownGroup: true },
+	{ href: '#/outbox', label: 'Outbox', icon: 'send', open: outbox, ownGroup: true },
 ];
 
 const NOT_FOUND = { label: 'Not found', onWitness: true, open: () => () => pageHeader('There is no such page', 'Choose one from the navigation.') };
@@ -90,7 +94,9 @@ function drawFrame() {
 	const node = status.data;
 	const health = node && !status.error && healthOf(node);
 	document.title = [currentPage?.label, node?.group, 'Replication console'].filter(Boolean).join(' · ');
-	app.setNavigation([...PAGES, settings.home && { href: settings.home, label: 'Application', icon: 'back', end: true }]);
+	const partitioned = node?.groupNumber !== undefined;
+	app.setNavigation([...PAGES.filter((page) => partitioned || !page.partitioned),
+		settings.home && { href: settings.home, label: 'Application', icon: 'back', end: true }]);
 	app.content.classList.toggle('outdated', !health);
 	patch(app.status, node && [
 		el('span.badge.group-name', node.group),
@@ -101,6 +107,8 @@ function drawFrame() {
 	patch(app.banners,
 		status.error && el('div', { key: 'connection' }, connectionBanner(node, status.error)),
 		health && health.tone === 'danger' && currentPage?.open !== overview && banner('danger', el('strong', `${health.sentence}. `), health.explanation),
+		partitioned && currentPage?.ownGroup && el('p.notice', icon('info'),
+			el('span', `This page shows only group ${node.groupNumber}. Any `, el('a', { href: '#/groups' }, 'other group'), ' has its own.')),
 		settings.notice && el('p.notice', icon('info'), settings.notice));
 	const message = health ? [health.sentence, node.primary && `member ${node.primary.memberId} is the primary`].filter(Boolean).join('; ')
 		: [401, 403].includes(status.error?.status) ? 'You no longer have access' : 'The replica does not answer';

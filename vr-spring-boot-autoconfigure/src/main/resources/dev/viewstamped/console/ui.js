@@ -140,6 +140,7 @@ const ICONS = {
 	file: 'M14 3H5v18h14V8zM14 3v5h5M9 13h6m-6 4h6',
 	folder: 'M3 5h6l2 3h10v11H3z',
 	forward: 'M5 12h14m-6-6 6 6-6 6',
+	grid: 'M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h6v6h-6z',
 	history: 'M3.5 9A9 9 0 1 1 3 12M3 4v5h5M12 8v4l3 2',
 	home: 'm4 10 8-7 8 7v10h-5v-6H9v6H4z',
 	inbox: 'M3 13 6 5h12l3 8v6H3zM3 13h5l1 3h6l1-3h5',

@@ -177,13 +177,14 @@ class ConfigServiceTests {
 			.toList();
 		assertThat(Monitoring.metricsOf(Monitoring.dashboardQueries())).hasSizeGreaterThan(20)
 			.filteredOn((metric) -> !exported.contains(metric))
-			.as("the metrics that only a witness has")
-			.containsExactly("vr_witness_log_usage_ratio");
+			.as("the metrics that need partitioned maps or a witness")
+			.containsExactly("vr_partition_lock_oldest_seconds", "vr_partition_waits_total", "vr_slots_owned",
+					"vr_transaction_fetches_total", "vr_transactions_total", "vr_witness_log_usage_ratio");
 		assertThat(Monitoring.metricsOf(Monitoring.rules().findValuesAsString("expr")))
 			.filteredOn((metric) -> !exported.contains(metric))
 			.as("the metrics of features that this service does not use")
 			.containsExactly("vr_controller_blocked", "vr_index_failed", "vr_outbox_age_seconds", "vr_outbox_parked",
-					"vr_witness_log_usage_ratio");
+					"vr_partition_lock_oldest_seconds", "vr_witness_log_usage_ratio");
 	}
 
 	@Test

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.io.runtime.ClientRuntime;
+import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.transport.MemberAddresses;
 import dev.viewstamped.internal.io.transport.TransportSettings;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
@@ -101,6 +102,18 @@ final class ClientLinks implements GroupLinks {
 		return (remote != null) ? remote : open(group);
 	}
 
+	/**
+	 * Return the report of the client for a group, or {@code null} if there is none.
+	 */
+	@Nullable NodeReport reportOf(GroupEntry group) {
+		Remote remote = remoteOf(group);
+		return (remote != null) ? remote.runtime.report() : null;
+	}
+
+	private @Nullable Remote remoteOf(GroupEntry group) {
+		return (group.number() == 0) ? this.first : this.further.get(Target.of(group));
+	}
+
 	private synchronized GroupLink open(GroupEntry group) {
 		if (this.closed) {
 			return unavailable("This instance has stopped");
@@ -139,7 +152,7 @@ final class ClientLinks implements GroupLinks {
 			}
 		});
 		for (GroupEntry group : groups) {
-			Remote remote = (group.number() == 0) ? this.first : this.further.get(Target.of(group));
+			Remote remote = remoteOf(group);
 			if (remote != null) {
 				remote.connectTo(group);
 			}

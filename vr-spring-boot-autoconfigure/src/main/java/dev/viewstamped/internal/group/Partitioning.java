@@ -11,9 +11,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
 import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
+import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.transport.SharedSecret;
 import dev.viewstamped.internal.service.common.StartupException;
 import dev.viewstamped.internal.service.partition.GroupAdmin;
+import dev.viewstamped.internal.service.partition.GroupEntry;
+import dev.viewstamped.internal.service.partition.GroupLink;
 import dev.viewstamped.internal.service.partition.GroupLinks;
 import dev.viewstamped.internal.service.partition.GroupMember;
 import dev.viewstamped.internal.service.partition.GroupStatistics;
@@ -170,6 +173,19 @@ public final class Partitioning {
 
 	public GroupLinks links() {
 		return this.links;
+	}
+
+	/**
+	 * Return what this process knows about the members of a group.
+	 * @param other the group, or {@code null} for the own one
+	 * @return the report, or {@code null} if the group has no primary that it can reach
+	 */
+	public @Nullable NodeReport reportWithPrimary(@Nullable GroupEntry other) {
+		GroupLink link = (other != null) ? this.links.to(other) : this.links.local();
+		if (!link.hasPrimary()) {
+			return null;
+		}
+		return (other == null || link == this.links.local()) ? this.group.node().report() : this.links.reportOf(other);
 	}
 
 	public Topology topology() {

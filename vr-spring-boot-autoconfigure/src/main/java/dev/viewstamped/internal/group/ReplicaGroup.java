@@ -13,7 +13,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import dev.viewstamped.GroupMonitor;
@@ -94,7 +93,7 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	private final Function<GroupLink, VrOperations> remoteOperations;
 
-private final Partitioning partitioning;
+	private final Partitioning partitioning;
 
 	private final List<GroupExtension> extensions = new ArrayList<>();
 
@@ -134,8 +133,9 @@ private final Partitioning partitioning;
 		});
 		VrClient client = settings.isWitness() ? RefusingClient.WITNESS
 				: new EnvelopeClient(this.runtime.client(), mapper, this.service::readsEnvelopes, System::nanoTime);
-		BiFunction<VrClient, @Nullable LocalSnapshots, VrTemplate> templates = (target, local) -> new VrTemplate(target, mapper, this.handlers, this.service::isHandling,
-				settings.requestTimeout(), maxCommandBytes, observer, this.service.propagation(), local);
+		BiFunction<VrClient, @Nullable LocalSnapshots, VrTemplate> templates = (target, local) -> new VrTemplate(target,
+				mapper, this.handlers, this.service::isHandling, settings.requestTimeout(), maxCommandBytes, observer,
+				this.service.propagation(), local);
 		LocalSnapshots snapshots = (replica != null) ? this.service.snapshots() : null;
 		this.remoteOperations = (link) -> templates.apply(link.calls(), null);
 		ClientLinks links = new ClientLinks(settings,

@@ -53,7 +53,8 @@ final class ChangeRecord {
 			cached = new ArrayList<>();
 			if (this.change.after() instanceof Publication all) {
 				for (int i = 0; i < all.events().size(); i++) {
-					cached.add(new Published(all.events().get(i), new EventContext(all.opNumber(), EventPublisher.idOf(all, i), this.change.group())));
+					cached.add(new Published(all.events().get(i),
+							new EventContext(all.opNumber(), EventPublisher.idOf(all, i), this.change.group())));
 				}
 			}
 			this.events = cached;

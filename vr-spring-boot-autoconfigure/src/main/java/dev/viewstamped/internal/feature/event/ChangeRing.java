@@ -7,10 +7,10 @@ import dev.viewstamped.internal.service.execution.ChangeListener.Change;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounded ring buffer of one group's recent changes to replicated maps, from which listeners are fed.
- * A single writer adds changes and never blocks. Any number of readers each track their
- * own position, and can detect that a change was dropped. Positions are consecutive,
- * except that one position is skipped to mark each gap of unknown changes.
+ * Bounded ring buffer of one group's recent changes to replicated maps, from which
+ * listeners are fed. A single writer adds changes and never blocks. Any number of readers
+ * each track their own position, and can detect that a change was dropped. Positions are
+ * consecutive, except that one position is skipped to mark each gap of unknown changes.
  */
 final class ChangeRing {
 
@@ -30,11 +30,11 @@ final class ChangeRing {
 
 	private final int group;
 
-private volatile long maxBytes;
+	private volatile long maxBytes;
 
 	private final Signal signal;
 
-private volatile @Nullable EventsMissed lastMove;
+	private volatile @Nullable EventsMissed lastMove;
 
 	private volatile long start;
 
@@ -59,8 +59,8 @@ private volatile @Nullable EventsMissed lastMove;
 	 * always retained
 	 */
 	ChangeRing(int group, Signal signal, int size, long maxBytes) {
-this.group = group;
-this.signal = signal;
+		this.group = group;
+		this.signal = signal;
 		this.slots = new AtomicReferenceArray<>(size);
 		this.maxBytes = maxBytes;
 	}
@@ -203,8 +203,6 @@ this.signal = signal;
 	long droppedNumber() {
 		return this.droppedNumber;
 	}
-
-	
 
 	private int slot(long position) {
 		return (int) position & (this.slots.length() - 1);

@@ -34,7 +34,7 @@ public final class EventExtension implements GroupExtension {
 
 	private final ChangePollers pollers;
 
-private final Duration stopTimeout;
+	private final Duration stopTimeout;
 
 	/**
 	 * The consumers that wait for the listeners, or {@code null} once these are known.
@@ -59,7 +59,7 @@ private final Duration stopTimeout;
 		this.listeners = new EventListeners(group.maps(), group.service(), recent, outbox, group.operations(), locks,
 				() -> group.monitor().status().isPrimary(), group.threads());
 		this.pollers = new ChangePollers(group, recent);
-this.group = group;
+		this.group = group;
 		this.stopTimeout = stopTimeout;
 		if (outbox != null) {
 			this.handlers.add(outbox);
@@ -161,14 +161,14 @@ this.group = group;
 	@Override
 	public void start() {
 		this.listeners.start();
-if (this.listeners.hasSubscribers()) {
-this.pollers.start();
-}
+		if (this.listeners.hasSubscribers()) {
+			this.pollers.start();
+		}
 	}
 
 	@Override
 	public void stop() {
-this.pollers.stop();
+		this.pollers.stop();
 		if (!this.group.isKilled()) {
 			this.listeners.stop(this.stopTimeout);
 		}
@@ -176,7 +176,7 @@ this.pollers.stop();
 
 	@Override
 	public void kill() {
-this.pollers.stop();
+		this.pollers.stop();
 		this.listeners.kill();
 	}
 

@@ -70,8 +70,6 @@ final class EventListeners {
 
 	private @Nullable ListenerThreads listenerThreads;
 
-	
-
 	private boolean detached;
 
 	/**
@@ -156,8 +154,8 @@ final class EventListeners {
 					"Move the method to the application that runs the replicas, or remove 'delivery = "
 							+ "ONE_INSTANCE'");
 		}
-		OutboxDelivery delivery = new OutboxDelivery(method, this.service.changes().group(), this.service.events(), this.service.propagation(),
-				this.operations, this.locks, this.primary, System::nanoTime);
+		OutboxDelivery delivery = new OutboxDelivery(method, this.service.changes().group(), this.service.events(),
+				this.service.propagation(), this.operations, this.locks, this.primary, System::nanoTime);
 		if (this.deliveries.putIfAbsent(method.id(), delivery) != null) {
 			throw method.invalid("another listener already has the ID '%s'".formatted(method.id()),
 					"Set a unique 'id' in the annotation of one of the listeners");
@@ -292,7 +290,7 @@ final class EventListeners {
 			this.listenerThreads = new ListenerThreads(List.copyOf(this.subscribers.values()), this.recent.rings(),
 					this.groupThreads);
 			this.listenerThreads.start();
-			
+
 		}
 		this.deliveries.forEach((id, delivery) -> start(delivery, "outbox-" + id));
 	}
@@ -301,7 +299,7 @@ final class EventListeners {
 		Thread thread = this.groupThreads.newThread(name, task);
 		this.threads.add(thread);
 		thread.start();
-		
+
 	}
 
 	/**
@@ -338,7 +336,7 @@ final class EventListeners {
 
 	private void stop(Duration timeout, Duration outboxTimeout) {
 		this.deliveries.values().forEach(OutboxDelivery::stop);
-		
+
 		if (this.listenerThreads != null) {
 			this.listenerThreads.stop(timeout);
 		}

@@ -7,8 +7,8 @@ import dev.viewstamped.internal.service.execution.EncodedChange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Long-poll query with which a client or a member of another group fetches the changes to replicated
- * maps after a given op-number.
+ * Long-poll query with which a client or a member of another group fetches the changes to
+ * replicated maps after a given op-number.
  *
  * @param maps the names of the maps
  * @param after the op-number after which to return changes, or -1 if the client has none
@@ -32,12 +32,13 @@ record FindChanges(List<String> maps, long after, long waitMillis) implements Lo
 	 * @param changes the changes, in log order
 	 * @param unknown the requested maps that do not exist in the replica's release, or
 	 * {@code null} if there are none
-	 * @param partitioned the partitioned maps of the application, or {@code null} if there
-	 * are none
+	 * @param partitioned the partitioned maps of the application, or {@code null} if
+	 * there are none
 	 * @param moved {@code true} if the group has given up slots within this page, and
 	 * otherwise {@code null}, as from a release that has no groups
 	 */
-	record Page(boolean missed, long upTo, List<EncodedChange> changes, @Nullable List<String> unknown, @Nullable List<String> partitioned, @Nullable Boolean moved) {
+	record Page(boolean missed, long upTo, List<EncodedChange> changes, @Nullable List<String> unknown,
+			@Nullable List<String> partitioned, @Nullable Boolean moved) {
 
 		boolean isReady() {
 			return this.missed || !this.changes.isEmpty() || this.moved != null;

@@ -63,9 +63,9 @@ final class ListenerThreads {
 				.await(() -> this.stopped || !this.due.isEmpty()
 						|| this.subscribers.stream().anyMatch(Subscriber::isDueSoon), Long.MAX_VALUE);
 			int slow = 0;
-			
+
 			for (Subscriber subscriber : this.subscribers) {
-				
+
 				if (subscriber.isDue()) {
 					subscriber.markQueued();
 					this.due.add(subscriber);

@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
-import dev.viewstamped.EventContext;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
@@ -21,7 +20,6 @@ import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.service.common.FailedAttempt;
 import dev.viewstamped.internal.service.common.LocalQuery;
-
 import dev.viewstamped.internal.service.common.Publication;
 import dev.viewstamped.internal.service.execution.EventPublisher;
 import dev.viewstamped.internal.service.execution.InternalCommandContext;
@@ -78,9 +76,10 @@ final class Outbox {
 	 */
 	void store(String listener, CommandContext command, Publication publication, int index) {
 		Publication.Event event = publication.events().get(index);
-		
-		this.events.put(new Key(listener, publication.opNumber(), index), new StoredEvent(EventPublisher.idOf(publication, index), event,
-				command.time().toEpochMilli(), InternalCommandContext.of(command).cause(), null));
+
+		this.events.put(new Key(listener, publication.opNumber(), index),
+				new StoredEvent(EventPublisher.idOf(publication, index), event, command.time().toEpochMilli(),
+						InternalCommandContext.of(command).cause(), null));
 	}
 
 	/**

@@ -64,7 +64,7 @@ final class OutboxDelivery implements Runnable {
 
 	private final int group;
 
-private final EventPublisher publisher;
+	private final EventPublisher publisher;
 
 	private final ContextPropagation propagation;
 
@@ -123,7 +123,7 @@ private final EventPublisher publisher;
 			VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary, LongSupplier nanoTime) {
 		this.listener = listener;
 		this.group = group;
-this.publisher = publisher;
+		this.publisher = publisher;
 		this.propagation = propagation;
 		this.operations = operations;
 		this.locks = locks;

@@ -3,7 +3,6 @@ package dev.viewstamped.internal.feature.event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecentChanges {
 
-	
-
 	private static final long MAX_PAGE_BYTES = 1 << 20;
 
 	/** How long changes are buffered for clients after the last client activity. */
@@ -39,7 +36,7 @@ final class RecentChanges {
 
 	private final ChangeRings rings;
 
-private final ChangeRing ring;
+	private final ChangeRing ring;
 
 	private final Map<String, Observation> observed = new ConcurrentHashMap<>();
 
@@ -49,9 +46,9 @@ private final ChangeRing ring;
 	private volatile long sharedUntilNanos;
 
 	/** The names of the partitioned maps, once a client has asked. */
-private volatile @Nullable List<String> partitioned;
+	private volatile @Nullable List<String> partitioned;
 
-/**
+	/**
 	 * Create a buffer that does not observe any maps yet.
 	 * @param maps the maps of this application
 	 * @param feed the feed of changes that the local replica applies, if there is one
@@ -60,23 +57,27 @@ private volatile @Nullable List<String> partitioned;
 	 */
 	RecentChanges(ReplicatedMaps maps, ChangeFeed feed, long maxBytes, LongSupplier nanoTime) {
 		this.rings = new ChangeRings(feed.group(), maxBytes);
-this.ring = this.rings.own();
+		this.ring = this.rings.own();
 		this.nanoTime = nanoTime;
 		this.sharedUntilNanos = nanoTime.getAsLong();
 		this.maps = maps;
 		this.feed = feed;
-feed.onSlotMovedAway(this.ring::slotsMovedAway);
+		feed.onSlotMovedAway(this.ring::slotsMovedAway);
 	}
 
 	ChangeRings rings() {
-return this.rings;
-}
+		return this.rings;
+	}
 
 	/**
 	 * Return the names of the maps that listeners in this process need.
 	 */
 	List<String> observed() {
-		return this.observed.entrySet().stream().filter((entry) -> entry.getValue().local).map(Map.Entry::getKey).toList();
+		return this.observed.entrySet()
+			.stream()
+			.filter((entry) -> entry.getValue().local)
+			.map(Map.Entry::getKey)
+			.toList();
 	}
 
 	/**
@@ -94,8 +95,8 @@ return this.rings;
 				@Override
 				public void onChange(Change<K, V> change) {
 					if (!RecentChanges.this.feed.isMoving()) {
-add(change, observation);
-}
+						add(change, observation);
+					}
 				}
 
 				@Override
@@ -167,7 +168,8 @@ add(change, observation);
 		EventsMissed move = this.ring.lastMove();
 		boolean moved = !missed && move != null && move.opNumber() > query.after() && move.opNumber() <= last;
 		return new FindChanges.Page(missed, missed ? Math.max(upTo, incomplete) : last, missed ? List.of() : changes,
-				unknown.isEmpty() ? null : unknown, partitioned().isEmpty() ? null : partitioned(), moved ? Boolean.TRUE : null);
+				unknown.isEmpty() ? null : unknown, partitioned().isEmpty() ? null : partitioned(),
+				moved ? Boolean.TRUE : null);
 	}
 
 	private List<String> partitioned() {

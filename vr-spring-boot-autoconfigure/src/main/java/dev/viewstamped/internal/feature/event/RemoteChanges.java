@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Polling loop with which a process fetches committed changes for its listeners from a
- * group of which it is not a member. While changes keep arriving, it polls at intervals so that one
- * query fetches many of them. Otherwise it long-polls.
+ * group of which it is not a member. While changes keep arriving, it polls at intervals
+ * so that one query fetches many of them. Otherwise it long-polls.
  */
 final class RemoteChanges {
 
@@ -50,7 +50,7 @@ final class RemoteChanges {
 
 	private final ChangeRing ring;
 
-private final List<String> observed;
+	private final List<String> observed;
 
 	private final ReplicatedMaps maps;
 
@@ -58,9 +58,9 @@ private final List<String> observed;
 
 	private final Runnable onPartitioned;
 
-private final LongSupplier nanoTime;
+	private final LongSupplier nanoTime;
 
-private final Map<String, ReplicatedMap<?, ?>> partitioned = new HashMap<>();
+	private final Map<String, ReplicatedMap<?, ?>> partitioned = new HashMap<>();
 
 	private long subscribedNanos;
 
@@ -86,18 +86,19 @@ private final Map<String, ReplicatedMap<?, ?>> partitioned = new HashMap<>();
 	 * @param operations sends calls to that group
 	 * @param onPartitioned called for each page if the application has partitioned maps
 	 */
-	RemoteChanges(ChangeRing ring, List<String> observed, ReplicatedMaps maps, VrOperations operations, Runnable onPartitioned, LongSupplier nanoTime) {
+	RemoteChanges(ChangeRing ring, List<String> observed, ReplicatedMaps maps, VrOperations operations,
+			Runnable onPartitioned, LongSupplier nanoTime) {
 		this.nanoTime = nanoTime;
 		this.ring = ring;
-this.observed = observed;
-this.onPartitioned = onPartitioned;
+		this.observed = observed;
+		this.onPartitioned = onPartitioned;
 		this.maps = maps;
 		this.operations = operations;
 	}
 
 	/**
-	 * Poll until the group has retired and has no further changes. It may have been stopped
-	 * before its last changes were fetched, so the listeners then reload.
+	 * Poll until the group has retired and has no further changes. It may have been
+	 * stopped before its last changes were fetched, so the listeners then reload.
 	 * @param listed whether the group still belongs to the application
 	 */
 	void pollWhile(BooleanSupplier listed) throws InterruptedException {
@@ -116,7 +117,7 @@ this.onPartitioned = onPartitioned;
 	 * @return whether there were any updates
 	 */
 	boolean poll(long waitMillis) throws InterruptedException {
-		
+
 		try {
 			// Read causally, because a replica that lags behind the previous one cannot
 			// supply the next changes
@@ -126,13 +127,14 @@ this.onPartitioned = onPartitioned;
 			this.token = result.token();
 			this.failing = false;
 			subscribe();
-process(result.value());
+			process(result.value());
 			return result.value().isReady();
 		}
 		catch (VrException ex) {
 			if (!this.failing && !Thread.currentThread().isInterrupted()) {
 				logger.warn("Event delivery to this application's listeners is paused until the "
-						+ ((this.ring.group() == 0) ? "group" : "group " + this.ring.group()) + " responds again: " + ex);
+						+ ((this.ring.group() == 0) ? "group" : "group " + this.ring.group()) + " responds again: "
+						+ ex);
 			}
 			this.failing = true;
 			TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
@@ -170,9 +172,9 @@ process(result.value());
 				.formatted(this.unknown));
 		}
 		if (page.partitioned() != null) {
-this.onPartitioned.run();
-}
-if (page.missed() || !this.unknown.containsAll(before)) {
+			this.onPartitioned.run();
+		}
+		if (page.missed() || !this.unknown.containsAll(before)) {
 			this.ring.restart(page.upTo());
 		}
 		else {

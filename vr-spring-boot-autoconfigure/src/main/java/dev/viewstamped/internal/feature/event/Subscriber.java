@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * There is no order between groups. After a slot has moved, a change of its old owner may
  * therefore overwrite a later one of the new owner in the bean's data. The old owner's
- * {@link EventsMissed} follows all of its changes to the slot, so the reload repairs that.
+ * {@link EventsMissed} follows all of its changes to the slot, so the reload repairs
+ * that.
  */
 final class Subscriber implements Runnable {
 
@@ -89,8 +90,8 @@ final class Subscriber implements Runnable {
 	Subscriber(String beanName, ChangeRings rings, EventPublisher publisher, LongAdder missed, LongSupplier nanoTime) {
 		this.beanName = beanName;
 		this.rings = rings;
-Arrays.setAll(this.progress, (group) -> new Progress());
-this.moveReportedNanos = nanoTime.getAsLong() - MOVE_INTERVAL_NANOS;
+		Arrays.setAll(this.progress, (group) -> new Progress());
+		this.moveReportedNanos = nanoTime.getAsLong() - MOVE_INTERVAL_NANOS;
 		this.publisher = publisher;
 		this.missed = missed;
 		this.nanoTime = nanoTime;
@@ -113,7 +114,7 @@ this.moveReportedNanos = nanoTime.getAsLong() - MOVE_INTERVAL_NANOS;
 	 * Return the position of the first undelivered change.
 	 */
 	long position(ChangeRing ring) {
-return this.progress[ring.group()].position;
+		return this.progress[ring.group()].position;
 	}
 
 	/**
@@ -158,7 +159,7 @@ return this.progress[ring.group()].position;
 	 */
 	void detach() {
 		this.detached = true;
-this.rings.signal().raise();
+		this.rings.signal().raise();
 	}
 
 	/**
@@ -265,8 +266,8 @@ this.rings.signal().raise();
 		boolean slow = !ring.isAtGap(from);
 		ChangeRecord latest = (slow && !this.missedListeners.isEmpty()) ? ring.get(end - 1) : null;
 		long next = (latest != null) ? end : ring.start();
-		EventsMissed event = new EventsMissed(
-				(latest != null) ? latest.change().opNumber() : ring.droppedNumber(), ring.group());
+		EventsMissed event = new EventsMissed((latest != null) ? latest.change().opNumber() : ring.droppedNumber(),
+				ring.group());
 		if (slow) {
 			this.missed.add(next - from);
 			this.missedSinceWarning += next - from;

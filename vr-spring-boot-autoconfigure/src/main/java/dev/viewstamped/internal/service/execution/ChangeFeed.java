@@ -48,7 +48,7 @@ public final class ChangeFeed implements ChangeObserver {
 
 	private volatile int group;
 
-private boolean moving;
+	private boolean moving;
 
 	private long timeNanos;
 
@@ -250,7 +250,8 @@ private boolean moving;
 	 */
 	private record Subscription<K, V>(TypedMap<K, V> map, ChangeListener<K, V> listener) {
 
-		private Runnable changed(int group, long opNumber, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+		private Runnable changed(int group, long opNumber, byte[] key, byte @Nullable [] before,
+				byte @Nullable [] after) {
 			Change<K, V> change = new Change<>(this.map, group, opNumber, key, before, after);
 			return () -> this.listener.onChange(change);
 		}

@@ -41,7 +41,7 @@ public interface ChangeListener<K, V> {
 
 		private final int group;
 
-private final long opNumber;
+		private final long opNumber;
 
 		private final byte[] encodedKey;
 
@@ -55,9 +55,10 @@ private final long opNumber;
 
 		private volatile @Nullable V after;
 
-		Change(TypedMap<K, V> map, int group, long opNumber, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+		Change(TypedMap<K, V> map, int group, long opNumber, byte[] key, byte @Nullable [] before,
+				byte @Nullable [] after) {
 			this.map = map;
-this.group = group;
+			this.group = group;
 			this.opNumber = opNumber;
 			this.encodedKey = key;
 			this.encodedBefore = before;
@@ -92,11 +93,11 @@ this.group = group;
 		}
 
 		@Override
-public int group() {
-return this.group;
-}
+		public int group() {
+			return this.group;
+		}
 
-@Override
+		@Override
 		public long opNumber() {
 			return this.opNumber;
 		}

@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.viewstamped.CommandContext;
-import dev.viewstamped.EventContext;
 import dev.viewstamped.internal.service.common.LibraryEvent;
 import dev.viewstamped.internal.service.common.Publication;
 import dev.viewstamped.internal.service.common.Publication.Event;
@@ -84,7 +83,7 @@ public final class EventPublisher {
 	 * @return the ID, which is the same on every instance
 	 */
 	public static UUID idOf(Publication publication, int index) {
-return CallContext.deriveId(publication.command(), index);
+		return CallContext.deriveId(publication.command(), index);
 	}
 
 	private Event write(Object event) {

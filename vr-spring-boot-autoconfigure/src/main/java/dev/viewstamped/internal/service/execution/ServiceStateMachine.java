@@ -278,7 +278,7 @@ public final class ServiceStateMachine implements StateMachine {
 	 */
 	public void setTransactions(Transactions transactions) {
 		this.transactions = transactions;
-this.changes.setGroup(transactions.groupNumber());
+		this.changes.setGroup(transactions.groupNumber());
 	}
 
 	public ReplicatedMaps maps() {

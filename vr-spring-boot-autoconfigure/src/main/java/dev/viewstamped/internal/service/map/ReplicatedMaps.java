@@ -133,8 +133,9 @@ public final class ReplicatedMaps implements ReplicatedState {
 	 */
 	public synchronized TypedMap<?, ?> asPartitioned(String name) {
 		Declared known = Objects.requireNonNull(this.declared.get(name));
-		return known.map().isPartitioned() ? known.map() : new TypedPartitionedMap<>(name,
-				KeyCodec.partitioned(known.change().getGeneric(0).toClass()), known.map().valueCodec(), this.handlers, this.declarations);
+		return known.map().isPartitioned() ? known.map()
+				: new TypedPartitionedMap<>(name, KeyCodec.partitioned(known.change().getGeneric(0).toClass()),
+						known.map().valueCodec(), this.handlers, this.declarations);
 	}
 
 	/**

@@ -28,9 +28,6 @@ import org.springframework.util.Assert;
  */
 final class DirectoryCommands {
 
-	/** The events that a group has published, and that only it can deliver. */
-	private static final List<String> OUTBOX = List.of("vr.outbox", "vr.outbox.parked");
-
 	private final GroupContext context;
 
 	DirectoryCommands(GroupContext context) {
@@ -196,8 +193,7 @@ final class DirectoryCommands {
 	boolean mayRetire(GroupState state) {
 		return state.obstacleToTransactions() == null
 				&& Objects.requireNonNull(state.listing().entry(this.context.local().number())).draining()
-				&& state.tree(GroupState.DECISIONS).size() == 0
-				&& OUTBOX.stream().allMatch((map) -> state.tree(map).size() == 0)
+				&& state.tree(GroupState.DECISIONS).size() == 0 && state.undeliveredEvents() == 0
 				&& state.ownership().owned().isEmpty();
 	}
 

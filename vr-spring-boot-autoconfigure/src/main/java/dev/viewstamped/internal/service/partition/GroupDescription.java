@@ -3,10 +3,14 @@ package dev.viewstamped.internal.service.partition;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.service.execution.Deferral;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.map.Ownership.Holder;
@@ -19,18 +23,23 @@ import org.jspecify.annotations.Nullable;
  * A group as one of its replicas describes it.
  *
  * @param number the number of the group
+ * @param id its ID, or {@code null} if it has none yet
  * @param directory its copy of the directory, or {@code null} if it has none
  * @param slotVersions the version of each slot, or 0 if the group does not serve the slot
  * @param entries the number of entries in its partitioned maps, including those of slots
  * that are moving in or have just moved away
  * @param locks the number of transactions and moves that hold a lock
  * @param oldestLocks the oldest of these locks
+ * @param moves the locks on slots that are moving away
  * @param decisions the number of decisions that a participant has yet to acknowledge
+ * @param undeliveredEvents the number of events in its outbox, including parked ones
+ * @param obstacle why no slot can move to or from the group, as a clause
  * @param pausedFor the ID of the backup for which the group is paused, if any
  * @param retired whether the group has been drained and has retired
  */
-public record GroupDescription(int number, @Nullable Directory directory, long[] slotVersions, long entries, long locks,
-		List<LockSummary> oldestLocks, long decisions, @Nullable UUID pausedFor, boolean retired) {
+public record GroupDescription(int number, @Nullable UUID id, @Nullable Directory directory, long[] slotVersions,
+		long entries, long locks, List<LockSummary> oldestLocks, List<LockSummary> moves, long decisions,
+		long undeliveredEvents, @Nullable String obstacle, @Nullable UUID pausedFor, boolean retired) {
 
 	private static final int LISTED_LOCKS = 10;
 
@@ -45,13 +54,35 @@ public record GroupDescription(int number, @Nullable Directory directory, long[]
 			.stream()
 			.sorted(Comparator.comparingLong(Holder::opNumber))
 			.limit(LISTED_LOCKS)
-			.map((holder) -> LockSummary.of(Objects.requireNonNull(state.lock(holder.attempt())), holder))
+			.map((holder) -> LockSummary.of(holder, state))
 			.toList();
 		Pause pause = state.pause();
-		return new GroupDescription(number, state.directory(),
+		return new GroupDescription(number, state.id(), state.directory(),
 				(state.obstacle() == null) ? state.ownership().versions() : new long[Partition.SLOTS], entries,
-				state.tree(GroupState.LOCKS).size(), oldest, state.tree(GroupState.DECISIONS).size(),
-				(pause != null) ? pause.cut() : null, state.isRetired());
+				state.tree(GroupState.LOCKS).size(), oldest, moves(state), state.tree(GroupState.DECISIONS).size(),
+				state.undeliveredEvents(), obstacleToMoves(state, number), (pause != null) ? pause.cut() : null,
+				state.isRetired());
+	}
+
+	private static List<LockSummary> moves(GroupState state) {
+		Set<Holder> holders = new LinkedHashSet<>();
+		for (Cursor cursor = state.ownership().locked().cursor(null, null); cursor.next();) {
+			if (Partition.isSlot(cursor.key())) {
+				holders.add(Holder.decode(cursor.value()));
+			}
+		}
+		return holders.stream().map((holder) -> LockSummary.of(holder, state)).toList();
+	}
+
+	private static @Nullable String obstacleToMoves(GroupState state, int number) {
+		if (state.isAlone() || state.isRetired()) {
+			return null;
+		}
+		Deferral obstacle = state.obstacleToTransactions();
+		if (obstacle != null) {
+			return obstacle.reason();
+		}
+		return state.hasUnfinishedJob() ? "group %s has an unfinished index or migration".formatted(number) : null;
 	}
 
 	/**
@@ -74,7 +105,8 @@ public record GroupDescription(int number, @Nullable Directory directory, long[]
 	 */
 	public record LockSummary(String command, int coordinator, Instant since, boolean move, int size) {
 
-		static LockSummary of(Lock lock, Holder holder) {
+		static LockSummary of(Holder holder, GroupState state) {
+			Lock lock = Objects.requireNonNull(state.lock(holder.attempt()));
 			return new LockSummary(lock.command(), lock.coordinator(), Instant.ofEpochSecond(0, holder.timeNanos()),
 					lock.locksSlots(), lock.prefixes().size());
 		}

@@ -177,7 +177,7 @@ public final class GroupMember implements Transactions {
 
 	@Override
 	public int groupNumber() {
-return this.context.local().number();
+		return this.context.local().number();
 	}
 
 	@Override

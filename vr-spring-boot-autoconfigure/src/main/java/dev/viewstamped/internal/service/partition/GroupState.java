@@ -37,6 +37,9 @@ final class GroupState {
 	/** Has an entry once the group has retired. */
 	static final String RETIRED = "vr.group.retired";
 
+	/** The events that a group has published, and that only it can deliver. */
+	private static final List<String> OUTBOX = List.of("vr.outbox", "vr.outbox.parked");
+
 	private final Function<String, Tree> trees;
 
 	private final int number;
@@ -58,6 +61,10 @@ final class GroupState {
 
 	Ownership ownership() {
 		return Ownership.in(this.trees);
+	}
+
+	@Nullable UUID id() {
+		return this.id;
 	}
 
 	@Nullable Directory directory() {
@@ -125,6 +132,10 @@ final class GroupState {
 			.keySet()
 			.stream()
 			.anyMatch((map) -> MapStatus.in(this.trees, map).hasUnfinishedJob());
+	}
+
+	long undeliveredEvents() {
+		return OUTBOX.stream().mapToLong((map) -> tree(map).size()).sum();
 	}
 
 	@Nullable Pause pause() {

@@ -118,15 +118,15 @@ public final class Topology {
 	/**
 	 * Ask any replica of a group to describe it.
 	 * @param group the group, or {@code null} for the local one
-	 * @return the description
+	 * @return the description. It fails if another group answers in its place
 	 */
 	public CompletableFuture<GroupDescription> describe(@Nullable GroupEntry group) {
-		return ask((group != null) ? this.links.to(group) : this.links.local()).thenApply(Topology::descriptionIn);
+		return ((group != null) ? ask(this.links.to(group), group.id()) : ask(this.links.local(), null))
+			.thenApply(Topology::descriptionIn);
 	}
 
-	private static CompletableFuture<QueryReply> ask(GroupLink link) {
-		return link.settlements()
-			.query(GroupCodec.UNSIGNED.encode(null, new Describe()), Consistency.STALE, 0, TIMEOUT);
+	private static CompletableFuture<QueryReply> ask(GroupLink link, @Nullable UUID id) {
+		return link.settlements().query(GroupCodec.UNSIGNED.encode(id, new Describe()), Consistency.STALE, 0, TIMEOUT);
 	}
 
 	private static GroupDescription descriptionIn(QueryReply reply) {
@@ -169,7 +169,7 @@ public final class Topology {
 				return;
 			}
 		}
-		ask(link).thenApply((reply) -> learn(link, reply.groupId(), descriptionIn(reply)))
+		ask(link, null).thenApply((reply) -> learn(link, reply.groupId(), descriptionIn(reply)))
 			.whenComplete((changed, failure) -> {
 				synchronized (this) {
 					this.polling.remove(link);

@@ -20,7 +20,8 @@ import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
- * Binds the meters of timers, events, HTTP sessions, backups and the state quota.
+ * Binds the meters of timers, events, HTTP sessions, backups, partitions and the state
+ * quota.
  */
 public final class FeatureMeters implements MeterBinder {
 
@@ -35,6 +36,9 @@ public final class FeatureMeters implements MeterBinder {
 		this.group.extension(BackupExtension.class).ifPresent((backups) -> BackupMeters.bind(registry, backups));
 		if (this.group.settings().isWitness()) {
 			return;
+		}
+		if (this.group.maps().hasPartitioned()) {
+			PartitionMeters.bind(registry, this.group.partitioning());
 		}
 		ServiceStateMachine service = this.group.service();
 		count(registry, "vr.timers.failed", service.failedTimers(), FailedTimers::failedAttempts,

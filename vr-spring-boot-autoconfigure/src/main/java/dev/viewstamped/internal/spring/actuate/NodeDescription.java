@@ -102,7 +102,7 @@ final class NodeDescription {
 			.with("status", replica, (it) -> it.status().label())
 			.with("view", member, ReplicaReport::view)
 			.with("epoch", member, (it) -> it.configuration().epoch())
-			.with("primary", (this.report.primary() >= 0) ? member(this.report.primary()) : null)
+			.with("primary", primary())
 			.with("opNumber", member, ReplicaReport::opNumber)
 			.with("commitNumber", member, ReplicaReport::commitNumber)
 			.with("checkpointNumber", withState, (it) -> it.statistics().checkpoints().opNumber())
@@ -137,6 +137,10 @@ final class NodeDescription {
 		return describe(List.of()).only("epoch", "configuration")
 			.with("oldConfiguration", (replica != null) ? replica.membership().oldConfiguration() : null,
 					this::members);
+	}
+
+	@Nullable JsonObject primary() {
+		return (this.report.primary() >= 0) ? member(this.report.primary()) : null;
 	}
 
 	private List<JsonObject> members(Configuration configuration) {

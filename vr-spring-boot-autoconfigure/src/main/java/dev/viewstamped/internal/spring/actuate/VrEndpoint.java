@@ -14,6 +14,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.console.Activity;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.io.runtime.GroupControllers;
 import dev.viewstamped.internal.io.runtime.RepairResult;
 import dev.viewstamped.internal.io.runtime.VrNode;
@@ -44,8 +45,11 @@ public class VrEndpoint {
 
 	private static final String LOCKS = "locks";
 
+	private static final String GROUPS = "groups";
+
 	/** The parts that need the application's handlers and types. */
-	private static final Set<String> SERVICE_PARTS = Set.of(LOCKS, "timers", "events", "maps", "indexes", "migrations");
+	private static final Set<String> SERVICE_PARTS = Set.of(LOCKS, "timers", "events", "maps", "indexes", "migrations",
+			GROUPS);
 
 	private static final EndpointPart UNKNOWN = new EndpointPart() {
 	};
@@ -65,6 +69,8 @@ public class VrEndpoint {
 	private final Show showValues;
 
 	private final BackupsPart backups;
+
+	private @Nullable GroupsPart groups;
 
 	private @Nullable ConsoleUrls consoleUrls;
 
@@ -106,6 +112,16 @@ public class VrEndpoint {
 			this.parts.put("indexes", new IndexesPart(operations, maps));
 			this.parts.put("migrations", new MigrationsPart(operations));
 		}
+	}
+
+	/**
+	 * Add the part about all groups of the application. Call this before the endpoint is
+	 * in use.
+	 * @param own the group of this process
+	 */
+	public void addGroups(ReplicaGroup own) {
+		this.groups = new GroupsPart(own, Clock.systemUTC());
+		this.parts.put(GROUPS, this.groups);
 	}
 
 	/**
@@ -291,7 +307,8 @@ public class VrEndpoint {
 	}
 
 	private JsonObject describe() {
-		return description().describe(this.controllers.reports());
+		return description().describe(this.controllers.reports())
+			.with("groupNumber", this.groups, GroupsPart::ownNumber);
 	}
 
 }

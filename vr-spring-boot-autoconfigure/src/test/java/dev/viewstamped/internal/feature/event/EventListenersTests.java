@@ -202,7 +202,8 @@ class EventListenersTests {
 	}
 
 	private void change(long opNumber) {
-		this.recent.rings().own()
+		this.recent.rings()
+			.own()
 			.add(Change.of(this.stock, 0, new EncodedChange("stock", opNumber, "key".getBytes(StandardCharsets.UTF_8),
 					null, Long.toString(opNumber).getBytes(StandardCharsets.UTF_8))));
 	}

@@ -1,7 +1,5 @@
 package dev.viewstamped.internal.feature.event;
 
-import static org.assertj.core.api.Assertions.fail;
-import static org.assertj.core.api.Assertions.fail;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,10 +13,12 @@ import dev.viewstamped.internal.service.execution.LocalOperations;
 import dev.viewstamped.internal.service.execution.ServiceReplica;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 /**
  * Tests for {@link RemoteChanges}, using a client-only application that listens to two
@@ -41,8 +41,8 @@ class RemoteChangesTests {
 	private final RecentChanges recent = new RecentChanges(this.client.maps(), this.client.service().changes(),
 			16 << 20, () -> this.nowNanos);
 
-	private final RemoteChanges remote = new RemoteChanges(this.recent.rings().own(), List.of("stock", "prices"), this.client.maps(), this.group, () -> fail("No map is partitioned"),
-			() -> this.nowNanos);
+	private final RemoteChanges remote = new RemoteChanges(this.recent.rings().own(), List.of("stock", "prices"),
+			this.client.maps(), this.group, () -> fail("No map is partitioned"), () -> this.nowNanos);
 
 	private long position;
 

@@ -1,5 +1,23 @@
 package dev.viewstamped.internal.feature.event;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+
+import dev.viewstamped.EventsMissed;
+import dev.viewstamped.MapChange;
+import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.internal.service.execution.ChangeListener.Change;
+import dev.viewstamped.internal.service.execution.EncodedChange;
+import dev.viewstamped.internal.service.execution.ServiceReplica;
+import dev.viewstamped.internal.service.handler.BeanMethod;
+import dev.viewstamped.internal.service.handler.CandidateBean;
+import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Tests for a {@link Subscriber} that hears several groups.
  */
@@ -19,7 +37,9 @@ class SubscriberTests {
 			new LongAdder(), () -> this.nowNanos);
 
 	SubscriberTests() {
-		BeanMethod.find(List.of(CandidateBean.of("bean", new Recorder(this.received))), ReplicatedEventListener.class, "a listener")
+		BeanMethod
+			.find(List.of(CandidateBean.of("bean", new Recorder(this.received))), ReplicatedEventListener.class,
+					"a listener")
 			.forEach((method) -> this.subscriber.add(new ListenerMethod(method)));
 	}
 
