@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.execution.EventPublisher;
+import dev.viewstamped.internal.service.execution.Transactions;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.PartitionedMaps;
 
@@ -100,7 +101,7 @@ final class TestStateMachine implements StateMachine {
 	 */
 	private static boolean isRetained(String map) {
 		return map.equals("vr.locks") || map.startsWith("vr.lock.") || map.equals(EventPublisher.MAP)
-				|| map.startsWith("vr.group.") || map.equals(PartitionedMaps.TREE);
+				|| map.startsWith(Transactions.PREFIX) || map.equals(PartitionedMaps.TREE);
 	}
 
 	@Override
@@ -154,6 +155,11 @@ final class TestStateMachine implements StateMachine {
 	@Override
 	public byte[] query(byte[] query) {
 		return this.service.query(query);
+	}
+
+	@Override
+	public HandlerResult answer(byte[] query) {
+		return this.service.answer(query);
 	}
 
 	@Override

@@ -22,6 +22,8 @@ import dev.viewstamped.embedded.LedgerApplication.Receipts;
 import dev.viewstamped.embedded.LedgerApplication.Transfer;
 import dev.viewstamped.internal.feature.lock.ListLocks;
 import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
+import dev.viewstamped.internal.group.Partitioning;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
 import org.awaitility.Awaitility;
@@ -106,7 +108,10 @@ class EmbeddedGroupsTests {
 					"vr.timing.request-timeout=60s", "vr.members=" + cluster.baseUrl(0).replace("http", "ws") + "/vr")
 			.run((client) -> {
 				VrOperations vr = client.getBean(VrOperations.class);
+				Partitioning partitioning = client.getBean(ReplicaGroup.class).partitioning();
+				assertThat(partitioning.isActive()).isFalse();
 				assertThat(vr.query(new FindBalance(account))).isZero();
+				assertThat(partitioning.isActive()).isTrue();
 				assertThat(vr.execute(new Deposit(account, 5))).isEqualTo(5);
 			});
 	}

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -97,6 +98,37 @@ class GroupLinksVerification {
 			vr(cluster.replica(0)).execute(new Transfer(from, to, 1));
 			assertThat(vr(cluster.replica(0)).query(new FindBalance(to))).isEqualTo(3);
 		}
+	}
+
+	@Test
+	void transfersGoOnWhileAllMembersRestartOnOtherPortsAndNoThreadRemains() {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(LedgerApplication.class)
+			.groups(2)
+			.property("vr.timing.request-timeout", "30s")
+			.property("vr.locks.lease", "2s")
+			.timeout(TIMEOUT)
+			.build()) {
+			cluster.start();
+			String from = LedgerApplication.accountIn(0, "a", vr(cluster.replica(0)));
+			String to = LedgerApplication.accountIn(1, "a", vr(cluster.replica(0)));
+			for (int memberId = 0; memberId < cluster.size(); memberId++) {
+				for (int number = 0; number < 2; number++) {
+					EmbeddedVrGroup group = cluster.group(number);
+					group.kill(memberId);
+					vr(cluster.group(1 - number).replica(memberId)).execute(new Transfer(from, to, 1));
+					group.restart(memberId);
+					group.awaitReady();
+				}
+			}
+			assertThat(vr(cluster.replica(0)).query(new FindBalance(to))).isEqualTo(6);
+		}
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(20))
+			.untilAsserted(
+					() -> assertThat(Thread.getAllStackTraces().keySet()).filteredOn((it) -> !before.contains(it))
+						.map(Thread::getName)
+						.noneMatch((name) -> name.matches("vr-(client-loop|reader|writer|retry|scheduler).*")));
 	}
 
 	@Test

@@ -101,7 +101,7 @@ public record StorageIdentity(String groupName, int memberId) {
 							+ "member %s of group '%s'")
 						.formatted(directory.location(), other.memberId, other.groupName, this.memberId,
 								this.groupName),
-					"Set vr.storage.directory to this replica's own directory, or correct vr.group and vr.member-id",
+					"Set vr.storage.directory to this replica's own directory, or correct vr.group, vr.groups.number and vr.member-id",
 					null);
 		}
 	}

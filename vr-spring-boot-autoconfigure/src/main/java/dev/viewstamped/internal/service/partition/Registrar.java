@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the directory's entry for the local group and the group's copy of the directory
  * up to date. It also retires the group once it is drained, and ends a pause that has
- * lasted too long. One message is under way at a time, and the applied state decides
+ * lasted too long. One message is in flight at a time, and the applied state decides
  * which.
  */
 final class Registrar {

@@ -164,7 +164,7 @@ public final class Router {
 	}
 
 	/**
-	 * A call, from its first request to its outcome. One request or retry is under way at
+	 * A call, from its first request to its outcome. One request or retry is in flight at
 	 * a time.
 	 *
 	 * @param <T> the type of the outcome

@@ -41,7 +41,7 @@ public final class Topology {
 	private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	/**
-	 * How long the link to a retired group stays open for the calls that are under way.
+	 * How long the link to a retired group stays open for the calls that are in flight.
 	 */
 	private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
