@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.feature.event.EventExtension;
@@ -84,26 +86,24 @@ public final class VrBackupCheck {
 
 	/**
 	 * Read every entry of a backup, and report those that cannot be read. The whole
-	 * backup is loaded into the heap.
+	 * state of one group at a time is loaded into the heap.
 	 * @param file the backup
 	 * @return the report
 	 * @throws UncheckedIOException if the file is not a complete, undamaged backup
 	 */
 	public Report inspect(Path file) {
-		BackupFile backup;
+		Inspection inspection = new Inspection(this.group.get());
 		try {
-			backup = BackupFiles.read(file);
+			int groups = BackupFiles.readHeader(file).groups();
+			for (int number = 0; number < groups; number++) {
+				inspection.read(BackupFiles.read(file, number));
+			}
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("Cannot read " + file + ": " + ex.getMessage(), ex);
 		}
-		ReplicaGroup member = this.group.get();
-		StateView state = new StateView(backup.checkpoint().snapshot(), backup.header().timestampNanos(),
-				backup.header().versions());
-		Inspection inspection = new Inspection(member, state);
-		member.maps().all().forEach(inspection::read);
 		return new Report(inspection.entries, inspection.unreadable, inspection.failures,
-				Inventory.of(state, member.maps()).undeclaredMaps().map(Inventory.MapSummary::name).toList());
+				List.copyOf(inspection.undeclared));
 	}
 
 	/**
@@ -112,7 +112,7 @@ public final class VrBackupCheck {
 	 * @param checkedEntries the number of entries that were checked, including those of
 	 * the library's own maps
 	 * @param unreadableEntries the number of entries that cannot be read
-	 * @param failures the first 20 unreadable entries of each map
+	 * @param failures the first 20 unreadable entries of each map in each group
 	 * @param undeclaredMaps the names of the maps and values that the backup contains but
 	 * the application does not declare. Their entries were not checked
 	 */
@@ -144,7 +144,7 @@ public final class VrBackupCheck {
 
 		private final EventExtension events;
 
-		private final StateView state;
+		private final Set<String> undeclared = new LinkedHashSet<>();
 
 		private final List<UnreadableEntry> failures = new ArrayList<>();
 
@@ -152,23 +152,29 @@ public final class VrBackupCheck {
 
 		private long unreadable;
 
-		Inspection(ReplicaGroup member, StateView state) {
+		Inspection(ReplicaGroup member) {
 			this.member = member;
 			this.events = member.extension(EventExtension.class).orElseThrow();
-			this.state = state;
+			}
+
+		void read(BackupFile backup) {
+			StateView state = new StateView(backup.checkpoint().snapshot(), backup.header().timestampNanos(),
+					backup.header().versions());
+			this.member.maps().all().forEach((map) -> read(map, state));
+			Inventory.of(state, this.member.maps()).undeclaredMaps().forEach((map) -> this.undeclared.add(map.name()));
 		}
 
-		void read(TypedMap<?, ?> map) {
-			ExpiryTimes expiry = this.state.expiry(map);
+		private void read(TypedMap<?, ?> map, StateView state) {
+			ExpiryTimes expiry = state.expiry(map);
 			long unreadableBefore = this.unreadable;
-			for (Cursor cursor = this.state.tree(map.name()).cursor(null, null); cursor.next();) {
+			for (Cursor cursor = state.tree(map.name()).cursor(null, null); cursor.next();) {
 				if (expiry.isExpired(cursor.key())) {
 					continue;
 				}
 				this.entries++;
 				Object key = null;
 				try {
-					map.checkStoredForm(this.state);
+					map.checkStoredForm(state);
 					key = map.keyCodec().decode(cursor.key());
 					Object value = map.valueCodec().decode(cursor.value());
 					this.member.service().checkReadable(value);

@@ -102,7 +102,7 @@ class BackupTests {
 			assertThat(status.path("files")).hasSize(1);
 			Path file = directory.resolve("backups").resolve(status.at("/files/0/name").asString());
 			assertThat(status.at("/last/sizeBytes").asLong()).isEqualTo(Files.size(file));
-			assertThat(status.at("/last/opNumber").asLong()).isEqualTo(BackupFiles.read(file).header().opNumber());
+			assertThat(status.at("/last/opNumber").asLong()).isEqualTo(BackupFiles.read(file, 0).header().opNumber());
 			MeterRegistry meters = cluster.replica(member).getBean(MeterRegistry.class);
 			assertThat(meters.get("vr.backup.age").timeGauge().value(TimeUnit.SECONDS)).isBetween(0.0, 180.0);
 			assertThat(meters.get("vr.backup.size").gauge().value()).isEqualTo(Files.size(file));
@@ -177,7 +177,7 @@ class BackupTests {
 		Awaitility.await().atMost(TIMEOUT).until(() -> report(survivor).status() != Status.RECOVERING);
 		cluster.takeStaleBackup(survivor, file);
 		assertThat(BackupFiles.verify(file).opNumber()).isGreaterThanOrEqualTo(opNumber);
-		assertThat(keys(BackupFiles.read(file))).contains("last");
+		assertThat(keys(BackupFiles.read(file, 0))).contains("last");
 		assertRefused(post(survivor, ""), 503, "consistency=stale");
 	}
 
@@ -217,7 +217,7 @@ class BackupTests {
 
 	private static BackupFile read(HttpResponse<byte[]> response) throws IOException {
 		assertThat(response.statusCode()).as(() -> new String(response.body(), StandardCharsets.UTF_8)).isEqualTo(200);
-		return BackupFile.read(() -> new ByteArrayInputStream(response.body()));
+		return BackupFile.read(() -> new ByteArrayInputStream(response.body()), 0);
 	}
 
 	private static void assertRefused(HttpResponse<byte[]> response, int status, String message) {

@@ -84,7 +84,7 @@ final class BackupTaker {
 			captured.toBackup("simulated", Instant.EPOCH, (length) -> {
 			}).write(file);
 			byte[] bytes = file.toByteArray();
-			return BackupFile.read(() -> new ByteArrayInputStream(bytes));
+			return BackupFile.read(() -> new ByteArrayInputStream(bytes), 0);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.group;
 
+import dev.viewstamped.internal.service.partition.BackupExport;
+import dev.viewstamped.internal.service.partition.BackupExport;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Random;
@@ -169,6 +171,16 @@ public final class Partitioning {
 	 */
 	public boolean isActive() {
 		return this.needed;
+	}
+
+	/**
+	 * Let other processes fetch this group's part of a backup, unless this is a witness.
+	 * @param export supplies the part
+	 */
+	public void exportBackupsWith(BackupExport export) {
+		if (this.member != null) {
+			this.member.exportBackupsWith(export);
+		}
 	}
 
 	public GroupLinks links() {

@@ -1,13 +1,17 @@
 package dev.viewstamped.internal.feature.backup;
 
 /**
- * Thrown if a backup cannot start because the replica is taking another one.
+ * Thrown if a backup cannot start because another one is being taken, or the groups are changing.
  */
 @SuppressWarnings("serial")
 public final class BackupBusyException extends IllegalStateException {
 
 	BackupBusyException() {
 		super("This replica is already taking a backup. Try again when it has finished, or ask another replica");
+	}
+
+	BackupBusyException(String reason) {
+		super(reason + ". Try again later");
 	}
 
 }

@@ -35,6 +35,8 @@ public final class BackupExtension implements GroupExtension {
 
 	private final Backups backups;
 
+	private final PartExport export;
+
 	private final @Nullable BackupSchedule schedule;
 
 	private volatile @Nullable Thread thread;
@@ -51,7 +53,13 @@ public final class BackupExtension implements GroupExtension {
 	public BackupExtension(ReplicaGroup group, @Nullable String directory, Duration interval, int retain) {
 		this.group = group;
 		this.backups = new Backups(group);
-		this.schedule = StringUtils.hasText(directory) ? createSchedule(directory, interval, retain) : null;
+		this.export = new PartExport(group, this.backups);
+		group.partitioning().exportBackupsWith(this.export);
+		boolean first = group.settings().links().number() == 0;
+		this.schedule = (first && StringUtils.hasText(directory)) ? createSchedule(directory, interval, retain) : null;
+		if (!first && StringUtils.hasText(directory)) {
+			logger.info("'" + DIRECTORY + "' is ignored, because group 0 takes the scheduled backups of all groups");
+		}
 	}
 
 	private BackupSchedule createSchedule(String directory, Duration interval, int retain) {
@@ -118,6 +126,7 @@ public final class BackupExtension implements GroupExtension {
 			this.schedule.stop();
 		}
 		this.backups.close();
+		this.export.close();
 		Thread running = this.thread;
 		this.thread = null;
 		if (running != null) {

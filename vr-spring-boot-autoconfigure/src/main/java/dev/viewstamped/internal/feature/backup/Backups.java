@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -30,11 +32,13 @@ import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.service.execution.LocalSnapshots;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
+import dev.viewstamped.internal.service.partition.Directory;
+import dev.viewstamped.internal.service.partition.GroupEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes backups of the local replica, one at a time. The event loop only captures the
- * state. All other work happens on the caller's thread.
+ * state. All other work happens on the caller's thread. If the application has several groups, a backup is a {@link Cut} of all of them.
  */
 public final class Backups {
 
@@ -61,6 +65,7 @@ public final class Backups {
 	 * @param target receives the backup once it is built
 	 * @return the header of the backup
 	 * @throws BackupBusyException if this replica is taking another backup
+	 * @throws BackupRefusedException if there are several groups, and the backup is stale or this is a witness
 	 * @throws VrException if this replica cannot supply the state, or is stopping
 	 * @throws IOException if the target fails
 	 */
@@ -68,33 +73,77 @@ public final class Backups {
 		try (BackupSlot.Claim claim = this.slot.claim()) {
 			claim.renew();
 			long startNanos = this.group.time().monotonicNanos();
-			CapturedState state = capture(stale, claim);
-			BackupThrottle throttle = new BackupThrottle(this.group.service().changes()::appliedNumber,
-					LockSupport::parkNanos);
-			IntConsumer progress = (length) -> {
-				claim.renew();
-				throttle.processed(length);
-			};
-			BackupFile backup = state.toBackup(this.group.settings().transport().group(),
-					Instant.ofEpochSecond(0, this.group.time().wallClockNanos()), progress);
-			target.accept(backup.header(), (out) -> {
-				OutputStream buffered = new BufferedOutputStream(new ProgressStream(out, progress), BUFFER_BYTES);
-				backup.write(buffered);
-				buffered.flush();
-			});
-			this.last = new CompletedBackup(backup.header(),
-					Duration.ofNanos(this.group.time().monotonicNanos() - startNanos));
-			return backup.header();
+			CapturedState state = capture(stale, claim::renew);
+			Directory directory = Directory.in(state.snapshot().get()::map);
+			BackupHeader header;
+			if (directory == null && this.group.settings().links().number() == 0) {
+				header = write(state, claim::renew, target);
+			}
+			else {
+				List<GroupEntry> groups = groupsOfCut(stale, directory, state.groupId());
+				// The snapshot would retain pages for as long as the backup takes
+				state = null;
+				header = new Cut(this.group.partitioning().admin(), groups, this.group.settings().requestTimeout(),
+						this.group.time(), claim::renew)
+					.take(target);
+			}
+			this.last = new CompletedBackup(header, Duration.ofNanos(this.group.time().monotonicNanos() - startNanos));
+			return header;
 		}
 	}
 
-	private CapturedState capture(boolean stale, BackupSlot.Claim claim) {
+	private List<GroupEntry> groupsOfCut(boolean stale, @Nullable Directory own, UUID groupId) {
+		if (stale) {
+			throw new BackupRefusedException("A stale backup is not possible once an application has had several "
+					+ "groups, because it may hold half of a transaction and could not be restored. "
+					+ "Take a backup without consistency=stale, which needs a quorum in every group");
+		}
+		if (!this.group.hasFullReplica()) {
+			throw new BackupRefusedException("This member is a witness, which has no links to the other groups. "
+					+ "Take and schedule the backups on full members");
+		}
+		if (own == null || !own.complete() || !own.lists(this.group.settings().links().number(), groupId)) {
+			throw new BackupBusyException("Not all groups have registered with group 0 yet");
+		}
+		try {
+			// If group 0 has lost its directory, the reservation reports that
+			Directory latest = Cut.await(this.group.partitioning().topology().describe(own.entry(0))).directory();
+			return ((latest != null && latest.complete() && latest.firstId().equals(own.firstId())) ? latest : own).groups();
+		}
+		catch (VrException ex) {
+			throw new ReplicaUnavailableException(
+					"A backup needs all groups, but group 0 does not answer: " + ex.getMessage());
+		}
+	}
+
+	/**
+	 * Build the backup of a state of this group.
+	 * @param onProgress is called regularly, and throws if the backup must end
+	 */
+	BackupHeader write(CapturedState state, Runnable onProgress, Target target) throws IOException {
+		BackupThrottle throttle = new BackupThrottle(this.group.service().changes()::appliedNumber,
+				LockSupport::parkNanos);
+		IntConsumer progress = (length) -> {
+			onProgress.run();
+			throttle.processed(length);
+		};
+		BackupFile backup = state.toBackup(this.group.settings().transport().group(),
+				Instant.ofEpochSecond(0, this.group.time().wallClockNanos()), progress);
+		target.accept(backup.header(), (out) -> {
+			OutputStream buffered = new BufferedOutputStream(new ProgressStream(out, progress), BUFFER_BYTES);
+			backup.write(buffered);
+			buffered.flush();
+		});
+		return backup.header();
+	}
+
+	CapturedState capture(boolean stale, Runnable onProgress) {
 		ReplicaReport replica = replicaWithState();
 		ReadToken required = stale ? new ReadToken(replica.groupId(), 0, replica.commitNumber()) : readIndex();
 		long deadlineNanos = this.group.time().monotonicNanos() + this.group.settings().requestTimeout().toNanos();
 		try {
 			while (true) {
-				claim.renew();
+				onProgress.run();
 				long remainingNanos = deadlineNanos - this.group.time().monotonicNanos();
 				if (remainingNanos <= 0) {
 					throw notCaughtUp();
@@ -157,9 +206,13 @@ public final class Backups {
 		catch (ExecutionException ex) {
 			throw new ReplicaUnavailableException("This replica cannot confirm that its state is current: "
 					+ Objects.requireNonNull(ex.getCause()).getMessage()
-					+ ". If the group has lost its majority, take the backup with consistency=stale, "
-					+ "which may lack acknowledged commands");
+					+ (hasSeveralGroups() ? "" : ". If the group has lost its majority, take the backup with consistency=stale, "
+					+ "which may lack acknowledged commands"));
 		}
+	}
+
+	private boolean hasSeveralGroups() {
+		return this.group.partitioning().topology().directory() != null;
 	}
 
 	private ReplicaUnavailableException notCaughtUp() {

@@ -17,10 +17,11 @@ import dev.viewstamped.internal.protocol.state.BackupHeader;
  * that is over its quota still serves reads and accepts commands that free space.
  *
  * @param file the file
+ * @param number the number of the group, which selects its part of the file
  * @param supported the newest versions that this process supports
  * @param heap the replica's share of the heap
  */
-public record RestoreFile(Path file, Versions supported, HeapBudget heap) implements BackupSource {
+public record RestoreFile(Path file, int number, Versions supported, HeapBudget heap) implements BackupSource {
 
 	/** The other half is for the log, the connections and the application. */
 	private static final int HEAP_PER_BACKUP = 2;
@@ -30,7 +31,7 @@ public record RestoreFile(Path file, Versions supported, HeapBudget heap) implem
 	@Override
 	public BackupHeader readHeader() throws IOException {
 		try {
-			return BackupFiles.readHeader(this.file);
+			return BackupFiles.readHeader(this.file, this.number);
 		}
 		catch (IOException ex) {
 			throw withPath(ex);
@@ -40,8 +41,8 @@ public record RestoreFile(Path file, Versions supported, HeapBudget heap) implem
 	@Override
 	public BackupFile read() throws IOException {
 		try {
-			check(BackupFiles.readHeader(this.file));
-			return BackupFiles.read(this.file);
+			check(BackupFiles.readHeader(this.file, this.number));
+			return BackupFiles.read(this.file, this.number);
 		}
 		catch (IOException ex) {
 			throw withPath(ex);

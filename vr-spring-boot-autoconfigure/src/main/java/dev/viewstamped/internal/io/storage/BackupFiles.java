@@ -37,6 +37,19 @@ public final class BackupFiles {
 	}
 
 	/**
+	 * Read and verify only the header of one group's backup.
+	 * @param file the file
+	 * @param number the number of the group
+	 * @return the header
+	 * @throws IOException if the file cannot be read or has no valid header for the group
+	 */
+	public static BackupHeader readHeader(Path file, int number) throws IOException {
+		try (InputStream in = open(file)) {
+			return BackupFile.readHeader(in, number);
+		}
+	}
+
+	/**
 	 * Verify every byte of a backup, in constant memory.
 	 * @param file the file
 	 * @return the header
@@ -49,13 +62,14 @@ public final class BackupFiles {
 	}
 
 	/**
-	 * Read and verify a backup.
+	 * Verify a file, and read one group's backup from it.
 	 * @param file the file
+	 * @param number the number of the group
 	 * @return the backup
 	 * @throws IOException if the file cannot be read or is not a valid backup
 	 */
-	public static BackupFile read(Path file) throws IOException {
-		return BackupFile.read(() -> open(file));
+	public static BackupFile read(Path file, int number) throws IOException {
+		return BackupFile.read(() -> open(file), number);
 	}
 
 	private static InputStream open(Path file) throws IOException {

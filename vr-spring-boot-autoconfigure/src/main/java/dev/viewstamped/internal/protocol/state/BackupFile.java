@@ -1,5 +1,9 @@
 package dev.viewstamped.internal.protocol.state;
 
+import java.io.EOFException;
+import java.util.List;
+import java.io.EOFException;
+import java.util.List;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +36,10 @@ import dev.viewstamped.internal.protocol.model.Versions;
  * Later formats must keep the first five parts, so that every release can tell a newer
  * format from a damaged file. The last checksum lets a reader verify the whole file in
  * constant memory, before it trusts any length in the checkpoint.
+ * <p>
+ * Format 2 is the backup of an application with several groups. Its header also has the
+ * number of groups. In place of the checkpoint, it has one <em>part</em> for each group,
+ * which is a complete file in format 1.
  *
  * @param header the header
  * @param checkpoint the applied state, including the protocol's section
@@ -41,6 +49,8 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 	private static final byte[] MAGIC = "VRBACKUP".getBytes(StandardCharsets.US_ASCII);
 
 	private static final int FORMAT = 1;
+
+	private static final int COMBINED_FORMAT = 2;
 
 	private static final int PREFIX_BYTES = MAGIC.length + Integer.BYTES + Short.BYTES;
 
@@ -69,7 +79,7 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 			Checkpoint checkpoint) {
 		return new BackupFile(new BackupHeader(group, groupId, checkpoint.viewstamp(), timestampNanos, versions,
 				Instant.ofEpochMilli(takenAt.toEpochMilli()), checkpoint.digest(),
-				CheckpointStream.length(checkpoint.root())), checkpoint);
+				CheckpointStream.length(checkpoint.root()), 0), checkpoint);
 	}
 
 	/**
@@ -91,6 +101,57 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 		CheckedOutputStream checked = new CheckedOutputStream(out, new CRC32C());
 		this.checkpoint.write(checked);
 		new DataOutputStream(out).writeInt((int) checked.getChecksum().getValue());
+	}
+
+	/**
+	 * Write a file that combines the backups of all groups, and verify each on the way.
+	 * @param header the {@linkplain BackupHeader#combining header} of the file
+	 * @param parts the backup of each group, in the order of their numbers
+	 * @param out the target, which is not closed
+	 * @throws IOException if a part is not valid, or reading or writing fails
+	 */
+	public static void combine(BackupHeader header, List<? extends InputStream> parts, OutputStream out)
+			throws IOException {
+		out.write(encode(header));
+		CheckedOutputStream checked = new CheckedOutputStream(out, new CRC32C());
+		for (InputStream part : parts) {
+			verify(new CopyingStream(part, checked));
+		}
+		new DataOutputStream(out).writeInt((int) checked.getChecksum().getValue());
+	}
+
+	/**
+	 * Read and verify only the header of one group's backup.
+	 * @param in the start of the file, which is left at the group's checkpoint
+	 * @param number the number of the group
+	 * @return the header
+	 * @throws InvalidBackupException if the file has no valid header for that group
+	 * @throws IOException if reading fails
+	 */
+	public static BackupHeader readHeader(InputStream in, int number) throws IOException {
+		BackupHeader file = readHeader(in);
+		if (number >= file.groups()) {
+			throw new InvalidBackupException(("The backup has no group %s. It was taken when the application had %s. "
+					+ "Restore those groups only, and start further ones without vr.restore.from afterwards")
+				.formatted(number, (file.groups() > 1) ? "the groups 0 to " + (file.groups() - 1) : "only group 0"));
+		}
+		if (file.parts() == 0) {
+			return file;
+		}
+		try {
+			BackupHeader part = readHeader(in);
+			for (int skipped = 0; skipped < number; skipped++) {
+				in.skipNBytes(part.checkpointBytes() + CHECKSUM_BYTES);
+				part = readHeader(in);
+			}
+			return part;
+		}
+		catch (EOFException | InvalidBackupException ex) {
+			throw new InvalidBackupException(
+					"The backup is incomplete or damaged: the part of group %s cannot be found. Use another file"
+						.formatted(number),
+					ex);
+		}
 	}
 
 	/**
@@ -125,15 +186,16 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 			throw damaged("its header does not match its checksum");
 		}
 		int format = ByteBuffer.wrap(prefix).getInt(MAGIC.length);
-		if (format != FORMAT) {
-			throw new InvalidBackupException(("The backup has format %s, but this release reads only format %s. "
+		if (format != FORMAT && format != COMBINED_FORMAT) {
+			throw new InvalidBackupException(("The backup has format %s, but this release reads only up to format %s. "
 					+ "Use the release that took the backup, or a later one")
-				.formatted(format, FORMAT));
+				.formatted(format, COMBINED_FORMAT));
 		}
-		if (length < FIXED_HEADER_BYTES) {
+		boolean combined = format == COMBINED_FORMAT;
+		if (length < FIXED_HEADER_BYTES + (combined ? Integer.BYTES : 0)) {
 			throw damaged("its header is too short");
 		}
-		return decode(ByteBuffer.wrap(rest, 0, length));
+		return decode(ByteBuffer.wrap(rest, 0, length), combined);
 	}
 
 	/**
@@ -172,18 +234,23 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 	}
 
 	/**
-	 * Read a file. It is {@linkplain #verify verified} first, so a damaged file does not
-	 * fill the heap. Each page is then compared with its digest.
-	 * @param source opens the file, which is read twice
+	 * Read the backup of one group. The whole file is {@linkplain #verify verified}
+	 * first, so a damaged file does not fill the heap, and no group is restored from it.
+	 * Each page is then compared with its digest.
+	 * @param source opens the file, which is read more than once
+	 * @param number the number of the group
 	 * @return the backup
-	 * @throws InvalidBackupException if the file is not a complete, undamaged backup that
-	 * this release can read
+	 * @throws InvalidBackupException if the file is not a complete, undamaged backup of
+	 * that group that this release can read
 	 * @throws IOException if reading fails
 	 */
-	public static BackupFile read(Source source) throws IOException {
+	public static BackupFile read(Source source, int number) throws IOException {
 		BackupHeader header;
 		try (InputStream in = source.open()) {
-			header = verify(in);
+			header = readHeader(in, number);
+		}
+		try (InputStream in = source.open()) {
+			verify(in);
 		}
 		if (header.versions().protocol() > Versions.NEWEST_PROTOCOL) {
 			throw new InvalidBackupException(("The backup requires protocol %s, but this release supports only up to "
@@ -191,7 +258,7 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 				.formatted(header.versions().protocol(), Versions.NEWEST_PROTOCOL));
 		}
 		try (InputStream in = source.open()) {
-			if (!readHeader(in).equals(header)) {
+			if (!readHeader(in, number).equals(header)) {
 				throw new InvalidBackupException("The file was replaced while it was being read. Try again");
 			}
 			return new BackupFile(header, readCheckpoint(header, in));
@@ -215,12 +282,13 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 
 	private static byte[] encode(BackupHeader header) {
 		byte[] group = header.group().getBytes(StandardCharsets.UTF_8);
-		int length = FIXED_HEADER_BYTES + group.length;
+		boolean combined = header.parts() > 0;
+		int length = FIXED_HEADER_BYTES + (combined ? Integer.BYTES : 0) + group.length;
 		if (length > MAX_HEADER_BYTES) {
 			throw new IllegalArgumentException("The name of the group is too long: %s bytes".formatted(group.length));
 		}
 		ByteBuffer out = ByteBuffer.allocate(PREFIX_BYTES + length + CHECKSUM_BYTES);
-		out.put(MAGIC).putInt(FORMAT).putShort((short) length);
+		out.put(MAGIC).putInt(combined ? COMBINED_FORMAT : FORMAT).putShort((short) length);
 		out.putLong(header.groupId().getMostSignificantBits()).putLong(header.groupId().getLeastSignificantBits());
 		out.putLong(header.viewstamp().epoch()).putLong(header.viewstamp().view()).putLong(header.opNumber());
 		out.putLong(header.timestampNanos());
@@ -228,13 +296,16 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 		out.putLong(header.takenAt().toEpochMilli());
 		out.put(Digester.bytes(header.digest()));
 		out.putLong(header.checkpointBytes());
+		if (combined) {
+			out.putInt(header.parts());
+		}
 		out.put(group);
 		CRC32C checksum = new CRC32C();
 		checksum.update(out.array(), 0, out.position());
 		return out.putInt((int) checksum.getValue()).array();
 	}
 
-	private static BackupHeader decode(ByteBuffer in) {
+	private static BackupHeader decode(ByteBuffer in, boolean combined) {
 		UUID groupId = new UUID(in.getLong(), in.getLong());
 		Viewstamp viewstamp = new Viewstamp(in.getLong(), in.getLong(), in.getLong());
 		long timestampNanos = in.getLong();
@@ -242,8 +313,9 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 		Instant takenAt = Instant.ofEpochMilli(in.getLong());
 		Digest digest = new Digest(in.getLong(), in.getLong(), in.getLong(), in.getLong());
 		long checkpointBytes = in.getLong();
+		int parts = combined ? in.getInt() : 0;
 		return new BackupHeader(StandardCharsets.UTF_8.decode(in).toString(), groupId, viewstamp, timestampNanos,
-				versions, takenAt, digest, checkpointBytes);
+				versions, takenAt, digest, checkpointBytes, parts);
 	}
 
 	private static InvalidBackupException endsInHeader() {
@@ -273,6 +345,40 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 		 * @throws IOException if the file cannot be opened
 		 */
 		InputStream open() throws IOException;
+
+	}
+
+	/**
+	 * Writes what is read from it to a target.
+	 */
+	private static final class CopyingStream extends InputStream {
+
+		private final InputStream in;
+
+		private final OutputStream copy;
+
+		CopyingStream(InputStream in, OutputStream copy) {
+			this.in = in;
+			this.copy = copy;
+		}
+
+		@Override
+		public int read() throws IOException {
+			int value = this.in.read();
+			if (value >= 0) {
+				this.copy.write(value);
+			}
+			return value;
+		}
+
+		@Override
+		public int read(byte[] bytes, int offset, int length) throws IOException {
+			int count = this.in.read(bytes, offset, length);
+			if (count > 0) {
+				this.copy.write(bytes, offset, count);
+			}
+			return count;
+		}
 
 	}
 

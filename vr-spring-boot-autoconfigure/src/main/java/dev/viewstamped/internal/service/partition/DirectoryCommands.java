@@ -118,7 +118,7 @@ final class DirectoryCommands {
 		if (known.id() == null && register.claim() != Register.Claim.UNKNOWN
 				&& !Objects.equals(register.cut(), directory.cut())) {
 			return replaced(
-					"group 0 was restored from the backup cut %s, but this group %s. Restore all groups from the files of one cut"
+					"group 0 was restored from the backup cut %s, but this group %s. Restore all groups from the same backup"
 						.formatted(directory.cut(),
 								(register.cut() != null) ? "from the cut " + register.cut() : "was not"));
 		}
@@ -130,7 +130,7 @@ final class DirectoryCommands {
 		int next = directory.groups().size();
 		if (register.cut() != null) {
 			return replaced(
-					"this group was restored from the backup cut %s, but group 0 was not. Restore all groups from the files of one cut"
+					"this group was restored from the backup cut %s, but group 0 was not. Restore all groups from the same backup"
 						.formatted(register.cut()));
 		}
 		if (register.claim() != Register.Claim.NEW) {

@@ -6,9 +6,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
+import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.service.partition.GroupMessage.CapturePart;
+import dev.viewstamped.internal.service.partition.GroupMessage.DiscardPart;
 import dev.viewstamped.internal.service.partition.GroupMessage.Drain;
 import dev.viewstamped.internal.service.partition.GroupMessage.Pause;
+import dev.viewstamped.internal.service.partition.GroupMessage.ReadPart;
+import dev.viewstamped.internal.service.partition.GroupMessage.ReservePart;
 import dev.viewstamped.internal.service.partition.GroupMessage.Resume;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +79,49 @@ public final class GroupAdmin {
 	}
 
 	/**
+	 * Call {@link BackupExport#reserve} in a group.
+	 * @param group the group
+	 * @param cut the ID of the backup
+	 * @return {@code false} if the group is busy with another backup
+	 */
+	public CompletableFuture<Boolean> reservePart(GroupEntry group, UUID cut) {
+		return ask(group, new ReservePart(cut));
+	}
+
+	/**
+	 * Call {@link BackupExport#capture} in a paused group. The rejection is retryable as
+	 * long as the pause lasts.
+	 * @param group the group
+	 * @param cut the ID of the backup
+	 * @return the group's directory, once its state has been captured
+	 */
+	public CompletableFuture<Directory> capturePart(GroupEntry group, UUID cut) {
+		return ask(group, new CapturePart(cut));
+	}
+
+	/**
+	 * Call {@link BackupExport#read} in a group.
+	 * @param group the group
+	 * @param cut the ID of the backup
+	 * @param opNumber the op-number of the part, or 0 if it is not known yet
+	 * @param offset the position in the part
+	 * @return the bytes, or none if they are not ready
+	 */
+	public CompletableFuture<byte[]> readPart(GroupEntry group, UUID cut, long opNumber, long offset) {
+		return ask(group, new ReadPart(cut, opNumber, offset));
+	}
+
+	/**
+	 * Call {@link BackupExport#discard} in a group.
+	 * @param group the group
+	 * @param cut the ID of the backup
+	 * @return completes when the group has answered
+	 */
+	public CompletableFuture<Boolean> discardPart(GroupEntry group, UUID cut) {
+		return ask(group, new DiscardPart(cut));
+	}
+
+	/**
 	 * Return the cut that a state can be part of.
 	 * @param state returns a tree by its name
 	 * @return the ID, or {@code null} if the state is not paused or has a lock or a
@@ -87,6 +135,17 @@ public final class GroupAdmin {
 		return link.settlements()
 			.submit(this.codec.encode(to, message), TIMEOUT)
 			.thenApply((reply) -> GroupCodec.decodeReply(message, reply.result()));
+	}
+
+	/**
+	 * A linearizable query usually reaches the same replica as the one before it. A stale
+	 * one moves on to another replica for good whenever an answer is late.
+	 */
+	private <R> CompletableFuture<R> ask(GroupEntry group, GroupMessage<R> query) {
+		return this.links.to(group)
+			.settlements()
+			.query(this.codec.encode(group.id(), query), Consistency.LINEARIZABLE, 0, TIMEOUT)
+			.thenApply((reply) -> GroupCodec.decodeReply(query, reply.result()));
 	}
 
 }

@@ -105,6 +105,9 @@ final class GroupCodec {
 		if (reply instanceof Deferral deferral) {
 			return deferral.encode();
 		}
+		if (reply instanceof byte[] bytes) {
+			return KeyRange.concat(new byte[] { SUCCEEDED }, bytes);
+		}
 		if (!(reply instanceof Chunk chunk)) {
 			return KeyRange.concat(new byte[] { SUCCEEDED }, GroupJson.write(reply));
 		}
@@ -125,6 +128,9 @@ final class GroupCodec {
 			Failure failure = Failure.in(result);
 			throw new DeferredException(Objects.requireNonNullElseGet(Deferral.in(result),
 					() -> Deferral.busy((failure != null) ? failure.message() : "a reply cannot be read")));
+		}
+		if (REPLY_TYPES.get(message.getClass()) == byte[].class) {
+			return (R) Arrays.copyOfRange(result, 1, result.length);
 		}
 		if (!(message instanceof Fetch)) {
 			return (R) GroupJson.read(result, 1, REPLY_TYPES.get(message.getClass()));

@@ -87,6 +87,8 @@ public final class GroupMember implements Transactions {
 	/** Whether the slots or the directory have changed since the last tick. */
 	private boolean changed = true;
 
+	private volatile @Nullable BackupQueries backups;
+
 	private byte @Nullable [] cachedBytes;
 
 	private @Nullable Directory cachedDirectory;
@@ -129,6 +131,10 @@ public final class GroupMember implements Transactions {
 	 */
 	public boolean isActive() {
 		return this.context.local().number() > 0 || this.context.service().maps().hasPartitioned();
+	}
+
+	public void exportBackupsWith(BackupExport export) {
+		this.backups = new BackupQueries(export, this.context.local().number());
 	}
 
 	public GroupStatistics statistics() {
@@ -319,8 +325,12 @@ public final class GroupMember implements Transactions {
 			if (addressed.message() instanceof Measure measure) {
 				return entries.measure(measure.slots());
 			}
-			Assert.isTrue(addressed.message() instanceof Describe, "it is not a query");
-			return GroupDescription.of(state, this.context.local().number());
+			if (addressed.message() instanceof Describe) {
+				return GroupDescription.of(state, this.context.local().number());
+			}
+			BackupQueries backupQueries = this.backups;
+			return (backupQueries != null) ? backupQueries.answer(addressed.message(), state)
+					: Deferral.busy("group %s takes no backups".formatted(this.context.local().number()));
 		}
 		catch (MalformedDataException | RuntimeException ex) {
 			return unserved(name, ex);

@@ -210,6 +210,45 @@ sealed interface GroupMessage<R> {
 	}
 
 	/**
+	 * Query for {@link BackupExport#reserve}.
+	 *
+	 * @param cut the ID of the backup
+	 */
+	record ReservePart(UUID cut) implements GroupMessage<Boolean> {
+
+	}
+
+	/**
+	 * Query for {@link BackupExport#capture}. It is deferred until the state has been
+	 * captured.
+	 *
+	 * @param cut the ID of the backup
+	 */
+	record CapturePart(UUID cut) implements GroupMessage<Directory> {
+
+	}
+
+	/**
+	 * Query for {@link BackupExport#read}.
+	 *
+	 * @param cut the ID of the backup
+	 * @param opNumber the op-number of the part, or 0 for any
+	 * @param offset the position in the part
+	 */
+	record ReadPart(UUID cut, long opNumber, long offset) implements GroupMessage<byte[]> {
+
+	}
+
+	/**
+	 * Query for {@link BackupExport#discard}.
+	 *
+	 * @param cut the ID of the backup
+	 */
+	record DiscardPart(UUID cut) implements GroupMessage<Boolean> {
+
+	}
+
+	/**
 	 * Query for a group's slots and locks. It is the only message that a client may send.
 	 */
 	record Describe() implements GroupMessage<GroupDescription> {

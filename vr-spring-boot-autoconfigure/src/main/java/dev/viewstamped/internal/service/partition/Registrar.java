@@ -102,7 +102,7 @@ final class Registrar {
 				.formatted(group.number(), own.number(), group.number()))
 			.findFirst()
 			.orElse("This group was restored from a backup that is not part of a cut of all groups. "
-					+ "Restore all groups from the files of one cut");
+					+ "Restore all groups from the same backup");
 	}
 
 	private void maintain(GroupEntry own, GroupState applied) {

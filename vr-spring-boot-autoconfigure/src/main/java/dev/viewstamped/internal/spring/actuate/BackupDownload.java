@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.spring.actuate;
 
+import dev.viewstamped.internal.feature.backup.BackupRefusedException;
+import dev.viewstamped.internal.feature.backup.BackupRefusedException;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -66,7 +68,7 @@ final class BackupDownload {
 			logger.info("Sent the backup %s (%s bytes) to %s".formatted(BackupDirectory.fileName(header),
 					BackupFile.sizeBytes(header), this.request.getRemoteAddr()));
 		}
-		catch (BackupBusyException ex) {
+		catch (BackupBusyException | BackupRefusedException ex) {
 			return GroupOperations.messageResponse(GroupOperations.CONFLICT, String.valueOf(ex.getMessage()));
 		}
 		catch (IOException | VrException ex) {

@@ -106,6 +106,7 @@ final class BackupsPart implements EndpointPart {
 		return target.with("time", header.takenAt().toString())
 			.with("groupId", Header.format(header.groupId()))
 			.with("opNumber", header.opNumber())
+			.with("groups", (header.parts() > 0) ? (Object) header.parts() : null)
 			.with("sizeBytes", BackupFile.sizeBytes(header));
 	}
 

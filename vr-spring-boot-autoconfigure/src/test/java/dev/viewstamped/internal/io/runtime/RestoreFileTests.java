@@ -28,7 +28,7 @@ class RestoreFileTests {
 
 	@Test
 	void missingFileIsReportedWithItsPath() {
-		RestoreFile missing = new RestoreFile(this.directory.resolve("missing"), LEVEL_2, HEAP);
+		RestoreFile missing = new RestoreFile(this.directory.resolve("missing"), 0, LEVEL_2, HEAP);
 		String message = "vr.restore.from=" + missing.file() + ": The file does not exist";
 		assertThatIOException().isThrownBy(missing::read).withMessage(message);
 		assertThatIOException().isThrownBy(missing::readHeader).withMessage(message);
@@ -37,21 +37,21 @@ class RestoreFileTests {
 	@Test
 	void backupOfALaterApplicationLevelIsRefused() throws IOException {
 		Path file = write(LEVEL_2);
-		assertThat(new RestoreFile(file, LEVEL_2, HEAP).read().header().versions()).isEqualTo(LEVEL_2);
-		assertThatIOException().isThrownBy(new RestoreFile(file, new Versions(Versions.NEWEST_PROTOCOL, 1), HEAP)::read)
+		assertThat(new RestoreFile(file, 0, LEVEL_2, HEAP).read().header().versions()).isEqualTo(LEVEL_2);
+		assertThatIOException().isThrownBy(new RestoreFile(file, 0, new Versions(Versions.NEWEST_PROTOCOL, 1), HEAP)::read)
 			.withMessageContaining("requires application level 2, but vr.application.level is 1");
 	}
 
 	@Test
 	void backupOfALaterProtocolIsRefused() throws IOException {
 		Path file = write(new Versions(Versions.NEWEST_PROTOCOL + 1, 0));
-		assertThatIOException().isThrownBy(new RestoreFile(file, LEVEL_2, HEAP)::read)
+		assertThatIOException().isThrownBy(new RestoreFile(file, 0, LEVEL_2, HEAP)::read)
 			.withMessageContaining("requires protocol " + (Versions.NEWEST_PROTOCOL + 1));
 	}
 
 	@Test
 	void backupThatWouldFillTheHeapIsRefused() throws IOException {
-		assertThatIOException().isThrownBy(new RestoreFile(write(LEVEL_2), LEVEL_2, new HeapBudget(100))::read)
+		assertThatIOException().isThrownBy(new RestoreFile(write(LEVEL_2), 0, LEVEL_2, new HeapBudget(100))::read)
 			.withMessageContaining("larger -Xmx");
 	}
 

@@ -44,7 +44,7 @@ class BackupFileTests {
 
 	@Test
 	void readsWhatItWrote() throws IOException {
-		BackupFile read = BackupFile.read(() -> new ByteArrayInputStream(this.file));
+		BackupFile read = BackupFile.read(() -> new ByteArrayInputStream(this.file), 0);
 		assertThat(read.header()).isEqualTo(this.backup.header());
 		assertThat(read.checkpoint().snapshot().map("entries").get(new byte[] { 2 })).containsExactly(2, 2);
 		assertThat(BackupFile.sizeBytes(read.header())).isEqualTo(this.file.length);
@@ -90,11 +90,11 @@ class BackupFileTests {
 
 	@Test
 	void refusesNewerFormat() {
-		ByteBuffer newer = ByteBuffer.wrap(this.file.clone()).putInt(8, 2);
+		ByteBuffer newer = ByteBuffer.wrap(this.file.clone()).putInt(8, 3);
 		CRC32C checksum = new CRC32C();
 		checksum.update(newer.array(), 0, HEADER_END - 4);
 		newer.putInt(HEADER_END - 4, (int) checksum.getValue());
-		assertThatRefusalOf(newer.array()).withMessageContaining("has format 2");
+		assertThatRefusalOf(newer.array()).withMessageContaining("has format 3");
 	}
 
 	@Test
@@ -104,7 +104,7 @@ class BackupFileTests {
 
 	private static ThrowableAssertAlternative<InvalidBackupException> assertThatRefusalOf(byte[] file) {
 		return assertThatExceptionOfType(InvalidBackupException.class)
-			.isThrownBy(() -> BackupFile.read(() -> new ByteArrayInputStream(file)));
+			.isThrownBy(() -> BackupFile.read(() -> new ByteArrayInputStream(file), 0));
 	}
 
 	private static BackupFile backup(Versions versions) {
