@@ -20,6 +20,8 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: vr
+        # The pods of all groups have this label, if the application grows to several.
+        app.kubernetes.io/part-of: vr
     spec:
       serviceAccountName: vr
       automountServiceAccountToken: true

@@ -13,8 +13,11 @@ spec:
       apiVersions: [v1]
       operations: [UPDATE]
       resources: [statefulsets, statefulsets/scale]
-      resourceNames: [vr]
       scope: Namespaced
+  # The StatefulSet of each group has the name of its ServiceAccount.
+  matchConditions:
+  - name: group
+    expression: "request.name.matches('^vr(-g[0-9]+)?$')"
   variables:
   # A Scale object omits this field when there are zero replicas.
   - name: before
@@ -31,9 +34,9 @@ spec:
     reason: Invalid
   - expression: >-
       variables.after >= variables.before
-      || request.userInfo.username == 'system:serviceaccount:' + request.namespace + ':vr'
+      || request.userInfo.username == 'system:serviceaccount:' + request.namespace + ':' + request.name
     messageExpression: >-
-      'the group has to shrink before its pods do: kubectl annotate statefulset vr --overwrite
+      'the group has to shrink before its pods do: kubectl annotate statefulset ' + request.name + ' --overwrite
       viewstamped.dev/target-replicas=' + string(variables.after)
     reason: Forbidden
 ---

@@ -1,5 +1,9 @@
 package dev.viewstamped.manifests;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,6 +27,8 @@ final class AccessRules {
 
 	private static final Set<String> CLUSTER_SCOPED = Set.of("Namespace", "ValidatingAdmissionPolicy",
 			"ValidatingAdmissionPolicyBinding");
+
+	private static final Pattern NAME_CONDITION = Pattern.compile("request\\.name\\.matches\\('(.+)'\\)");
 
 	private final Manifests manifests;
 
@@ -101,12 +107,12 @@ final class AccessRules {
 
 	private void marker() {
 		if (this.manifests.usesApi()) {
-			this.manifests.find(ConfigMap.class, ApiAccess.MARKER)
+			this.manifests.find(ConfigMap.class, this.manifests.marker())
 				.ifPresentOrElse(
 						(marker) -> require(marker.getData().isEmpty(),
-								"ConfigMap " + ApiAccess.MARKER
+								"ConfigMap " + this.manifests.marker()
 										+ ": each apply would overwrite the value that the members wrote"),
-						() -> require(false, "ConfigMap " + ApiAccess.MARKER + ": missing"));
+						() -> require(false, "ConfigMap " + this.manifests.marker() + ": missing"));
 		}
 	}
 
@@ -128,14 +134,17 @@ final class AccessRules {
 		require("Fail".equals(spec.getFailurePolicy()),
 				"ValidatingAdmissionPolicy: admits requests that it cannot check");
 		String name = this.manifests.statefulSet().getMetadata().getName();
+		boolean named = spec.getMatchConditions().stream().allMatch((condition) -> {
+			Matcher matcher = NAME_CONDITION.matcher(condition.getExpression());
+			return matcher.matches() && name.matches(matcher.group(1));
+		});
 		spec.getMatchConstraints().getResourceRules().forEach((rule) -> {
 			require(Set.copyOf(rule.getResources()).equals(Set.of("statefulsets", "statefulsets/scale"))
-					&& rule.getResourceNames().equals(List.of(name)) && rule.getOperations().equals(List.of("UPDATE")),
+					&& named && rule.getResourceNames().isEmpty() && rule.getOperations().equals(List.of("UPDATE")),
 					"ValidatingAdmissionPolicy: does not match every change to the size of " + name);
 		});
-		String user = "'system:serviceaccount:' + request.namespace + ':" + this.manifests.pod().getServiceAccountName()
-				+ "'";
-		require(spec.getValidations().stream().anyMatch((validation) -> validation.getExpression().contains(user)),
+		String user = "'system:serviceaccount:' + request.namespace + ':' + request.name";
+		require(name.equals(this.manifests.pod().getServiceAccountName()) && spec.getValidations().stream().anyMatch((validation) -> validation.getExpression().contains(user)),
 				"ValidatingAdmissionPolicy: no account is allowed to shrink the StatefulSet");
 	}
 

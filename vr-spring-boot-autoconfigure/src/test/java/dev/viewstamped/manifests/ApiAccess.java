@@ -15,13 +15,11 @@ final class ApiAccess {
 
 	private static final String SET = "vr";
 
-	private static final Set<String> ALWAYS = Set.of(permission("get", "apps", "statefulsets", SET),
-			permission("list", "", "pods", ""), permission("get", "", "configmaps", MARKER),
-			permission("update", "", "configmaps", MARKER));
+	
 
 	private static final Set<String> ROLLOUT = Set.of(permission("create", "", "pods/eviction", ""));
 
-	private static final Set<String> SCALE = Set.of(permission("patch", "apps", "statefulsets/scale", SET));
+	
 
 	private ApiAccess() {
 	}
@@ -36,9 +34,9 @@ final class ApiAccess {
 	 * @return the permissions
 	 */
 	static Set<String> all() {
-		Set<String> all = new TreeSet<>(ALWAYS);
+		Set<String> all = new TreeSet<>(always(SET, MARKER));
 		all.addAll(ROLLOUT);
-		all.addAll(SCALE);
+		all.add(scale(SET));
 		return all;
 	}
 
@@ -48,17 +46,27 @@ final class ApiAccess {
 	 * @return the permissions
 	 */
 	static Set<String> needed(Manifests manifests) {
+		String set = manifests.statefulSet().getMetadata().getName();
 		Set<String> needed = new TreeSet<>();
 		if (manifests.usesApi()) {
-			needed.addAll(ALWAYS);
+			needed.addAll(always(set, manifests.marker()));
 		}
 		if (manifests.statefulSet().getSpec().getUpdateStrategy().getType().equals("OnDelete")) {
 			needed.addAll(ROLLOUT);
 		}
 		if (!manifests.all(ValidatingAdmissionPolicy.class).isEmpty()) {
-			needed.addAll(SCALE);
+			needed.add(scale(set));
 		}
 		return needed;
+	}
+
+	private static Set<String> always(String set, String marker) {
+		return Set.of(permission("get", "apps", "statefulsets", set), permission("list", "", "pods", ""),
+				permission("get", "", "configmaps", marker), permission("update", "", "configmaps", marker));
+	}
+
+	private static String scale(String set) {
+		return permission("patch", "apps", "statefulsets/scale", set);
 	}
 
 }

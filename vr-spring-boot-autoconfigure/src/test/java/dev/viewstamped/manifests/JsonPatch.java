@@ -24,6 +24,14 @@ final class JsonPatch {
 		}
 	}
 
+	static Object get(Object target, String path) {
+		Object found = target;
+		for (String name : path.split("/")) {
+			found = child(found, name, path);
+		}
+		return found;
+	}
+
 	private static void apply(Object parent, String name, Map<String, Object> operation) {
 		String kind = (String) operation.get("op");
 		Object value = YamlDocuments.copy(operation.get("value"));

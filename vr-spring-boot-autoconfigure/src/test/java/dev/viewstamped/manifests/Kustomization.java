@@ -17,7 +17,12 @@ import java.util.Set;
 final class Kustomization {
 
 	private static final Set<String> KNOWN = Set.of("apiVersion", "kind", "namespace", "resources", "components",
-			"patches", "replicas", "images", "transformers", "configurations");
+			"patches", "replicas", "images", "transformers", "configurations", "nameSuffix", "labels");
+
+	/** The fields of each kind that name other objects of a group. */
+	private static final Map<String, List<String>> REFERENCES = Map.of("StatefulSet",
+			List.of("spec/serviceName", "spec/template/spec/serviceAccountName"), "RoleBinding",
+			List.of("roleRef/name", "subjects/0/name"));
 
 	/** The cluster-scoped kinds that kustomize recognizes. */
 	private static final Set<String> CLUSTER_SCOPED = Set.of("Namespace", "ClusterRole", "ClusterRoleBinding");
@@ -85,6 +90,10 @@ final class Kustomization {
 			this.objects.forEach((object) -> moveTo(namespace, object));
 		}
 		list("replicas").forEach((replicas) -> resize(YamlDocuments.asMap(replicas)));
+		if (this.content.get("nameSuffix") instanceof String suffix) {
+			this.objects.forEach((object) -> rename(object, suffix));
+		}
+		list("labels").forEach((labels) -> label(YamlDocuments.asMap(labels)));
 		list("images").forEach((image) -> tag(YamlDocuments.asMap(image)));
 		for (Object transformer : list("transformers")) {
 			for (Map<String, Object> document : YamlDocuments.read(this.directory.resolve((String) transformer))) {
@@ -140,7 +149,7 @@ final class Kustomization {
 		return target.entrySet().stream().allMatch((entry) -> switch (entry.getKey()) {
 			case "group" -> entry.getValue().equals(group);
 			case "kind" -> entry.getValue().equals(object.get("kind"));
-			case "name" -> entry.getValue().equals(metadata(object).get("name"));
+			case "name" -> ((String) metadata(object).get("name")).matches((String) entry.getValue());
 			default -> throw new IllegalArgumentException("Unknown field of a target: " + entry.getKey());
 		});
 	}
@@ -159,6 +168,39 @@ final class Kustomization {
 				path = path.startsWith("/") ? path : "/" + path;
 				JsonPatch.apply(object, List.of(Map.of("op", "replace", "path", path, "value", namespace)));
 			}
+		}
+	}
+
+	private static void rename(Map<String, Object> object, String suffix) {
+		Stream.concat(Stream.of("metadata/name"), REFERENCES.getOrDefault(object.get("kind"), List.of()).stream())
+			.forEach((path) -> JsonPatch.apply(object, List
+				.of(Map.of("op", "replace", "path", "/" + path, "value", JsonPatch.get(object, path) + suffix))));
+		for (Object item : YamlDocuments.asList(object.getOrDefault("rules", List.of()))) {
+			// Kustomize knows this reference for ConfigMaps, but not for StatefulSets
+			Map<String, Object> rule = YamlDocuments.asMap(item);
+			if (List.of("configmaps").equals(rule.get("resources"))) {
+				YamlDocuments.asList(rule.get("resourceNames")).replaceAll((name) -> name + suffix);
+			}
+		}
+	}
+
+	/**
+	 * Supports only a new value for a label that all objects and selectors have.
+	 */
+	private void label(Map<String, Object> labels) {
+		if (!Boolean.TRUE.equals(labels.get("includeSelectors"))) {
+			throw new IllegalArgumentException("Labels have to include selectors: " + labels);
+		}
+		YamlDocuments.asMap(labels.get("pairs")).forEach((name, value) -> replace(this.objects, name, value));
+	}
+
+	private static void replace(Object node, String name, Object value) {
+		if (node instanceof Map) {
+			YamlDocuments.asMap(node).replace(name, value);
+			YamlDocuments.asMap(node).values().forEach((child) -> replace(child, name, value));
+		}
+		else if (node instanceof List<?> list) {
+			list.forEach((child) -> replace(child, name, value));
 		}
 	}
 

@@ -32,7 +32,7 @@ class KustomizationTests {
 	Path scratch;
 
 	@ParameterizedTest
-	@ValueSource(strings = { "dev", "minimal", "production", "production-with-all", "witness-with-all" })
+	@ValueSource(strings = { "dev", "minimal", "production", "production-with-all", "witness-with-all", "groups-with-all" })
 	void outputMatchesRealKustomize(String overlay) throws IOException, InterruptedException {
 		Optional<List<String>> command = installed();
 		assumeThat(command).as("neither kubectl nor kustomize is installed").isPresent();

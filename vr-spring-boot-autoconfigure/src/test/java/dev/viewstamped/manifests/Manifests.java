@@ -20,6 +20,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
  */
 final class Manifests {
 
+	static final String NAME = "app.kubernetes.io/name";
+
 	private static final String REPLICAS = "vr";
 
 	private static final String WITNESS = "vr-witness";
@@ -50,9 +52,30 @@ final class Manifests {
 			.filter(Objects::nonNull)
 			.toList();
 		if (problems.isEmpty()) {
-			new Manifests(objects, REPLICAS, problems).check();
+			List<Manifests> groups = groupsOf(objects, problems);
+			groups.forEach(Manifests::check);
+			if (groups.size() > 1) {
+				new GroupsRules(groups).check();
+			}
 		}
 		return problems;
+	}
+
+	/**
+	 * Each group sees the objects with its name as a label, and those that all share.
+	 */
+	private static List<Manifests> groupsOf(List<HasMetadata> objects, List<String> problems) {
+		List<String> sets = objects.stream()
+			.filter(StatefulSet.class::isInstance)
+			.map((set) -> set.getMetadata().getName())
+			.filter((name) -> !name.equals(WITNESS))
+			.toList();
+		return sets.stream()
+			.map((set) -> new Manifests(objects.stream()
+				.filter((object) -> sets.size() == 1 || GroupsRules.isShared(object)
+						|| set.equals(object.getMetadata().getLabels().get(NAME)))
+				.toList(), set, problems))
+			.toList();
 	}
 
 	private void check() {
@@ -69,7 +92,7 @@ final class Manifests {
 
 	/** Return the objects as the StatefulSet of the full members sees them. */
 	Manifests replicas() {
-		return new Manifests(this.objects, REPLICAS, this.problems);
+		return this.set.equals(WITNESS) ? new Manifests(this.objects, REPLICAS, this.problems) : this;
 	}
 
 	/** Return the objects as the StatefulSet of the witness sees them. */
@@ -77,7 +100,7 @@ final class Manifests {
 		return find(StatefulSet.class, WITNESS).map((found) -> new Manifests(this.objects, WITNESS, this.problems));
 	}
 
-	/** Return the number of pods in all StatefulSets. */
+	/** Return the number of pods in the group's StatefulSets. */
 	int groupSize() {
 		return all(StatefulSet.class).stream().mapToInt((found) -> found.getSpec().getReplicas()).sum();
 	}
@@ -112,6 +135,13 @@ final class Manifests {
 
 	String value(String name) {
 		return variable(name).map(EnvVar::getValue).orElse("");
+	}
+
+	/** Return the name of the ConfigMap that the pods use as their marker. */
+	String marker() {
+		String number = value("VR_GROUPS_NUMBER");
+		return variable("VR_KUBERNETES_BOOTSTRAPMARKER").map(EnvVar::getValue)
+			.orElse(number.isEmpty() ? ApiAccess.MARKER : ApiAccess.MARKER + "-" + number);
 	}
 
 	/** Return whether the pods call the API server. */

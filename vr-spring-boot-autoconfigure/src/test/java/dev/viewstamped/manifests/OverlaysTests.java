@@ -23,7 +23,7 @@ class OverlaysTests {
 	Path scratch;
 
 	@ParameterizedTest
-	@ValueSource(strings = { "dev", "minimal", "production", "production-with-all", "witness-with-all" })
+	@ValueSource(strings = { "dev", "minimal", "production", "production-with-all", "witness-with-all", "groups-with-all" })
 	void hasNoProblems(String overlay) {
 		assertThat(Manifests.problemsOf(Overlays.directory(overlay, this.scratch))).isEmpty();
 	}
@@ -39,6 +39,20 @@ class OverlaysTests {
 		Overlays.edit(production.resolve("kustomization.yaml"), "namespace: vr", "namespace: payments");
 		assertThat(Manifests.problemsOf(production)).isEmpty();
 		assertThat(ids(production)).hasSameSizeAs(first).doesNotContainAnyElementsOf(first);
+	}
+
+	/**
+	 * A change to the StatefulSet could be refused, or would replace the pods.
+	 */
+	@Test
+	void groupZeroIsTheGroupOfProduction() {
+		Path groups = Overlays.copyOf("groups", this.scratch);
+		Path production = groups.resolveSibling("production");
+		Overlays.edit(production.resolve("kustomization.yaml"), "newTag: ", "newName: your-application\n  newTag: \"1.0\" # ");
+		assertThat(ids(groups)).containsAll(ids(production));
+		assertThat(Kustomization.render(groups)).containsAll(Kustomization.render(production).stream()
+			.filter((object) -> !Set.of("Service", "NetworkPolicy").contains(object.get("kind")))
+			.toList());
 	}
 
 	private static Set<String> ids(Path overlay) {

@@ -64,6 +64,13 @@ class PlantedMistakesTests {
 					witness | overlays/witness/witness.yaml | value: "2" | value: "0" | VR_MEMBERID: has to be 2
 					witness | overlays/witness/witness.yaml | type: OnDelete | type: RollingUpdate | while the primary evicts another pod
 					witness-with-all | components/tls/kustomization.yaml | kind: StatefulSet | kind: StatefulSet\\n    name: vr | differs between the witness and the full members
+					groups | base/statefulset.yaml | app.kubernetes.io/part-of: vr | app.kubernetes.io/part-of: bank | Service vr: the selector does not select the pods
+					groups | overlays/groups/group-2/kustomization.yaml | value: "2" | value: "1" | VR_GROUPS_NUMBER: has to be '2' in vr-g2
+					groups | overlays/groups/group-2/kustomization.yaml | value: vr-cluster-g2 | value: vr-cluster-g1 | does not grant update on configmaps vr-cluster-g1
+					groups | overlays/groups/further/kustomization.yaml | vr-2.vr-peers | vr-2.peers | VR_GROUPS_FIRST: has to list group 0
+					groups | base/pdb.yaml | matchLabels:\\n      app.kubernetes.io/name | matchLabels:\\n      app.kubernetes.io/part-of | vr: selects the pods of vr-g1
+					groups | components/strict-scale/admission-policy.yaml | (-g[0-9]+)? | () | does not match every change to the size of vr-g1
+					groups-with-all | overlays/groups/kustomization.yaml | jobLabel, value: app.kubernetes.io/name | jobLabel, value: job | the alerts would take all groups for one
 					minimal | overlays/minimal/statefulset.yaml | automountServiceAccountToken: false | automountServiceAccountToken: true | do not use the API server
 					""")
 	void injectedMistakeIsDetected(String overlay, String file, String before, String after, String problem) {

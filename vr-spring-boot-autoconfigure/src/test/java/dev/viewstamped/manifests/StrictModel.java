@@ -26,7 +26,7 @@ final class StrictModel {
 	 * The fields that the manifests use from the Prometheus operator's kinds.
 	 */
 	private static final Map<String, Set<String>> OPERATOR_KINDS = Map.of("PodMonitor", Set.of(
-			"spec", "spec.selector", "spec.selector.matchLabels", "spec.selector.matchLabels.app.kubernetes.io/name",
+			"spec", "spec.selector", "spec.selector.matchLabels", "spec.selector.matchLabels.app.kubernetes.io/name", "spec.selector.matchLabels.app.kubernetes.io/part-of", "spec.jobLabel",
 			"spec.podMetricsEndpoints", "spec.podMetricsEndpoints[].port", "spec.podMetricsEndpoints[].path",
 			"spec.podMetricsEndpoints[].interval", "spec.podMetricsEndpoints[].basicAuth",
 			"spec.podMetricsEndpoints[].basicAuth.username", "spec.podMetricsEndpoints[].basicAuth.username.name",

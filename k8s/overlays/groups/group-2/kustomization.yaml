@@ -1,0 +1,40 @@
+# One further group. To add another, copy this directory as "Add a group" in the runbook describes.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+- ../further
+nameSuffix: -g2
+labels:
+- includeSelectors: true
+  pairs:
+    app.kubernetes.io/name: vr-g2
+replicas:
+- name: vr
+  count: 3
+patches:
+- patch: |-
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata:
+      name: vr
+    spec:
+      template:
+        spec:
+          containers:
+          - name: vr
+            env:
+            # The variables of a patch move to the front, and VR_ADDRESS must follow this one.
+            - name: POD_NAME
+            - name: VR_ADDRESS
+              value: $(POD_NAME).vr-peers-g2:8080
+            - name: VR_GROUPS_NUMBER
+              value: "2"
+            - name: VR_MEMBERS
+              value: vr-g2-0.vr-peers-g2:8080,vr-g2-1.vr-peers-g2:8080,vr-g2-2.vr-peers-g2:8080
+            - name: VR_KUBERNETES_BOOTSTRAPMARKER
+              value: vr-cluster-g2
+- target:
+    kind: Role
+    name: vr|vr-scale
+  patch: |-
+    - {op: replace, path: /rules/0/resourceNames, value: [vr-g2]}
