@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-pytest.register_assert_rewrite("cluster", "group", "load", "runbook")
+pytest.register_assert_rewrite("bank", "cluster", "group", "load", "runbook")
 
 from cluster import Cluster
 from group import Group
@@ -29,11 +29,11 @@ def cluster():
 def boot(cluster, request, tmp_path):
     """Returns a function that boots a group under load. The group is deleted after the scenario, whatever the outcome."""
 
-    def boot_group(overlay):
+    def boot_group(overlay, group_type=Group, image=None):
         scenario = request.node.originalname.removeprefix("test_").replace("_", "-")
         namespace = f"e2e-{scenario}-{secrets.token_hex(2)}"
         logging.info("===== %s", namespace)
-        group = Group(overlay, namespace, cluster.image, tmp_path / namespace)
+        group = group_type(overlay, namespace, image or cluster.image, tmp_path / namespace)
         request.addfinalizer(group.delete)
         request.addfinalizer(lambda: group.save_diagnosis(LOGS / namespace))
         group.boot()

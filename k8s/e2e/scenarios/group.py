@@ -14,6 +14,8 @@ MAX_PAUSE_SECONDS = 15
 
 class Group:
 
+    load_type = Load
+
     def __init__(self, overlay, namespace, image, directory):
         self.overlay = overlay
         self.namespace = namespace
@@ -44,7 +46,7 @@ class Group:
         steps.run("kubectl create namespace $NS")
         self.created = True
         assert self.section("Secrets").run_block().count("created") == 3
-        self.load = Load(self.namespace, self.section("Secrets").run("admin").strip())
+        self.load = self.load_type(self.namespace, self.section("Secrets").run("admin").strip())
         steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
         steps.run("rolled 5m")
         report = self.await_members(3)
@@ -96,7 +98,7 @@ class Group:
             return
         directory.mkdir(exist_ok=True)
         for file, command in {"objects.txt": "get pods,pvc,pdb,statefulsets,events --output=wide",
-                              "pods.log": "logs --selector=app.kubernetes.io/name=vr --prefix --tail=-1 --ignore-errors"}.items():
+                              "pods.log": "logs --selector=app.kubernetes.io/name --prefix --tail=-1 --ignore-errors"}.items():
             with open(directory / file, "w") as output:
                 subprocess.run(["kubectl", "-n", self.namespace, "--request-timeout=10s", *command.split()], stdout=output, stderr=output)
 

@@ -16,11 +16,14 @@ from kubernetes.utils import parse_quantity
 from .api import api, tolerating
 from .network import GATEWAY
 
-IMAGES = (os.environ["E2E_IMAGE"], os.environ["E2E_NEXT_IMAGE"])
+SAMPLE = ["-XX:SharedArchiveFile=classes.jsa", "-jar", "sample-config-service.jar"]
+BANK = ["-XX:SharedArchiveFile=bank.jsa", "-jar", "bank.jar"]
+IMAGES = {os.environ["E2E_IMAGE"]: SAMPLE, os.environ["E2E_NEXT_IMAGE"]: SAMPLE,
+          os.environ["E2E_BANK_IMAGE"]: BANK, os.environ["E2E_NEXT_BANK_IMAGE"]: BANK}
 JAVA = Path(shutil.which("java")).resolve()
 SYSTEM_DIRECTORIES = ["/usr", "/bin", "/lib", "/lib64", JAVA.parent.parent, *glob.glob("/etc/java*")]
-# Up to six JVMs share the machine, so they start and run as cheaply as they can
-JAVA_OPTIONS = ["-XX:SharedArchiveFile=classes.jsa", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms128m",
+# Up to nine JVMs share the machine, so they start and run as cheaply as they can
+JAVA_OPTIONS = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms128m",
                 "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"]
 
 
@@ -72,7 +75,7 @@ class Container:
         security = self.pod.spec.security_context
         return ["setpriv", f"--reuid={security.run_as_user}", f"--regid={security.run_as_group}", f"--groups={security.fs_group}",
                 "--bounding-set=-all", "--inh-caps=-all", JAVA, f"-XX:MaxRAM={parse_quantity(self.spec.resources.limits['memory'])}",
-                *JAVA_OPTIONS, "-jar", "sample-config-service.jar", *(self.spec.args or [])]
+                *JAVA_OPTIONS, *IMAGES[self.spec.image], *(self.spec.args or [])]
 
     def sandbox(self):
         options = ["--unshare-uts", "--hostname", self.pod.metadata.name, "--proc", "/proc", "--dev", "/dev",

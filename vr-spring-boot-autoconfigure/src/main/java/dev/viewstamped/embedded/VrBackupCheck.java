@@ -85,8 +85,8 @@ public final class VrBackupCheck {
 	}
 
 	/**
-	 * Read every entry of a backup, and report those that cannot be read. The whole
-	 * state of one group at a time is loaded into the heap.
+	 * Read every entry of a backup, and report those that cannot be read. The whole state
+	 * of one group at a time is loaded into the heap.
 	 * @param file the backup
 	 * @return the report
 	 * @throws UncheckedIOException if the file is not a complete, undamaged backup
@@ -155,7 +155,7 @@ public final class VrBackupCheck {
 		Inspection(ReplicaGroup member) {
 			this.member = member;
 			this.events = member.extension(EventExtension.class).orElseThrow();
-			}
+		}
 
 		void read(BackupFile backup) {
 			StateView state = new StateView(backup.checkpoint().snapshot(), backup.header().timestampNanos(),

@@ -1,9 +1,11 @@
 package dev.viewstamped.embedded;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupCondition.Code;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -98,6 +101,19 @@ class EmbeddedGroupsTests {
 		vr(1).execute(new Transfer(from, to, 2));
 		assertThat(vr(1).query(new FindBalance(from))).isEqualTo(-3);
 		assertThat(vr(0).query(new FindBalance(to))).isEqualTo(3);
+	}
+
+	@Test
+	void backupCheckReadsThePartOfEveryGroup(@TempDir Path directory) {
+		VrBackupCheck check = new VrBackupCheck(() -> bean(0, ReplicaGroup.class));
+		Path file = directory.resolve("ledger.vrbackup");
+		cluster.takeBackup(0, file);
+		long before = check.inspect(file).checkedEntries();
+		IntStream.range(0, 20)
+			.mapToObj((number) -> accountIn(1, "checked" + number + "-"))
+			.forEach((account) -> vr(0).execute(new Transfer(account, account, 0)));
+		cluster.takeBackup(0, file);
+		assertThat(check.inspect(file).checkedEntries()).isGreaterThan(before + 10);
 	}
 
 	@Test

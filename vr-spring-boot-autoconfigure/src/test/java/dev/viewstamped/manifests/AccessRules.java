@@ -1,12 +1,10 @@
 package dev.viewstamped.manifests;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -139,12 +137,13 @@ final class AccessRules {
 			return matcher.matches() && name.matches(matcher.group(1));
 		});
 		spec.getMatchConstraints().getResourceRules().forEach((rule) -> {
-			require(Set.copyOf(rule.getResources()).equals(Set.of("statefulsets", "statefulsets/scale"))
-					&& named && rule.getResourceNames().isEmpty() && rule.getOperations().equals(List.of("UPDATE")),
+			require(Set.copyOf(rule.getResources()).equals(Set.of("statefulsets", "statefulsets/scale")) && named
+					&& rule.getResourceNames().isEmpty() && rule.getOperations().equals(List.of("UPDATE")),
 					"ValidatingAdmissionPolicy: does not match every change to the size of " + name);
 		});
 		String user = "'system:serviceaccount:' + request.namespace + ':' + request.name";
-		require(name.equals(this.manifests.pod().getServiceAccountName()) && spec.getValidations().stream().anyMatch((validation) -> validation.getExpression().contains(user)),
+		require(name.equals(this.manifests.pod().getServiceAccountName())
+				&& spec.getValidations().stream().anyMatch((validation) -> validation.getExpression().contains(user)),
 				"ValidatingAdmissionPolicy: no account is allowed to shrink the StatefulSet");
 	}
 

@@ -15,11 +15,7 @@ final class ApiAccess {
 
 	private static final String SET = "vr";
 
-	
-
 	private static final Set<String> ROLLOUT = Set.of(permission("create", "", "pods/eviction", ""));
-
-	
 
 	private ApiAccess() {
 	}

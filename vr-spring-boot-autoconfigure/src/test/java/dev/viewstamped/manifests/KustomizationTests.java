@@ -32,7 +32,8 @@ class KustomizationTests {
 	Path scratch;
 
 	@ParameterizedTest
-	@ValueSource(strings = { "dev", "minimal", "production", "production-with-all", "witness-with-all", "groups-with-all" })
+	@ValueSource(
+			strings = { "dev", "minimal", "production", "production-with-all", "witness-with-all", "groups-with-all" })
 	void outputMatchesRealKustomize(String overlay) throws IOException, InterruptedException {
 		Optional<List<String>> command = installed();
 		assumeThat(command).as("neither kubectl nor kustomize is installed").isPresent();

@@ -23,7 +23,8 @@ class OverlaysTests {
 	Path scratch;
 
 	@ParameterizedTest
-	@ValueSource(strings = { "dev", "minimal", "production", "production-with-all", "witness-with-all", "groups-with-all" })
+	@ValueSource(
+			strings = { "dev", "minimal", "production", "production-with-all", "witness-with-all", "groups-with-all" })
 	void hasNoProblems(String overlay) {
 		assertThat(Manifests.problemsOf(Overlays.directory(overlay, this.scratch))).isEmpty();
 	}
@@ -48,9 +49,11 @@ class OverlaysTests {
 	void groupZeroIsTheGroupOfProduction() {
 		Path groups = Overlays.copyOf("groups", this.scratch);
 		Path production = groups.resolveSibling("production");
-		Overlays.edit(production.resolve("kustomization.yaml"), "newTag: ", "newName: your-application\n  newTag: \"1.0\" # ");
+		Overlays.edit(production.resolve("kustomization.yaml"), "newTag: ",
+				"newName: your-application\n  newTag: \"1.0\" # ");
 		assertThat(ids(groups)).containsAll(ids(production));
-		assertThat(Kustomization.render(groups)).containsAll(Kustomization.render(production).stream()
+		assertThat(Kustomization.render(groups)).containsAll(Kustomization.render(production)
+			.stream()
 			.filter((object) -> !Set.of("Service", "NetworkPolicy").contains(object.get("kind")))
 			.toList());
 	}

@@ -25,14 +25,14 @@ final class StrictModel {
 	/**
 	 * The fields that the manifests use from the Prometheus operator's kinds.
 	 */
-	private static final Map<String, Set<String>> OPERATOR_KINDS = Map.of("PodMonitor", Set.of(
-			"spec", "spec.selector", "spec.selector.matchLabels", "spec.selector.matchLabels.app.kubernetes.io/name", "spec.selector.matchLabels.app.kubernetes.io/part-of", "spec.jobLabel",
-			"spec.podMetricsEndpoints", "spec.podMetricsEndpoints[].port", "spec.podMetricsEndpoints[].path",
-			"spec.podMetricsEndpoints[].interval", "spec.podMetricsEndpoints[].basicAuth",
-			"spec.podMetricsEndpoints[].basicAuth.username", "spec.podMetricsEndpoints[].basicAuth.username.name",
-			"spec.podMetricsEndpoints[].basicAuth.username.key", "spec.podMetricsEndpoints[].basicAuth.password",
-			"spec.podMetricsEndpoints[].basicAuth.password.name", "spec.podMetricsEndpoints[].basicAuth.password.key"),
-			"PrometheusRule",
+	private static final Map<String, Set<String>> OPERATOR_KINDS = Map.of("PodMonitor", Set.of("spec", "spec.selector",
+			"spec.selector.matchLabels", "spec.selector.matchLabels.app.kubernetes.io/name",
+			"spec.selector.matchLabels.app.kubernetes.io/part-of", "spec.jobLabel", "spec.podMetricsEndpoints",
+			"spec.podMetricsEndpoints[].port", "spec.podMetricsEndpoints[].path", "spec.podMetricsEndpoints[].interval",
+			"spec.podMetricsEndpoints[].basicAuth", "spec.podMetricsEndpoints[].basicAuth.username",
+			"spec.podMetricsEndpoints[].basicAuth.username.name", "spec.podMetricsEndpoints[].basicAuth.username.key",
+			"spec.podMetricsEndpoints[].basicAuth.password", "spec.podMetricsEndpoints[].basicAuth.password.name",
+			"spec.podMetricsEndpoints[].basicAuth.password.key"), "PrometheusRule",
 			Set.of("spec", "spec.groups", "spec.groups[].name", "spec.groups[].rules", "spec.groups[].rules[].alert",
 					"spec.groups[].rules[].expr", "spec.groups[].rules[].for", "spec.groups[].rules[].labels",
 					"spec.groups[].rules[].labels.severity", "spec.groups[].rules[].annotations",

@@ -1,7 +1,5 @@
 package dev.viewstamped.internal.group;
 
-import dev.viewstamped.internal.service.partition.BackupExport;
-import dev.viewstamped.internal.service.partition.BackupExport;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Random;
@@ -16,6 +14,7 @@ import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
 import dev.viewstamped.internal.io.runtime.NodeReport;
 import dev.viewstamped.internal.io.transport.SharedSecret;
 import dev.viewstamped.internal.service.common.StartupException;
+import dev.viewstamped.internal.service.partition.BackupExport;
 import dev.viewstamped.internal.service.partition.GroupAdmin;
 import dev.viewstamped.internal.service.partition.GroupEntry;
 import dev.viewstamped.internal.service.partition.GroupLink;

@@ -1,7 +1,8 @@
 package dev.viewstamped.internal.feature.backup;
 
 /**
- * Thrown if a backup cannot start because another one is being taken, or the groups are changing.
+ * Thrown if a backup cannot start because another one is being taken, or the groups are
+ * changing.
  */
 @SuppressWarnings("serial")
 public final class BackupBusyException extends IllegalStateException {

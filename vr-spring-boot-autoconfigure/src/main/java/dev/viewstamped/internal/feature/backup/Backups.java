@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes backups of the local replica, one at a time. The event loop only captures the
- * state. All other work happens on the caller's thread. If the application has several groups, a backup is a {@link Cut} of all of them.
+ * state. All other work happens on the caller's thread. If the application has several
+ * groups, a backup is a {@link Cut} of all of them.
  */
 public final class Backups {
 
@@ -65,7 +66,8 @@ public final class Backups {
 	 * @param target receives the backup once it is built
 	 * @return the header of the backup
 	 * @throws BackupBusyException if this replica is taking another backup
-	 * @throws BackupRefusedException if there are several groups, and the backup is stale or this is a witness
+	 * @throws BackupRefusedException if there are several groups, and the backup is stale
+	 * or this is a witness
 	 * @throws VrException if this replica cannot supply the state, or is stopping
 	 * @throws IOException if the target fails
 	 */
@@ -106,9 +108,10 @@ public final class Backups {
 			throw new BackupBusyException("Not all groups have registered with group 0 yet");
 		}
 		try {
-			// If group 0 has lost its directory, the reservation reports that
+			// This group's copy of the directory may lag
 			Directory latest = Cut.await(this.group.partitioning().topology().describe(own.entry(0))).directory();
-			return ((latest != null && latest.complete() && latest.firstId().equals(own.firstId())) ? latest : own).groups();
+			return ((latest != null && latest.complete() && latest.firstId().equals(own.firstId())) ? latest : own)
+				.groups();
 		}
 		catch (VrException ex) {
 			throw new ReplicaUnavailableException(
@@ -206,8 +209,9 @@ public final class Backups {
 		catch (ExecutionException ex) {
 			throw new ReplicaUnavailableException("This replica cannot confirm that its state is current: "
 					+ Objects.requireNonNull(ex.getCause()).getMessage()
-					+ (hasSeveralGroups() ? "" : ". If the group has lost its majority, take the backup with consistency=stale, "
-					+ "which may lack acknowledged commands"));
+					+ (hasSeveralGroups() ? ""
+							: ". If the group has lost its majority, take the backup with consistency=stale, "
+									+ "which may lack acknowledged commands"));
 		}
 	}
 

@@ -1,8 +1,7 @@
 package dev.viewstamped.internal.protocol.state;
 
-import java.util.List;
-import java.util.List;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;

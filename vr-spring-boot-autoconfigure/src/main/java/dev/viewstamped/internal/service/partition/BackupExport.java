@@ -5,7 +5,8 @@ import java.util.UUID;
 /**
  * Port through which a replica gives its group's part of a backup to the process that
  * writes the file. Implementations are thread-safe and never block. Any call may be
- * repeated, and throws a {@link VrException} if this replica cannot serve it. That is a retryable {@link CommandRejectedException} if another replica may be able to.
+ * repeated, and throws a {@link VrException} if this replica cannot serve it. That is a
+ * retryable {@link CommandRejectedException} if another replica may be able to.
  */
 public interface BackupExport {
 

@@ -38,7 +38,8 @@ record BackupQueries(BackupExport export, int number) {
 		}
 		catch (VrException ex) {
 			boolean retryable = ex instanceof CommandRejectedException rejection && rejection.isRetryable();
-			return new Deferral(retryable ? Deferral.Kind.BUSY : Deferral.Kind.REPLACED, String.valueOf(ex.getMessage()), null);
+			return new Deferral(retryable ? Deferral.Kind.BUSY : Deferral.Kind.REPLACED,
+					String.valueOf(ex.getMessage()), null);
 		}
 	}
 

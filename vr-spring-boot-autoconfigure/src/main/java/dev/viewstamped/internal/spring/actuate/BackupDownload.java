@@ -1,7 +1,5 @@
 package dev.viewstamped.internal.spring.actuate;
 
-import dev.viewstamped.internal.feature.backup.BackupRefusedException;
-import dev.viewstamped.internal.feature.backup.BackupRefusedException;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,6 +7,7 @@ import java.util.Objects;
 
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.feature.backup.BackupBusyException;
+import dev.viewstamped.internal.feature.backup.BackupRefusedException;
 import dev.viewstamped.internal.feature.backup.Backups;
 import dev.viewstamped.internal.io.storage.BackupDirectory;
 import dev.viewstamped.internal.protocol.state.BackupFile;

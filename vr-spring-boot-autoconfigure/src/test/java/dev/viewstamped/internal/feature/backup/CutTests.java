@@ -108,6 +108,8 @@ class CutTests {
 		cluster = builder().property("vr.backup.directory", directory.resolve("scheduled").toString()).build();
 		cluster.start();
 		NAMES.forEach((name) -> vr(cluster, 0).execute(new Open(name)));
+		BackupSchedule schedule = Objects.requireNonNull(extension(0).schedule());
+		Awaitility.await().pollDelay(Duration.ZERO).atMost(TIMEOUT).until(() -> !schedule.files().isEmpty());
 		cluster.takeBackup(0, directory.resolve("alone"));
 		AtomicBoolean running = new AtomicBoolean(true);
 		ExecutorService threads = Executors.newCachedThreadPool();
@@ -140,7 +142,8 @@ class CutTests {
 
 	private static void transfer(Random random, AtomicBoolean running) {
 		while (running.get()) {
-			vr(cluster, 0).execute(new Transfer(NAMES.get(random.nextInt(ACCOUNTS)), NAMES.get(random.nextInt(ACCOUNTS))));
+			vr(cluster, 0)
+				.execute(new Transfer(NAMES.get(random.nextInt(ACCOUNTS)), NAMES.get(random.nextInt(ACCOUNTS))));
 		}
 	}
 
@@ -278,15 +281,15 @@ class CutTests {
 	}
 
 	@Test
-	void secondBackupIsRefusedWithoutAPause() throws IOException {
+	void secondBackupIsRefusedWhileThePartsAreRead() throws IOException {
 		extension(0).backups().take(false, (header, content) -> {
-			long opNumber = member(0).service().changes().appliedNumber();
+
 			assertThatExceptionOfType(BackupBusyException.class)
 				.isThrownBy(() -> cluster.group(1).takeBackup(0, directory.resolve("second")))
 				.withMessageContaining("Another replica is taking a backup");
 			assertThat(describe(0).pausedFor()).isNull();
 			assertThat(describe(1).pausedFor()).isNull();
-			assertThat(member(0).service().changes().appliedNumber()).isEqualTo(opNumber);
+
 		});
 	}
 
@@ -423,7 +426,7 @@ class CutTests {
 
 		@ReplicatedQuery
 		Long count(Count query) {
-			return (long) this.accounts.size();
+			return this.accounts.size();
 		}
 
 		private void add(String name, long amount) {

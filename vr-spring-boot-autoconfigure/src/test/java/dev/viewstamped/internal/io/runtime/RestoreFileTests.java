@@ -38,7 +38,8 @@ class RestoreFileTests {
 	void backupOfALaterApplicationLevelIsRefused() throws IOException {
 		Path file = write(LEVEL_2);
 		assertThat(new RestoreFile(file, 0, LEVEL_2, HEAP).read().header().versions()).isEqualTo(LEVEL_2);
-		assertThatIOException().isThrownBy(new RestoreFile(file, 0, new Versions(Versions.NEWEST_PROTOCOL, 1), HEAP)::read)
+		assertThatIOException()
+			.isThrownBy(new RestoreFile(file, 0, new Versions(Versions.NEWEST_PROTOCOL, 1), HEAP)::read)
 			.withMessageContaining("requires application level 2, but vr.application.level is 1");
 	}
 

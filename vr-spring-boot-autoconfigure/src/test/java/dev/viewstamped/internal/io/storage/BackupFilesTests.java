@@ -14,7 +14,8 @@ class BackupFilesTests {
 
 	@Test
 	void explainsPathsThatAreNotFiles(@TempDir Path directory) {
-		assertThatIOException().isThrownBy(() -> BackupFiles.read(directory, 0)).withMessageContaining("is a directory");
+		assertThatIOException().isThrownBy(() -> BackupFiles.read(directory, 0))
+			.withMessageContaining("is a directory");
 		assertThatIOException().isThrownBy(() -> BackupFiles.readHeader(directory.resolve("missing")))
 			.withMessageContaining("does not exist");
 	}

@@ -1,0 +1,117 @@
+"""Groups that run the bank of the library's tests, and callers that transfer money between its accounts."""
+
+import collections
+import itertools
+import logging
+import random
+import time
+from typing import NamedTuple
+
+import requests
+
+from cluster import PortForward, eventually
+from group import Group
+from load import TIMEOUT_SECONDS, Load
+
+ACCOUNTS = [f"account-{number}" for number in range(60)]
+# Nine callers share the machine with nine JVMs
+PAUSE_SECONDS = 0.3
+CALLS_PER_TOTAL = 20
+
+
+class Transfer(NamedTuple):
+    token: str
+    accounts: list
+    acknowledged: float
+
+
+class Transfers(Load):
+    """A caller makes a transfer. It then reads the statements of the latest acknowledged transfer's accounts, or the total of all."""
+
+    def __init__(self, namespace, password):
+        self.accounts_of = {}
+        self.statements_read = []
+        super().__init__(namespace, password)
+
+    def write(self, session, url, pod):
+        time.sleep(PAUSE_SECONDS)
+        token, accounts = f"t{next(self.numbers)}", random.sample(ACCOUNTS, 2)
+        self.accounts_of[token] = accounts
+        response = session.post(f"{url}/transfers", params={"from": accounts[0], "to": accounts[1], "cents": 1, "token": token},
+                                timeout=TIMEOUT_SECONDS)
+        if response.ok:
+            self.writes.append(Transfer(token, accounts, time.monotonic()))
+        else:
+            logging.info("Transfer %s at %s: %s %s", token, pod, response.status_code, response.text)
+            self.unacknowledged += 1
+        return response.ok
+
+    def read(self, session, url, pod):
+        if random.randrange(CALLS_PER_TOTAL) == 0:
+            response = session.get(f"{url}/total", params={"accounts": ACCOUNTS}, timeout=TIMEOUT_SECONDS)
+            if response.ok and response.json() != 0:
+                self.errors.append(f"The total at {pod} is {response.text}")
+            return
+        latest = self.writes[-1]
+        response = session.get(f"{url}/statements", params={"accounts": latest.accounts}, timeout=TIMEOUT_SECONDS)
+        for account, tokens in response.json().items() if response.ok else ():
+            self.statements_read.append((account, len(tokens), hash(tuple(tokens))))
+            if latest.token not in tokens:
+                self.errors.append(f"{account} lacks {latest.token} at {pod}")
+
+    def forget_after(self, moment):
+        """Stops expecting what a backup need not have, if it was requested at that moment."""
+        self.writes = [write for write in self.writes if write.acknowledged < moment]
+        self.statements_read = []
+
+    def verify(self, pods, max_pause_seconds):
+        """Stops the callers, and checks the final statements against all that was acknowledged or read."""
+        self.await_writes()
+        self.stop()
+        assert self.errors == []
+        statements = self.statements(pods[0])
+        assert all(self.statements(pod) == statements for pod in pods[1:])
+        booked = collections.defaultdict(list)
+        for account, tokens in statements.items():
+            for token in tokens:
+                booked[token].append(account)
+        assert [write for write in self.writes if write.token not in booked] == [], "Lost"
+        assert [token for token, accounts in booked.items() if sorted(accounts) != sorted(self.accounts_of[token])] == [], "Half or twice"
+        assert self.statements_read
+        assert [account for account, length, digest in self.statements_read if hash(tuple(statements[account][:length])) != digest] == [], \
+            "A statement that was read is not the start of the final one"
+        pause = max(later - earlier for earlier, later in itertools.pairwise(sorted(write.acknowledged for write in self.writes)))
+        print(f"\n{len(self.writes)} acknowledged transfers are booked once in both accounts. {self.unacknowledged} calls failed. "
+              f"The longest pause was {pause:.1f} s.", end=" ")
+        assert pause <= max_pause_seconds
+
+    def statements(self, pod):
+        with PortForward(self.namespace, pod) as forward:
+            return eventually(lambda: requests.get(f"{forward.url}/statements", params={"accounts": ACCOUNTS}, timeout=60),
+                              f"{pod} returns all statements").json()
+
+
+class Bank(Group):
+
+    load_type = Transfers
+
+    def switch_to(self, overlay, image):
+        self.overlay = overlay
+        self.edit_overlay(r"namespace: .*", f"namespace: {self.namespace}")
+        self.set_image(image)
+
+    def survey(self):
+        return self.section("Add a group").json("vr 0 vr/groups")
+
+    def await_groups(self, count):
+        """Waits until that many groups are listed and have the slots that are due to them, and returns their IDs."""
+
+        def balanced():
+            survey = self.survey()
+            groups = survey.get("groups", [])
+            return len(groups) == count and survey.get("slotsToMove") == 0 and all(each["state"] == "active" for each in groups) and groups
+
+        groups = eventually(balanced, f"the slots are spread over {count} groups")
+        assert sum(each["slots"] for each in groups) == 4096
+        assert all(each["entries"] > 0 for each in groups)
+        return [each["id"] for each in groups]
