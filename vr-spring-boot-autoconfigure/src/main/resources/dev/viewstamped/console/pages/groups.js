@@ -99,9 +99,9 @@ function slotPicture({ groups: all, slotOwners }) {
 
 function moveTable(rows) {
 	return el('.moves', table({
-		caption: 'Moves under way', rows,
+		caption: 'Moves in progress', rows,
 		columns: [
-			{ label: 'Move under way', cell: (move) => `From group ${move.from} to group ${move.to}` },
+			{ label: 'Move in progress', cell: (move) => `From group ${move.from} to group ${move.to}` },
 			{ label: 'Slots', class: 'num', cell: (move) => formatNumber(move.slots) },
 			{ label: 'Running for', class: 'num', cell: (move) => formatDuration(move.ageMillis) },
 		],
