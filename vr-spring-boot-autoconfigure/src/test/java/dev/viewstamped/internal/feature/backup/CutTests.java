@@ -148,8 +148,8 @@ class CutTests {
 	}
 
 	/**
-	 * A pause aborts the move that is under way, so backups without a break could prevent
-	 * any from finishing.
+	 * A pause aborts the move that is in progress, so backups without a break could
+	 * prevent any from finishing.
 	 */
 	private static void takeBackupAndAwaitMove(Future<?> growth) {
 		Path file = directory.resolve("backup" + backups.size());
