@@ -35,6 +35,7 @@ import dev.viewstamped.internal.service.partition.Topology;
 import dev.viewstamped.internal.service.template.VrTemplate;
 import dev.viewstamped.simulator.groups.Ledger.Scan;
 import dev.viewstamped.simulator.groups.Ledger.Seen;
+import dev.viewstamped.simulator.groups.Ledger.Update;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,6 +156,17 @@ final class Application {
 				.toList());
 	}
 
+	/**
+	 * Send a command to the local group, as a process with stale routing may.
+	 */
+	CompletableFuture<Seen> submitLocally(Update command) {
+		MessageType type = MAPPER.typeOf(HandlerKind.COMMAND, Update.class);
+		return this.links.local()
+			.calls()
+			.submit(MAPPER.encode(Update.class.getSimpleName(), type, command), this.timeout)
+			.thenApply((reply) -> (Seen) Objects.requireNonNull(MAPPER.decodeResult(reply.result(), type)));
+	}
+
 	void onLocalReply(ClientMessage reply) {
 		this.links.local().onReply(0, reply);
 	}
@@ -174,6 +186,8 @@ final class Application {
 		private final TimerDispatcher timers;
 
 		private Future<?> batch = CompletableFuture.completedFuture(null);
+
+		private long correctionNanos;
 
 		MemberWork(SimulatedMember member, Duration commandTimeout) {
 			this.member = member;
@@ -198,6 +212,7 @@ final class Application {
 		}
 
 		private void sendBatch() {
+			this.correctionNanos = this.member.replica().report().statistics().clock().correctionNanos();
 			long nowNanos = groupTimeNanos();
 			List<PendingJob> due = PendingJob.in(service().view(), this.application.maps)
 				.stream()
@@ -211,8 +226,7 @@ final class Application {
 		}
 
 		private long groupTimeNanos() {
-			return process().clock().wallClockNanos()
-					+ this.member.replica().report().statistics().clock().correctionNanos();
+			return process().clock().wallClockNanos() + this.correctionNanos;
 		}
 
 		@Override

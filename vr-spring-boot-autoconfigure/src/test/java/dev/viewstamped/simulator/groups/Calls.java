@@ -116,8 +116,8 @@ final class Calls {
 
 	private CompletableFuture<CommandResult<Seen>> submit(Application caller, Command<Seen> command, Plan plan,
 			Consumer<Seen> succeeded) {
-		return observe(caller, command, caller.operations().submit(command), plan.ending() != Ending.RETURN,
-				(result) -> succeeded.accept(result.value()), (failure) -> {
+		return observe(caller, command, caller.operations().submit(command, timeoutOf(plan)),
+				plan.ending() != Ending.RETURN, (result) -> succeeded.accept(result.value()), (failure) -> {
 					if (failure instanceof CommandOutcomeUnknownException) {
 						this.deployment.count(Situation.UNKNOWN_OUTCOME);
 					}
@@ -125,6 +125,15 @@ final class Calls {
 						this.history.failed(plan.token());
 					}
 				});
+	}
+
+	/**
+	 * Some callers have so little patience during the faults that they often miss the
+	 * outcome.
+	 */
+	private Duration timeoutOf(Plan plan) {
+		return (this.deployment.faults().isActive() && plan.token() % 11 == 0)
+				? Duration.ofMillis(1 + plan.token() % 40) : this.deployment.options().requestTimeout();
 	}
 
 	/**

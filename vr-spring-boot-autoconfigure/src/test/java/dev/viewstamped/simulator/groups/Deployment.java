@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.simulator.EventLog;
 import dev.viewstamped.simulator.EventQueue;
 import dev.viewstamped.simulator.InvariantViolation;
+import dev.viewstamped.simulator.Packet;
 import dev.viewstamped.simulator.PacketOptions;
 import dev.viewstamped.simulator.PacketSimulator;
 import dev.viewstamped.simulator.SimulatedTime;
@@ -59,7 +61,9 @@ final class Deployment {
 
 	private final Application client;
 
-	private BiConsumer<SimulatedMember, WriteSet> onAppended;
+	private BiConsumer<SimulatedMember, String> onAppended;
+
+	private Predicate<Packet> interceptor = (packet) -> false;
 
 	Deployment(GroupsOptions options, boolean printing) {
 		this.options = options;
@@ -137,14 +141,36 @@ final class Deployment {
 		if (entry.command().equals("vr.group.commit") && entry.reply()[1] == 'f') {
 			count(Situation.REPEATED_COMMIT);
 		}
-		this.onAppended.accept(primary, entry);
+		this.onAppended.accept(primary, entry.command());
 	}
 
 	/**
 	 * Replace the random faults that follow appended entries.
 	 */
-	void onAppended(BiConsumer<SimulatedMember, WriteSet> listener) {
+	void onAppended(BiConsumer<SimulatedMember, String> listener) {
 		this.onAppended = listener;
+	}
+
+	/**
+	 * Let a story take packets before they are sent, also those within a process.
+	 */
+	void interceptWith(Predicate<Packet> takes) {
+		this.interceptor = takes;
+	}
+
+	void send(Packet packet) {
+		if (!this.interceptor.test(packet)) {
+			transmit(packet);
+		}
+	}
+
+	void transmit(Packet packet) {
+		if (packet.from() == packet.to()) {
+			this.events.after(0, () -> packet.receiver().accept(packet.message()));
+		}
+		else {
+			this.packets.send(packet);
+		}
 	}
 
 	/**

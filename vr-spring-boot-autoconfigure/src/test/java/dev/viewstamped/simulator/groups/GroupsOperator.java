@@ -90,7 +90,7 @@ final class GroupsOperator {
 	}
 
 	/**
-	 * Take over the drain that was under way when a restored cut was taken, if any.
+	 * Take over the drain that was in progress when a restored cut was taken, if any.
 	 */
 	void finishDrain() {
 		for (SimulatedGroup group : this.deployment.groups()) {

@@ -2,7 +2,6 @@ package dev.viewstamped.simulator.groups;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -67,9 +66,9 @@ record GroupsOptions(long seed, List<Integer> sizes, List<String> keys, boolean 
 	/**
 	 * Return the options for a story, which has no random faults.
 	 */
-	static GroupsOptions quiet(int groups, List<String> keys, int clientWindow) {
-		return new GroupsOptions(1, Collections.nCopies(groups, 3), keys, false, 200 * MILLI, PacketOptions.reliable(),
-				0, 0, 0, clientWindow, Integer.MAX_VALUE, true, false);
+	static GroupsOptions quiet(List<Integer> sizes, List<String> keys, boolean durable, int clientWindow) {
+		return new GroupsOptions(1, sizes, keys, durable, 200 * MILLI, PacketOptions.reliable(), 0, 0, 0, clientWindow,
+				Integer.MAX_VALUE, true, false);
 	}
 
 	/**

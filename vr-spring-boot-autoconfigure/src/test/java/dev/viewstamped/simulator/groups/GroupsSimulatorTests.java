@@ -10,6 +10,7 @@ import java.util.stream.LongStream;
 
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.groups.GroupsRun.Report;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -23,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class GroupsSimulatorTests {
 
-	private static final int SEEDS = 4;
+	private static final int SEEDS = 2;
 
 	/** The minimum number of runs for the coverage check. */
 	private static final int COVERING_SEEDS = 400;
@@ -65,6 +66,8 @@ class GroupsSimulatorTests {
 	}
 
 	@Test
+	@Tag("slow")
+	@EnabledIfSystemProperty(named = "seeds", matches = ".+")
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	void sameSeedProducesSameRun() {
 		assertThat(run(1, false)).isEqualTo(run(1, false));

@@ -106,7 +106,7 @@ final class GroupsWorkload {
 	}
 
 	/**
-	 * Often read at once after a command, when its changes may still be under way.
+	 * Often read at once after a command, when its changes may still be in progress.
 	 */
 	private Future<?> updateAndLook(Application caller, List<String> keys) {
 		Plan plan = plan(keys, Access.NONE);

@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedLink implements GroupLink {
 
-	private static final long LOCAL_DELAY_NANOS = 1_000;
-
 	private static final int FETCHES_PER_FAILURE = 30;
 
 	private final Deployment deployment;
@@ -153,7 +151,7 @@ final class SimulatedLink implements GroupLink {
 		SimulatedMember member = this.members.get(target);
 		long origin = this.origins[target];
 		if (accepts(member.report().groupId())) {
-			this.deployment.packets().send(new Packet(member.node(), this.process.node(), reply, false, (arrived) -> {
+			this.deployment.send(new Packet(member.node(), this.process.node(), reply, false, (arrived) -> {
 				if (member.isConnected(origin)) {
 					this.process.run(() -> onReply(target, reply));
 				}
@@ -220,12 +218,13 @@ final class SimulatedLink implements GroupLink {
 			SimulatedMember member = this.link.members.get(target);
 			long origin = this.link.origins[target];
 			if (this.link.local) {
-				this.link.process.after(LOCAL_DELAY_NANOS, () -> member.onClientMessage(Network.LOCAL_ORIGIN, message));
+				this.link.deployment
+					.send(new Packet(member.node(), member.node(), message, false, (arrived) -> this.link.process
+						.run(() -> member.onClientMessage(Network.LOCAL_ORIGIN, message))));
 			}
 			else if (isConnected(target)) {
-				this.link.deployment.packets()
-					.send(new Packet(this.link.process.node(), member.node(), message, false,
-							(arrived) -> member.onClientMessage(origin, message)));
+				this.link.deployment.send(new Packet(this.link.process.node(), member.node(), message, false,
+						(arrived) -> member.onClientMessage(origin, message)));
 			}
 			return isConnected(target);
 		}

@@ -64,7 +64,7 @@ final class SimulatedMember implements SimulatedLoop.Host {
 
 	private int incarnation;
 
-	private @Nullable Life life;
+	private @Nullable Running running;
 
 	SimulatedMember(Deployment deployment, SimulatedGroup group, int memberId) {
 		this.deployment = deployment;
@@ -111,7 +111,7 @@ final class SimulatedMember implements SimulatedLoop.Host {
 				new SimulatedBackground(this.deployment.events(), this.random.split(),
 						this.deployment.options().backgroundNanos(), (result) -> onLoop(process, result)),
 				this.deployment.options().durable() ? openDisk(process) : Storage.NONE);
-		this.life = new Life(process, application, replica);
+		this.running = new Running(process, application, replica);
 		this.loop.run(replica::start);
 		application.start();
 	}
@@ -154,7 +154,7 @@ final class SimulatedMember implements SimulatedLoop.Host {
 	}
 
 	private void afterStep() {
-		Life current = life();
+		Running current = running();
 		ReplicaReport before = current.report;
 		this.deployment.log().step();
 		if (before == null || current.replica.differsFrom(before)) {
@@ -173,8 +173,8 @@ final class SimulatedMember implements SimulatedLoop.Host {
 	 */
 	void crash() {
 		this.deployment.log().note(name() + " crashes");
-		SimulatedProcess process = life().process;
-		this.life = null;
+		SimulatedProcess process = running().process;
+		this.running = null;
 		this.loop.stop();
 		this.connections.clear();
 		process.end();
@@ -235,7 +235,7 @@ final class SimulatedMember implements SimulatedLoop.Host {
 
 	@Override
 	public boolean isUp() {
-		return this.life != null;
+		return this.running != null;
 	}
 
 	boolean isPaused() {
@@ -250,14 +250,14 @@ final class SimulatedMember implements SimulatedLoop.Host {
 	 * Return whether the current process has obtained the group's state.
 	 */
 	boolean hasState() {
-		return this.life != null && this.life.hasState;
+		return this.running != null && this.running.hasState;
 	}
 
 	/**
 	 * Return the ID of the group, as of the latest change of status or view.
 	 */
 	@Nullable UUID groupId() {
-		ReplicaReport report = (this.life != null) ? this.life.report : null;
+		ReplicaReport report = (this.running != null) ? this.running.report : null;
 		return (report != null && !report.groupId().equals(Header.NO_GROUP)) ? report.groupId() : null;
 	}
 
@@ -272,11 +272,11 @@ final class SimulatedMember implements SimulatedLoop.Host {
 
 	@Override
 	public Replica replica() {
-		return life().replica;
+		return running().replica;
 	}
 
 	Application application() {
-		return life().application;
+		return running().application;
 	}
 
 	SimulatedTime.Clock clock() {
@@ -287,17 +287,17 @@ final class SimulatedMember implements SimulatedLoop.Host {
 	 * Return the report of the latest change of status or view.
 	 */
 	ReplicaReport report() {
-		return Objects.requireNonNull(life().report);
+		return Objects.requireNonNull(running().report);
 	}
 
-	private Life life() {
-		return Objects.requireNonNull(this.life, "The member is down");
+	private Running running() {
+		return Objects.requireNonNull(this.running, "The member is down");
 	}
 
 	/**
 	 * The current process.
 	 */
-	private static final class Life {
+	private static final class Running {
 
 		private final SimulatedProcess process;
 
@@ -309,7 +309,7 @@ final class SimulatedMember implements SimulatedLoop.Host {
 
 		private boolean hasState;
 
-		Life(SimulatedProcess process, Application application, Replica replica) {
+		Running(SimulatedProcess process, Application application, Replica replica) {
 			this.process = process;
 			this.application = application;
 			this.replica = replica;
@@ -331,9 +331,8 @@ final class SimulatedMember implements SimulatedLoop.Host {
 		@Override
 		public void send(int memberId, PeerMessage message) {
 			SimulatedMember peer = group().members().get(memberId);
-			SimulatedMember.this.deployment.packets()
-				.send(new Packet(node(), peer.node(), message, PacketCounts.isRepeatable(message),
-						(arrived) -> peer.onMessage(message)));
+			SimulatedMember.this.deployment.send(new Packet(node(), peer.node(), message,
+					PacketCounts.isRepeatable(message), (arrived) -> peer.onMessage(message)));
 		}
 
 		@Override

@@ -9,8 +9,8 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.simulator.EventQueue;
 
 /**
- * One life of a process. Its threads are events, which wait while it is paused and are
- * dropped once it has ended.
+ * A process. Its threads are events, which wait while it is paused and are dropped once
+ * it has ended.
  */
 final class SimulatedProcess {
 

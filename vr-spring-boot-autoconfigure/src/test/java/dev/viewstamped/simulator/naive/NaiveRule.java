@@ -116,8 +116,16 @@ public final class NaiveRule {
 	 * @return the seed and the message of the failed check
 	 */
 	public String isFoundBySeeds(long firstSeed, long seeds, String... checks) {
+		return isFoundBySeeds(RandomRuns.class, firstSeed, seeds, checks);
+	}
+
+	/**
+	 * Variant of {@link #isFoundBySeeds(long, long, String...)} for another kind of run.
+	 * @param runs a class with a method like {@link RandomRuns#firstFailure}
+	 */
+	public String isFoundBySeeds(Class<?> runs, long firstSeed, long seeds, String... checks) {
 		assumeSlowTestsEnabled();
-		Throwable failure = failureOfSeeds(firstSeed, seeds);
+		Throwable failure = failureOfSeeds(runs, firstSeed, seeds);
 		assertThat(failure).as("%d seeds with %s", seeds, this).isNotNull();
 		String text = String.valueOf(failure);
 		assertThat(text).as("%d seeds with %s", seeds, this).containsAnyOf(checks);
@@ -131,8 +139,12 @@ public final class NaiveRule {
 	 * @return the first failure, or {@code null} if no run fails
 	 */
 	public @Nullable Throwable failureOfSeeds(long firstSeed, long seeds) {
+		return failureOfSeeds(RandomRuns.class, firstSeed, seeds);
+	}
+
+	private @Nullable Throwable failureOfSeeds(Class<?> runs, long firstSeed, long seeds) {
 		try {
-			return (Throwable) mutatedClassLoader().loadClass(RandomRuns.class.getName())
+			return (Throwable) mutatedClassLoader().loadClass(runs.getName())
 				.getMethod("firstFailure", long.class, long.class)
 				.invoke(null, firstSeed, seeds);
 		}
@@ -168,7 +180,7 @@ public final class NaiveRule {
 	/**
 	 * Check that each fragment to be replaced occurs exactly once in the main sources.
 	 */
-	void checkMatches() {
+	public void checkMatches() {
 		changedSources();
 	}
 

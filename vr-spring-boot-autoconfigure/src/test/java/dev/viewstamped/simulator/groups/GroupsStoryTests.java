@@ -1,0 +1,351 @@
+package dev.viewstamped.simulator.groups;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.service.key.Partition;
+import dev.viewstamped.simulator.InvariantViolation;
+import dev.viewstamped.simulator.groups.Calls.Timer;
+import dev.viewstamped.simulator.groups.GroupsStory.Hold;
+import dev.viewstamped.simulator.groups.Ledger.Access;
+import dev.viewstamped.simulator.groups.Ledger.Ending;
+import dev.viewstamped.simulator.groups.Ledger.Plan;
+import dev.viewstamped.simulator.groups.Ledger.Update;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+import static dev.viewstamped.simulator.groups.GroupsStory.M;
+import static dev.viewstamped.simulator.groups.GroupsStory.V;
+import static dev.viewstamped.simulator.groups.GroupsStory.W;
+import static dev.viewstamped.simulator.groups.GroupsStory.X;
+import static dev.viewstamped.simulator.groups.GroupsStory.Y;
+import static dev.viewstamped.simulator.groups.GroupsStory.Z;
+import static dev.viewstamped.simulator.groups.GroupsStory.tell;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Schedules that break simpler rules for transactions and moves. Unless a story says
+ * otherwise, group 0 coordinates a transaction on {@code X}, which it owns, and
+ * {@code Y}, which group 1 owns. {@link GroupsMutationTests} runs each story with the
+ * simpler rule.
+ */
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+class GroupsStoryTests {
+
+	private static final String UPDATE = "Update";
+
+	private static final String LOCK = "vr.group.lock";
+
+	private static final String COMMIT = "vr.group.commit";
+
+	private static final List<Integer> SINGLE = List.of(1, 1);
+
+	private static final List<Integer> REPLICATED_COORDINATOR = List.of(3, 1);
+
+	@Test
+	void attemptEndsWithItsView() {
+		tell(REPLICATED_COORDINATOR, 2, (story) -> {
+			SimulatedMember first = story.primary(0);
+			Hold grant = story.hold((packet) -> packet.message() instanceof Reply reply && reply.requestNumber() > 0
+					&& packet.from() == 10 && packet.to() == first.node());
+			story.write(X, Y);
+			grant.await();
+			Hold request = story.holdNext(UPDATE);
+			story.transferLeadership(0);
+			request.await();
+			story.until(() -> !story.committed().isLocked(Y));
+			story.await(story.write(Y));
+			while (!first.isPrimary()) {
+				story.transferLeadership(0);
+			}
+			grant.release();
+			story.runFor(10);
+			request.release();
+		});
+	}
+
+	@Test
+	void primaryThatStepsDownReleasesNothing() {
+		tell(REPLICATED_COORDINATOR, 2, (story) -> {
+			SimulatedMember first = story.primary(0);
+			story.holdAll(COMMIT);
+			story.onAppended(UPDATE, (primary) -> story
+				.hold((packet) -> packet.to() == first.node() && packet.message() instanceof PrepareOk));
+			story.write(X, Y);
+			story.until(() -> story.committed().list(X).size() == 1);
+			Hold isolation = story.isolate(first);
+			story.until(() -> story.group(0).primary() != null && story.primary(0) != first);
+			isolation.release();
+			story.runFor(100);
+		});
+	}
+
+	@Test
+	void resolveSeesADecisionThatIsNotCommitted() {
+		tell(REPLICATED_COORDINATOR, 2, (story) -> {
+			List<Hold> entries = new ArrayList<>();
+			story.holdAll(COMMIT);
+			story.onAppended(UPDATE, (primary) -> entries.add(story.holdEntries(primary)));
+			story.write(X, Y);
+			story.runFor(290);
+			entries.get(0).release();
+			story.runFor(100);
+		});
+	}
+
+	@Test
+	void commitLeavesOnlyAfterTheDecisionIsCommitted() {
+		tell(REPLICATED_COORDINATOR, 2, (story) -> {
+			story.onAppended(UPDATE, story::isolate);
+			story.await(story.write(X, Y));
+		});
+	}
+
+	@Test
+	void lockIsGrantedOnlyAfterItsCommit() {
+		tell(List.of(1, 3), 2, (story) -> {
+			story.onAppended(LOCK, story::isolate);
+			story.await(story.write(X, Y));
+		});
+	}
+
+	/**
+	 * A coordinator sends each lock request once, and the client table absorbs its
+	 * retransmissions. The story therefore sends both messages again as new requests.
+	 */
+	@Test
+	void repeatedCommitDoesNotMatchALateLock() {
+		tell(SINGLE, 2, (story) -> {
+			List<Hold> holds = List.of(story.holdNext(LOCK), story.holdNext(COMMIT));
+			story.write(X, Y);
+			List<byte[]> payloads = new ArrayList<>();
+			for (Hold hold : holds) {
+				payloads.add(((Request) hold.await()).payload());
+				hold.release();
+			}
+			story.await(story.write(Y));
+			VrClient participant = story.primary(1).application().links().local().calls();
+			payloads.forEach((payload) -> story.await(participant.submit(payload, Duration.ofSeconds(1))));
+		});
+	}
+
+	/**
+	 * In memory mode the query would wait for the entry, which a backup may commit early.
+	 */
+	@Test
+	void partitionThatIsOnlyReadStaysLockedUntilTheCommit() {
+		GroupsStory.tellDurable(REPLICATED_COORDINATOR, 2, (story) -> {
+			story.onAppended(UPDATE, story::holdEntries);
+			story.update(story.client(), 1, X, Y);
+			story.runFor(30);
+			story.write(Y);
+			story.runFor(30);
+			story.look(X);
+			story.runFor(50);
+		});
+	}
+
+	@Test
+	void queryWaitsForTheLockThatItFinds() {
+		tell(SINGLE, 2, (story) -> {
+			story.holdAll(COMMIT);
+			story.await(story.write(X, Y));
+			story.runFor(1);
+			story.look(Y);
+			story.runFor(50);
+		});
+	}
+
+	@Test
+	void queryOnSeveralPartitionsRespectsLaterLocks() {
+		tell(SINGLE, 2, (story) -> {
+			Hold earlier = story.holdNext(COMMIT);
+			story.await(story.write(V, W));
+			earlier.await();
+			story.look(W, Y, Z);
+			story.runFor(5);
+			story.holdNext(COMMIT);
+			story.write(X, Y);
+			story.runFor(10);
+			story.update(story.client(), 1, Z, X);
+			story.runFor(10);
+			earlier.release();
+			story.runFor(10);
+		});
+	}
+
+	@Test
+	void coordinatorsInOppositeDirectionsDoNotDeadlock() {
+		tell(SINGLE, 2, (story) -> {
+			Hold locks = story.holdAll(LOCK);
+			Future<?> one = story.write(X, Y);
+			Future<?> other = story.primary(1)
+				.application()
+				.submitLocally(new Update(List.of(X, Y), story.plan(2, X, Y)));
+			story.runFor(5);
+			locks.release();
+			story.awaitPromptly(one, other);
+		});
+	}
+
+	@Test
+	void ownershipIsCheckedAgainWhenTheHandlerRuns() {
+		tell(List.of(1, 1, 1), 2, (story) -> {
+			Hold move = story.hold((packet) -> packet.from() == 20 && GroupsStory.requestOf(packet, LOCK) != null);
+			story.group(2).start();
+			move.await();
+			Hold lock = story.holdNext(LOCK);
+			Future<?> call = story.write(M, Y);
+			lock.await();
+			move.release();
+			story.until(() -> story.committed().group(0).version(Partition.of(M).slot()) == 0);
+			lock.release();
+			story.await(call);
+		});
+	}
+
+	@Test
+	void slotMovesBackOnlyAfterTheCommitOfItsLastMove() {
+		tell(SINGLE, 1, (story) -> {
+			story.await(story.write(Y));
+			story.hold((packet) -> packet.from() == 10 && GroupsStory.requestOf(packet, COMMIT) != null);
+			story.group(1).start();
+			story.until(() -> story.committed().ownerOf(Y).number() == 1);
+			story.operator().drain(story.group(1));
+			story.runFor(300);
+		});
+	}
+
+	/**
+	 * The fifth token deletes the row of the third. The sweep is held, or it would remove
+	 * the leftovers before the next move gets to them.
+	 */
+	@Test
+	void abortedMoveDoesNotReviveADeletedEntry() {
+		tell(List.of(1, 3), 1, (story) -> {
+			IntStream.range(0, 4).forEach((token) -> story.await(story.write(Y)));
+			Hold sweeps = story.holdAll("vr.group.sweep");
+			Hold halfway = story.hold((packet) -> story.committed().group(1).size("rows") > 0
+					&& GroupsStory.requestOf(packet, "vr.group.advance") != null);
+			story.group(1).start();
+			halfway.await();
+			story.transferLeadership(1);
+			story.until(() -> !story.committed().isLocked(Y));
+			story.await(story.write(Y));
+			halfway.release();
+			story.until(() -> story.committed().ownerOf(Y).number() == 1);
+			sweeps.release();
+		});
+	}
+
+	@Test
+	void waitingLockDoesNotHoldUpTheCommitThatItWaitsFor() {
+		tell(SINGLE, 2, 1, (story) -> story.awaitPromptly(story.write(X, Y),
+				story.update(story.primary(0).application(), 2, V, Y)));
+	}
+
+	@Test
+	void waitingRequestFreesTheWindowOfItsClient() {
+		tell(SINGLE, 2, 1, (story) -> {
+			story.holdAll(COMMIT);
+			story.await(story.write(X, Y));
+			story.write(Y);
+			Future<?> unrelated = story.write(Z);
+			story.runFor(100);
+			story.awaitPromptly(unrelated);
+		});
+	}
+
+	@Test
+	void changesThatDoNotFitIntoACommitAreNotDecided() {
+		tell(SINGLE, 2, (story) -> {
+			Plan plan = story.calls().plan(List.of(X, Y), 2, Access.NONE, false, Ending.OVERSIZED);
+			story.until(story.calls().update(story.client(), List.of(X, Y), plan)::isDone);
+			story.runFor(300);
+			InvariantViolation.check(!story.committed().isLocked(Y), Settlement.NAME, "the lock remains");
+			assertThat(story.committed().hasTakenEffect(plan.token())).isFalse();
+		});
+	}
+
+	@Test
+	void requestDoesNotFollowItsSlot() {
+		tell(SINGLE, 1, (story) -> {
+			story.await(story.write(X));
+			Hold reply = story.hold((packet) -> packet.message() instanceof Reply && packet.from() == 0
+					&& packet.to() == Deployment.CLIENT_NODE);
+			Future<?> call = story.write(Y);
+			reply.await();
+			story.group(1).start();
+			story.until(() -> story.committed().ownerOf(Y).number() == 1);
+			story.refreshRouting();
+			story.runFor(1000);
+			reply.release();
+			story.await(call);
+		});
+	}
+
+	@Test
+	void timerThatFallsDueWhileItsSlotMovesRunsOnceAndHoldsUpNoOther() {
+		tell(SINGLE, 1, (story) -> {
+			Hold move = story.holdNext(LOCK);
+			story.group(1).start();
+			move.await();
+			Timer moving = new Timer(List.of(Y, X), story.plan(2, Y, X));
+			Timer staying = new Timer(List.of(V), story.plan(1, V));
+			story.await(story.calls().schedule(story.client(), List.of(Y), story.plan(1, Y), moving, 40));
+			story.await(story.calls().schedule(story.client(), List.of(V), story.plan(1, V), staying, 50));
+			story.hold((packet) -> story.committed().isLocked(Y)
+					&& GroupsStory.requestOf(packet, "vr.group.advance") != null);
+			move.release();
+			story.runFor(150);
+			assertThat(story.committed().hasTakenEffect(moving.token())).isFalse();
+			assertThat(story.committed().hasTakenEffect(staying.token())).isTrue();
+		});
+	}
+
+	@Test
+	void drainedGroupRetiresOnlyAfterItsLastCommit() {
+		tell(SINGLE, 2, (story) -> {
+			story.hold((packet) -> packet.from() == 10 && GroupsStory.requestOf(packet, COMMIT) != null);
+			story.await(story.primary(1).application().submitLocally(new Update(List.of(X, Y), story.plan(2, X, Y))));
+			story.operator().drain(story.group(1));
+			story.runFor(1000);
+			assertThat(story.group(1).isStarted()).isTrue();
+		});
+	}
+
+	@Test
+	void cutWaitsForTheTransactionThatIsBeingCommitted() {
+		tell(SINGLE, 2, (story) -> {
+			Hold commit = story.holdAll(COMMIT);
+			story.await(story.write(X, Y));
+			Cut cut = new Cut(story.deployment(), story.client());
+			cut.start(Duration.ofSeconds(1), false);
+			story.runFor(200);
+			story.await(story.write(V));
+			commit.release();
+			story.until(cut::hasEnded);
+			assertThat(cut.isValid()).isTrue();
+		});
+	}
+
+	@Test
+	void abandonedPauseEndsByItself() {
+		tell(SINGLE, 2, (story) -> {
+			new Cut(story.deployment(), story.client()).start(Duration.ofMillis(200), true);
+			story.runFor(10);
+			Future<?> call = story.write(X, Y);
+			story.runFor(150);
+			InvariantViolation.check(!call.isDone(), "S20-CUT", "paused groups have decided a transaction");
+			story.await(call);
+		});
+	}
+
+}
