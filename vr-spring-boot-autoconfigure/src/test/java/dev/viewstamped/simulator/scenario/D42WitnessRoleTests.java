@@ -48,6 +48,22 @@ class D42WitnessRoleTests {
 		}
 	}
 
+	/**
+	 * The witness passes on view 1, and the primary of view 2 is dead. That is the first
+	 * view to fail, so the others wait for one timeout and its jitter, and not for two.
+	 */
+	@Test
+	void viewThatTheWitnessPassesOnDoesNotDoubleTheNextTimeout() {
+		WitnessStories.groupOf(5)
+			.with(B, MemberKind.STATE_WITNESS)
+			.start()
+			.crash(A)
+			.crash(C)
+			.eventually("D waits for view 2", (cluster) -> cluster.replica(D).report().view() == 2)
+			.later(1.5)
+			.now("D leads view 3", (cluster) -> cluster.replica(D).isNormalIn(3));
+	}
+
 	@Test
 	void witnessThatServesItsViewIsCaught() {
 		NaiveRule.replace("boolean passes = this.state.kind().isWitness() &&", "boolean passes = false &&")
@@ -55,9 +71,6 @@ class D42WitnessRoleTests {
 			.isCaughtBy(getClass(), "witnessPassesOnItsTurnWithoutATimeout", "S27-NEVER-PRIMARY");
 	}
 
-	/**
-	 * Both full members are replaced, which leaves the witness with the lowest ID.
-	 */
 	/**
 	 * A is dead, and B takes long to write the state that it has fetched from the
 	 * witness.
@@ -83,6 +96,9 @@ class D42WitnessRoleTests {
 			.converges();
 	}
 
+	/**
+	 * Both full members are replaced, which leaves the witness with the lowest ID.
+	 */
 	@Test
 	void witnessPassesOnViewZeroOfAnEpoch() {
 		for (MemberKind kind : KINDS) {

@@ -24,6 +24,7 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 /**
  * Tests for {@link ClusterClock} and {@link ClockBounds} at member 0, with the default
@@ -86,6 +87,32 @@ class ClusterClockTests {
 			.append(new Entry(0, 0, 1, this.machine.trueNanos() + 501 * MILLI, Operation.COMMAND, LoneReplica.GROUP, 0,
 					0, 0, new byte[0]));
 		assertThat(report().errorNanos()).isEqualTo(502 * MILLI);
+	}
+
+	@Test
+	void errorGrowsWithTheDriftOfTheOwnClockUntilTheNextReading() {
+		assertThat(errorGrowthNanos(1, 200 * MILLI)).isZero();
+		assertThat(errorGrowthNanos(0.8, 200 * MILLI)).isCloseTo(40 * MILLI, within(1000L));
+		assertThat(errorGrowthNanos(1.1, 100 * MILLI)).isCloseTo(10 * MILLI, within(1000L));
+	}
+
+	/**
+	 * Return by how much the error grows without a reading, after both peers' clocks were
+	 * measured at the given multiple of this member's rate.
+	 */
+	private long errorGrowthNanos(double rate, long ageNanos) {
+		this.state = state(0, 3);
+		for (int period = 0; period < 3; period++) {
+			this.machine.nanos += TIMEOUT;
+			for (int peer = 1; peer <= 2; peer++) {
+				this.state.clocks()
+					.on(new Pong(header(peer), this.machine.nanos, this.machine.trueNanos(),
+							(long) (rate * period * TIMEOUT)));
+			}
+		}
+		long freshNanos = report().errorNanos();
+		this.machine.nanos += ageNanos;
+		return report().errorNanos() - freshNanos;
 	}
 
 	@Test

@@ -8,6 +8,8 @@ import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.replica.CheckpointedGroup;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import org.junit.jupiter.api.Test;
@@ -216,6 +218,32 @@ class CheckpointTransferTests {
 		this.group.assertSameState(2, 0);
 		assertThat(this.group.sources()).containsExactly(1, 0);
 		assertThat(this.group.pageBytesTo(2)).isLessThan(KEYS * 160);
+	}
+
+	/**
+	 * Member 1 is in contact and supplies the checkpoint, but lacks the last entries.
+	 */
+	@Test
+	void sourceWithoutFurtherEntriesIsReplacedWithoutATimeout() {
+		this.group = new CheckpointedGroup(5, 4096).bootstrapped();
+		this.group.write(3 * CheckpointedGroup.INTERVAL_OPS, KEYS);
+		this.group.runUntil(() -> this.group.hasCaughtUp(1));
+		this.group.crash(4);
+		this.group.deliverOnly(
+				(from, to, message) -> to != 1 || !(message instanceof Prepare || message instanceof NewState));
+		this.group.write(3, KEYS);
+		this.group.start(4);
+
+		this.group.runUntil(() -> this.group.hasCaughtUp(4));
+
+		this.group.assertSameState(4, 0);
+		assertThat(this.group.sources()).containsExactly(1);
+		assertThat(this.group.delivered)
+			.filteredOn(
+					(sent) -> sent.to() == 4 && sent.message() instanceof NewState state && state.entries().isEmpty())
+			.extracting(CheckpointedGroup.Sent::from)
+			.as("senders of responses without entries")
+			.containsExactly(1);
 	}
 
 	@Test
