@@ -93,7 +93,8 @@ def await_reconfiguration(steps, epoch, pods):
         return change if (change.get("epoch"), change.get("state")) == (epoch, "complete") else None
 
     members = eventually(complete, f"epoch {epoch} is complete")["members"]
-    assert [member["address"] for member in members if member["state"] == "member"] == [f"{pod}.vr-peers:8080" for pod in pods]
+    # New pods get their member IDs in the order in which they join
+    assert sorted(member["address"] for member in members if member["state"] == "member") == [f"{pod}.vr-peers:8080" for pod in pods]
 
 
 def test_dead_node(boot, cluster):
