@@ -108,13 +108,18 @@ def test_dead_node(boot, cluster):
     cluster.await_not_ready()
     assert "NotReady" in steps.run("kubectl get nodes")
     steps.run("kubectl delete node <node>", {"<node>": node})
-    eventually(lambda: group.uids().get(pod, uid) != uid, f"{pod} is recreated")
-    steps.run("kubectl -n $NS delete pvc data-vr-1 --wait=false; kubectl -n $NS delete pod vr-1", {"vr-1": pod})
-    group.await_pods(*THREE)
+    replace_volume(group, pod, uid)
     assert steps.json("vr 1 vr/status", {"vr 1": pod.replace("-", " ")})["status"] == "normal"
     assert group.nodes()[pod] != node
     assert group.await_members(3)["epoch"] == 0
     group.verify()
+
+
+def replace_volume(group, pod, old_uid):
+    steps = group.section("Replace a dead node")
+    eventually(lambda: group.uids().get(pod, old_uid) != old_uid, f"{pod} is recreated")
+    steps.run("kubectl -n $NS delete pvc data-vr-1 --wait=false; kubectl -n $NS delete pod vr-1", {"vr-1": pod})
+    group.await_pods(*THREE)
 
 
 def test_second_namespace(boot):
@@ -170,11 +175,24 @@ def test_lost_majority(boot, cluster):
     assert group.marker()["groupId"] == group.id
     assert "restoredFrom" in steps.json("vr 0 vr/backups")
 
+    eventually(lambda: not kubectl("get", "nodes", *lost, "--output=jsonpath={.items[*].spec.taints}"), f"{lost} accept pods")
+    spread_over_nodes(group)
     group.edit_overlay("- ../../components/restore", "")
     steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
     steps.run("rolled 15m")
     group.verify(max_pause_seconds=math.inf)
     assert min(write.revision for write in group.load.writes[restored:]) > last_revision
+
+
+def spread_over_nodes(group):
+    """A pod whose volume is on the node of another pod cannot restart there while a node is free."""
+    steps = group.section("Replace a dead node")
+    for pod in reversed(THREE):
+        nodes, uid = group.nodes(), group.uids()[pod]
+        if list(nodes.values()).count(nodes[pod]) > 1:
+            eventually(lambda: "Success" in steps.run("evict vr-1", {"vr-1": pod}, fails=None), f"{pod} is evicted")
+            replace_volume(group, pod, uid)
+    assert len(set(group.nodes().values())) == 3
 
 
 def test_witness_zone_loss(boot, cluster):
