@@ -51,6 +51,9 @@ final class Operator implements ClientEndpoint {
 
 	private int attempts;
 
+	/** Whether the pending request is retried after a conflict with another change. */
+	private boolean insisting;
+
 	private long accepted;
 
 	Operator(Cluster cluster, SplittableRandom random) {
@@ -224,6 +227,16 @@ final class Operator implements ClientEndpoint {
 		request(addresses, OperatorRequest.INHERIT, first);
 	}
 
+	/**
+	 * Request a reconfiguration, and also retry while an earlier one is in progress. That
+	 * one may still fail, for example because a new member was down.
+	 * @param addresses the addresses of the new members
+	 */
+	void insistOnReconfiguration(List<String> addresses) {
+		requestReconfiguration(addresses);
+		this.insisting = true;
+	}
+
 	private void request(List<String> named, int requestedLimit, @Nullable SimulatedReplica first) {
 		long epoch = this.cluster.epochs().latest();
 		List<String> addresses = named.isEmpty() ? addresses(this.cluster.members()) : named;
@@ -240,6 +253,7 @@ final class Operator implements ClientEndpoint {
 		this.pending = request;
 		this.lastReply = null;
 		this.attempts = 0;
+		this.insisting = false;
 		tryPending(request, first);
 	}
 
@@ -351,6 +365,10 @@ final class Operator implements ClientEndpoint {
 			return;
 		}
 		this.cluster.log().note("the operator receives " + reply.outcome() + ": " + reply.message());
+		if (this.insisting && reply.outcome() == Outcome.CONFLICT
+				&& this.cluster.epochs().latest() == request.expectedEpoch()) {
+			return;
+		}
 		this.lastReply = reply;
 		this.cluster.progress()
 			.count(Progress.Kind.SECOND_WITNESS_REFUSED, reply.message().contains("one witness") ? 1 : 0);

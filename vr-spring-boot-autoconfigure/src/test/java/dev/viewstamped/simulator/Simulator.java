@@ -239,7 +239,7 @@ final class Simulator {
 			target.remove(0);
 		}
 		target.addAll(newcomers);
-		this.operator.requestReconfiguration(target);
+		this.operator.insistOnReconfiguration(target);
 		awaitEpoch(this.cluster.epochs().latest() + 1);
 	}
 
