@@ -1,7 +1,6 @@
 package dev.viewstamped.simulator;
 
 import java.util.Set;
-import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,12 +47,12 @@ class SimulatorTests {
 		boolean onlyRestored = Boolean.getBoolean("restored");
 		boolean onlyWitnesses = Boolean.getBoolean("witnesses");
 		long startNanos = System.nanoTime();
-		SimulatorReport total = LongStream.range(first, first + seeds)
-			.parallel()
-			.filter((seed) -> !onlyRestored || SimulatorOptions.fromSeed(seed).restores())
-			.filter((seed) -> !onlyWitnesses || SimulatorOptions.fromSeed(seed).witnesses().hasWitnesses())
-			.mapToObj(SimulatorTests::run)
-			.reduce(SimulatorReport.NONE, SimulatorReport::plus);
+		SimulatorReport total = new ParallelRuns(first, seeds, (seed) -> {
+			SimulatorOptions options = SimulatorOptions.fromSeed(seed);
+			boolean selected = (!onlyRestored || options.restores())
+					&& (!onlyWitnesses || options.witnesses().hasWitnesses());
+			return selected ? run(seed) : SimulatorReport.NONE;
+		}).perform();
 		double minutes = (System.nanoTime() - startNanos) / 60e9;
 		System.out.printf("Simulator, seeds %d to %d: %,.0f seeds per minute%n%s%n", first, first + seeds - 1,
 				seeds / minutes, total.text());
