@@ -98,7 +98,7 @@ final class NodeWatch {
 
 	private void logStorage(NodeReport report, ReplicaReport replica) {
 		int size = replica.configuration().size();
-		int spare = size - replica.quorum().viewChange();
+		int spare = size - replica.configuration().viewChangeQuorum();
 		StorageReport storage = report.storage();
 		boolean member = replica.configuration().contains(replica.memberId());
 		String node = member ? "Member " + replica.memberId() + " of " + size
