@@ -183,8 +183,8 @@ class NodeWatchTests {
 		UUID groupId = normal ? new UUID(7, 7) : Header.NO_GROUP;
 		// As in the report before the start, the quorum has all members
 		ReplicaReport replica = new ReplicaReport(groupId, 0, Role.NONE, normal ? Status.NORMAL : Status.RECOVERING, 0,
-				-1, 0, 0, 0, configuration, new QuorumReport(size, size), condition, List.of(),
-				ReplicaStatistics.NONE, true);
+				-1, 0, 0, 0, configuration, new QuorumReport(size, size), condition, List.of(), ReplicaStatistics.NONE,
+				true);
 		return new NodeReport("config", replica, -1, (condition != null) ? new Diagnosis(condition) : null, List.of(),
 				new TransportCounters(0, 0, 0, 0), null);
 	}
