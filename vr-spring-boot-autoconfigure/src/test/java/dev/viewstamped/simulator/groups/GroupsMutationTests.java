@@ -38,7 +38,7 @@ class GroupsMutationTests {
 							record.put(GroupState.DECISIONS, decision.key(), GroupJson.write(decision), null);
 							this.participants.stream().filter((group) -> group.number() == decision.participant())
 							.forEach((group) -> this.context.messenger().send(group, decision.commit(), (done) -> {}, (failure) -> {}));"""),
-					"commitLeavesOnlyAfterTheDecisionIsCommitted", 0, "S20-ATOMIC"),
+					"commitLeavesOnlyAfterTheDecisionIsCommitted", 2, "S20-ATOMIC"),
 			new Mutation("grants a lock before its entry is committed",
 					NaiveRule.replace("this.stateMachine.appended(entry.opNumber(), payload);",
 							"""
@@ -49,7 +49,7 @@ class GroupsMutationTests {
 									this.state.groupId(), request.client(), entry.epoch(), entry.view(), request.requestNumber(), entry.viewstamp(),
 									dev.viewstamped.internal.protocol.message.Reply.Outcome.EXECUTED, call.reply()));
 									}"""),
-					"lockIsGrantedOnlyAfterItsCommit", 0, "S20-ATOMIC"),
+					"lockIsGrantedOnlyAfterItsCommit", 1, "S20-ATOMIC"),
 			new Mutation("knows a lock by its ID alone",
 					NaiveRule.replace("holder == null || holder.opNumber() != commit.opNumber()", "holder == null"),
 					"repeatedCommitDoesNotMatchALateLock", 0, "S20-ATOMIC"),
@@ -59,7 +59,7 @@ class GroupsMutationTests {
 					"partitionThatIsOnlyReadStaysLockedUntilTheCommit", 0, "S20-SERIALIZABLE"),
 			new Mutation("lets queries read through locks",
 					NaiveRule.replace("holder != null && holder.opNumber() <= sinceOpNumber", "false"),
-					"queryWaitsForTheLockThatItFinds", 0, "S20-SERIALIZABLE", "S13-CAUSAL-READ"),
+					"queryWaitsForTheLockThatItFinds", 2, "S20-SERIALIZABLE", "S13-CAUSAL-READ"),
 			new Mutation("lets a query on several partitions ignore later locks",
 					NaiveRule.replace("holder != null && !single && sinceOpNumber > 0", "false"),
 					"queryOnSeveralPartitionsRespectsLaterLocks", 0, "S20-SERIALIZABLE"),
@@ -102,7 +102,7 @@ class GroupsMutationTests {
 			new Mutation("leaves timers behind when their slot moves",
 					NaiveRule.replace("tree.equals(TimerOwners.MAP) ? this.service.keysOfTimer",
 							"false ? this.service.keysOfTimer"),
-					"timerThatFallsDueWhileItsSlotMovesRunsOnceAndHoldsUpNoOther", 0, "L10-LIVENESS-SETTLED", "S20-"),
+					"timerThatFallsDueWhileItsSlotMovesRunsOnceAndHoldsUpNoOther", 1, "L10-LIVENESS-SETTLED", "S20-"),
 			new Mutation("retires with a decision that it has yet to deliver",
 					NaiveRule.replace("&& state.tree(GroupState.DECISIONS).size() == 0", ""),
 					"drainedGroupRetiresOnlyAfterItsLastCommit", 0, "S20-ATOMIC", "S20-ONE-OWNER"),
