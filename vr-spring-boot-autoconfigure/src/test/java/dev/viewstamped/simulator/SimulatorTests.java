@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator;
 
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,17 +48,24 @@ class SimulatorTests {
 		boolean onlyRestored = Boolean.getBoolean("restored");
 		boolean onlyWitnesses = Boolean.getBoolean("witnesses");
 		long startNanos = System.nanoTime();
+		AtomicLong withWitnessOrSmallQuorum = new AtomicLong();
 		SimulatorReport total = new ParallelRuns(first, seeds, (seed) -> {
 			SimulatorOptions options = SimulatorOptions.fromSeed(seed);
 			boolean selected = (!onlyRestored || options.restores())
 					&& (!onlyWitnesses || options.witnesses().hasWitnesses());
-			return selected ? run(seed) : SimulatorReport.NONE;
+			SimulatorReport report = selected ? run(seed) : SimulatorReport.NONE;
+			if (report.progress(Progress.Kind.RUN_WITH_WITNESS)
+					+ report.progress(Progress.Kind.RUN_WITH_SMALL_QUORUM) > 0) {
+				withWitnessOrSmallQuorum.incrementAndGet();
+			}
+			return report;
 		}).perform();
 		double minutes = (System.nanoTime() - startNanos) / 60e9;
 		System.out.printf("Simulator, seeds %d to %d: %,.0f seeds per minute%n%s%n", first, first + seeds - 1,
 				seeds / minutes, total.text());
 		if (seeds >= COVERING_SEEDS && !onlyRestored && !onlyWitnesses) {
 			assertCovered(total);
+			assertThat(withWitnessOrSmallQuorum).hasValueGreaterThanOrEqualTo(seeds / 3);
 		}
 	}
 

@@ -132,8 +132,7 @@ class MutationTests {
 					NaiveRule.replace("while (reply.requestNumber() - this.low > this.replies.length) { grow(); }", ""),
 					"EXACTLY-ONCE", "SAME-CLIENT-TABLE"),
 			Mutation.of("uses the time of its own clock", NaiveRule
-				.replace(
-						"Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos())",
+				.replace("Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos())",
 						"this.state.time().wallClockNanos()")
 				.and("&& entry.timestampNanos() > lastTimestampNanos()", ""), "TIMESTAMPS"),
 			Mutation.of("sequences requests although it is a backup",
@@ -141,10 +140,9 @@ class MutationTests {
 							"if (this.state.isNormal()) { this.routes.learn("),
 					"AGREEMENT", "HELD-BY-QUORUM", "ONE-LOG-IN-VIEW", "SAME-COMMITTED", "SAME-ENTRY",
 					"SAME-CLIENT-TABLE", "NOT-STOPPED"),
-			Mutation.of("rejects a request that it has already sequenced", NaiveRule
-				.replace(
-						"this.sequencer.append(arrival); return null;",
-						"this.sequencer.append(arrival); return this.normalCase.hasCapacity() ? null : Reason.BUSY;"),
+			Mutation.of("rejects a request that it has already sequenced", NaiveRule.replace(
+					"ChangeSignal signal = this.sequencer.append(arrival);",
+					"ChangeSignal signal = this.sequencer.append(arrival); if (!this.normalCase.hasCapacity()) { return Reason.BUSY; }"),
 					"DID-NOT-HAPPEN"),
 			Mutation.of("accepts a command of any size",
 					NaiveRule.replace("request.payload().length > this.state.limits().maxCommandBytes()", "false"),
@@ -255,19 +253,12 @@ class MutationTests {
 				.replace("timeToLive != null && versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL", "false"),
 					"S17-FEATURE-AGREED")
 				.from(24),
-			Mutation
-				.of("looks up an idempotency key in the applied state",
-						NaiveRule
-							.replace("RememberedCall first = this.calls.get(id);",
-									"""
-											RememberedCall first = this.applied.entries(MAP).contains(this.calls.keyCodec().encode(id))
-													? this.calls.get(id) : null;""")
-							.and("void measure(ChangeFeed changes, StateMaps applied) {", """
-									private StateMaps applied;
-									void measure(ChangeFeed changes, StateMaps applied) {
-										this.applied = applied;"""),
-						"S23-ONCE-PER-KEY")
-				.from(76),
+			Mutation.of("looks up an idempotency key in the applied state", NaiveRule.replace(": this.calls.get(id)))",
+					": this.applied.entries(MAP).contains(this.calls.keyCodec().encode(id)) ? this.calls.get(id) : null))")
+				.and("void measure(ChangeFeed changes, StateMaps applied) {", """
+						private StateMaps applied;
+						void measure(ChangeFeed changes, StateMaps applied) {
+							this.applied = applied;"""), "S23-ONCE-PER-KEY").from(76),
 			Mutation.of("resumes a migration at the start of the map",
 					NaiveRule.replace("KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(job.map()))",
 							"KeyRange.ALL.cursor(work.tree(job.map()))"),
