@@ -13,6 +13,11 @@
 	<name>Viewstamped Replication for Spring Boot: auto-configuration</name>
 	<description>Protocol, transport, client and auto-configuration</description>
 
+	<properties>
+		<!-- The exhaustive searches run only with -Psimulate. This class tests the search itself. -->
+		<searches>SearchTests</searches>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -208,7 +213,7 @@
 						<configuration>
 							<includes combine.self="override">
 								<include>**/SimulatorTests.java</include>
-								<include>**/simulator/search/*Tests.java</include>
+								<include>**/simulator/search/${searches}.java</include>
 								<include>**/simulator/naive/MutationTests.java</include>
 							</includes>
 							<excludes combine.self="override"/>
@@ -267,6 +272,7 @@
 			<!-- Runs only the simulator. -Dseeds=N -DfirstSeed=S runs N seeds, and -Dseed=S runs one seed and prints its events. -->
 			<id>simulate</id>
 			<properties>
+				<searches>*Tests</searches>
 				<seeds>20000</seeds>
 				<firstSeed>1</firstSeed>
 			</properties>

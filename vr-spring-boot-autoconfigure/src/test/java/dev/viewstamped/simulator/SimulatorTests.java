@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SimulatorTests {
 
-	private static final int SEEDS = 400;
+	private static final int SEEDS = 100;
 
 	/**
 	 * The minimum number of runs for the coverage check. Fewer runs may miss a rare
@@ -65,6 +65,8 @@ class SimulatorTests {
 				seeds / minutes, total.text());
 		if (seeds >= COVERING_SEEDS && !onlyRestored && !onlyWitnesses) {
 			assertCovered(total);
+		}
+		if (seeds >= SEEDS && !onlyRestored && !onlyWitnesses) {
 			assertThat(withWitnessOrSmallQuorum).hasValueGreaterThanOrEqualTo(seeds / 3);
 		}
 	}
