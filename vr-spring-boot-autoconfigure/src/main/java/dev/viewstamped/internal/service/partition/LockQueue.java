@@ -37,6 +37,11 @@ final class LockQueue {
 
 	private static final int MAX_WAITERS = 8192;
 
+	/**
+	 * The age at which a call that moves turn away stops further moves, and for how long.
+	 */
+	private static final long STARVING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
 	private static final Comparator<Waiter> OLDEST_FIRST = Comparator
 		.<Waiter>comparingLong((waiter) -> waiter.sinceNanos)
 		.thenComparingLong((waiter) -> waiter.sequence);
@@ -51,8 +56,29 @@ final class LockQueue {
 
 	private long sequence;
 
+	/** When a move last turned away a call that had been trying for long. */
+	private long starvedNanos;
+
 	LockQueue(GroupContext context) {
 		this.context = context;
+		this.starvedNanos = context.nowNanos() - STARVING_NANOS;
+	}
+
+	/**
+	 * Record that a move has turned a request away. A call with many partitions would
+	 * otherwise meet one move after the other.
+	 */
+	void turnedAwayByMove(List<byte[]> prefixes, long sinceNanos, long nowNanos) {
+		if (!Partition.isSlot(prefixes.get(0)) && nowNanos - sinceNanos > STARVING_NANOS) {
+			this.starvedNanos = this.context.nowNanos();
+		}
+	}
+
+	/**
+	 * Return whether no move may start, so that a call gets its turn.
+	 */
+	boolean holdsBackMoves() {
+		return this.context.nowNanos() - this.starvedNanos < STARVING_NANOS;
 	}
 
 	/**
@@ -86,6 +112,10 @@ final class LockQueue {
 		if (waiter.expired || lockedSinceNanos < nowNanos - LockResolver.OVERDUE_NANOS
 				|| (known == null && this.waiters.size() >= MAX_WAITERS)) {
 			leave(key);
+			if (prefixes.stream()
+				.anyMatch((prefix) -> head.locked().contains(Partition.slotPrefix(Partition.slotOf(prefix))))) {
+				turnedAwayByMove(prefixes, sinceNanos, nowNanos);
+			}
 			return Admission.of(Deferral.busy("a partition in group %s is locked by another command or by a move"
 				.formatted(this.context.local().number())));
 		}

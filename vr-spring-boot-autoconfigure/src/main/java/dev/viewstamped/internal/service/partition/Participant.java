@@ -37,6 +37,9 @@ final class Participant {
 		Deferral obstacle = obstacleTo(lock, head);
 		if (obstacle != null) {
 			this.queue.leave(lock.attempt());
+			if (obstacle.kind() == Deferral.Kind.MOVED) {
+				this.queue.turnedAwayByMove(lock.prefixes(), lock.sinceNanos(), command.invocation().timestampNanos());
+			}
 			return command.defer(obstacle);
 		}
 		Invocation invocation = command.invocation();
@@ -78,6 +81,9 @@ final class Participant {
 		Ownership ownership = head.ownership();
 		if (!lock.prefixes().stream().allMatch((prefix) -> ownership.owns(Partition.slotOf(prefix)))) {
 			return Deferral.moved("a partition has moved away from group %s".formatted(number));
+		}
+		if (lock.locksSlots() && this.queue.holdsBackMoves()) {
+			return Deferral.busy("calls are waiting for an earlier move from group %s".formatted(number));
 		}
 		return (lock.locksSlots() && head.hasUnfinishedJob())
 				? Deferral.busy("group %s has an unfinished index or migration".formatted(number)) : null;
