@@ -26,6 +26,9 @@ public class StalledWatcher implements AutoCloseable {
 
 	private static final int KEYS = 50;
 
+	/** Events of about 110 KB that together exceed the 4 MB of a Linux send buffer. */
+	private static final int MIN_CHANGES = 48;
+
 	private final Socket socket = new Socket();
 
 	private final List<Long> revisions = new ArrayList<>();
@@ -56,7 +59,8 @@ public class StalledWatcher implements AutoCloseable {
 								"\u0001".repeat(240) + key, "value", ""))
 						.toList()));
 		// A stream that is merely busy is not stalled several times in a row
-		for (int stalled = 0; stalled < 3; stalled = (countStalled(http) > 0) ? stalled + 1 : 0) {
+		for (int stalled = 0; stalled < 3
+				|| this.revisions.size() < MIN_CHANGES; stalled = (countStalled(http) > 0) ? stalled + 1 : 0) {
 			assertThat(this.revisions).as("changes without a stall").hasSizeLessThan(300);
 			HttpResponse<String> response = http.send("POST", "/api/v1/changes", body);
 			assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
