@@ -4,7 +4,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
@@ -21,8 +20,6 @@ import dev.viewstamped.internal.service.propagation.ContextPropagation;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.StringUtils;
 
 /**
  * One execution of a command on the primary. Calls the handler in a unit of work, and
@@ -144,7 +141,7 @@ final class CommandExecution {
 		}
 	}
 
-	private boolean hasFailedFetch() {
+	boolean hasFailedFetch() {
 		return this.transaction != null && this.transaction.deferral() != null;
 	}
 
@@ -154,8 +151,6 @@ final class CommandExecution {
 	 */
 	private byte[] defer() {
 		Deferral deferral = Objects.requireNonNull(Objects.requireNonNull(this.transaction).deferral());
-		this.handlerRefusal = new HandlerRefusal(StringUtils.capitalize(deferral.reason()),
-				CommandRejectedException.Reason.BUSY);
 		return new WriteSetWriter(this.handler.name(), deferral.with(this.context.firstRequest()).encode())
 			.toByteArray();
 	}

@@ -546,7 +546,7 @@ public final class ServiceStateMachine implements StateMachine {
 			@Nullable DueTimer timer) {
 		ChangeSignal signal = admission.signal();
 		if (timer != null) {
-			this.timers.await(timer, signal);
+			this.timers.defer(timer, admission);
 			return withoutChanges(TimerQueue.RUN, this.mapper.encodeVoid());
 		}
 		return (signal != null) ? HandlerResult.parked(signal)
@@ -607,6 +607,9 @@ public final class ServiceStateMachine implements StateMachine {
 		HandlerRefusal refusal = (this.latest != null) ? this.latest.handlerRefusal() : null;
 		if (refusal != null) {
 			this.timers.postpone(timer, refusal);
+		}
+		else if (this.latest != null && this.latest.hasFailedFetch()) {
+			this.timers.await(timer, null);
 		}
 		else {
 			failedTimers().report(timer, opNumber, WriteSet.decode(payload).reply(), this.speculative.maps());

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.Cursor;
@@ -357,6 +358,7 @@ public final class TimerQueue {
 				// executable ones may follow them
 				this.rescanNanos = nowNanos + RESCAN_NANOS;
 			}
+			this.waiting.remove(id);
 			skip(cursor.key(), this.mapper.nameIn(command));
 		}
 		return null;
@@ -421,6 +423,24 @@ public final class TimerQueue {
 		this.start = Arrays.copyOf(key, key.length + 1);
 		this.rescanNanos = Math.min(this.rescanNanos, Math.max(untilNanos, this.lastNanos + RESCAN_NANOS));
 		this.onNextChanged.run();
+	}
+
+	/**
+	 * Skip a timer that was not admitted. One that this group cannot run at all must not
+	 * hold back the others of its partition.
+	 */
+	void defer(DueTimer timer, Admission admission) {
+		Deferral deferral = admission.deferral();
+		if (deferral == null || deferral.kind() != Deferral.Kind.NEEDS_GROUP_ZERO) {
+			await(timer, admission.signal());
+			return;
+		}
+		this.waiting.remove(timer.position());
+		postpone(timer,
+				new HandlerRefusal(
+						"The timer belongs to a partition outside group 0, but this release's "
+								+ "handler uses the global state. Deploy a handler that does not, or discard the timer",
+						CommandRejectedException.Reason.BUSY));
 	}
 
 	/**
