@@ -134,6 +134,13 @@ final class GroupState {
 			.anyMatch((map) -> MapStatus.in(this.trees, map).hasUnfinishedJob());
 	}
 
+	/**
+	 * Return whether a map has entries that belong to no partition.
+	 */
+	boolean hasGlobalEntries(String map) {
+		return tree(map).size() > 0 && !PartitionedMaps.in(tree(PartitionedMaps.TREE)).containsKey(map);
+	}
+
 	long undeliveredEvents() {
 		return OUTBOX.stream().mapToLong((map) -> tree(map).size()).sum();
 	}

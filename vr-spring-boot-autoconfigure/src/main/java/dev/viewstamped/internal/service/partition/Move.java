@@ -18,6 +18,7 @@ import dev.viewstamped.internal.service.execution.Deferral;
 import dev.viewstamped.internal.service.key.KeyRange;
 import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.map.MapStatus;
+import dev.viewstamped.internal.service.map.MapStatus.MigrationStatus;
 import dev.viewstamped.internal.service.map.Migration;
 import dev.viewstamped.internal.service.map.Ownership;
 import dev.viewstamped.internal.service.map.PartitionTree;
@@ -176,6 +177,11 @@ final class Move {
 	}
 
 	private HandlerResult importChunk(PartitionTree tree, Chunk chunk, GroupCommand command) {
+		if (command.head().hasGlobalEntries(tree.map())) {
+			return command.defer(Deferral.busy(("'%s' is a partitioned map in group %s, but has entries here that "
+					+ "were stored by map(). Drop one of the two")
+				.formatted(tree.map(), this.source.number())));
+		}
 		command.movesEntries();
 		for (RawEntry entry : RawEntries.decode(chunk.entries())) {
 			if (entry.tree().equals(tree.name())) {
@@ -226,18 +232,32 @@ final class Move {
 	}
 
 	/**
-	 * A migration that has started here would never reach the imported entries.
+	 * Each entry is migrated exactly once, so both groups must be on the same side of
+	 * every migration.
 	 */
 	private @Nullable Deferral obstacleInMaps(GroupState head) {
 		Set<String> sourceMaps = PartitionedMaps.in(this.sourceStatus.map(PartitionedMaps.TREE)).keySet();
 		for (Migration<?, ?> migration : this.context.service().maps().migrations()) {
 			String map = migration.map().name();
-			if (sourceMaps.contains(map) && MapStatus.in(head::tree, map).migrations().containsKey(migration.name())
-					&& !MapStatus.in(this.sourceStatus::map, map).migrations().containsKey(migration.name())) {
-				return Deferral.busy("group %s has yet to run the %s".formatted(this.source.number(), migration));
+			MigrationStatus own = MapStatus.in(head::tree, map).migrations().get(migration.name());
+			boolean migrated = MapStatus.in(this.sourceStatus::map, map).migrations().containsKey(migration.name());
+			if (migrated && (own == null || own.completedAt() == null)) {
+				return awaiting(this.context.local().number(), migration);
+			}
+			if (own != null && !migrated && sourceMaps.contains(map)) {
+				return awaiting(this.source.number(), migration);
+			}
+			// A new group completes its migrations before it knows the level of the
+			// others
+			if (own != null && migration.map().isPartitioned() && migration.level() > head.listing().commonLevel()) {
+				return Deferral.busy("not all groups have reached the level of the %s".formatted(migration));
 			}
 		}
 		return this.context.obstacleToForeignChanges(head);
+	}
+
+	private static Deferral awaiting(int group, Migration<?, ?> migration) {
+		return Deferral.busy("group %s has yet to run the %s".formatted(group, migration));
 	}
 
 	private void abort(Deferral reason) {
