@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.groups;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -87,12 +88,15 @@ final class Application {
 		this.process = process;
 		this.timeout = options.requestTimeout();
 		this.random = process.splitRandom();
+		Release release = (member != null) ? member.group().release() : Release.LEDGER_ONLY;
 		HandlerRegistry registry = new HandlerRegistry(MAPPER, member != null);
-		this.service = new ServiceStateMachine(registry, MAPPER, this.maps, GroupsOptions.MAX_COMMAND_BYTES,
+		this.service = new ServiceStateMachine(registry, MAPPER, this.maps, release.maxCommandBytes(),
 				StateShares.DEFAULT, MAX_PARKED_TIMERS, IdempotencySettings.DEFAULT, options.inlineHandlers(), nanoTime,
 				() -> deployment.fail("NOT-STOPPED", "node " + process.node() + " asks for a restart"));
-		registry.register(List.of(CandidateBean.of("ledger", new Ledger(this.maps)),
-				CandidateBean.of("maintenance", new MaintenanceCommands(this.maps, Long.MAX_VALUE, nanoTime))));
+		List<CandidateBean> beans = new ArrayList<>(release.beans().apply(this.maps));
+		beans.add(CandidateBean.of("ledger", new Ledger(this.maps)));
+		beans.add(CandidateBean.of("maintenance", new MaintenanceCommands(this.maps, Long.MAX_VALUE, nanoTime)));
+		registry.register(beans);
 		this.links = new SimulatedLinks(deployment, process, member);
 		this.topology = new Topology(this.links, nanoTime);
 		this.router = new Router(this.topology, this.links, (delay, task) -> process.after(delay.toNanos(), task),

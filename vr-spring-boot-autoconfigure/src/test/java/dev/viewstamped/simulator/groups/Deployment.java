@@ -59,7 +59,7 @@ final class Deployment {
 
 	private final GroupFaults faults;
 
-	private final Application client;
+	private Application client;
 
 	private BiConsumer<SimulatedMember, String> onAppended;
 
@@ -78,9 +78,22 @@ final class Deployment {
 		this.committed = new CommittedState(this);
 		this.faults = new GroupFaults(this);
 		this.onAppended = (member, entry) -> this.faults.ambush(member);
-		this.client = new Application(this,
+		this.client = startClient();
+	}
+
+	private Application startClient() {
+		Application started = new Application(this,
 				new SimulatedProcess(CLIENT_NODE, newClock(), this.events, splitRandom(), Runnable::run), null);
-		this.client.start();
+		started.start();
+		return started;
+	}
+
+	/**
+	 * Replace the client, which is pinned to the groups from before a restore.
+	 */
+	void restartClient() {
+		this.client.process().end();
+		this.client = startClient();
 	}
 
 	/**

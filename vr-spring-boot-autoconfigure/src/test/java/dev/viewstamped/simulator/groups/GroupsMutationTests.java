@@ -111,14 +111,76 @@ class GroupsMutationTests {
 					"cutWaitsForTheTransactionThatIsBeingCommitted", 0, "S20-CUT"),
 			new Mutation("goes on with transactions during a pause",
 					NaiveRule.replace("obstacle == null && tree(PAUSE).size() > 0", "false"),
-					"abandonedPauseEndsByItself", 0, "S20-CUT"));
+					"abandonedPauseEndsByItself", 0, "S20-CUT"),
+			new Mutation("is restored from any paused state",
+					NaiveRule
+						.replace("UUID cut = applied.cut();",
+								"UUID cut = (applied.pause() != null) ? applied.pause().cut() : null;")
+						.and("UUID cut = command.head().cut();", "UUID cut = command.head().pause().cut();"),
+					"pausedStateWithALockOrADecisionIsNotRestored", 0, "S20-CUT"),
+			new Mutation("lets a timer wait from when it first asks",
+					NaiveRule.replace("TimerQueue.dueNanos(timer.position())", "invocation.timestampNanos()"),
+					"timerGoesBeforeCallsThatArriveAfterItsDueTime", 0, "S20-TIMER"),
+			new Mutation("lets later timers overtake one whose fetch has failed", NaiveRule.replace(
+					"this.timers.await(timer, null);",
+					"this.timers.postpone(timer, dev.viewstamped.internal.service.common.HandlerRefusal.upgradePending(\"\"));"),
+					"timerWhoseFetchFailsIsNotOvertakenWithinItsPartition", 0, "S20-TIMER"),
+			new Mutation("retains the locks of a command that does not ask again",
+					NaiveRule.replace("this.context.nowNanos() - this.lockedNanos > MAX_UNUSED_NANOS", "false"),
+					"timerThatIsCancelledWhileItLocksReleasesItsLocks", 0, "L10-LIVENESS-SETTLED"));
+
+	/** The mutations whose stories are in {@link ReleaseStoryTests}. */
+	static final List<Mutation> RELEASE_MUTATIONS = List.of(
+			new Mutation("imports migrated entries before its own migration",
+					NaiveRule.replace("migrated && (own == null || own.completedAt() == null)", "false"),
+					"entryThatMovesIsNotMigratedTwice", 0, "S20-PARTITION"),
+			new Mutation("imports slots while it is ahead of the others' level",
+					NaiveRule.replace("migration.level() > head.listing().commonLevel()", "false"),
+					"groupThatJoinsWithALaterReleaseMissesNoMigration", 0, "S20-PARTITION"),
+			new Mutation("migrates while a lock of the old release remains",
+					NaiveRule.replace("PartitionedMaps.hasLockOfEarlierLevel(view)", "false"),
+					"migrationWaitsForATransactionOfTheOldRelease", 0, "S20-PARTITION"),
+			new Mutation("reserves no partition for a job",
+					NaiveRule.replace("InternalCommandContext.of(context).reserve(job, batch.awaited());", ""),
+					"migrationGetsItsTurnAtAPartitionInConstantDemand", 0, "L10-LIVENESS-SETTLED"),
+			new Mutation("compares all migrations that it has ever run", NaiveRule.replace(
+					"return this.context.obstacleToForeignChanges(head);",
+					"""
+							return sourceMaps.stream().allMatch((map) -> MapStatus.in(this.sourceStatus::map, map).migrations().keySet()
+								.containsAll(MapStatus.in(head::tree, map).migrations().keySet())) ? null : Deferral.busy("");"""),
+					"deletedMigrationDoesNotHoldUpADrain", 0, "STORY"),
+			new Mutation("grants locks with any command size",
+					NaiveRule.replace("this.service.maxCommandBytes() < MIN_COMMAND_BYTES", "false"),
+					"groupWithASmallCommandSizeGrantsNoLock", 0, "S20-ATOMIC"),
+			new Mutation("grants locks while a map is declared in the wrong form",
+					NaiveRule.replace("this.service.maps().findMisdeclared(head::tree)", "null"),
+					"groupWithEntriesFromBeforeAMapWasPartitionedGrantsNoLock", 0, "S20-ATOMIC"),
+			new Mutation("imports into any map",
+					NaiveRule.replace("command.head().hasGlobalEntries(tree.map())", "false"),
+					"partitionsDoNotMoveIntoAGlobalMapOfTheSameName", 0, "S20-PARTITION", "NO-HANDLER-FAILURE"),
+			new Mutation("lets a timer wait for the global state",
+					NaiveRule.replace("deferral == null || deferral.kind() != Deferral.Kind.NEEDS_GROUP_ZERO", "true"),
+					"timerWhoseHandlerNowUsesTheGlobalStateHoldsUpNoOther", 0, "L10-LIVENESS-SETTLED"),
+			new Mutation("lets an imported timer wait for its handler",
+					NaiveRule.replace("this.waiting.remove(id);", ""), "timerThatMovesWithoutAHandlerHoldsUpNoOther", 0,
+					"L10-LIVENESS-SETTLED"));
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
 	void mutationIsCaughtByItsStory(Mutation mutation) {
+		check(mutation, GroupsStoryTests.class);
+	}
+
+	@ParameterizedTest
+	@FieldSource("RELEASE_MUTATIONS")
+	void mutationIsCaughtByItsReleaseStory(Mutation mutation) {
+		check(mutation, ReleaseStoryTests.class);
+	}
+
+	private static void check(Mutation mutation, Class<?> stories) {
 		mutation.rule().checkMatches();
 		assumeThat(System.getProperty("seeds")).as("as in the profile 'simulate'").isNotNull();
-		mutation.rule().isCaughtBy(GroupsStoryTests.class, mutation.story(), mutation.checks());
+		mutation.rule().isCaughtBy(stories, mutation.story(), mutation.checks());
 	}
 
 	@ParameterizedTest
@@ -136,7 +198,7 @@ class GroupsMutationTests {
 	/**
 	 * A mutation, and the checks of which one must be the first to fail.
 	 *
-	 * @param story the method of {@link GroupsStoryTests} that has its schedule
+	 * @param story the test method that has its schedule
 	 * @param firstSeed the seed from which random runs find it, or 0 if only the story is
 	 * expected to
 	 */

@@ -105,14 +105,15 @@ record GroupsOptions(long seed, List<Integer> sizes, List<String> keys, boolean 
 		return Duration.ofNanos(8 * this.viewChangeTimeoutNanos);
 	}
 
-	ReplicaOptions replicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap) {
+	ReplicaOptions replicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
+			int level) {
 		ReplicaTiming timing = new ReplicaTiming(this.viewChangeTimeoutNanos / 5, this.viewChangeTimeoutNanos, false);
 		ReplicaLimits limits = new ReplicaLimits(256, 16, 1 << 20, this.clientWindow, 256, 1 << 24,
 				requestTimeout().toNanos(), MAX_COMMAND_BYTES, commandTimeout().toNanos());
 		CheckpointOptions checkpoints = new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 10,
 				Long.MAX_VALUE, Long.MAX_VALUE, 1 << 16);
 		return new ReplicaOptions(memberId, processId, configuration, mayBootstrap, timing, limits, checkpoints)
-			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, 0), ""), 0));
+			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, level), ""), 0));
 	}
 
 	ClientOptions clientOptions() {

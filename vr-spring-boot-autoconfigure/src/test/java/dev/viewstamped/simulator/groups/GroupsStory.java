@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator.groups;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,12 +18,14 @@ import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.partition.Directory;
 import dev.viewstamped.internal.service.partition.GroupEntry;
 import dev.viewstamped.simulator.InvariantViolation;
 import dev.viewstamped.simulator.Packet;
+import dev.viewstamped.simulator.groups.Calls.Timer;
 import dev.viewstamped.simulator.groups.Ledger.Access;
 import dev.viewstamped.simulator.groups.Ledger.Ending;
 import dev.viewstamped.simulator.groups.Ledger.Plan;
@@ -35,21 +38,24 @@ import org.jspecify.annotations.Nullable;
 final class GroupsStory {
 
 	/** Keys that belong to group 0, whether there are two groups or three. */
-	static final String X = key(0, 0, 0);
+	static final String X = key("k", 0, 0, 0);
 
-	static final String V = key(0, 0, 1);
+	static final String V = key("k", 0, 0, 1);
 
 	/** Keys that belong to group 1, once it has joined. */
-	static final String Y = key(1, 1, 0);
+	static final String Y = key("k", 1, 1, 0);
 
-	static final String Z = key(1, 1, 1);
+	static final String Z = key("k", 1, 1, 1);
 
-	static final String W = key(1, 1, 2);
+	static final String W = key("k", 1, 1, 2);
 
 	/** A key that moves from group 0 to group 2. */
-	static final String M = key(0, 2, 0);
+	static final String M = key("k", 0, 2, 0);
 
-	private static final List<String> KEYS = List.of(X, V, Y, Z, W, M);
+	/** A key of group 1 whose list a coordinator has to fetch. */
+	static final String LARGE = key(Ledger.LARGE_LIST, 1, 1, 0);
+
+	private static final List<String> KEYS = List.of(X, V, Y, Z, W, M, LARGE);
 
 	/** Large, because a request that is held pins the window. */
 	private static final int CLIENT_WINDOW = 256;
@@ -113,8 +119,8 @@ final class GroupsStory {
 	/**
 	 * Find a key in one of the first slots, which are the first to move.
 	 */
-	private static String key(int homeAmongTwo, int homeAmongThree, int skipped) {
-		return IntStream.iterate(0, (number) -> number + 1).mapToObj((number) -> "k" + number).filter((key) -> {
+	private static String key(String prefix, int homeAmongTwo, int homeAmongThree, int skipped) {
+		return IntStream.iterate(0, (number) -> number + 1).mapToObj((number) -> prefix + number).filter((key) -> {
 			int slot = Partition.of(key).slot();
 			return slot < 200 && directory(2).homeOf(slot) == homeAmongTwo
 					&& directory(3).homeOf(slot) == homeAmongThree;
@@ -151,6 +157,33 @@ final class GroupsStory {
 
 	Plan plan(int written, String... keys) {
 		return calls().plan(List.of(keys), written, Access.NONE, false, Ending.RETURN);
+	}
+
+	/**
+	 * Schedule a command that appends to lists, and run until that is done.
+	 */
+	Timer schedule(int delayMillis, String... keys) {
+		Timer timer = new Timer(List.of(keys), plan(keys.length, keys));
+		await(calls().schedule(client(), List.of(keys[0]), plan(1, keys[0]), timer, delayMillis));
+		return timer;
+	}
+
+	/**
+	 * Check that a list ends with a timer's token and one other.
+	 */
+	void checkOrder(String key, int timer, int next) {
+		List<Integer> list = committed().list(key);
+		InvariantViolation.check(list.subList(list.size() - 2, list.size()).equals(List.of(timer, next)), "S20-TIMER",
+				"token %d has overtaken the timer with token %d in %s", next, timer, list);
+	}
+
+	/**
+	 * Take a backup of one group, whatever the others are doing.
+	 */
+	BackupFile backUp(int group) {
+		return Objects.requireNonNull(primary(group).replica().captureState(committed().opNumber(group)))
+			.toBackup("group", Instant.EPOCH, (length) -> {
+			});
 	}
 
 	Future<?> look(String... keys) {
@@ -211,6 +244,16 @@ final class GroupsStory {
 		old.transferLeadership();
 		until(() -> !old.isPrimary() && group(group).primary() != null);
 		runFor(10);
+	}
+
+	/**
+	 * Start or restart a durable group with a release, and run until it has agreed on its
+	 * level.
+	 */
+	void deploy(int group, Release release) {
+		group(group).deploy(release);
+		until(() -> group(group).primary() != null
+				&& primary(group).application().service().level() == release.level());
 	}
 
 	/**

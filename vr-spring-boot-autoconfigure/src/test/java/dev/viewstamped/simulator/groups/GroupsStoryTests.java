@@ -10,7 +10,10 @@ import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.service.key.Partition;
+import dev.viewstamped.internal.service.partition.GroupTrees;
 import dev.viewstamped.simulator.InvariantViolation;
 import dev.viewstamped.simulator.groups.Calls.Timer;
 import dev.viewstamped.simulator.groups.GroupsStory.Hold;
@@ -20,7 +23,12 @@ import dev.viewstamped.simulator.groups.Ledger.Plan;
 import dev.viewstamped.simulator.groups.Ledger.Update;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static dev.viewstamped.simulator.groups.GroupsStory.LARGE;
 import static dev.viewstamped.simulator.groups.GroupsStory.M;
 import static dev.viewstamped.simulator.groups.GroupsStory.V;
 import static dev.viewstamped.simulator.groups.GroupsStory.W;
@@ -311,6 +319,73 @@ class GroupsStoryTests {
 	}
 
 	@Test
+	void timerGoesBeforeCallsThatArriveAfterItsDueTime() {
+		tell(SINGLE, 2, (story) -> {
+			Hold trigger = story.holdAll("vr.timer.run");
+			Timer timer = story.schedule(30, Y);
+			Hold commit = story.holdAll(COMMIT);
+			story.await(story.write(X, Y));
+			trigger.await();
+			story.runFor(5);
+			Plan later = story.plan(1, Y);
+			Future<?> call = story.calls().update(story.client(), List.of(Y), later);
+			story.runFor(5);
+			trigger.release();
+			story.runFor(5);
+			commit.release();
+			story.await(call);
+			story.checkOrder(Y, timer.token(), later.token());
+		});
+	}
+
+	@Test
+	void timerWhoseFetchFailsIsNotOvertakenWithinItsPartition() {
+		tell(SINGLE, 2, (story) -> {
+			story.await(story.write(LARGE));
+			Timer first = story.schedule(30, X, LARGE);
+			Timer second = story.schedule(30, X);
+			Hold grant = story.hold((packet) -> packet.message() instanceof Reply reply && reply.requestNumber() > 0
+					&& packet.from() == 10);
+			grant.await();
+			story.primary(1).pause();
+			grant.release();
+			story.until(() -> story.deployment().counts().containsKey(Situation.FAILED_FETCH));
+			story.primary(1).resume();
+			story.until(() -> story.committed().hasTakenEffect(second.token()));
+			story.checkOrder(X, first.token(), second.token());
+		});
+	}
+
+	@Test
+	void timerThatIsCancelledWhileItLocksReleasesItsLocks() {
+		tell(SINGLE, 2, (story) -> {
+			Hold lock = story.holdNext(LOCK);
+			Timer timer = story.schedule(10, X, Y);
+			lock.await();
+			story.await(story.calls().cancel(story.client(), List.of(X), story.plan(1, X), timer));
+			lock.release();
+			story.until(() -> story.committed().isLocked(Y));
+			story.runFor(550);
+			InvariantViolation.check(!story.committed().isLocked(Y), Settlement.NAME, "the lock remains");
+		});
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void drainedGroupMayBeStoppedOnlyAfterItHasLeftTheDirectory(CapturedOutput output) {
+		tell(SINGLE, 1, (story) -> {
+			story.holdAll(LOCK);
+			Hold leave = story.holdAll("vr.group.leave");
+			story.group(1).start();
+			story.until(() -> story.committed().group(1).directory() != null);
+			story.operator().drain(story.group(1));
+			leave.await();
+			assertThat(output).doesNotContain("It can be stopped");
+		});
+		assertThat(output).contains("It can be stopped");
+	}
+
+	@Test
 	void drainedGroupRetiresOnlyAfterItsLastCommit() {
 		tell(SINGLE, 2, (story) -> {
 			story.hold((packet) -> packet.from() == 10 && GroupsStory.requestOf(packet, COMMIT) != null);
@@ -333,6 +408,38 @@ class GroupsStoryTests {
 			commit.release();
 			story.until(cut::hasEnded);
 			assertThat(cut.isValid()).isTrue();
+		});
+	}
+
+	/**
+	 * After a restore all groups have new IDs, so group 0 would drop its decision and
+	 * group 1 would release its lock.
+	 */
+	@Test
+	void pausedStateWithALockOrADecisionIsNotRestored() {
+		tell(SINGLE, 2, (story) -> {
+			List<SimulatedGroup> groups = story.deployment().groups();
+			Hold commit = story.holdAll(COMMIT);
+			story.await(story.write(X, Y));
+			Cut cut = new Cut(story.deployment(), story.client());
+			cut.start(Duration.ofSeconds(2), false);
+			story.until(() -> story.committed().group(0).size(GroupTrees.PAUSE) > 0
+					&& story.committed().group(1).size(GroupTrees.PAUSE) > 0);
+			List<BackupFile> early = List.of(story.backUp(0), story.backUp(1));
+			commit.release();
+			story.until(cut::hasEnded);
+			groups.forEach(SimulatedGroup::discardState);
+			groups.forEach((group) -> group.restoreUnfit(early.get(group.number())));
+			story.deployment()
+				.runUntil("S20-CUT", Duration.ofSeconds(1),
+						() -> story.deployment()
+							.members()
+							.stream()
+							.allMatch((member) -> member.report().condition() instanceof Condition.GroupReplaced) ? null
+									: "a group runs with half of a transaction");
+			cut.restore();
+			story.deployment().restartClient();
+			assertThat(story.committed().list(Y)).hasSize(1).isEqualTo(story.committed().list(X));
 		});
 	}
 

@@ -29,6 +29,8 @@ final class SimulatedGroup {
 
 	private @Nullable BackupFile backup;
 
+	private Release release = Release.LEDGER_ONLY;
+
 	private boolean started;
 
 	private boolean established;
@@ -61,6 +63,19 @@ final class SimulatedGroup {
 	}
 
 	/**
+	 * Start all members with another release, after a crash if they are running.
+	 */
+	void deploy(Release next) {
+		stop();
+		this.release = next;
+		start();
+	}
+
+	Release release() {
+		return this.release;
+	}
+
+	/**
 	 * Shut down all members, which nobody restarts.
 	 */
 	void stop() {
@@ -88,6 +103,14 @@ final class SimulatedGroup {
 		start();
 	}
 
+	/**
+	 * Variant of {@link #restore} for a backup from which the group must not serve.
+	 */
+	void restoreUnfit(BackupFile file) {
+		restore(file);
+		this.lost = true;
+	}
+
 	void discardState() {
 		stop();
 		this.members.forEach(SimulatedMember::replaceDisk);
@@ -100,7 +123,8 @@ final class SimulatedGroup {
 		this.members.forEach((member) -> configuration.add(new Member(configuration.size(), member.address())));
 		BackupFile file = this.backup;
 		return this.deployment.options()
-			.replicaOptions(memberId, processId, new Configuration(0, configuration), !this.established)
+			.replicaOptions(memberId, processId, new Configuration(0, configuration), !this.established,
+					this.release.level())
 			.withBackup((file != null) ? new FixedBackup(file) : null);
 	}
 
