@@ -6,13 +6,14 @@ import time
 
 import pytest
 
-from bank import Bank
+from bank import ACCOUNTS, Bank
 from cluster import eventually, kubectl
 
-IMAGE, NEXT_IMAGE = os.environ.get("E2E_BANK_IMAGE"), os.environ.get("E2E_NEXT_BANK_IMAGE")
+IMAGE_VARIABLES = ("E2E_EARLIER_BANK_IMAGE", "E2E_BANK_IMAGE", "E2E_NEXT_BANK_IMAGE")
+EARLIER_IMAGE, IMAGE, NEXT_IMAGE = map(os.environ.get, IMAGE_VARIABLES)
 SETS = ("vr", "vr-g1", "vr-g2")
 
-pytestmark = pytest.mark.skipif(not (IMAGE and NEXT_IMAGE), reason="E2E_BANK_IMAGE or E2E_NEXT_BANK_IMAGE is not set")
+pytestmark = pytest.mark.skipif(not (EARLIER_IMAGE and IMAGE and NEXT_IMAGE), reason=f"One of {IMAGE_VARIABLES} is not set")
 
 
 def pods_of(*sets):
@@ -20,11 +21,18 @@ def pods_of(*sets):
 
 
 def test_groups_grow_roll_drain(boot):
-    bank = boot("production", Bank, IMAGE)
+    bank = boot("production", Bank, EARLIER_IMAGE)
 
-    steps = bank.section("Add a group")
+    steps = bank.section("Rolling upgrade")
+    bank.set_image(IMAGE)
+    steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
+    steps.run("rolled 15m")
+    eventually(lambda: "upgrade" not in bank.await_members(3), "the upgrade is complete")
+    eventually(lambda: bank.load.accounts_written() == set(ACCOUNTS), "all accounts have bookings")
+
     uids = bank.uids()
     bank.switch_to("groups", IMAGE)
+    steps = bank.section("Add a group")
     steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
     for name in SETS[1:]:
         steps.run("rolled 5m vr-g1", {"vr-g1": name})

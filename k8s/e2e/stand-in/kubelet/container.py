@@ -18,8 +18,9 @@ from .network import GATEWAY
 
 SAMPLE = ["-XX:SharedArchiveFile=classes.jsa", "-jar", "sample-config-service.jar"]
 BANK = ["-XX:SharedArchiveFile=bank.jsa", "-jar", "bank.jar"]
+EARLIER_BANK = ["-XX:SharedArchiveFile=earlier-bank.jsa", "-jar", "earlier-bank.jar"]
 IMAGES = {os.environ["E2E_IMAGE"]: SAMPLE, os.environ["E2E_NEXT_IMAGE"]: SAMPLE,
-          os.environ["E2E_BANK_IMAGE"]: BANK, os.environ["E2E_NEXT_BANK_IMAGE"]: BANK}
+          os.environ["E2E_EARLIER_BANK_IMAGE"]: EARLIER_BANK, os.environ["E2E_BANK_IMAGE"]: BANK, os.environ["E2E_NEXT_BANK_IMAGE"]: BANK}
 JAVA = Path(shutil.which("java")).resolve()
 SYSTEM_DIRECTORIES = ["/usr", "/bin", "/lib", "/lib64", JAVA.parent.parent, *glob.glob("/etc/java*")]
 # Up to nine JVMs share the machine, so they start and run as cheaply as they can

@@ -44,7 +44,8 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
-@Import({ BankApplication.Bank.class, BankApplication.BankController.class })
+@Import({ BankApplication.Bank.class, BankApplication.BankController.class, JournalApplication.Journal.class,
+		JournalApplication.JournalController.class })
 class BankApplication {
 
 	public static void main(String[] args) {
