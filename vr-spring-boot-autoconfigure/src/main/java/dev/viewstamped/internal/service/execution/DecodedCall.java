@@ -1,12 +1,14 @@
 package dev.viewstamped.internal.service.execution;
 
-import org.jspecify.annotations.Nullable;
-
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
+import dev.viewstamped.internal.service.handler.CallEnvelope;
+import dev.viewstamped.internal.service.handler.CallRouting;
 import dev.viewstamped.internal.service.handler.Footprint;
 import dev.viewstamped.internal.service.handler.Handler;
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command or query that has arrived, with the state that it declares. A call with
@@ -75,6 +77,16 @@ final class DecodedCall {
 	 */
 	byte[] invoke(@Nullable CallContext context) throws Throwable {
 		return this.mapper.encodeResult(this.handler.type(), this.handler.invoke(message(), context));
+	}
+
+	/**
+	 * Return whether the call can run without asking the {@link Transactions}. The
+	 * library's own calls use the state of the group that receives them.
+	 * @param used the footprint, with the partition of the timer that caused the call
+	 */
+	boolean isUnrestricted(Footprint used, CallEnvelope envelope, Transactions transactions) {
+		return used == Footprint.NONE || (used == Footprint.GLOBAL && envelope.routing() == CallRouting.NONE
+				&& (transactions.hasGlobalState() || this.handler.name().startsWith(HandlerRegistry.OWN_PREFIX)));
 	}
 
 }

@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.service.execution;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,7 +25,6 @@ import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.service.common.HandlerRefusal;
-import dev.viewstamped.internal.service.common.LongPoll;
 import dev.viewstamped.internal.service.handler.CallEnvelope;
 import dev.viewstamped.internal.service.handler.CallRouting;
 import dev.viewstamped.internal.service.handler.Footprint;
@@ -35,7 +33,6 @@ import dev.viewstamped.internal.service.handler.HandlerFailures;
 import dev.viewstamped.internal.service.handler.HandlerKind;
 import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
-import dev.viewstamped.internal.service.json.UnreadableJsonException;
 import dev.viewstamped.internal.service.map.PartitionedMaps;
 import dev.viewstamped.internal.service.map.ReplicatedMaps;
 import dev.viewstamped.internal.service.map.Scope;
@@ -62,9 +59,6 @@ public final class ServiceStateMachine implements StateMachine {
 	 * thread and the data that it has read.
 	 */
 	private static final int MAX_ABORTED = 4;
-
-	/** How long a query waits for a lock before its caller has to send it again. */
-	private static final long LOCK_WAIT_MILLIS = 1000;
 
 	private final HandlerRegistry registry;
 
@@ -97,6 +91,8 @@ public final class ServiceStateMachine implements StateMachine {
 	private final IdempotencyStore idempotency;
 
 	private final LocalSnapshots snapshots;
+
+	private final QueryDispatcher queries;
 
 	private volatile IntSupplier memberId = () -> 0;
 
@@ -169,6 +165,10 @@ public final class ServiceStateMachine implements StateMachine {
 		this.idempotency = new IdempotencyStore(maps, mapper, idempotency);
 		this.idempotency.measure(this.changes, this.applied);
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
+		this.queries = new QueryDispatcher(registry, mapper, maps, this.changes, this.snapshots, this::view,
+				(envelope, view) -> new ServiceReader(mapper, this.failures, maps.handlers(), view, nanoTime,
+						this.propagation, envelope),
+				this::mayRunInline);
 		Runnable listed = () -> maps.onPartitionedMaps(this.applied.entries(PartitionedMaps.TREE));
 		this.changes.watch(PartitionedMaps.TREE, (key) -> listed.run());
 		this.changes.onReplaced(listed);
@@ -442,9 +442,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public boolean answers(byte[] query) {
-		String name = this.mapper.nameIn(query);
-		return this.registry.query(name) != null || CallEnvelope.PROBE.equals(name) || LocalSnapshots.QUERY.equals(name)
-				|| this.transactions.handles(name);
+		return this.queries.answers(query, this.transactions);
 	}
 
 	/**
@@ -521,12 +519,11 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Ask whether a command can use the state that it declares. The library's own
-	 * commands use the state of the group that receives them.
+	 * Ask whether a command can use the state that it declares.
 	 */
 	private Admission admit(DecodedCall call, CallEnvelope envelope, Invocation invocation, @Nullable DueTimer timer) {
 		Footprint footprint = (timer != null) ? call.footprint().with(timer.owner()) : call.footprint();
-		if (isUnrestricted(call.handler(), footprint, envelope)) {
+		if (call.isUnrestricted(footprint, envelope, this.transactions)) {
 			return Admission.LOCAL;
 		}
 		long sinceNanos = (timer != null) ? TimerQueue.dueNanos(timer.position())
@@ -535,11 +532,6 @@ public final class ServiceStateMachine implements StateMachine {
 			.admit(new Transactions.Claim((timer != null) ? timer.position() : CallContext.requestId(invocation),
 					call.handler().name(), footprint, envelope.routing().groupId(), sinceNanos,
 					invocation.timestampNanos()), this.speculative.maps());
-	}
-
-	private boolean isUnrestricted(Handler handler, Footprint footprint, CallEnvelope envelope) {
-		return footprint == Footprint.NONE || (footprint == Footprint.GLOBAL && envelope.routing() == CallRouting.NONE
-				&& (this.transactions.hasGlobalState() || handler.name().startsWith(HandlerRegistry.OWN_PREFIX)));
 	}
 
 	private HandlerResult defer(Admission admission, Handler handler, CallRouting.Retry first,
@@ -656,86 +648,9 @@ public final class ServiceStateMachine implements StateMachine {
 		return answer(query, Long.MAX_VALUE);
 	}
 
-	/**
-	 * {@inheritDoc} A query runs on another thread, unless its type is faster to run than
-	 * to dispatch. A long poll also runs on the calling thread, so that it cannot miss a
-	 * change.
-	 */
 	@Override
 	public HandlerResult answer(byte[] query, long sinceOpNumber) {
-		CallEnvelope envelope = CallEnvelope.in(query, this.protocol);
-		byte[] objection = envelope.objection(this.mapper, HandlerKind.QUERY);
-		if (objection != null) {
-			return HandlerResult.of(objection);
-		}
-		String name = this.mapper.nameIn(query);
-		Handler handler = this.registry.query(name);
-		if (handler == null && name != null && this.transactions.handles(name)) {
-			return this.transactions.answer(name, query, view());
-		}
-		if (handler == null) {
-			this.maps.seal();
-			byte[] captured = this.snapshots.answer(query);
-			return HandlerResult.of((captured != null) ? captured : unknown(name));
-		}
-		DecodedCall call = new DecodedCall(handler, query, this.mapper, this.protocol);
-		BitSet slots = envelope.routing().slots();
-		StateView view = view();
-		Admission admission = isUnrestricted(handler, call.footprint(), envelope) ? Admission.LOCAL
-				: this.transactions.admit((slots != null) ? Footprint.NONE : call.footprint(),
-						envelope.routing().groupId(), slots, view, sinceOpNumber);
-		Deferral deferral = admission.deferral();
-		if (deferral != null) {
-			ChangeSignal signal = admission.signal();
-			return (signal != null) ? HandlerResult.provisional(deferral.encode(), signal, LOCK_WAIT_MILLIS)
-					: HandlerResult.of(deferral.encode());
-		}
-		view.restrictTo((slots != null) ? Scope.ofSlots(slots) : Scope.of(call.footprint()));
-		ServiceReader reader = reader(envelope, view);
-		if (slots != null) {
-			return HandlerResult.deferred(() -> new PartialResult(slots, reader.runQuery(call)).encode());
-		}
-		LongPoll<Object> poll = handler.isLongPoll() ? longPoll(handler, query) : null;
-		if (poll != null) {
-			return reader.runQuery(handler, poll, () -> signalFor(poll));
-		}
-		return mayRunInline(handler) ? HandlerResult.of(reader.runQuery(call))
-				: HandlerResult.deferred(() -> reader.runQuery(call));
-	}
-
-	/**
-	 * Decode a long poll.
-	 * @return the poll, or {@code null} if it does not wait or cannot be decoded; the
-	 * normal query path then handles it and reports any error
-	 */
-	@SuppressWarnings("unchecked")
-	private @Nullable LongPoll<Object> longPoll(Handler handler, byte[] query) {
-		try {
-			LongPoll<Object> poll = (LongPoll<Object>) this.mapper.decode(query, handler.type());
-			return (poll.waitMillis() > 0) ? poll : null;
-		}
-		catch (UnreadableJsonException ex) {
-			// The query then runs as an ordinary one, which reports the error to its
-			// caller
-			return null;
-		}
-	}
-
-	private ChangeSignal signalFor(LongPoll<?> poll) {
-		Object key = poll.key();
-		return this.changes.awaited()
-			.of(poll.maps(), (key != null) ? this.maps.encodeKey(poll.maps().get(0), key) : null);
-	}
-
-	private ServiceReader reader(CallEnvelope envelope, StateView view) {
-		this.maps.seal();
-		return new ServiceReader(this.mapper, this.failures, this.maps.handlers(), view, this.nanoTime,
-				this.propagation, envelope);
-	}
-
-	private byte[] unknown(@Nullable String name) {
-		return this.mapper.encodeFailure("unknown-query",
-				"No @ReplicatedQuery method of the replica handles the query '%s'".formatted(name));
+		return this.queries.answer(query, sinceOpNumber, this.protocol, this.transactions);
 	}
 
 }
