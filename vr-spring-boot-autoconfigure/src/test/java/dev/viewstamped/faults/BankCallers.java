@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -183,7 +184,7 @@ final class BankCallers {
 		System.out.printf(
 				"%d transfers, %d reads, %d totals. Responses by status (0 means none): %s. Longest call: %d ms%n",
 				this.tokens.get(), this.history.size() - this.tokens.get(), this.totals.get(), this.statuses,
-				longestCall().toMillis());
+				TimeUnit.NANOSECONDS.toMillis(this.maxNanos.get()));
 		assertThat(this.totals).as("totals").hasValueGreaterThan(1);
 		assertEachTransferIsBookedOnce();
 		SerializabilityChecker.check(this.history);
@@ -205,10 +206,6 @@ final class BankCallers {
 					.containsExactlyInAnyOrderElementsOf(call.steps().stream().map(Step::list).toList());
 			}
 		}
-	}
-
-	Duration longestCall() {
-		return Duration.ofNanos(this.maxNanos.get());
 	}
 
 	void assertNoCallFailed() {

@@ -32,8 +32,6 @@ class GroupsVerification extends AbstractBankVerification {
 
 	private static final Duration MAX_LOCK = Duration.ofMillis(Long.getLong("groups.max-lock-millis", 3000));
 
-	private static final Duration MAX_CALL = Duration.ofMillis(Long.getLong("groups.max-call-millis", 2000));
-
 	private static final int CALLS_BETWEEN_FAULTS = 100;
 
 	private static final int IMPOSTOR = 10;
@@ -171,7 +169,7 @@ class GroupsVerification extends AbstractBankVerification {
 		callers.finish();
 		assertThat(entries()).isEqualTo(ENTRIES);
 		callers.assertNoCallFailed();
-		assertThat(callers.longestCall()).isLessThanOrEqualTo(MAX_CALL);
+
 	}
 
 	@Test

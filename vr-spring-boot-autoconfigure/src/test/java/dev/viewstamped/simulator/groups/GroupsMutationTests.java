@@ -10,12 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
-
 /**
  * Simpler rules for transactions, moves and cuts, which the simulator must reject. The
- * mutated code runs only in the {@code simulate} profile. Otherwise the test only
- * verifies that the code to be mutated exists.
+ * random runs are made only in the {@code simulate} profile.
  */
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
 class GroupsMutationTests {
@@ -85,8 +82,11 @@ class GroupsMutationTests {
 					NaiveRule.replace("deliver(link.settlements()", "deliver(link.calls()"),
 					"waitingLockDoesNotHoldUpTheCommitThatItWaitsFor", 0, "L10-LIVENESS-NO-DEADLOCK"),
 			new Mutation("lets requests wait without a limit",
-					NaiveRule.replace("now - waiter.arrivedNanos < MAX_WAIT_NANOS", "true"),
+					NaiveRule.replace("now - waiter.arrivedNanos < MIN_WAIT_NANOS", "true"),
 					"waitingRequestFreesTheWindowOfItsClient", 0, "L10-LIVENESS-NO-DEADLOCK"),
+			new Mutation("lets an old call wait no longer than a new one",
+					NaiveRule.replace("2 * (nowNanos - sinceNanos)", "0"), "oldCallKeepsItsPlaceBehindSlowTransactions",
+					0, "L10-LIVENESS-SERVED"),
 			new Mutation("decides changes of any size",
 					NaiveRule.replace("changes.length() > MAX_CHANGES_BYTES", "false"),
 					"changesThatDoNotFitIntoACommitAreNotDecided", 0, "L10-LIVENESS-SETTLED"),
@@ -168,19 +168,13 @@ class GroupsMutationTests {
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
 	void mutationIsCaughtByItsStory(Mutation mutation) {
-		check(mutation, GroupsStoryTests.class);
+		mutation.rule().isCaughtBy(GroupsStoryTests.class, mutation.story(), mutation.checks());
 	}
 
 	@ParameterizedTest
 	@FieldSource("RELEASE_MUTATIONS")
 	void mutationIsCaughtByItsReleaseStory(Mutation mutation) {
-		check(mutation, ReleaseStoryTests.class);
-	}
-
-	private static void check(Mutation mutation, Class<?> stories) {
-		mutation.rule().checkMatches();
-		assumeThat(System.getProperty("seeds")).as("as in the profile 'simulate'").isNotNull();
-		mutation.rule().isCaughtBy(stories, mutation.story(), mutation.checks());
+		mutation.rule().isCaughtBy(ReleaseStoryTests.class, mutation.story(), mutation.checks());
 	}
 
 	@ParameterizedTest

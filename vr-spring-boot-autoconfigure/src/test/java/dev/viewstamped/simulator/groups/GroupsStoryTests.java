@@ -271,6 +271,29 @@ class GroupsStoryTests {
 		});
 	}
 
+	/**
+	 * One of the two partitions is always locked, by transactions that overlap.
+	 */
+	@Test
+	void oldCallKeepsItsPlaceBehindSlowTransactions() {
+		tell(SINGLE, 2, (story) -> {
+			Hold previous = story.holdNext(COMMIT);
+			story.await(story.write(X, Y));
+			previous.await();
+			Future<?> call = story.write(Y, Z);
+			story.runFor(5);
+			for (int round = 0; round < 6; round++) {
+				Hold next = story.holdNext(COMMIT);
+				story.write((round % 2 == 0) ? new String[] { V, Z } : new String[] { X, Y });
+				story.runFor(180);
+				previous.release();
+				previous = next;
+			}
+			InvariantViolation.check(call.isDone(), "L10-LIVENESS-SERVED", "the call starves");
+			story.await(call);
+		});
+	}
+
 	@Test
 	void changesThatDoNotFitIntoACommitAreNotDecided() {
 		tell(SINGLE, 2, (story) -> {
@@ -391,7 +414,7 @@ class GroupsStoryTests {
 			story.hold((packet) -> packet.from() == 10 && GroupsStory.requestOf(packet, COMMIT) != null);
 			story.await(story.primary(1).application().submitLocally(new Update(List.of(X, Y), story.plan(2, X, Y))));
 			story.operator().drain(story.group(1));
-			story.runFor(1000);
+			story.runFor(2000);
 			assertThat(story.group(1).isStarted()).isTrue();
 		});
 	}

@@ -112,6 +112,10 @@ final class Coordinator {
 		if (admission.deferral() == null) {
 			return Admission.of(attempt);
 		}
+		if (admission.deferral().kind() == Deferral.Kind.MOVED) {
+			this.queue.delayedByMove(claim.footprint().partitions().stream().map(Partition::prefix).toList(),
+					claim.sinceNanos(), claim.nowNanos());
+		}
 		this.queue.leave(claim.key());
 		this.undecided.remove(attempt.id());
 		attempt.abort(admission.deferral());

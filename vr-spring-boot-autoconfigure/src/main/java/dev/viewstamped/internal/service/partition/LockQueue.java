@@ -29,8 +29,15 @@ import dev.viewstamped.internal.service.map.Ownership.Holder;
  */
 final class LockQueue {
 
-	/** Limits the time for which a request holds up the window of its client. */
-	private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+	/**
+	 * A request waits twice as long as its call has been trying, within these bounds. It
+	 * holds up the window of its client meanwhile. But a call that needs many partitions
+	 * would starve if it lost its place whenever locks last longer than a fixed short
+	 * time.
+	 */
+	private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/** How long a request that has waited in vain is remembered, so that it is told. */
 	private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -38,7 +45,7 @@ final class LockQueue {
 	private static final int MAX_WAITERS = 8192;
 
 	/**
-	 * The age at which a call that moves turn away stops further moves, and for how long.
+	 * The age at which a call that moves delay stops further moves, and for how long.
 	 */
 	private static final long STARVING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -65,10 +72,10 @@ final class LockQueue {
 	}
 
 	/**
-	 * Record that a move has turned a request away. A call with many partitions would
-	 * otherwise meet one move after the other.
+	 * Record that a request has met a move. A call with many partitions would otherwise
+	 * meet one move after the other.
 	 */
-	void turnedAwayByMove(List<byte[]> prefixes, long sinceNanos, long nowNanos) {
+	void delayedByMove(List<byte[]> prefixes, long sinceNanos, long nowNanos) {
 		if (!Partition.isSlot(prefixes.get(0)) && nowNanos - sinceNanos > STARVING_NANOS) {
 			this.starvedNanos = this.context.nowNanos();
 		}
@@ -94,7 +101,8 @@ final class LockQueue {
 			known = null;
 		}
 		Waiter waiter = (known != null) ? known
-				: new Waiter(prefixes, sinceNanos, this.sequence++, this.context.nowNanos());
+				: new Waiter(prefixes, sinceNanos, this.sequence++, this.context.nowNanos(),
+						Math.max(MIN_WAIT_NANOS, Math.min(MAX_WAIT_NANOS, 2 * (nowNanos - sinceNanos))));
 		long lockedSinceNanos = Long.MAX_VALUE;
 		boolean overtakes = false;
 		for (byte[] prefix : prefixes) {
@@ -108,14 +116,14 @@ final class LockQueue {
 			leave(key);
 			return Admission.LOCAL;
 		}
+		if (prefixes.stream()
+			.anyMatch((prefix) -> head.locked().contains(Partition.slotPrefix(Partition.slotOf(prefix))))) {
+			delayedByMove(prefixes, sinceNanos, nowNanos);
+		}
 		// A lock that is overdue will not be released within the time that remains
-		if (waiter.expired || lockedSinceNanos < nowNanos - LockResolver.OVERDUE_NANOS
+		if (waiter.expired || lockedSinceNanos < nowNanos - Math.max(LockResolver.OVERDUE_NANOS, waiter.maxWaitNanos)
 				|| (known == null && this.waiters.size() >= MAX_WAITERS)) {
 			leave(key);
-			if (prefixes.stream()
-				.anyMatch((prefix) -> head.locked().contains(Partition.slotPrefix(Partition.slotOf(prefix))))) {
-				turnedAwayByMove(prefixes, sinceNanos, nowNanos);
-			}
 			return Admission.of(Deferral.busy("a partition in group %s is locked by another command or by a move"
 				.formatted(this.context.local().number())));
 		}
@@ -175,10 +183,10 @@ final class LockQueue {
 		long now = this.context.nowNanos();
 		for (Iterator<Waiter> all = this.waiters.values().iterator(); all.hasNext();) {
 			Waiter waiter = all.next();
-			if (now - waiter.arrivedNanos < MAX_WAIT_NANOS) {
+			if (now - waiter.arrivedNanos < MIN_WAIT_NANOS) {
 				return;
 			}
-			if (!waiter.expired) {
+			if (!waiter.expired && now - waiter.arrivedNanos >= waiter.maxWaitNanos) {
 				dequeue(waiter);
 			}
 			else if (now - waiter.arrivedNanos > REMEMBERED_NANOS) {
@@ -202,16 +210,19 @@ final class LockQueue {
 
 		private final long arrivedNanos;
 
+		private final long maxWaitNanos;
+
 		private Wakeup wakeup = new Wakeup();
 
 		/** Whether the request has left the queues. */
 		private boolean expired;
 
-		Waiter(List<byte[]> prefixes, long sinceNanos, long sequence, long arrivedNanos) {
+		Waiter(List<byte[]> prefixes, long sinceNanos, long sequence, long arrivedNanos, long maxWaitNanos) {
 			this.prefixes = prefixes;
 			this.sinceNanos = sinceNanos;
 			this.sequence = sequence;
 			this.arrivedNanos = arrivedNanos;
+			this.maxWaitNanos = maxWaitNanos;
 		}
 
 	}

@@ -76,6 +76,8 @@ final class Move {
 
 	private boolean decided;
 
+	private long lockedSinceNanos;
+
 	/**
 	 * Create a move.
 	 * @param onEnd called once, with the reason if the move has failed
@@ -94,6 +96,13 @@ final class Move {
 
 	BitSet slots() {
 		return this.slots;
+	}
+
+	/**
+	 * Return the time since the lock was requested.
+	 */
+	long lockedNanos() {
+		return this.context.nowNanos() - this.lockedSinceNanos;
 	}
 
 	void start(int[] candidates) {
@@ -126,6 +135,7 @@ final class Move {
 	}
 
 	private void lock() {
+		this.lockedSinceNanos = this.context.nowNanos();
 		Lock lock = new Lock(this.id, this.context.local().number(), this.context.groupId(), COMMAND,
 				this.slots.stream().mapToObj(Partition::slotPrefix).toList(), 0);
 		this.context.messenger().lock(this.source, lock, this.context.commandTimeout(), (granted) -> {

@@ -18,13 +18,12 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.log.LogMessage;
+
 /**
  * Pulls the slots that are due to the local group, one {@link Move} at a time.
  */
 final class Mover {
-
-	/** Limits the share of all partitions that one move locks while they are small. */
-	private static final int MAX_SLOTS = 256;
 
 	private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -35,6 +34,8 @@ final class Mover {
 	private final GroupContext context;
 
 	private final Sweeper sweeper;
+
+	private final MoveSize size = new MoveSize();
 
 	private @Nullable Move move;
 
@@ -90,7 +91,7 @@ final class Mover {
 		this.move = new Move(this.context, this.sweeper, source, this::ended);
 		this.move.start(Objects.requireNonNull(missing.get(source.number()))
 			.stream()
-			.limit(MAX_SLOTS)
+			.limit(this.size.slots())
 			.mapToInt(Integer::intValue)
 			.toArray());
 	}
@@ -106,9 +107,13 @@ final class Mover {
 
 	private void ended(@Nullable Deferral failure) {
 		int slots = importing().cardinality();
+		long lockedNanos = (this.move != null) ? this.move.lockedNanos() : 0;
 		this.move = null;
 		this.endedNanos = this.context.nowNanos();
 		if (failure == null) {
+			logger.debug(LogMessage.format("Moved %s slots, which were locked for %s ms", slots,
+					TimeUnit.NANOSECONDS.toMillis(lockedNanos)));
+			this.size.onMoved(slots, lockedNanos);
 			this.moved += slots;
 			this.context.statistics().movedSlots.addAndGet(slots);
 			this.backoffNanos = 0;

@@ -38,7 +38,7 @@ final class Participant {
 		if (obstacle != null) {
 			this.queue.leave(lock.attempt());
 			if (obstacle.kind() == Deferral.Kind.MOVED) {
-				this.queue.turnedAwayByMove(lock.prefixes(), lock.sinceNanos(), command.invocation().timestampNanos());
+				this.queue.delayedByMove(lock.prefixes(), lock.sinceNanos(), command.invocation().timestampNanos());
 			}
 			return command.defer(obstacle);
 		}

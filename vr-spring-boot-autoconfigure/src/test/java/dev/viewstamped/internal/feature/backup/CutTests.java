@@ -195,7 +195,11 @@ class CutTests {
 
 	@Test
 	void groupsAreRestoredFromOneCutOnlyAndFinishTheirMoves() throws IOException {
-		Path file = Files.copy(backups.get(backups.size() / 2), directory.resolve("restore"));
+		Path halfway = backups.get((backups.size() - 1) / 2);
+		assertThat(Ownership.in(BackupFiles.read(halfway, 1).checkpoint().snapshot()::map).owned().cardinality())
+			.as("slots that have moved")
+			.isBetween(1, Partition.SLOTS / 2 - 100);
+		Path file = Files.copy(halfway, directory.resolve("restore"));
 		try (EmbeddedVrCluster restored = builder().property("vr.restore.from", file.toString()).build()) {
 			restored.start();
 			Files.copy(backups.get(0), file, StandardCopyOption.REPLACE_EXISTING);
@@ -206,7 +210,7 @@ class CutTests {
 				.untilAsserted(() -> assertThat(String.valueOf(restored.group(1).status(0).condition()))
 					.contains("Restore all groups from the same backup"));
 			restored.group(1).stop(0);
-			Files.copy(backups.get(backups.size() / 2), file, StandardCopyOption.REPLACE_EXISTING);
+			Files.copy(halfway, file, StandardCopyOption.REPLACE_EXISTING);
 			restored.group(1).restart(0);
 			added.join();
 			restored.awaitBalanced();
