@@ -19,6 +19,7 @@ import dev.viewstamped.embedded.LedgerApplication.Auditor;
 import dev.viewstamped.embedded.LedgerApplication.Deposit;
 import dev.viewstamped.embedded.LedgerApplication.DepositLater;
 import dev.viewstamped.embedded.LedgerApplication.FindBalance;
+import dev.viewstamped.embedded.LedgerApplication.FindFee;
 import dev.viewstamped.embedded.LedgerApplication.Ledger;
 import dev.viewstamped.embedded.LedgerApplication.Receipts;
 import dev.viewstamped.embedded.LedgerApplication.Transfer;
@@ -119,12 +120,14 @@ class EmbeddedGroupsTests {
 	@Test
 	void clientWithoutMapsFindsTheOtherGroup() {
 		String account = accountIn(1, "client");
+		String token = vr(0).executeForResult(new Deposit(account, 0)).token();
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
 			.withPropertyValues("vr.mode=client", "vr.group=ledger", "vr.client.secret=clients",
 					"vr.timing.request-timeout=60s", "vr.members=" + cluster.baseUrl(0).replace("http", "ws") + "/vr")
 			.run((client) -> {
 				VrOperations vr = client.getBean(VrOperations.class);
 				Partitioning partitioning = client.getBean(ReplicaGroup.class).partitioning();
+				assertThat(vr.query(new FindFee(), ReadOptions.causalAfter(token))).isZero();
 				assertThat(partitioning.isActive()).isFalse();
 				assertThat(vr.query(new FindBalance(account))).isZero();
 				assertThat(partitioning.isActive()).isTrue();
@@ -163,6 +166,12 @@ class EmbeddedGroupsTests {
 		assertThat(ledger.fee()).isZero();
 		assertThatIllegalStateException().isThrownBy(() -> vr(1).read(ledger::fee))
 			.withMessageContainingAll("'fee'", "group 0");
+	}
+
+	@Test
+	void localReadAcceptsTheTokenOfAnotherGroup() {
+		String token = vr(0).executeForResult(new Deposit(accountIn(1, "token"), 1)).token();
+		assertThat(vr(0).read(ReadOptions.causalAfter(token), () -> bean(0, Ledger.class).fee())).isZero();
 	}
 
 	@Test

@@ -62,6 +62,9 @@ class LedgerApplication {
 	record Deposited(String account) {
 	}
 
+	record FindFee() implements Query<Long> {
+	}
+
 	static class Ledger {
 
 		private final PartitionedMap<String, Long> balances;
@@ -79,6 +82,11 @@ class LedgerApplication {
 		@ReplicatedQuery("ledger.fee")
 		public long fee() {
 			return this.fee.get();
+		}
+
+		@ReplicatedQuery
+		Long fee(FindFee query) {
+			return fee();
 		}
 
 		@ReplicatedCommand

@@ -338,7 +338,8 @@ public final class Router {
 			}
 			Target target = target(owner);
 			UUID id = (target.id() != null) ? target.id() : Router.this.topology.firstId();
-			boolean foreign = this.token != null && !this.token.groupId().equals(id);
+			boolean foreign = this.token != null && !this.token.groupId().equals(id)
+					&& !this.token.equals(ReadToken.NOTHING_SEEN);
 			boolean anyReplica = this.consistency == Consistency.STALE
 					|| (this.consistency == Consistency.CAUSAL && !foreign);
 			if ((!anyReplica || target.id() == null) && waitsFor(target)) {

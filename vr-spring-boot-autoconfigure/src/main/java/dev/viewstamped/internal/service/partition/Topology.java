@@ -17,7 +17,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.service.failure.Failure;
 import dev.viewstamped.internal.service.key.Partition;
 import dev.viewstamped.internal.service.partition.GroupMessage.Describe;
 import dev.viewstamped.internal.service.partition.GroupMessage.Register;
@@ -123,6 +125,17 @@ public final class Topology {
 	public CompletableFuture<GroupDescription> describe(@Nullable GroupEntry group) {
 		return ((group != null) ? ask(this.links.to(group), group.id()) : ask(this.links.local(), null))
 			.thenApply(Topology::descriptionIn);
+	}
+
+	/**
+	 * Ask a group whether it is one of several. This needs no topology.
+	 * @param group the client of the group
+	 * @return the answer, or a failure as {@link VrClient#query} describes it
+	 */
+	public static CompletableFuture<Boolean> isOneOfSeveral(VrClient group) {
+		return group.query(GroupCodec.UNSIGNED.encode(null, new Describe()), Consistency.LINEARIZABLE, 0, TIMEOUT)
+			// A release without partitions does not know the query
+			.thenApply((reply) -> Failure.in(reply.result()) == null && descriptionIn(reply).directory() != null);
 	}
 
 	private static CompletableFuture<QueryReply> ask(GroupLink link, @Nullable UUID id) {

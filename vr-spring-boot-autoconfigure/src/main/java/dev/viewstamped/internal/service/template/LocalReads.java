@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalReads {
 
-	private static final String NAME = "vr.read";
+	static final String NAME = "vr.read";
 
 	private final LocalSnapshots snapshots;
 

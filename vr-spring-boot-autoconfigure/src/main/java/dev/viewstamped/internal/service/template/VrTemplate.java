@@ -258,7 +258,7 @@ public class VrTemplate implements VrOperations {
 	private QueryReply awaitReply(String name, byte[] query, Consistency consistency, @Nullable ReadToken after,
 			Duration timeout) {
 		return new PendingCall<QueryReply, QueryReply>(HandlerKind.QUERY, name, this.observer, CallScope.NONE,
-				() -> (consistency == Consistency.CAUSAL && after != null) ? this.causalReads.read(query, after)
+				() -> (consistency == Consistency.CAUSAL && after != null) ? this.causalReads.read(name, query, after)
 						: this.client.waiting()
 							.query(query, consistency, (after != null) ? after.opNumber() : 0, timeout),
 				Function.identity())
@@ -346,7 +346,7 @@ public class VrTemplate implements VrOperations {
 			if (isRouted(call)) {
 				return router().query(footprint, payload, options.consistency(), token, this.requestTimeout, blocking);
 			}
-			return (token != null) ? this.causalReads.read(payload, token)
+			return (token != null) ? this.causalReads.read(call.name(), payload, token)
 					: client(call, blocking).query(payload, options.consistency(), 0, this.requestTimeout);
 		}, (reply) -> result(call.name(), call.type(), reply));
 	}

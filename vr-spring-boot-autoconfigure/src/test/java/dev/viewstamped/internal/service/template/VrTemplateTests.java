@@ -251,6 +251,8 @@ class VrTemplateTests {
 	void causalReadWithTokenOfOtherGroupNamesBothGroups() {
 		String other = new ReadToken(new UUID(7, 7), 0, 1000).encode();
 		queueQueryReply(FakeVrClient.GROUP, 5);
+		this.client.queryReplies.add(CompletableFuture.completedFuture(FakeVrClient.queryReply(FakeVrClient.GROUP, 5,
+				new PayloadMapper().encodeFailure("unknown-query", "A release without groups"))));
 		assertThatIllegalArgumentException().isThrownBy(() -> causalRead(other))
 			.withMessage("The read token belongs to group 00000000000000070000000000000007, but group "
 					+ "00000000000000010000000000000002 responded. The group was recreated after the token was "
