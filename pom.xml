@@ -137,7 +137,6 @@
 							<!-- None of these tests waits -->
 							<forkCount>2</forkCount>
 							<systemPropertyVariables>
-								<quick>true</quick>
 								<seeds>2</seeds>
 							</systemPropertyVariables>
 						</configuration>

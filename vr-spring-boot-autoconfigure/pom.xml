@@ -289,6 +289,7 @@
 						</executions>
 						<configuration>
 							<systemPropertyVariables>
+								<mutations>true</mutations>
 								<seeds>${seeds}</seeds>
 								<firstSeed>${firstSeed}</firstSeed>
 							</systemPropertyVariables>
@@ -450,7 +451,6 @@
 									<forkCount>1</forkCount>
 									<includes combine.self="override">
 										<include>**/embedded/GroupLinksVerification.java</include>
-										<include>**/faults/BankJarVerification.java</include>
 										<include>**/faults/GroupEquivalenceVerification.java</include>
 										<include>**/faults/GroupRatiosVerification.java</include>
 										<include>**/faults/GroupsVerification.java</include>

@@ -35,8 +35,10 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * <p>
  * A rule does not name the class that contains the snippet, so classes can be renamed,
  * moved and split. If you rename an identifier that a rule mentions, update the snippets
- * in the tests too. A rule fails if its snippet matches nowhere or more than once. With
- * {@code -Dquick=true}, only this match is checked.
+ * in the tests too. A rule fails if its snippet matches nowhere or more than once.
+ * Compiling and loading hundreds of mutations takes minutes, so the default build checks
+ * only this match. The mutated code runs with {@code -Dmutations}, and in tests that
+ * {@code -Dtest} selects.
  * <p>
  * The replica's own invariant checks are disabled in the mutated code, so that they
  * cannot hide a weakness of the named check. {@link #withInvariants()} enables them.
@@ -101,7 +103,7 @@ public final class NaiveRule {
 	 * naming a simulator check or an unmet expectation of the test
 	 */
 	public void isCaughtBy(Class<?> test, String method, String... checks) {
-		assumeSlowTestsEnabled();
+		assumeMutationsEnabled();
 		Throwable failure = failureOf(test, method);
 		assertThat(failure).as("%s with %s", method, this).isNotNull();
 		assertThat(String.valueOf(failure)).as("%s with %s", method, this).containsAnyOf(checks);
@@ -124,7 +126,7 @@ public final class NaiveRule {
 	 * @param runs a class with a method like {@link RandomRuns#firstFailure}
 	 */
 	public String isFoundBySeeds(Class<?> runs, long firstSeed, long seeds, String... checks) {
-		assumeSlowTestsEnabled();
+		assumeMutationsEnabled();
 		Throwable failure = failureOfSeeds(runs, firstSeed, seeds);
 		assertThat(failure).as("%d seeds with %s", seeds, this).isNotNull();
 		String text = String.valueOf(failure);
@@ -184,9 +186,11 @@ public final class NaiveRule {
 		changedSources();
 	}
 
-	private void assumeSlowTestsEnabled() {
+	private void assumeMutationsEnabled() {
 		checkMatches();
-		assumeThat(Boolean.getBoolean("quick")).as("only the quick tests run").isFalse();
+		assumeThat(Boolean.getBoolean("mutations") || System.getProperty("test") != null)
+			.as("-Dmutations or -Dtest is set")
+			.isTrue();
 	}
 
 	private ClassLoader mutatedClassLoader() {
