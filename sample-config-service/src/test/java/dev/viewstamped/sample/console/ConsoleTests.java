@@ -352,6 +352,35 @@ class ConsoleTests {
 	}
 
 	@Test
+	void groupsAreShownOnlyWithPartitionedMaps(Browser browser) {
+		open(browser, 0, "groups", "Groups");
+		browser.awaitText("[aria-label=Groups]", "4,096");
+		assertThat(browser.text("nav")).doesNotContain("Groups");
+		answer(browser, "/vr", "body.groupNumber = 0");
+		answer(browser, "/groups",
+				"""
+						body.groups = [{ ...body.groups[0], slots: 2048 },
+							{ number: 1, state: 'active', reachable: false, problem: 'No answer', slots: 1024, targetSlots: 1365 },
+							{ ...body.groups[0], number: 2, slots: 1024 }];
+						body.slotOwners = '0102'.repeat(1024);
+						body.moves = [{ from: 0, to: 2, slots: 96, ageMillis: 40 }];
+						body.oldestLocks = [{ group: 2, command: 'shop.pay', coordinator: 1, partitions: 1, ageMillis: 12000 }]""");
+		browser.awaitText("nav", "Groups");
+		browser.awaitText("[aria-label=Groups]", "Unreachable");
+		assertThat(browser.text("main")).doesNotContain("NaN", "undefined")
+			.containsSubsequence("2 of 3", "target 1,365", "From group 0 to group 2", "shop.pay",
+					"1 partition in group 2", "Group 1", "12 s");
+		browser.checkAccessibility("groups");
+		answer(browser, "/groups/2", "body.message = 'Group 2 is draining'");
+		browser.press("Drain group 2");
+		browser.fill("Type group 2 to confirm", "group 2");
+		browser.press("Drain");
+		browser.awaitText(".toasts", "Group 2 is draining");
+		browser.press("Timers");
+		browser.awaitText("This page shows only group 0");
+	}
+
+	@Test
 	void witnessAndClocksAreShown(Browser browser) {
 		String witness = """
 				body.configuration[2].witness = { keep: 'log' };
