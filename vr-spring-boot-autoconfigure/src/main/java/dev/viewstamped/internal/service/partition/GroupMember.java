@@ -123,15 +123,6 @@ public final class GroupMember implements Transactions {
 		service.setTransactions(this);
 	}
 
-	/**
-	 * Return whether this replica needs ticks. May be called on any thread, once the maps
-	 * have been declared.
-	 * @return {@code false} if the application can have only one group
-	 */
-	public boolean isActive() {
-		return this.context.local().number() > 0 || this.context.service().maps().hasPartitioned();
-	}
-
 	public void exportBackupsWith(BackupExport export) {
 		this.backups = new BackupQueries(export, this.context.local().number());
 	}

@@ -37,7 +37,7 @@ public final class FeatureMeters implements MeterBinder {
 		if (this.group.settings().isWitness()) {
 			return;
 		}
-		if (this.group.maps().hasPartitioned()) {
+		if (this.group.maps().hasPartitioned() || !this.group.hasReplica()) {
 			PartitionMeters.bind(registry, this.group.partitioning());
 		}
 		ServiceStateMachine service = this.group.service();
