@@ -52,14 +52,14 @@ function stateOf(group) {
 
 function groupTable(rows, node) {
 	const highest = rows.findLast((group) => group.state === 'active' || group.state === 'draining');
-	const drainable = highest?.number > 0 && highest.state === 'active' && highest;
+	const drainable = highest?.number > 0 && highest.state === 'active' && highest.primary && highest;
 	return table({
 		caption: 'Groups', rows, key: (group) => group.number,
 		columns: [
-			{ label: 'Group', cell: (group) => twoLines([swatch(group.number), el('span.name', `Group ${group.number}`),
+			{ label: 'Group', class: 'nowrap', cell: (group) => twoLines([swatch(group.number), el('span.name', `Group ${group.number}`),
 				node.role && group.number === node.groupNumber && el('span.muted.small', ' · this one')], group.id && el('span.mono', { title: group.id }, group.id.slice(0, 8))) },
 			{ label: 'State', cell: (group) => twoLines(stateBadge(stateOf(group)), group.problem) },
-			{ label: 'Primary', cell: ({ primary }) => primary ? twoLines(`Member ${primary.memberId}`, primary.address) : unknown() },
+			{ label: 'Primary', class: 'nowrap', cell: ({ primary }) => primary ? twoLines(`Member ${primary.memberId}`, primary.address) : unknown() },
 			{ label: 'Slots', class: 'num', cell: ({ slots, targetSlots = slots }) => twoLines(formatNumber(slots), targetSlots !== slots && `target ${formatNumber(targetSlots)}`) },
 			{ label: 'Entries', class: 'num', cell: (group) => group.reachable ? formatNumber(group.entries) : unknown() },
 			{ label: 'Locks', class: 'num', cell: (group) => group.reachable ? formatNumber(group.locks) : unknown() },

@@ -260,7 +260,7 @@ final class CommandExecution {
 		if (!this.context.isReplayed()) {
 			this.handler.cost().record(nanos);
 		}
-		if (nanos > SLOW_NANOS) {
+		if (nanos > SLOW_NANOS && !this.handler.name().startsWith(HandlerRegistry.OWN_PREFIX)) {
 			logger.warn("The command '%s' took %s ms in %s and delayed other commands. Keep handlers short"
 				.formatted(this.handler.name(), TimeUnit.NANOSECONDS.toMillis(nanos), this.handler));
 		}

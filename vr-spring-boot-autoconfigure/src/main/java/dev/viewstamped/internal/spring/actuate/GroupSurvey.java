@@ -102,9 +102,12 @@ final class GroupSurvey {
 			.describe(entry)
 			.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
 			.handle((description, failure) -> new Answer(number, entry, description,
-					(failure != null) ? Objects.requireNonNullElse(
-							NestedExceptionUtils.getMostSpecificCause(failure).getMessage(),
-							"No answer within %s s".formatted(TIMEOUT_SECONDS)) : null));
+					(failure != null) ? explain(NestedExceptionUtils.getMostSpecificCause(failure)) : null));
+	}
+
+		private static String explain(Throwable failure) {
+		return (failure instanceof ReplicaUnavailableException || failure instanceof TimeoutException)
+				? "No replica of this group has answered. The log of this instance says why a connection fails" : String.valueOf(failure.getMessage());
 	}
 
 	/**

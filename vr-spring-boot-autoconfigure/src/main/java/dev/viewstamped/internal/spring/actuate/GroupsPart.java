@@ -68,8 +68,14 @@ final class GroupsPart implements EndpointPart {
 	}
 
 	private WebEndpointResponse<OperationResponseBody> drain(int number) {
+		Partitioning partitioning = this.group.partitioning();
+		// A drain cannot be canceled, and is no way to get rid of a group that is lost
+		if (partitioning.topology().groups().stream().anyMatch((entry) -> entry.number() == number && !entry.draining() && partitioning.reportWithPrimary(entry) == null)) {
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+					"Group %s has no reachable primary, so it cannot hand over its slots. Repair it first".formatted(number));
+		}
 		try {
-			this.group.partitioning().admin().drain(number).orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+			partitioning.admin().drain(number).orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
 		}
 		catch (CompletionException ex) {
 			return refusal(number, NestedExceptionUtils.getMostSpecificCause(ex));
