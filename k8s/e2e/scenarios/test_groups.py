@@ -27,7 +27,8 @@ def test_groups_grow_roll_drain(boot):
     bank.set_image(IMAGE)
     steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
     steps.run("rolled 15m")
-    eventually(lambda: "upgrade" not in bank.await_members(3), "the upgrade is complete")
+    steps.run("vr 0 vr/upgrade -X POST", {"vr 0": bank.primary().replace("-", " ")})
+    eventually(lambda: "upgrade" not in bank.report(), "the upgrade is complete")
     eventually(lambda: bank.load.accounts_written() == set(ACCOUNTS), "all accounts have bookings")
 
     uids = bank.uids()

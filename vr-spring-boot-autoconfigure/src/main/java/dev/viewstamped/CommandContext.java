@@ -89,8 +89,10 @@ public interface CommandContext extends CallerContext {
 	 * @param timer the ID that {@link #schedule} returned, in this command or an earlier
 	 * one
 	 * @return {@code false} if there is no such timer, for example because it has already
-	 * fired. A timer of a partition that the command has not declared is not found if another group has it
-	 * @throws IllegalStateException if this group has the timer, but the command has not declared its partition
+	 * fired. A timer of a partition that the command has not declared is not found if
+	 * another group has it
+	 * @throws IllegalStateException if this group has the timer, but the command has not
+	 * declared its partition
 	 */
 	boolean cancel(UUID timer);
 

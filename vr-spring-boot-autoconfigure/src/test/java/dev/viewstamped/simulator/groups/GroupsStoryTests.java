@@ -414,7 +414,8 @@ class GroupsStoryTests {
 			story.hold((packet) -> packet.from() == 10 && GroupsStory.requestOf(packet, COMMIT) != null);
 			story.await(story.primary(1).application().submitLocally(new Update(List.of(X, Y), story.plan(2, X, Y))));
 			story.operator().drain(story.group(1));
-story.until(() -> story.committed().ownerOf(Y).number() == 0); story.runFor(3000);
+			story.until(() -> story.committed().ownerOf(Y).number() == 0);
+			story.runFor(3000);
 			assertThat(story.group(1).isStarted()).isTrue();
 		});
 	}

@@ -12,6 +12,7 @@ import dev.viewstamped.internal.service.failure.FailureTranslator;
 import dev.viewstamped.internal.service.handler.FailedCall;
 import dev.viewstamped.internal.service.handler.Handler;
 import dev.viewstamped.internal.service.handler.HandlerFailures;
+import dev.viewstamped.internal.service.handler.HandlerRegistry;
 import dev.viewstamped.internal.service.handler.PayloadMapper;
 import dev.viewstamped.internal.service.map.CurrentHandler;
 import dev.viewstamped.internal.service.map.UnitOfWork;

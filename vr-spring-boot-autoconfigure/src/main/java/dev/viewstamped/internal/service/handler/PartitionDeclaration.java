@@ -4,7 +4,6 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,21 +46,14 @@ public record PartitionDeclaration(List<Source> sources, boolean usesGlobalState
 		if (!hasKeys()) {
 			return Footprint.GLOBAL;
 		}
-		Set<Partition> partitions = new LinkedHashSet<>(4);
+		List<Partition> declared = new ArrayList<>(this.sources.size());
 		for (Source source : this.sources) {
-			Object value = source.accessor().apply(message);
-			List<Partition> declared = new ArrayList<>(1);
-			for (Object key : (value instanceof Collection<?> keys) ? keys : Collections.singleton(value)) {
-				Assert.notNull(key, () -> "The partition key '%s' of '%s' is or contains null. Pass a key"
-					.formatted(source.name(), name));
-				declared.add(Partition.of(key));
-			}
-			if (value instanceof Set) {
-				// Equal sets must have the same first partition, whatever their order
-				declared.sort(Comparator.comparing(Partition::prefix, Arrays::compareUnsigned));
-			}
-			partitions.addAll(declared);
+			source.addTo(declared, name, message);
 		}
+		if (declared.size() == 1) {
+			return new Footprint(Set.of(declared.get(0)), this.usesGlobalState);
+		}
+		Set<Partition> partitions = new LinkedHashSet<>(declared);
 		Assert.isTrue(!partitions.isEmpty(),
 				() -> "'%s' has no partition key, because '%s' is empty. Pass at least one key".formatted(name,
 						this.sources.get(0).name()));
@@ -145,6 +137,32 @@ public record PartitionDeclaration(List<Source> sources, boolean usesGlobalState
 	 * @param accessor reads its value from a message
 	 */
 	public record Source(String name, Function<Object, @Nullable Object> accessor) {
+
+		private void addTo(List<Partition> partitions, String call, Object message) {
+			Object value = this.accessor.apply(message);
+			if (!(value instanceof Collection<?> keys)) {
+				partitions.add(partitionOf(value, call));
+				return;
+			}
+			int start = partitions.size();
+			for (Object key : keys) {
+				partitions.add(partitionOf(key, call));
+			}
+			if (keys instanceof Set) {
+				// Equal sets must have the same first partition, whatever their order
+				partitions.subList(start, partitions.size())
+					.sort(Comparator.comparing(Partition::prefix, Arrays::compareUnsigned));
+			}
+		}
+
+		private Partition partitionOf(@Nullable Object key, String call) {
+			if (key == null) {
+				throw new IllegalArgumentException(
+						"The partition key '%s' of '%s' is or contains null. Pass a key".formatted(this.name, call));
+			}
+			return Partition.of(key);
+		}
+
 	}
 
 }

@@ -124,11 +124,17 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	 */
 	public byte[] encode(K key) {
 		if (this.partitioned != null) {
-			byte[] ordered = encodeOrdered(key);
-			return this.partitioned.toStored(Partition.of(key), ordered);
+			// A key that is not a record is its own partition key
+			return (this.partitioned.depth() == 0 && this.type.isInstance(key)) ? Partition.of(key).prefix()
+					: storedForm(key, this.partitioned);
 		}
 		return (key instanceof String string && this.type == String.class) ? KeyOutput.utf8(string)
 				: write(key, new KeyOutput(true));
+	}
+
+	private byte[] storedForm(K key, PartitionedKeys keys) {
+		byte[] ordered = encodeOrdered(key);
+		return keys.toStored(Partition.of(key), ordered);
 	}
 
 	/**

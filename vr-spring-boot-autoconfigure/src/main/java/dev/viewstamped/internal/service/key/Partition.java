@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.service.key;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -65,16 +64,18 @@ public final class Partition {
 		KeyOutput out = new KeyOutput(true);
 		format.write(key, out);
 		byte[] encoded = out.toByteArray();
-		Assert.isTrue(encoded.length <= MAX_KEY_BYTES,
-				() -> "The partition key '%.40s...' has %s bytes, but at most %s are allowed. Use a shorter ID"
-					.formatted(key, encoded.length, MAX_KEY_BYTES));
+		if (encoded.length > MAX_KEY_BYTES) {
+			throw new IllegalArgumentException(
+					"The partition key '%.40s...' has %s bytes, but at most %s are allowed. Use a shorter ID"
+						.formatted(key, encoded.length, MAX_KEY_BYTES));
+		}
 		CRC32C checksum = new CRC32C();
 		checksum.update(encoded);
-		return new Partition(ByteBuffer.allocate(HEADER_BYTES + encoded.length)
-			.putShort((short) (checksum.getValue() % SLOTS))
-			.putShort((short) encoded.length)
-			.put(encoded)
-			.array(), key);
+		byte[] prefix = Arrays.copyOf(slotPrefix((int) (checksum.getValue() % SLOTS)), HEADER_BYTES + encoded.length);
+		prefix[2] = (byte) (encoded.length >>> Byte.SIZE);
+		prefix[3] = (byte) encoded.length;
+		System.arraycopy(encoded, 0, prefix, HEADER_BYTES, encoded.length);
+		return new Partition(prefix, key);
 	}
 
 	/**
@@ -94,7 +95,7 @@ public final class Partition {
 	 * @return the partition
 	 */
 	public static Partition at(byte[] stored, int offset) {
-		int length = ByteBuffer.wrap(stored).getShort(offset + Short.BYTES);
+		int length = (stored[offset + 2] & 0xff) << Byte.SIZE | stored[offset + 3] & 0xff;
 		return new Partition(Arrays.copyOfRange(stored, offset, offset + HEADER_BYTES + length), null);
 	}
 

@@ -24,6 +24,9 @@ final class CommitSender {
 
 	private static final int MAX_FORGOTTEN = 1000;
 
+	/** Lets one entry delete the records of many transactions. */
+	private static final long FORGET_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private final GroupContext context;
@@ -37,9 +40,12 @@ final class CommitSender {
 
 	private long failedNanos;
 
+	private long forgotNanos;
+
 	CommitSender(GroupContext context) {
 		this.context = context;
 		this.failedNanos = context.nowNanos() - RETRY_NANOS;
+		this.forgotNanos = context.nowNanos() - FORGET_INTERVAL_NANOS;
 	}
 
 	/**
@@ -78,7 +84,9 @@ final class CommitSender {
 				}
 			}
 		}
-		if (!this.forgetting && !this.acknowledged.isEmpty()) {
+		if (!this.forgetting && !this.acknowledged.isEmpty() && (this.acknowledged.size() >= MAX_FORGOTTEN
+				|| this.context.nowNanos() - this.forgotNanos >= FORGET_INTERVAL_NANOS)) {
+			this.forgotNanos = this.context.nowNanos();
 			List<byte[]> keys = Stream.generate(this.acknowledged::remove)
 				.limit(Math.min(MAX_FORGOTTEN, this.acknowledged.size()))
 				.toList();

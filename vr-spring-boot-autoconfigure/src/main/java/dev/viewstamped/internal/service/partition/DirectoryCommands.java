@@ -111,8 +111,10 @@ final class DirectoryCommands {
 
 	private static @Nullable Deferral obstacleToUpdate(Register register, GroupEntry known, Directory directory) {
 		if (known.id() != null && !known.id().equals(register.group().id())) {
-			return replaced(("the number %s belongs to the group %s at %s. If that is another group, delete the storage of this one and give it the " + "next free vr.groups.number. If this group has lost its state, restore all groups from one backup")
-				.formatted(known.number(), Header.format(known.id()), known.addresses()));
+			return replaced(
+					("the number %s belongs to the group %s at %s. If that is another group, delete the storage of this one and give it the "
+							+ "next free vr.groups.number. If this group has lost its state, restore all groups from one backup")
+						.formatted(known.number(), Header.format(known.id()), known.addresses()));
 		}
 		if (known.id() == null && register.claim() != Register.Claim.UNKNOWN
 				&& !Objects.equals(register.cut(), directory.cut())) {

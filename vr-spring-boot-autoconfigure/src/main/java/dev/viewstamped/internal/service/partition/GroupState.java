@@ -111,14 +111,20 @@ final class GroupState {
 		return isRetired() ? Deferral.moved("group %s has been drained".formatted(this.number)) : null;
 	}
 
-		private String whyNotListed() {
+	private String whyNotListed() {
 		if (this.directory == null) {
 			return "group %s has not registered with group 0. The log of its primary says why".formatted(this.number);
 		}
-		// Only the directory of group 0 shows which groups have registered since the restore
+		// Only the directory of group 0 shows which groups have registered since the
+		// restore
 		boolean stale = this.directory.complete();
-		List<Integer> missing = this.directory.groups().stream().filter((group) -> stale || group.id() == null).map(GroupEntry::number).toList();
-		return "the restore waits until the groups %s have started from the same backup and registered with group 0".formatted(missing);
+		List<Integer> missing = this.directory.groups()
+			.stream()
+			.filter((group) -> stale || group.id() == null)
+			.map(GroupEntry::number)
+			.toList();
+		return "the restore waits until the groups %s have started from the same backup and registered with group 0"
+			.formatted(missing);
 	}
 
 	/**

@@ -65,7 +65,8 @@ final class Registrar {
 	void tick(GroupState applied, boolean primary) {
 		watchPause(applied, primary);
 		UUID id = this.context.local().id();
-		if (id == null || this.sending || (!primary && applied.isListed()) || this.context.nowNanos() - this.notBeforeNanos < 0) {
+		if (id == null || this.sending || (!primary && applied.isListed())
+				|| this.context.nowNanos() - this.notBeforeNanos < 0) {
 			return;
 		}
 		this.notBeforeNanos = this.context.nowNanos() + INTERVAL_NANOS;
@@ -74,7 +75,8 @@ final class Registrar {
 		if (!applied.isListed()) {
 			join(own, applied, primary);
 		}
-		else { maintain(own, applied);
+		else {
+			maintain(own, applied);
 		}
 	}
 
@@ -195,7 +197,8 @@ final class Registrar {
 			return;
 		}
 		String text = "Group %s cannot register with group 0, because %s".formatted(register.group().number(),
-				this.context.links().first().hasPrimary() || failure.kind() != Deferral.Kind.BUSY ? failure.reason() : "it reaches no primary there. Check vr.groups.first, and that all groups have the same vr.group and secrets");
+				this.context.links().first().hasPrimary() || failure.kind() != Deferral.Kind.BUSY ? failure.reason()
+						: "it reaches no primary there. Check vr.groups.first, and that all groups have the same vr.group and secrets");
 		if (joining && failure.kind() == Deferral.Kind.REPLACED) {
 			this.context.local().stop(text);
 		}

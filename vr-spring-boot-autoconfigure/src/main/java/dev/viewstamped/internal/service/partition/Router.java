@@ -157,8 +157,8 @@ public final class Router {
 		}
 
 		byte[] route(byte[] payload, CallRouting.@Nullable Retry retry, boolean query, @Nullable BitSet slots) {
-			CallRouting routing = new CallRouting(this.id, retry, query, slots);
-			return routing.equals(CallRouting.NONE) ? payload : CallEnvelope.route(payload, routing);
+			return (this.id == null && retry == null && !query && slots == null) ? payload
+					: CallEnvelope.route(payload, new CallRouting(this.id, retry, query, slots));
 		}
 
 	}

@@ -11,11 +11,13 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.group.Partitioning;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.message.Header;
@@ -105,9 +107,10 @@ final class GroupSurvey {
 					(failure != null) ? explain(NestedExceptionUtils.getMostSpecificCause(failure)) : null));
 	}
 
-		private static String explain(Throwable failure) {
+	private static String explain(Throwable failure) {
 		return (failure instanceof ReplicaUnavailableException || failure instanceof TimeoutException)
-				? "No replica of this group has answered. The log of this instance says why a connection fails" : String.valueOf(failure.getMessage());
+				? "No replica of this group has answered. The log of this instance says why a connection fails"
+				: String.valueOf(failure.getMessage());
 	}
 
 	/**

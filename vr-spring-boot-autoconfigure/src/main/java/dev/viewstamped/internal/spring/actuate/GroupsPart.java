@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.internal.group.Partitioning;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -70,9 +71,14 @@ final class GroupsPart implements EndpointPart {
 	private WebEndpointResponse<OperationResponseBody> drain(int number) {
 		Partitioning partitioning = this.group.partitioning();
 		// A drain cannot be canceled, and is no way to get rid of a group that is lost
-		if (partitioning.topology().groups().stream().anyMatch((entry) -> entry.number() == number && !entry.draining() && partitioning.reportWithPrimary(entry) == null)) {
+		if (partitioning.topology()
+			.groups()
+			.stream()
+			.anyMatch((entry) -> entry.number() == number && !entry.draining()
+					&& partitioning.reportWithPrimary(entry) == null)) {
 			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
-					"Group %s has no reachable primary, so it cannot hand over its slots. Repair it first".formatted(number));
+					"Group %s has no reachable primary, so it cannot hand over its slots. Repair it first"
+						.formatted(number));
 		}
 		try {
 			partitioning.admin().drain(number).orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
