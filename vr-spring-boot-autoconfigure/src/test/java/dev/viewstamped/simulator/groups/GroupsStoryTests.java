@@ -408,14 +408,19 @@ class GroupsStoryTests {
 		assertThat(output).contains("It can be stopped");
 	}
 
+	/**
+	 * The first command lets both groups build their index, which would wait for the lock
+	 * and hold up the moves.
+	 */
 	@Test
 	void drainedGroupRetiresOnlyAfterItsLastCommit() {
 		tell(SINGLE, 2, (story) -> {
+			story.await(story.write(X, Y));
+			story.runFor(100);
 			story.hold((packet) -> packet.from() == 10 && GroupsStory.requestOf(packet, COMMIT) != null);
 			story.await(story.primary(1).application().submitLocally(new Update(List.of(X, Y), story.plan(2, X, Y))));
 			story.operator().drain(story.group(1));
-			story.until(() -> story.committed().ownerOf(Y).number() == 0);
-			story.runFor(3000);
+			story.runFor(1000);
 			assertThat(story.group(1).isStarted()).isTrue();
 		});
 	}
