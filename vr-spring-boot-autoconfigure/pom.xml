@@ -289,7 +289,7 @@
 						</executions>
 						<configuration>
 							<systemPropertyVariables>
-								<mutations>true</mutations>
+								<thorough>true</thorough>
 								<seeds>${seeds}</seeds>
 								<firstSeed>${firstSeed}</firstSeed>
 							</systemPropertyVariables>

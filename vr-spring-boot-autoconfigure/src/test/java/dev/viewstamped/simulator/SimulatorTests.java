@@ -44,7 +44,7 @@ class SimulatorTests {
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	void everyRunIsSafeAndConverges() {
 		long first = Long.getLong("firstSeed", 1);
-		long seeds = Long.getLong("seeds", SEEDS);
+		long seeds = Long.getLong("seeds", Thoroughness.runs(SEEDS));
 		boolean onlyRestored = Boolean.getBoolean("restored");
 		boolean onlyWitnesses = Boolean.getBoolean("witnesses");
 		long startNanos = System.nanoTime();

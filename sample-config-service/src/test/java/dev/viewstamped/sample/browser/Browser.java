@@ -183,7 +183,9 @@ public final class Browser {
 		if (Boolean.TRUE.equals(script("return !window.axe"))) {
 			script(axeSource());
 		}
-		for (Look look : List.of(Look.PHONE, Look.DARK, Look.LIGHT)) {
+		boolean thorough = Boolean.getBoolean("thorough") || Boolean.getBoolean("screenshots")
+				|| System.getProperty("test") != null;
+		for (Look look : thorough ? List.of(Look.PHONE, Look.DARK, Look.LIGHT) : List.of(Look.LIGHT)) {
 			show(look);
 			if (Boolean.getBoolean("screenshots")) {
 				screenshot(name + "-" + look.name().toLowerCase(Locale.ROOT));

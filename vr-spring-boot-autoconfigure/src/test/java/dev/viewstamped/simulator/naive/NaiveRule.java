@@ -37,8 +37,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * moved and split. If you rename an identifier that a rule mentions, update the snippets
  * in the tests too. A rule fails if its snippet matches nowhere or more than once.
  * Compiling and loading hundreds of mutations takes minutes, so the default build checks
- * only this match. The mutated code runs with {@code -Dmutations}, and in tests that
- * {@code -Dtest} selects.
+ * only this match. The mutated code runs in a {@linkplain Thoroughness thorough} build.
  * <p>
  * The replica's own invariant checks are disabled in the mutated code, so that they
  * cannot hide a weakness of the named check. {@link #withInvariants()} enables them.
@@ -188,9 +187,7 @@ public final class NaiveRule {
 
 	private void assumeMutationsEnabled() {
 		checkMatches();
-		assumeThat(Boolean.getBoolean("mutations") || System.getProperty("test") != null)
-			.as("-Dmutations or -Dtest is set")
-			.isTrue();
+		assumeThat(Thoroughness.isThorough()).as("-Dthorough or -Dtest is set").isTrue();
 	}
 
 	private ClassLoader mutatedClassLoader() {

@@ -25,6 +25,7 @@ class NaiveRuleTests {
 	@Test
 	void mutationThatPassesTheTestIsNotCaught() {
 		assertThat(HARMLESS.failureOf(Passing.class, "passes")).isNull();
+		assumeThat(Thoroughness.isThorough()).isTrue();
 		assertThatExceptionOfType(AssertionError.class)
 			.isThrownBy(() -> HARMLESS.isCaughtBy(Passing.class, "passes", "AGREEMENT"));
 	}

@@ -283,8 +283,9 @@ class MessageCodecTests {
 		SplittableRandom random = new SplittableRandom(42);
 		RandomMessages messages = new RandomMessages(43);
 		List<Class<?>> types = Stream.concat(peerTypes(), clientTypes()).toList();
+		int frames = Thoroughness.runs(150_000);
 		int malformed = 0;
-		for (int i = 0; i < 150_000; i++) {
+		for (int i = 0; i < frames; i++) {
 			Class<?> type = types.get(random.nextInt(types.size()));
 			boolean peer = PeerMessage.class.isAssignableFrom(type);
 			byte[] bytes = switch (random.nextInt(4)) {
@@ -300,7 +301,7 @@ class MessageCodecTests {
 				malformed++;
 			}
 		}
-		assertThat(malformed).isGreaterThan(50_000).isLessThan(150_000);
+		assertThat(malformed).isGreaterThan(frames / 3).isLessThan(frames);
 	}
 
 	static Stream<Class<?>> peerTypes() {

@@ -39,7 +39,7 @@ class DurableRunsTests {
 
 	private static final long TIMEOUT_NANOS = 1000;
 
-	private static final int RUNS = 50;
+	private static final int RUNS = Thoroughness.runs(50);
 
 	private static final int STEPS = 3000;
 
