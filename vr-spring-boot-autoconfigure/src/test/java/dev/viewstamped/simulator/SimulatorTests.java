@@ -3,6 +3,7 @@ package dev.viewstamped.simulator;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
+import dev.viewstamped.Thoroughness;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;

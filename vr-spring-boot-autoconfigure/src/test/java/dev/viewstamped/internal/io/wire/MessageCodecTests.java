@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
+import dev.viewstamped.Thoroughness;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;

@@ -6,6 +6,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.Thoroughness;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
