@@ -27,6 +27,9 @@ final class NodePublisher {
 
 	private static final long PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
+	/** The interval while nothing is wrong, because a report takes as long as many commands. */
+	private static final long HEALTHY_PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
 	private final String group;
 
 	private final ReplicaTransport transport;
@@ -44,6 +47,8 @@ final class NodePublisher {
 	private ReplicaReport last;
 
 	private long publishedNanos;
+
+	private boolean healthy;
 
 	/**
 	 * Create a publisher.
@@ -92,7 +97,7 @@ final class NodePublisher {
 	 * Return whether the last report is too old.
 	 */
 	boolean isDue() {
-		return this.time.monotonicNanos() - this.publishedNanos >= PUBLISH_NANOS;
+		return this.time.monotonicNanos() - this.publishedNanos >= (this.healthy ? HEALTHY_PUBLISH_NANOS : PUBLISH_NANOS);
 	}
 
 	/**
@@ -140,7 +145,8 @@ final class NodePublisher {
 		this.last = report;
 		NodeReport node = new NodeReport(this.group, report, report.primary(), diagnosis, connections, counters,
 				this.storage.report());
-		this.publisher.accept(node);
+		this.healthy = diagnosis == null && node.isAvailable();
+this.publisher.accept(node);
 		this.watch.accept(node, now);
 	}
 
