@@ -27,7 +27,10 @@ final class NodePublisher {
 
 	private static final long PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
-	/** The interval while nothing is wrong, because a report takes as long as many commands. */
+	/**
+	 * The interval while nothing is wrong, because a report takes as long as many
+	 * commands.
+	 */
 	private static final long HEALTHY_PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	private final String group;
@@ -97,7 +100,8 @@ final class NodePublisher {
 	 * Return whether the last report is too old.
 	 */
 	boolean isDue() {
-		return this.time.monotonicNanos() - this.publishedNanos >= (this.healthy ? HEALTHY_PUBLISH_NANOS : PUBLISH_NANOS);
+		return this.time.monotonicNanos()
+				- this.publishedNanos >= (this.healthy ? HEALTHY_PUBLISH_NANOS : PUBLISH_NANOS);
 	}
 
 	/**
@@ -146,7 +150,7 @@ final class NodePublisher {
 		NodeReport node = new NodeReport(this.group, report, report.primary(), diagnosis, connections, counters,
 				this.storage.report());
 		this.healthy = diagnosis == null && node.isAvailable();
-this.publisher.accept(node);
+		this.publisher.accept(node);
 		this.watch.accept(node, now);
 	}
 

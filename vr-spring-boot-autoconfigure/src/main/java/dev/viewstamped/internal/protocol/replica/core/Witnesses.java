@@ -170,12 +170,13 @@ public final class Witnesses {
 	}
 
 	private List<Integer> members(Predicate<MemberKind> kinds) {
-		return this.state.configuration()
-			.members()
-			.stream()
-			.map(Member::memberId)
-			.filter((memberId) -> kinds.test(kindOf(memberId)))
-			.toList();
+		List<Integer> selected = new ArrayList<>();
+		for (Member member : this.state.configuration().members()) {
+			if (kinds.test(kindOf(member.memberId()))) {
+				selected.add(member.memberId());
+			}
+		}
+		return selected;
 	}
 
 	private boolean isUnderReplicated() {

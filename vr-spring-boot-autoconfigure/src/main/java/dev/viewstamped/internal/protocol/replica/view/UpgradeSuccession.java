@@ -42,8 +42,8 @@ public final class UpgradeSuccession {
 	 * @param allowed whether leadership may be transferred now
 	 */
 	public void tick(boolean allowed) {
-		int successor = (allowed && this.state.isPrimary()) ? this.leadershipTransfer.candidate()
-				: LeadershipTransfer.NONE;
+		int successor = (allowed && this.state.isPrimary() && this.releases.isNewerElsewhere())
+				? this.leadershipTransfer.candidate() : LeadershipTransfer.NONE;
 		if (successor == LeadershipTransfer.NONE || !this.leadershipTransfer.keepsUp(successor)
 				|| this.releases.compare(successor, this.state.self()) <= 0) {
 			this.noSuccessorNanos = this.state.nowNanos();
