@@ -117,11 +117,22 @@ final class Cut {
 		}
 	}
 
+	/**
+	 * As in production, each group must confirm that its pause has outlasted all
+	 * captures.
+	 */
 	private void end() {
+		this.groups.stream()
+			.map((group) -> this.caller.admin().resume(group, this.id).exceptionally((failure) -> false))
+			.reduce(CompletableFuture.completedFuture(true),
+					(one, other) -> one.thenCombine(other, Boolean::logicalAnd))
+			.thenAccept((confirmed) -> this.caller.process().handOver(() -> judge(confirmed)));
+	}
+
+	private void judge(boolean confirmed) {
 		this.ended = true;
-		this.groups.forEach((group) -> this.caller.admin().resume(group, this.id));
 		Directory directory = this.states.containsKey(0) ? stored().get(0).directory() : null;
-		this.valid = directory != null && directory.groups().size() == this.states.size()
+		this.valid = confirmed && directory != null && directory.groups().size() == this.states.size()
 				&& this.states.entrySet()
 					.stream()
 					.allMatch((state) -> directory.lists(state.getKey(), state.getValue().groupId()));

@@ -73,6 +73,16 @@ class GroupsSimulatorTests {
 		assertThat(run(1, false)).isEqualTo(run(1, false));
 	}
 
+	/**
+	 * The pause of group 0 ends by itself, and a move commits before group 1 is captured.
+	 */
+	@Test
+	@Tag("slow")
+	@DisabledIfSystemProperty(named = "seed", matches = ".+")
+	void previouslyFailingRunIsSerializableAndSettles() {
+		run(1764, false);
+	}
+
 	@Test
 	@EnabledIfSystemProperty(named = "seed", matches = ".+")
 	void oneRun() {
