@@ -50,6 +50,8 @@
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 		<!-- Test JVMs are short-lived and load many classes. Reserve enough space for classes, symbols and compiled code to avoid recompilation and extra garbage collections, and use large pages if available. -->
 		<test.jvm.options>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
+		<!-- Long tests of whole applications and pages. They run with -Dthorough, and if -Dtest selects them. -->
+		<excludedGroups>thorough</excludedGroups>
 		<!-- The simulator tests, which run after the other tests. -->
 		<excluded.tests>%regex[dev/viewstamped/simulator/(SimulatorTests|search/.*|naive/MutationTests).class]</excluded.tests>
 	</properties>
@@ -115,7 +117,7 @@
 			<properties>
 				<null.checks>-parameters</null.checks>
 				<spring-javaformat.skip>true</spring-javaformat.skip>
-				<excludedGroups>slow</excludedGroups>
+				<excludedGroups>slow,thorough</excludedGroups>
 				<!-- The state space searches and the tests that need an application or another framework are not compiled. -->
 				<excluded.tests>%regex[(com/example|dev/viewstamped/(autoconfigure|embedded|faults|integration|internal/spring|internal/feature/(kubernetes|session)|manifests|sample|session|shedlock|simulator/search))/.*]</excluded.tests>
 			</properties>
@@ -143,6 +145,28 @@
 					</plugin>
 				</plugins>
 			</build>
+		</profile>
+		<profile>
+			<id>thorough</id>
+			<activation>
+				<property>
+					<name>thorough</name>
+				</property>
+			</activation>
+			<properties>
+				<excludedGroups/>
+			</properties>
+		</profile>
+		<profile>
+			<id>selected-tests</id>
+			<activation>
+				<property>
+					<name>test</name>
+				</property>
+			</activation>
+			<properties>
+				<excludedGroups/>
+			</properties>
 		</profile>
 		<profile>
 			<!-- The artifacts that Maven Central requires in addition to the jars. See CONTRIBUTING.md. -->

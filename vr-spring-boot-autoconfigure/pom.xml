@@ -273,6 +273,7 @@
 			<id>simulate</id>
 			<properties>
 				<searches>*Tests</searches>
+				<excludedGroups/>
 				<seeds>20000</seeds>
 				<firstSeed>1</firstSeed>
 			</properties>

@@ -1,8 +1,11 @@
 package dev.viewstamped;
 
+import java.util.List;
+
 /**
  * Decides how much the long tests do, so that the default build stays near ten minutes.
- * They do everything with {@code -Dthorough}, and if {@code -Dtest} selects them.
+ * They do everything with {@code -Dthorough}, and if {@code -Dtest} selects them. Tests
+ * with the tag {@code thorough} run only then.
  */
 public final class Thoroughness {
 
@@ -20,6 +23,14 @@ public final class Thoroughness {
 	 */
 	public static int runs(int thorough) {
 		return isThorough() ? thorough : thorough / 5;
+	}
+
+	/**
+	 * Return the values of {@code vr.storage.mode} in which to run a long test.
+	 * @return both modes in a thorough build, and otherwise the one that runs more code
+	 */
+	public static List<String> storageModes() {
+		return isThorough() ? List.of("memory", "durable") : List.of("durable");
 	}
 
 }

@@ -18,6 +18,7 @@ import dev.viewstamped.FreePorts;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupReadyEvent;
 import dev.viewstamped.GroupStatus;
+import dev.viewstamped.HeldLock;
 import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.MapChange;
@@ -127,7 +128,7 @@ class WitnessTests {
 		Shop shop = instances.get(0).getBean(Shop.class);
 		shop.describe("first", "lamp", "x".repeat(20_000) + "a");
 		shop.describe("second", "lamp", "x".repeat(20_000) + "b");
-		instances.get(1).getBean(ReplicatedLocks.class).lock("stock");
+		HeldLock lock = instances.get(1).getBean(ReplicatedLocks.class).lock("stock");
 		long opNumber = instances.get(1)
 			.getBean(VrOperations.class)
 			.queryForResult(new Count(), ReadOptions.linearizable())
@@ -141,6 +142,8 @@ class WitnessTests {
 			assertThat(instances.get(0).getBean(Callbacks.class).calls).contains("change", "ready");
 		});
 		assertThat(instances.get(LOG_WITNESS).getBean(Callbacks.class).calls).isEmpty();
+		// Otherwise, the shutdown waits for the lock's user
+		lock.close();
 	}
 
 	@Test

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -70,7 +70,7 @@ class JoinGroupTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "memory", "durable" })
+	@MethodSource("dev.viewstamped.Thoroughness#storageModes")
 	void newReplicaBecomesMemberAndTheReplacedOneRetires(String storage) {
 		this.mode = storage;
 		IntStream.range(0, 3).forEach(this::startInitialMember);

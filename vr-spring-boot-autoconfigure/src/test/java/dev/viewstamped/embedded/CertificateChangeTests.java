@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag("slow")
+@Tag("thorough")
 class CertificateChangeTests {
 
 	@TempDir

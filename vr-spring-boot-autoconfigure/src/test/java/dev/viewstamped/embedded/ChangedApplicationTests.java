@@ -47,6 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @Timeout(180)
+@Tag("thorough")
 class ChangedApplicationTests {
 
 	private static final int CHECKPOINT_INTERVAL = 20;

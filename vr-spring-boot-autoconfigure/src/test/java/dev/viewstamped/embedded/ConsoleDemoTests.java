@@ -89,6 +89,7 @@ class ConsoleDemoTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void durableMembersCrashUntilOneIsLeftAndKeepTheirPortsAndDirectories(@TempDir Path directory) {
 		try (ConfigurableApplicationContext first = start("--vr.storage.mode=durable",
 				"--vr.storage.directory=" + directory + "/${server.port}", "--management.server.port=0")) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -60,7 +60,7 @@ class RepairTests {
 	private Path directory;
 
 	@ParameterizedTest
-	@ValueSource(strings = { "memory", "durable" })
+	@MethodSource("dev.viewstamped.Thoroughness#storageModes")
 	void divergedMemberStopsAndIsRepairedOnRequest(String mode, CapturedOutput output) throws Exception {
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(FaultyApplication.class)
 			.property("vr.storage.mode", mode)

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -67,7 +67,7 @@ class RollingReleaseTests {
 	private Path directory;
 
 	@ParameterizedTest
-	@ValueSource(strings = { "memory", "durable" })
+	@MethodSource("dev.viewstamped.Thoroughness#storageModes")
 	void acknowledgedWritesAreUnchangedAfterUpgradeAndRollback(String mode) {
 		release = OLD;
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(NamesApplication.class)

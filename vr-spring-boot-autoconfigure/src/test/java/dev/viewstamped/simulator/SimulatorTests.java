@@ -78,6 +78,7 @@ class SimulatorTests {
 	@ValueSource(longs = { 1389, 2833, 3964, 4090, 4931, 4935, 9245, 10127, 10394, 11746, 18779, 19442, 774430,
 			15010921, 15018055 })
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
+	@Tag("thorough")
 	void previouslyFailingRunIsSafeAndConverges(long seed) {
 		assertThat(run(seed).runs()).isEqualTo(1);
 	}

@@ -10,6 +10,7 @@ import java.util.Map;
 
 import dev.viewstamped.sample.config.store.AuditLog;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * Runs the commands from {@code docs/operations.md} that speed up the start of the
  * executable jar. Runs in {@code mvn verify}, after the jar is packaged.
  */
+@Tag("thorough")
 class ExecutableJarVerification {
 
 	private static final Path MANUAL = Path.of("../docs/operations.md");

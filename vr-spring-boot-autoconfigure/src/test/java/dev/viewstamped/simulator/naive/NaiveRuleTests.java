@@ -33,6 +33,7 @@ class NaiveRuleTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void harmlessMutationPassesRandomRuns() {
 		assertThat(HARMLESS.failureOfSeeds(3, 2)).isNull();
 	}

@@ -28,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@link AuditLog}, with a small quota.
  */
 @Tag("slow")
+@Tag("thorough")
 class FullStateTests {
 
 	private static final String SOURCE = "/api/v1/configs/shop/prod/";

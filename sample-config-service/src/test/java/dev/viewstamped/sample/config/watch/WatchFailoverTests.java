@@ -19,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeout;
  * with real processes and many watchers.
  */
 @Tag("slow")
+@Tag("thorough")
 class WatchFailoverTests {
 
 	/**

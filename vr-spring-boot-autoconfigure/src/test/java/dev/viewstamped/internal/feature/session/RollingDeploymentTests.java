@@ -42,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * to three replicas and one client-only application.
  */
 @Tag("slow")
+@Tag("thorough")
 class RollingDeploymentTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -45,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
  */
 @Tag("slow")
 @SuppressWarnings("NullAway")
+@Tag("thorough")
 class CompiledValueTests {
 
 	private static final String LOMBOK = """
