@@ -128,6 +128,15 @@ class VrReconfigurationEndpointTests {
 	}
 
 	@Test
+	void unknownFieldIsRejectedInsteadOfIgnored() throws Exception {
+		HttpResponse<String> response = post("/reconfiguration", VALID.replace("}", ",\"replicationQuorum\":2}"));
+		assertThat(response.statusCode()).isEqualTo(422);
+		assertThat(response.body()).isEqualTo("{\"message\":\"The request has the unknown field 'replicationQuorum'. "
+				+ "The fields are expectedEpoch, members, replicationQuorumMax\"}");
+		assertThat(this.node.requests()).isEmpty();
+	}
+
+	@Test
 	void requestsWithWrongJsonTypesAreBadRequests() throws Exception {
 		for (String body : List.of("{", "[]", "7", "\"text\"", "{\"expectedEpoch\":{},\"members\":[\"a:1\"]}",
 				"{\"expectedEpoch\":0,\"members\":{}}", "{\"expectedEpoch\":0,\"members\":[1,2,3]}",

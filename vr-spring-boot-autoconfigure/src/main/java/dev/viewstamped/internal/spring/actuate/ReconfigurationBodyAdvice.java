@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
@@ -15,11 +16,16 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import org.springframework.core.MethodParameter;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpInputMessage;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.HttpMessageConverter;
 import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.servlet.HandlerMapping;
@@ -32,9 +38,11 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAd
  * strings. That map cannot hold the member list, so arrays become comma-separated
  * strings, which Spring Boot converts back. Spring Boot also does not distinguish
  * {@code null} from an absent value, so {@code replicationQuorumMax} is passed as its
- * JSON text.
+ * JSON text. It would ignore a misspelled field and carry out the rest of the request, so
+ * such a request is refused here.
  */
 @ControllerAdvice
+@Order(Ordered.HIGHEST_PRECEDENCE)
 public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 
 	private static final String ENDPOINT_PACKAGE = "org.springframework.boot.webmvc.actuate.endpoint.";
@@ -42,6 +50,8 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 	private static final int MAX_BODY_LENGTH = 1 << 16;
 
 	private static final String LIMIT = "replicationQuorumMax";
+
+	private static final List<String> FIELDS = List.of("expectedEpoch", "members", LIMIT);
 
 	private final JsonMapper mapper = JsonMapper.builder().build();
 
@@ -72,9 +82,21 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 		}
 	}
 
+	@ExceptionHandler
+	ResponseEntity<byte[]> refuse(UnknownFieldException ex) {
+		return ResponseEntity.status(GroupOperations.UNPROCESSABLE)
+			.contentType(MediaType.APPLICATION_JSON)
+			.body(this.mapper.writeValueAsBytes(this.mapper.createObjectNode().put("message", ex.getMessage())));
+	}
+
 	private byte[] withStrings(byte[] body) {
 		if (!(this.mapper.readTree(body) instanceof ObjectNode object)) {
 			return body;
+		}
+		for (String field : object.propertyNames()) {
+			if (!FIELDS.contains(field)) {
+				throw new UnknownFieldException(field);
+			}
 		}
 		JsonNode limit = object.get(LIMIT);
 		if (limit != null && !limit.isString()) {
@@ -101,6 +123,16 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 			joined.add(element.stringValue());
 		}
 		return joined.toString();
+	}
+
+	@SuppressWarnings("serial")
+	static final class UnknownFieldException extends RuntimeException {
+
+		UnknownFieldException(String field) {
+			super("The request has the unknown field '%s'. The fields are %s".formatted(GroupOperations.truncate(field),
+					String.join(", ", FIELDS)));
+		}
+
 	}
 
 	private record Replaced(HttpHeaders headers, InputStream body) implements HttpInputMessage {
