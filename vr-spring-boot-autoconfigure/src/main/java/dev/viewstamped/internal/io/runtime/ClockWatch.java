@@ -90,9 +90,12 @@ final class ClockWatch {
 			this.log.info(node + ": A majority of the clocks agrees on the time again");
 		}
 		if (this.disagreement.isDue(serving && !clocks.isAgreed(), now)) {
+			long unread = clocks.members().stream().filter((clock) -> clock.offsetNanos() == null).count();
 			this.log.warn(node + ": No majority of the clocks agrees on the time. The group continues to serve, "
-					+ "but the error of its time is unknown. Check that a majority of the members is reachable, "
-					+ "and compare their clocks in /actuator/vr");
+					+ "but the error of its time is unknown. "
+					+ ((2 * unread >= clocks.members().size())
+							? "Too few members respond for their clocks to be compared"
+							: "Compare the clocks in /actuator/vr"));
 		}
 	}
 

@@ -1,10 +1,12 @@
 package dev.viewstamped.internal.io.runtime;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -67,6 +69,22 @@ class ClockWatchTests {
 		assertThat(lines(output, "No majority of the clocks agrees")).singleElement().asString().contains("WARN");
 		observe(5, offset(0));
 		assertThat(lines(output, "A majority of the clocks agrees on the time again")).hasSize(1);
+	}
+
+	@Test
+	void membersThatAreDownAreNotMistakenForWrongClocks(CapturedOutput output) {
+		observe(5, withoutAgreement(0L, 0L, null, null));
+		assertThat(output).contains("Too few members respond").doesNotContain("Compare the clocks");
+		observe(5, offset(0));
+		observe(5, withoutAgreement(0L, 9 * SECOND, null));
+		assertThat(output).contains("Compare the clocks");
+	}
+
+	private static ClockReport withoutAgreement(@Nullable Long... offsetsNanos) {
+		return new ClockReport(0, -1, 1,
+				IntStream.range(0, offsetsNanos.length)
+					.mapToObj((member) -> new MemberClock(member, offsetsNanos[member], 0, 1, false, true))
+					.toList());
 	}
 
 	private void observe(int seconds, ClockReport report) {
