@@ -69,13 +69,7 @@ class GrowingApplicationTests {
 
 	private static final int ITEMS = 64;
 
-	private static final EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class)
-		.size(1)
-		.properties(Map.of("vr.group", "store", "vr.timing.request-timeout", TIMEOUT, "vr.limits.command-time", TIMEOUT,
-				"management.endpoints.web.exposure.include", "health,vr", "management.endpoint.vr.access",
-				"unrestricted"))
-		.timeout(TIMEOUT)
-		.build();
+	private static final EmbeddedVrCluster cluster = builder().build();
 
 	private static final Http http = new Http();
 
@@ -262,6 +256,30 @@ class GrowingApplicationTests {
 		assertThat(survey.at("/groups/0").has("primary")).isFalse();
 		assertThat(survey.at("/groups/1/reachable").booleanValue()).isTrue();
 		assertThat(http.status("GET", cluster.group(1).baseUrl(0) + "/actuator/health/readiness")).isEqualTo(200);
+	}
+
+	@Test
+	@Order(8)
+	void groupThatIsDownIsNotDrained() {
+		try (EmbeddedVrCluster two = builder().groups(2).build()) {
+			two.start();
+			String groups = two.baseUrl(0) + "/actuator/vr/groups";
+			two.group(1).kill(0);
+			await(() -> assertThat(http.json(groups).at("/groups/1/reachable").booleanValue()).isFalse());
+			HttpResponse<String> response = http.send("DELETE", groups + "/1");
+			assertThat(response.body()).contains("Group 1 has no reachable primary");
+			assertThat(response.statusCode()).isEqualTo(503);
+			assertThat(http.json(groups).at("/groups/1/state").stringValue()).isEqualTo("active");
+		}
+	}
+
+	private static EmbeddedVrCluster.Builder builder() {
+		return EmbeddedVrCluster.of(Application.class)
+			.size(1)
+			.properties(Map.of("vr.group", "store", "vr.timing.request-timeout", TIMEOUT, "vr.limits.command-time",
+					TIMEOUT, "management.endpoints.web.exposure.include", "health,vr", "management.endpoint.vr.access",
+					"unrestricted"))
+			.timeout(TIMEOUT);
 	}
 
 	/**
