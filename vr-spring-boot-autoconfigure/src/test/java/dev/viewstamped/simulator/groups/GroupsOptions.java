@@ -67,8 +67,13 @@ record GroupsOptions(long seed, List<Integer> sizes, List<String> keys, boolean 
 	 * Return the options for a story, which has no random faults.
 	 */
 	static GroupsOptions quiet(List<Integer> sizes, List<String> keys, boolean durable, int clientWindow) {
-		return new GroupsOptions(1, sizes, keys, durable, 200 * MILLI, PacketOptions.reliable(), 0, 0, 0, clientWindow,
-				Integer.MAX_VALUE, true, false);
+		return quiet(sizes, keys, durable, clientWindow, 200 * MILLI);
+	}
+
+	static GroupsOptions quiet(List<Integer> sizes, List<String> keys, boolean durable, int clientWindow,
+			long viewChangeTimeoutNanos) {
+		return new GroupsOptions(1, sizes, keys, durable, viewChangeTimeoutNanos, PacketOptions.reliable(), 0, 0, 0,
+				clientWindow, Integer.MAX_VALUE, true, false);
 	}
 
 	/**

@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Message;
@@ -94,6 +95,14 @@ final class GroupsStory {
 		tell(GroupsOptions.quiet(sizes, KEYS, true, CLIENT_WINDOW), started, script);
 	}
 
+	/**
+	 * Run a script with further keys, and with timeouts of several seconds.
+	 */
+	static void tellSlowly(List<Integer> sizes, int started, List<String> keys, Consumer<GroupsStory> script) {
+		tell(GroupsOptions.quiet(sizes, Stream.concat(KEYS.stream(), keys.stream()).toList(), false, CLIENT_WINDOW,
+				1000 * MILLI), started, script);
+	}
+
 	private static void tell(GroupsOptions options, int started, Consumer<GroupsStory> script) {
 		GroupsStory story = new GroupsStory(options);
 		Deployment deployment = story.deployment;
@@ -125,6 +134,16 @@ final class GroupsStory {
 			return slot < 200 && directory(2).homeOf(slot) == homeAmongTwo
 					&& directory(3).homeOf(slot) == homeAmongThree;
 		}).skip(skipped).findFirst().orElseThrow();
+	}
+
+	/**
+	 * Find keys in any slots that move from group 0 to group 2.
+	 */
+	static List<String> keysThatMove(int count) {
+		return IntStream.iterate(0, (number) -> number + 1).mapToObj((number) -> "m" + number).filter((key) -> {
+			int slot = Partition.of(key).slot();
+			return directory(2).homeOf(slot) == 0 && directory(3).homeOf(slot) == 2;
+		}).limit(count).toList();
 	}
 
 	private static Directory directory(int groups) {
@@ -300,8 +319,18 @@ final class GroupsStory {
 				&& command.equals(MAPPER.nameIn(request.payload()))) ? request : null;
 	}
 
+	/**
+	 * Delay packets until the hold is released.
+	 */
+	Hold delay(long millis, Predicate<Packet> which) {
+		Hold hold = new Hold(which,
+				(packet) -> this.deployment.events().after(millis * MILLI, () -> this.deployment.transmit(packet)));
+		this.holds.add(hold);
+		return hold;
+	}
+
 	Hold hold(Predicate<Packet> which) {
-		Hold hold = new Hold(which);
+		Hold hold = new Hold(which, null);
 		this.holds.add(hold);
 		return hold;
 	}
@@ -343,12 +372,20 @@ final class GroupsStory {
 
 		private final List<Packet> packets = new ArrayList<>();
 
-		private Hold(Predicate<Packet> which) {
+		/** Sends a packet later, or {@code null} to keep it until the release. */
+		private final @Nullable Consumer<Packet> delay;
+
+		private Hold(Predicate<Packet> which, @Nullable Consumer<Packet> delay) {
 			this.which = which;
+			this.delay = delay;
 		}
 
 		private boolean takes(Packet packet) {
-			return this.which.test(packet) && this.packets.add(packet);
+			if (!this.which.test(packet)) {
+				return false;
+			}
+			Objects.requireNonNullElse(this.delay, (Consumer<Packet>) this.packets::add).accept(packet);
+			return true;
 		}
 
 		/**

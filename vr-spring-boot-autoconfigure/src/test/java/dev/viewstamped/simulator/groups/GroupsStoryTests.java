@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
@@ -291,6 +292,22 @@ class GroupsStoryTests {
 			}
 			InvariantViolation.check(call.isDone(), "L10-LIVENESS-SERVED", "the call starves");
 			story.await(call);
+		});
+	}
+
+	/**
+	 * Every move takes some of the call's partitions, and locking the other groups takes
+	 * longer than a move.
+	 */
+	@Test
+	void slowCallWithManyPartitionsGetsItsTurnBetweenMoves() {
+		List<String> moving = GroupsStory.keysThatMove(150);
+		GroupsStory.tellSlowly(List.of(1, 1, 1), 2, moving, (story) -> {
+			story.delay(300, (packet) -> packet.from() == 20 && GroupsStory.requestOf(packet, LOCK) != null);
+			story.delay(600, (packet) -> packet.from() == 0 && GroupsStory.requestOf(packet, LOCK) != null);
+			story.group(2).start();
+			story.until(() -> moving.stream().anyMatch((key) -> story.committed().ownerOf(key).number() == 2));
+			story.await(story.look(Stream.concat(Stream.of(Y), moving.stream()).toArray(String[]::new)));
 		});
 	}
 

@@ -64,8 +64,7 @@ final class Coordinator {
 		Ownership ownership = head.ownership();
 		Set<Partition> partitions = claim.footprint().partitions();
 		if (obstacle == null && partitions.stream().noneMatch(ownership::isForeign)) {
-			return this.queue.admit(claim.key(), partitions.stream().map(Partition::prefix).toList(),
-					claim.sinceNanos(), claim.nowNanos(), ownership);
+			return this.queue.admit(claim.key(), prefixesOf(claim), claim.sinceNanos(), claim.nowNanos(), ownership);
 		}
 		this.queue.leave(claim.key());
 		obstacle = head.obstacleToTransactions();
@@ -83,6 +82,7 @@ final class Coordinator {
 			boolean foreign = ownership.isForeign(partition);
 			GroupEntry owner = head.listing().entry(foreign ? this.context.topology().ownerOf(partition.slot()) : own);
 			if (owner == null || foreign == (owner.number() == own)) {
+				this.queue.delayedByMove(prefixesOf(claim), claim.sinceNanos(), claim.nowNanos());
 				this.context.topology().refresh();
 				return Admission.of(Deferral.moved("a partition has moved, and its new group is not known yet"));
 			}
@@ -113,8 +113,7 @@ final class Coordinator {
 			return Admission.of(attempt);
 		}
 		if (admission.deferral().kind() == Deferral.Kind.MOVED) {
-			this.queue.delayedByMove(claim.footprint().partitions().stream().map(Partition::prefix).toList(),
-					claim.sinceNanos(), claim.nowNanos());
+			this.queue.delayedByMove(prefixesOf(claim), claim.sinceNanos(), claim.nowNanos());
 		}
 		this.queue.leave(claim.key());
 		this.undecided.remove(attempt.id());
@@ -135,6 +134,10 @@ final class Coordinator {
 			return Admission.of(Deferral.moved("a partition has moved while others were being locked"));
 		}
 		return this.queue.admit(claim.key(), attempt.unlocked(), claim.sinceNanos(), claim.nowNanos(), ownership);
+	}
+
+	private static List<byte[]> prefixesOf(Claim claim) {
+		return claim.footprint().partitions().stream().map(Partition::prefix).toList();
 	}
 
 	private void appended(Attempt attempt) {

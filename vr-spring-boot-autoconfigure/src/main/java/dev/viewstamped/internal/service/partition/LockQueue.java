@@ -44,10 +44,10 @@ final class LockQueue {
 
 	private static final int MAX_WAITERS = 8192;
 
-	/**
-	 * The age at which a call that moves delay stops further moves, and for how long.
-	 */
+	/** The age from which a call that meets a move holds back further moves. */
 	private static final long STARVING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	private static final long MAX_HOLD_BACK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	private static final Comparator<Waiter> OLDEST_FIRST = Comparator
 		.<Waiter>comparingLong((waiter) -> waiter.sinceNanos)
@@ -63,21 +63,24 @@ final class LockQueue {
 
 	private long sequence;
 
-	/** When a move last turned away a call that had been trying for long. */
-	private long starvedNanos;
+	/** When the next move may start. */
+	private long movesFromNanos;
 
 	LockQueue(GroupContext context) {
 		this.context = context;
-		this.starvedNanos = context.nowNanos() - STARVING_NANOS;
+		this.movesFromNanos = context.nowNanos();
 	}
 
 	/**
 	 * Record that a request has met a move. A call with many partitions would otherwise
-	 * meet one move after the other.
+	 * meet one move after the other. The moves pause for as long as the call has been
+	 * trying, so the pause grows until one attempt fits into it.
 	 */
 	void delayedByMove(List<byte[]> prefixes, long sinceNanos, long nowNanos) {
-		if (!Partition.isSlot(prefixes.get(0)) && nowNanos - sinceNanos > STARVING_NANOS) {
-			this.starvedNanos = this.context.nowNanos();
+		long ageNanos = nowNanos - sinceNanos;
+		long untilNanos = this.context.nowNanos() + Math.min(ageNanos, MAX_HOLD_BACK_NANOS);
+		if (!Partition.isSlot(prefixes.get(0)) && ageNanos > STARVING_NANOS && untilNanos - this.movesFromNanos > 0) {
+			this.movesFromNanos = untilNanos;
 		}
 	}
 
@@ -85,7 +88,7 @@ final class LockQueue {
 	 * Return whether no move may start, so that a call gets its turn.
 	 */
 	boolean holdsBackMoves() {
-		return this.context.nowNanos() - this.starvedNanos < STARVING_NANOS;
+		return this.context.nowNanos() - this.movesFromNanos < 0;
 	}
 
 	/**
