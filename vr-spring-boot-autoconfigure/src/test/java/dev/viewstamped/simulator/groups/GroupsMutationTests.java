@@ -88,7 +88,7 @@ class GroupsMutationTests {
 					NaiveRule.replace("2 * (nowNanos - sinceNanos)", "0"), "oldCallKeepsItsPlaceBehindSlowTransactions",
 					0, "L10-LIVENESS-SERVED"),
 			new Mutation("pauses the moves for a fixed time when a call starves",
-					NaiveRule.replace("Math.min(ageNanos, MAX_HOLD_BACK_NANOS)", "STARVING_NANOS"),
+					NaiveRule.replace("Math.min(2 * ageNanos, MAX_HOLD_BACK_NANOS)", "STARVING_NANOS"),
 					"slowCallWithManyPartitionsGetsItsTurnBetweenMoves", 0, "L10-LIVENESS-SERVED"),
 			new Mutation("decides changes of any size",
 					NaiveRule.replace("changes.length() > MAX_CHANGES_BYTES", "false"),

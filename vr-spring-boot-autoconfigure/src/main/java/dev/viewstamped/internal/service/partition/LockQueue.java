@@ -45,7 +45,7 @@ final class LockQueue {
 	private static final int MAX_WAITERS = 8192;
 
 	/** The age from which a call that meets a move holds back further moves. */
-	private static final long STARVING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+	private static final long STARVING_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
 	private static final long MAX_HOLD_BACK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -73,12 +73,12 @@ final class LockQueue {
 
 	/**
 	 * Record that a request has met a move. A call with many partitions would otherwise
-	 * meet one move after the other. The moves pause for as long as the call has been
-	 * trying, so the pause grows until one attempt fits into it.
+	 * meet one move after the other. The moves pause for twice as long as the call has
+	 * been trying, so the pause grows until one attempt fits into it.
 	 */
 	void delayedByMove(List<byte[]> prefixes, long sinceNanos, long nowNanos) {
 		long ageNanos = nowNanos - sinceNanos;
-		long untilNanos = this.context.nowNanos() + Math.min(ageNanos, MAX_HOLD_BACK_NANOS);
+		long untilNanos = this.context.nowNanos() + Math.min(2 * ageNanos, MAX_HOLD_BACK_NANOS);
 		if (!Partition.isSlot(prefixes.get(0)) && ageNanos > STARVING_NANOS && untilNanos - this.movesFromNanos > 0) {
 			this.movesFromNanos = untilNanos;
 		}

@@ -4,7 +4,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Chooses how many slots a move takes, so that calls wait only briefly for its lock. The
- * first move takes a single slot, because a process that has just started is slow.
+ * first move takes a single slot, and each takes at most twice as many as the one before,
+ * because a process that has just started is slow.
  */
 final class MoveSize {
 
@@ -34,7 +35,7 @@ final class MoveSize {
 	 */
 	void onMoved(int moved, long lockedNanos) {
 		long fitting = moved * TARGET_NANOS / Math.max(lockedNanos, MILLISECOND);
-		this.slots = (int) Math.max(MIN_SLOTS, Math.min(MAX_SLOTS, Math.min(2L * this.slots, fitting)));
+		this.slots = (int) Math.min(2L * this.slots, Math.max(MIN_SLOTS, Math.min(MAX_SLOTS, fitting)));
 	}
 
 }

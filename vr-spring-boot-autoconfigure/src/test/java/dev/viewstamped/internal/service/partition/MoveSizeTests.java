@@ -16,7 +16,7 @@ class MoveSizeTests {
 
 	@Test
 	void fastMovesGrowFromOneSlotToTheMaximum() {
-		assertThat(sizesOfMovesThatTake(0)).containsExactly(1, 16, 32, 64, 128, 256, 256);
+		assertThat(sizesOfMovesThatTake(0)).containsExactly(1, 2, 4, 8, 16, 32, 64, 128, 256, 256);
 	}
 
 	@Test
@@ -33,7 +33,7 @@ class MoveSizeTests {
 
 	private List<Integer> sizesOfMovesThatTake(long lockedNanos) {
 		List<Integer> sizes = new ArrayList<>();
-		while (sizes.size() < 7) {
+		while (sizes.size() < 10) {
 			sizes.add(this.size.slots());
 			this.size.onMoved(this.size.slots(), lockedNanos);
 		}
