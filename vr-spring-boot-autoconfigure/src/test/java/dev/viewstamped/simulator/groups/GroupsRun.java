@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupsRun {
 
-	private static final int RUNS_PER_LOST_GROUP = 8;
+	private static final int RUNS_PER_LOST_GROUP = 5;
 
 	private static final int RUNS_PER_RESTORE = 2;
 

@@ -137,13 +137,15 @@ final class GroupsStory {
 	}
 
 	/**
-	 * Find keys in any slots that move from group 0 to group 2.
+	 * Find keys in any slots that move to group 2.
 	 */
 	static List<String> keysThatMove(int count) {
-		return IntStream.iterate(0, (number) -> number + 1).mapToObj((number) -> "m" + number).filter((key) -> {
-			int slot = Partition.of(key).slot();
-			return directory(2).homeOf(slot) == 0 && directory(3).homeOf(slot) == 2;
-		}).limit(count).toList();
+		Directory three = directory(3);
+		return IntStream.iterate(0, (number) -> number + 1)
+			.mapToObj((number) -> "m" + number)
+			.filter((key) -> three.homeOf(Partition.of(key).slot()) == 2)
+			.limit(count)
+			.toList();
 	}
 
 	private static Directory directory(int groups) {

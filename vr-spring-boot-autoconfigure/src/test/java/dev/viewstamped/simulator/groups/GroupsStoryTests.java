@@ -288,6 +288,8 @@ class GroupsStoryTests {
 				story.write((round % 2 == 0) ? new String[] { V, Z } : new String[] { X, Y });
 				story.runFor(180);
 				previous.release();
+				// Otherwise, the next hold may take a retransmission of this Commit
+				story.runFor(5);
 				previous = next;
 			}
 			InvariantViolation.check(call.isDone(), "L10-LIVENESS-SERVED", "the call starves");
@@ -301,7 +303,7 @@ class GroupsStoryTests {
 	 */
 	@Test
 	void slowCallWithManyPartitionsGetsItsTurnBetweenMoves() {
-		List<String> moving = GroupsStory.keysThatMove(150);
+		List<String> moving = GroupsStory.keysThatMove(300);
 		GroupsStory.tellSlowly(List.of(1, 1, 1), 2, moving, (story) -> {
 			story.delay(300, (packet) -> packet.from() == 20 && GroupsStory.requestOf(packet, LOCK) != null);
 			story.delay(600, (packet) -> packet.from() == 0 && GroupsStory.requestOf(packet, LOCK) != null);
