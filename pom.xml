@@ -29,10 +29,13 @@
 	</scm>
 
 	<modules>
+		<module>vr-core</module>
+		<module>vr-spring</module>
 		<module>vr-spring-boot-autoconfigure</module>
 		<module>vr-spring-boot-starter</module>
+		<module>vr-spring-boot-test</module>
 		<module>sample-config-service</module>
-		<module>vr-spring-boot-starter/src/integration-tests</module>
+		<module>verification</module>
 	</modules>
 
 	<properties>
@@ -52,8 +55,6 @@
 		<test.jvm.options>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
 		<!-- Long tests of whole applications and pages. They run with -Dthorough, and if -Dtest selects them. -->
 		<excludedGroups>thorough</excludedGroups>
-		<!-- The simulator tests, which run after the other tests. -->
-		<excluded.tests>%regex[dev/viewstamped/simulator/(SimulatorTests|search/.*|naive/MutationTests).class]</excluded.tests>
 	</properties>
 
 	<dependencyManagement>
@@ -67,6 +68,16 @@
 			</dependency>
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-core</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-autoconfigure</artifactId>
 				<version>${project.version}</version>
 			</dependency>
@@ -74,6 +85,16 @@
 				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-starter</artifactId>
 				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-test</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>net.javacrumbs.shedlock</groupId>
+				<artifactId>shedlock-spring</artifactId>
+				<version>${shedlock.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>io.fabric8</groupId>
@@ -112,39 +133,14 @@
 
 	<profiles>
 		<profile>
-			<!-- Quick feedback in less than a minute: the core tests that are not tagged "slow", including the simulator's scenarios and a few random runs. Skips the null and format checks, which are slow. -->
+			<!-- Quick feedback: the tests of vr-core and vr-spring that are not tagged "slow". Skips the null and format checks, which are slow. -->
 			<id>quick</id>
 			<properties>
 				<null.checks>-parameters</null.checks>
 				<spring-javaformat.skip>true</spring-javaformat.skip>
 				<excludedGroups>slow,thorough</excludedGroups>
-				<!-- The state space searches and the tests that need an application or another framework are not compiled. -->
-				<excluded.tests>%regex[(com/example|dev/viewstamped/(autoconfigure|embedded|faults|integration|internal/spring|internal/feature/(kubernetes|session)|manifests|sample|session|shedlock|simulator/search))/.*]</excluded.tests>
+				<maven.test.skip>true</maven.test.skip>
 			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-compiler-plugin</artifactId>
-						<configuration>
-							<testExcludes>
-								<testExclude>${excluded.tests}</testExclude>
-							</testExcludes>
-						</configuration>
-					</plugin>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<configuration>
-							<!-- None of these tests waits -->
-							<forkCount>2</forkCount>
-							<systemPropertyVariables>
-								<seeds>2</seeds>
-							</systemPropertyVariables>
-						</configuration>
-					</plugin>
-				</plugins>
-			</build>
 		</profile>
 		<profile>
 			<id>thorough</id>
@@ -166,6 +162,8 @@
 			</activation>
 			<properties>
 				<excludedGroups/>
+				<!-- A class is in only one module -->
+				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 			</properties>
 		</profile>
 		<profile>
@@ -260,6 +258,75 @@
 							</execution>
 						</executions>
 					</plugin>
+					<plugin>
+						<!-- The jars with test fixtures only serve this build. -->
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-clean-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>remove-test-fixtures</id>
+								<phase>deploy</phase>
+								<goals>
+									<goal>clean</goal>
+								</goals>
+								<configuration>
+									<excludeDefaultDirectories>true</excludeDefaultDirectories>
+									<filesets>
+										<fileset>
+											<directory>${release.directory}</directory>
+											<includes>
+												<include>**/*-tests.jar*</include>
+											</includes>
+										</fileset>
+									</filesets>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<!-- Fails the build if the API is not compatible with an earlier release. See CONTRIBUTING.md. -->
+			<id>compare-api</id>
+			<activation>
+				<property>
+					<name>release.previous</name>
+				</property>
+			</activation>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>com.github.siom79.japicmp</groupId>
+						<artifactId>japicmp-maven-plugin</artifactId>
+						<version>0.27.0</version>
+						<configuration>
+							<oldVersion>
+								<dependency>
+									<groupId>${project.groupId}</groupId>
+									<artifactId>${project.artifactId}</artifactId>
+									<version>${release.previous}</version>
+								</dependency>
+							</oldVersion>
+							<parameter>
+								<excludes>
+									<exclude>dev.viewstamped.internal</exclude>
+								</excludes>
+								<onlyModified>true</onlyModified>
+								<breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+								<breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+								<skipPomModules>true</skipPomModules>
+								<ignoreMissingOldVersion>false</ignoreMissingOldVersion>
+							</parameter>
+						</configuration>
+						<executions>
+							<execution>
+								<goals>
+									<goal>cmp</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
 				</plugins>
 			</build>
 		</profile>
@@ -295,7 +362,7 @@
 				<maven.test.skip>true</maven.test.skip>
 			</properties>
 			<modules>
-				<module>benchmark</module>
+				<module>verification/benchmark</module>
 			</modules>
 		</profile>
 		<profile>
@@ -310,59 +377,15 @@
 			</modules>
 		</profile>
 		<profile>
-			<!-- Runs only the test of a rolling upgrade between two builds. See CONTRIBUTING.md. -->
-			<id>upgrade</id>
+			<!-- Runs only the tests with real processes, or those of them that -Dtest selects. See CONTRIBUTING.md. -->
+			<id>processes</id>
 			<properties>
 				<skipTests>true</skipTests>
 			</properties>
 		</profile>
 		<profile>
-			<!-- Runs only the test of many watchers of the sample. See CONTRIBUTING.md. -->
-			<id>watch</id>
-			<properties>
-				<skipTests>true</skipTests>
-			</properties>
-		</profile>
-		<profile>
-			<!-- Runs only the tests of locks, jobs and timers in a group whose processes are killed, paused and partitioned. See
-				CONTRIBUTING.md. -->
-			<id>locks</id>
-			<properties>
-				<skipTests>true</skipTests>
-			</properties>
-		</profile>
-		<profile>
-			<!-- Runs only the test that floods a group that has small heaps with visitors and large commands. See CONTRIBUTING.md. -->
-			<id>quota</id>
-			<properties>
-				<skipTests>true</skipTests>
-			</properties>
-		</profile>
-		<profile>
-			<!-- Runs only the tests of idempotency keys, indexes and migrations in a group whose processes are killed and
-				replaced. See CONTRIBUTING.md. -->
-			<id>deployment</id>
-			<properties>
-				<skipTests>true</skipTests>
-			</properties>
-		</profile>
-		<profile>
-			<!-- Runs only the tests that back up, destroy and restore groups of processes. See CONTRIBUTING.md. -->
-			<id>backup</id>
-			<properties>
-				<skipTests>true</skipTests>
-			</properties>
-		</profile>
-		<profile>
-			<!-- Runs only the tests of groups of processes with a witness or a smaller quorum. See CONTRIBUTING.md. -->
-			<id>witness</id>
-			<properties>
-				<skipTests>true</skipTests>
-			</properties>
-		</profile>
-		<profile>
-			<!-- Runs only the tests of partitioned maps in several groups of processes. See CONTRIBUTING.md. -->
-			<id>groups</id>
+			<!-- Runs only the simulator's random runs, searches and mutations. See CONTRIBUTING.md. -->
+			<id>simulate</id>
 			<properties>
 				<skipTests>true</skipTests>
 			</properties>
@@ -476,14 +499,6 @@
 					</compilerArgs>
 					<annotationProcessorPaths>
 						<path>
-							<groupId>org.springframework.boot</groupId>
-							<artifactId>spring-boot-configuration-processor</artifactId>
-						</path>
-						<path>
-							<groupId>org.springframework.boot</groupId>
-							<artifactId>spring-boot-autoconfigure-processor</artifactId>
-						</path>
-						<path>
 							<groupId>com.google.errorprone</groupId>
 							<artifactId>error_prone_core</artifactId>
 							<version>${error-prone.version}</version>
@@ -518,9 +533,6 @@
 					<runOrder>reversealphabetical</runOrder>
 					<!-- Most test code is too short-lived to benefit from the C2 compiler or a concurrent garbage collector, and freshly compiled classes need no bytecode verification. -->
 					<argLine>${test.jvm.options} -XX:TieredStopAtLevel=1</argLine>
-					<excludes>
-						<exclude>${excluded.tests}</exclude>
-					</excludes>
 				</configuration>
 			</plugin>
 		</plugins>

@@ -11,11 +11,12 @@
 
 	<artifactId>sample-config-service</artifactId>
 	<name>Viewstamped Replication for Spring Boot: sample configuration service</name>
-	<description>A replicated configuration service</description>
+	<description>A replicated configuration service with a REST API, pages and the protocol of Spring Cloud Config. It shows the library in a complete product.</description>
 
 	<properties>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<maven.deploy.skip>true</maven.deploy.skip>
+		<japicmp.skip>true</japicmp.skip>
 	</properties>
 
 	<dependencies>
@@ -57,6 +58,11 @@
 			<version>5.1.0</version>
 		</dependency>
 		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-test</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>
 			<scope>test</scope>
@@ -84,6 +90,18 @@
 	<build>
 		<finalName>sample-config-service</finalName>
 		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-compiler-plugin</artifactId>
+				<configuration>
+					<annotationProcessorPaths combine.children="append">
+						<path>
+							<groupId>org.springframework.boot</groupId>
+							<artifactId>spring-boot-configuration-processor</artifactId>
+						</path>
+					</annotationProcessorPaths>
+				</configuration>
+			</plugin>
 			<plugin>
 				<groupId>org.springframework.boot</groupId>
 				<artifactId>spring-boot-maven-plugin</artifactId>
@@ -156,8 +174,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- Replaces processes built from one commit with processes built from another commit or from the current sources. -->
-			<id>upgrade</id>
+			<id>processes</id>
 			<properties>
 				<from>caca2246</from>
 				<to/>
@@ -173,36 +190,13 @@
 								<configuration>
 									<skipTests>false</skipTests>
 									<includes combine.self="override">
-										<include>**/upgrade/UpgradeVerification.java</include>
+										<include>**/upgrade/*Verification.java</include>
 									</includes>
 									<systemPropertyVariables>
 										<upgrade.from>${from}</upgrade.from>
 										<upgrade.to>${to}</upgrade.to>
 										<upgrade.maven>${maven.home}/bin/mvn</upgrade.maven>
 									</systemPropertyVariables>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
-			<!-- Streams changes to many watchers while processes are killed and stopped. -->
-			<id>watch</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>verify-jar</id>
-								<configuration>
-									<skipTests>false</skipTests>
-									<includes combine.self="override">
-										<include>**/upgrade/WatchVerification.java</include>
-									</includes>
 								</configuration>
 							</execution>
 						</executions>

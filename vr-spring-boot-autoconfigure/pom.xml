@@ -11,26 +11,16 @@
 
 	<artifactId>vr-spring-boot-autoconfigure</artifactId>
 	<name>Viewstamped Replication for Spring Boot: auto-configuration</name>
-	<description>Protocol, transport, client and auto-configuration</description>
-
-	<properties>
-		<!-- The exhaustive searches run only with -Psimulate. This class tests the search itself. -->
-		<searches>SearchTests</searches>
-	</properties>
+	<description>Binds the vr.* properties and turns the parts of vr-spring into beans. It adds what needs Spring Boot: Actuator, the console and embedded mode.</description>
 
 	<dependencies>
 		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-autoconfigure</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>org.jspecify</groupId>
-			<artifactId>jspecify</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>tools.jackson.core</groupId>
-			<artifactId>jackson-databind</artifactId>
-			<optional>true</optional>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -40,6 +30,11 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-actuator</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-session</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
@@ -54,18 +49,18 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-test</artifactId>
+			<groupId>jakarta.validation</groupId>
+			<artifactId>jakarta.validation-api</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-test-autoconfigure</artifactId>
+			<groupId>io.micrometer</groupId>
+			<artifactId>micrometer-tracing</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>org.junit.jupiter</groupId>
-			<artifactId>junit-jupiter-api</artifactId>
+			<groupId>org.springframework.security</groupId>
+			<artifactId>spring-security-web</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
@@ -74,14 +69,8 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-session</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
 			<groupId>net.javacrumbs.shedlock</groupId>
 			<artifactId>shedlock-spring</artifactId>
-			<version>${shedlock.version}</version>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
@@ -95,33 +84,17 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>jakarta.validation</groupId>
-			<artifactId>jakarta.validation-api</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>io.micrometer</groupId>
-			<artifactId>micrometer-tracing</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.hibernate.validator</groupId>
-			<artifactId>hibernate-validator</artifactId>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-core</artifactId>
+			<version>${project.version}</version>
+			<type>test-jar</type>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>io.micrometer</groupId>
-			<artifactId>micrometer-tracing-bridge-brave</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>io.micrometer</groupId>
-			<artifactId>micrometer-tracing-bridge-otel</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>io.micrometer</groupId>
-			<artifactId>micrometer-tracing-test</artifactId>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring</artifactId>
+			<version>${project.version}</version>
+			<type>test-jar</type>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -135,14 +108,14 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework.security</groupId>
-			<artifactId>spring-security-core</artifactId>
-			<optional>true</optional>
+			<groupId>org.hibernate.validator</groupId>
+			<artifactId>hibernate-validator</artifactId>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework.security</groupId>
-			<artifactId>spring-security-web</artifactId>
-			<optional>true</optional>
+			<groupId>io.micrometer</groupId>
+			<artifactId>micrometer-tracing-test</artifactId>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.security</groupId>
@@ -150,49 +123,8 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework.security</groupId>
-			<artifactId>spring-security-oauth2-client</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.security</groupId>
-			<artifactId>spring-security-oauth2-jose</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>io.fabric8</groupId>
 			<artifactId>kubernetes-server-mock</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.integration</groupId>
-			<artifactId>spring-integration-jdbc</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>net.javacrumbs.shedlock</groupId>
-			<artifactId>shedlock-provider-jdbc-template</artifactId>
-			<version>${shedlock.version}</version>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.projectlombok</groupId>
-			<artifactId>lombok</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.jetbrains.kotlin</groupId>
-			<artifactId>kotlin-compiler-embeddable</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>com.h2database</groupId>
-			<artifactId>h2</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>com.tngtech.archunit</groupId>
-			<artifactId>archunit</artifactId>
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
@@ -201,272 +133,38 @@
 		<plugins>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-surefire-plugin</artifactId>
+				<artifactId>maven-compiler-plugin</artifactId>
+				<configuration>
+					<annotationProcessorPaths combine.children="append">
+						<path>
+							<groupId>org.springframework.boot</groupId>
+							<artifactId>spring-boot-configuration-processor</artifactId>
+						</path>
+						<path>
+							<groupId>org.springframework.boot</groupId>
+							<artifactId>spring-boot-autoconfigure-processor</artifactId>
+						</path>
+					</annotationProcessorPaths>
+				</configuration>
+			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-jar-plugin</artifactId>
 				<executions>
 					<execution>
-						<!-- The simulator runs the same code many times, so the C2 compiler pays off, provided that it inlines less. -->
-						<id>simulator</id>
-						<phase>integration-test</phase>
+						<id>test-fixtures</id>
 						<goals>
-							<goal>test</goal>
+							<goal>test-jar</goal>
 						</goals>
 						<configuration>
-							<includes combine.self="override">
-								<include>**/SimulatorTests.java</include>
-								<include>**/simulator/search/${searches}.java</include>
-								<include>**/simulator/naive/MutationTests.java</include>
-							</includes>
-							<excludes combine.self="override"/>
-							<forkCount>2</forkCount>
-							<argLine>${test.jvm.options} -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9 -XX:InlineSmallCode=1500 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</argLine>
+							<!-- Other modules need the jar even if tests are not compiled. -->
+							<skip>false</skip>
+							<outputDirectory>${project.build.directory}/test-fixtures</outputDirectory>
 						</configuration>
 					</execution>
 				</executions>
 			</plugin>
 		</plugins>
 	</build>
-
-	<profiles>
-		<profile>
-			<!-- Fails the build if the API is not compatible with an earlier jar. See CONTRIBUTING.md. -->
-			<id>compare-api</id>
-			<activation>
-				<property>
-					<name>release.previous</name>
-				</property>
-			</activation>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>com.github.siom79.japicmp</groupId>
-						<artifactId>japicmp-maven-plugin</artifactId>
-						<version>0.27.0</version>
-						<configuration>
-							<oldVersion>
-								<file>
-									<path>${release.previous}</path>
-								</file>
-							</oldVersion>
-							<parameter>
-								<excludes>
-									<exclude>dev.viewstamped.internal</exclude>
-								</excludes>
-								<onlyModified>true</onlyModified>
-								<breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-								<breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-								<ignoreMissingOldVersion>false</ignoreMissingOldVersion>
-							</parameter>
-						</configuration>
-						<executions>
-							<execution>
-								<goals>
-									<goal>cmp</goal>
-								</goals>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
-			<!-- Runs only the simulator. -Dseeds=N -DfirstSeed=S runs N seeds, and -Dseed=S runs one seed and prints its events. -->
-			<id>simulate</id>
-			<properties>
-				<searches>*Tests</searches>
-				<excludedGroups/>
-				<seeds>20000</seeds>
-				<firstSeed>1</firstSeed>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>default-test</id>
-								<phase>none</phase>
-							</execution>
-						</executions>
-						<configuration>
-							<systemPropertyVariables>
-								<thorough>true</thorough>
-								<seeds>${seeds}</seeds>
-								<firstSeed>${firstSeed}</firstSeed>
-							</systemPropertyVariables>
-						</configuration>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
-			<id>locks</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>default-test</id>
-								<configuration>
-									<skipTests>false</skipTests>
-									<forkCount>1</forkCount>
-									<includes combine.self="override">
-										<include>**/faults/LockVerification.java</include>
-										<include>**/faults/ScheduleVerification.java</include>
-									</includes>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
-			<id>quota</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>default-test</id>
-								<configuration>
-									<skipTests>false</skipTests>
-									<forkCount>1</forkCount>
-									<includes combine.self="override">
-										<include>**/faults/QuotaVerification.java</include>
-									</includes>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
-			<id>deployment</id>
-			<properties>
-				<group.port>31000</group.port>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>default-test</id>
-								<configuration>
-									<skipTests>false</skipTests>
-									<forkCount>1</forkCount>
-									<includes combine.self="override">
-										<include>**/faults/IdempotencyVerification.java</include>
-										<include>**/faults/DeploymentVerification.java</include>
-									</includes>
-									<systemPropertyVariables>
-										<group.port>${group.port}</group.port>
-									</systemPropertyVariables>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
-			<id>backup</id>
-			<properties>
-				<group.port>30000</group.port>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>default-test</id>
-								<configuration>
-									<skipTests>false</skipTests>
-									<forkCount>1</forkCount>
-									<includes combine.self="override">
-										<include>**/faults/BackupVerification.java</include>
-									</includes>
-									<systemPropertyVariables>
-										<group.port>${group.port}</group.port>
-									</systemPropertyVariables>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
-			<id>witness</id>
-			<properties>
-				<group.port>29000</group.port>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>default-test</id>
-								<configuration>
-									<skipTests>false</skipTests>
-									<forkCount>1</forkCount>
-									<includes combine.self="override">
-										<include>**/faults/WitnessVerification.java</include>
-									</includes>
-									<systemPropertyVariables>
-										<group.port>${group.port}</group.port>
-									</systemPropertyVariables>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
-			<id>groups</id>
-			<properties>
-				<group.port>28000</group.port>
-			</properties>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>default-test</id>
-								<configuration>
-									<skipTests>false</skipTests>
-									<forkCount>1</forkCount>
-									<includes combine.self="override">
-										<include>**/embedded/GroupLinksVerification.java</include>
-										<include>**/faults/GroupEquivalenceVerification.java</include>
-										<include>**/faults/GroupRatiosVerification.java</include>
-										<include>**/faults/GroupsVerification.java</include>
-										<include>**/faults/MapMigrationVerification.java</include>
-									</includes>
-									<systemPropertyVariables>
-										<group.port>${group.port}</group.port>
-									</systemPropertyVariables>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-	</profiles>
 
 </project>

@@ -11,7 +11,7 @@
 
 	<artifactId>vr-spring-boot-starter</artifactId>
 	<name>Viewstamped Replication for Spring Boot: starter</name>
-	<description>Starter with the dependencies of a replicated application</description>
+	<description>The one dependency that a replicated application adds. It brings the auto-configuration, a web server with WebSocket support, and Actuator.</description>
 
 	<dependencies>
 		<dependency>
@@ -25,10 +25,6 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-actuator</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>tools.jackson.core</groupId>
-			<artifactId>jackson-databind</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.webjars.npm</groupId>
@@ -70,34 +66,6 @@
 								<configuration>
 									<classifier>javadoc</classifier>
 								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
-			<!-- Starts an application on each supported Spring Boot release, using the same artifacts:
-				mvn -pl vr-spring-boot-starter -am -DskipTests -Pboot-versions verify -->
-			<id>boot-versions</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-invoker-plugin</artifactId>
-						<version>3.9.1</version>
-						<configuration>
-							<cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
-							<localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
-							<settingsFile>src/it/settings.xml</settingsFile>
-							<streamLogsOnFailures>true</streamLogsOnFailures>
-						</configuration>
-						<executions>
-							<execution>
-								<goals>
-									<goal>install</goal>
-									<goal>run</goal>
-								</goals>
 							</execution>
 						</executions>
 					</plugin>

@@ -8,7 +8,7 @@
 		</encoder>
 	</appender>
 	<logger name="dev.viewstamped" level="INFO"/>
-	<logger name="dev.viewstamped.internal.io.transport" level="WARN"/>
+	<logger name="dev.viewstamped.internal.transport" level="WARN"/>
 	<root level="ERROR">
 		<appender-ref ref="CONSOLE"/>
 	</root>

@@ -3,12 +3,12 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.ExceptionTypesCustomizer;
+import dev.viewstamped.internal.boot.context.ValidationExtension;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.service.failure.AllowedExceptions;
-import dev.viewstamped.internal.spring.validation.ValidationExtension;
-import dev.viewstamped.internal.spring.web.CauseExceptionResolver;
-import dev.viewstamped.internal.spring.web.ProblemExceptionResolver;
+import dev.viewstamped.internal.handler.failure.AllowedExceptions;
+import dev.viewstamped.internal.web.CauseExceptionResolver;
+import dev.viewstamped.internal.web.ProblemExceptionResolver;
 import jakarta.validation.executable.ExecutableValidator;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,8 +1,8 @@
 package dev.viewstamped.autoconfigure;
 
-import dev.viewstamped.internal.feature.console.Activity;
+import dev.viewstamped.internal.boot.actuate.ConsoleUrls;
+import dev.viewstamped.internal.feature.activity.Activity;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.spring.actuate.ConsoleUrls;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

@@ -3,15 +3,15 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.boot.actuate.ConsoleUrls;
+import dev.viewstamped.internal.boot.actuate.ReconfigurationBodyAdvice;
+import dev.viewstamped.internal.boot.actuate.VrEndpoint;
+import dev.viewstamped.internal.boot.actuate.VrEndpointWebExtension;
+import dev.viewstamped.internal.feature.activity.Activity;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
-import dev.viewstamped.internal.feature.console.Activity;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.io.runtime.GroupControllers;
-import dev.viewstamped.internal.io.runtime.VrNode;
-import dev.viewstamped.internal.spring.actuate.ConsoleUrls;
-import dev.viewstamped.internal.spring.actuate.ReconfigurationBodyAdvice;
-import dev.viewstamped.internal.spring.actuate.VrEndpoint;
-import dev.viewstamped.internal.spring.actuate.VrEndpointWebExtension;
+import dev.viewstamped.internal.runtime.GroupControllers;
+import dev.viewstamped.internal.runtime.VrNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -2,13 +2,13 @@ package dev.viewstamped.autoconfigure;
 
 import java.util.List;
 
+import dev.viewstamped.internal.boot.actuate.Backlog;
+import dev.viewstamped.internal.boot.actuate.MapWarnings;
+import dev.viewstamped.internal.boot.actuate.ReadinessGroupMember;
+import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.io.runtime.BootstrapGuard;
-import dev.viewstamped.internal.io.runtime.VrNode;
-import dev.viewstamped.internal.spring.actuate.Backlog;
-import dev.viewstamped.internal.spring.actuate.MapWarnings;
-import dev.viewstamped.internal.spring.actuate.ReadinessGroupMember;
-import dev.viewstamped.internal.spring.actuate.VrHealthIndicator;
+import dev.viewstamped.internal.runtime.BootstrapGuard;
+import dev.viewstamped.internal.runtime.VrNode;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -2,6 +2,9 @@ package dev.viewstamped.autoconfigure;
 
 import java.util.Objects;
 
+import dev.viewstamped.internal.boot.config.OnFullReplicaCondition;
+import dev.viewstamped.internal.boot.config.OnStatefulSetCondition;
+import dev.viewstamped.internal.boot.config.StatefulSetPod;
 import dev.viewstamped.internal.feature.kubernetes.BootstrapMarker;
 import dev.viewstamped.internal.feature.kubernetes.KubernetesCluster;
 import dev.viewstamped.internal.feature.kubernetes.KubernetesExtension;
@@ -10,11 +13,8 @@ import dev.viewstamped.internal.feature.kubernetes.PodDeparture;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.io.runtime.Departure;
-import dev.viewstamped.internal.io.runtime.GroupControllers;
-import dev.viewstamped.internal.spring.config.OnFullReplicaCondition;
-import dev.viewstamped.internal.spring.config.OnStatefulSetCondition;
-import dev.viewstamped.internal.spring.config.StatefulSetPod;
+import dev.viewstamped.internal.runtime.Departure;
+import dev.viewstamped.internal.runtime.GroupControllers;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

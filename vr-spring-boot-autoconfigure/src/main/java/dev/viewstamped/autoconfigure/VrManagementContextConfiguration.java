@@ -1,14 +1,14 @@
 package dev.viewstamped.autoconfigure;
 
-import dev.viewstamped.internal.feature.console.Demo;
-import dev.viewstamped.internal.spring.actuate.VrEndpointWebExtension;
-import dev.viewstamped.internal.spring.console.ConsoleFiles;
-import dev.viewstamped.internal.spring.console.ConsoleHandlerMapping;
-import dev.viewstamped.internal.spring.console.ConsoleSettings;
-import dev.viewstamped.internal.spring.console.CrossSiteWriteInterceptor;
-import dev.viewstamped.internal.spring.console.CrossSiteWriteWebFilter;
-import dev.viewstamped.internal.spring.console.DemoHandler;
-import dev.viewstamped.internal.spring.console.ExposedEndpoint;
+import dev.viewstamped.internal.boot.actuate.VrEndpointWebExtension;
+import dev.viewstamped.internal.boot.console.ConsoleFiles;
+import dev.viewstamped.internal.boot.console.ConsoleHandlerMapping;
+import dev.viewstamped.internal.boot.console.ConsoleSettings;
+import dev.viewstamped.internal.boot.console.CrossSiteWriteInterceptor;
+import dev.viewstamped.internal.boot.console.CrossSiteWriteWebFilter;
+import dev.viewstamped.internal.boot.console.DemoHandler;
+import dev.viewstamped.internal.boot.console.ExposedEndpoint;
+import dev.viewstamped.internal.embedded.demo.Demo;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.CorsEndpointProperties;

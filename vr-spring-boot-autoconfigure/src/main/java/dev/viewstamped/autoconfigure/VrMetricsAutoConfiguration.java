@@ -2,13 +2,13 @@ package dev.viewstamped.autoconfigure;
 
 import java.util.List;
 
+import dev.viewstamped.internal.boot.actuate.CommandTimers;
+import dev.viewstamped.internal.boot.actuate.FeatureMeters;
+import dev.viewstamped.internal.boot.actuate.MapMeters;
+import dev.viewstamped.internal.boot.actuate.VrMeterBinder;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.io.runtime.GroupControllers;
-import dev.viewstamped.internal.io.runtime.VrNode;
-import dev.viewstamped.internal.spring.actuate.CommandTimers;
-import dev.viewstamped.internal.spring.actuate.FeatureMeters;
-import dev.viewstamped.internal.spring.actuate.MapMeters;
-import dev.viewstamped.internal.spring.actuate.VrMeterBinder;
+import dev.viewstamped.internal.runtime.GroupControllers;
+import dev.viewstamped.internal.runtime.VrNode;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.beans.factory.ObjectProvider;

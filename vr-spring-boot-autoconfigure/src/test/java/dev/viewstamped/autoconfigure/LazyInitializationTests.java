@@ -3,7 +3,7 @@ package dev.viewstamped.autoconfigure;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.service.map.ReplicatedMaps;
+import dev.viewstamped.internal.map.ReplicatedMaps;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.boot.actuate.VrEndpoint;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.backup.Backups;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.spring.actuate.VrEndpoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

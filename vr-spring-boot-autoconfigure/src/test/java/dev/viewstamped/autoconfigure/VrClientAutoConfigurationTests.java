@@ -5,13 +5,13 @@ import java.util.List;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.boot.context.DrainLifecycle;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
-import dev.viewstamped.internal.io.runtime.VrNode;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
-import dev.viewstamped.internal.service.common.StartupException;
-import dev.viewstamped.internal.spring.context.DrainLifecycle;
+import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.support.StartupException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -9,9 +9,9 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.boot.actuate.OperatedNode;
+import dev.viewstamped.internal.boot.actuate.Reports;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
-import dev.viewstamped.internal.spring.actuate.OperatedNode;
-import dev.viewstamped.internal.spring.actuate.Reports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.autoconfigure.VrWebSocketAutoConfiguration.TomcatConfiguration;
-import dev.viewstamped.internal.io.tomcat.GracefulProtocol;
+import dev.viewstamped.internal.transport.tomcat.GracefulProtocol;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;

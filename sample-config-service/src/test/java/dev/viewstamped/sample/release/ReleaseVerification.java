@@ -29,7 +29,8 @@ class ReleaseVerification {
 	private static final boolean SIGNED = !System.getProperty("gpg.keyname", "").isEmpty();
 
 	@ParameterizedTest
-	@ValueSource(strings = { "vr-spring-boot-parent", "vr-spring-boot-autoconfigure", "vr-spring-boot-starter" })
+	@ValueSource(strings = { "vr-spring-boot-parent", "vr-core", "vr-spring", "vr-spring-boot-autoconfigure",
+			"vr-spring-boot-starter", "vr-spring-boot-test" })
 	void pomHasRequiredMetadata(String artifact) throws Exception {
 		Document pom = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file(artifact, ".pom").toFile());
 		XPath path = XPathFactory.newInstance().newXPath();
@@ -42,7 +43,8 @@ class ReleaseVerification {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "vr-spring-boot-autoconfigure", "vr-spring-boot-starter" })
+	@ValueSource(strings = { "vr-core", "vr-spring", "vr-spring-boot-autoconfigure", "vr-spring-boot-starter",
+			"vr-spring-boot-test" })
 	void jarHasSourcesJavadocAndBillOfMaterials(String artifact) throws IOException {
 		for (String suffix : List.of(".jar", "-sources.jar", "-javadoc.jar", "-cyclonedx.json")) {
 			assertThat(file(artifact, suffix)).isNotEmptyFile();

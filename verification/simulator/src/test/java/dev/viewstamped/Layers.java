@@ -1,0 +1,50 @@
+package dev.viewstamped;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The layering of the packages under {@code dev.viewstamped}, from the bottom up. A
+ * package may import only packages of lower layers. {@code ArchitectureTests} enforces
+ * this.
+ */
+public final class Layers {
+
+	/** The values, messages and state that the protocol works with. */
+	public static final List<List<String>> DATA = below("internal.protocol.", "model", "message", "codec", "state");
+
+	/** The parts of a replica. */
+	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "log session clock",
+			"core", "checkpoint", "transfer", "normal", "read", "view", "epoch", "startup");
+
+	/** The whole library. A package that is not listed belongs to the one around it. */
+	public static final List<List<String>> ALL = Stream.of(
+			// vr-core
+			DATA, below("internal.protocol.", "replica", "client"),
+			below("internal.", "thread diagnostics", "storage wire"),
+			// vr-spring
+			below("internal.", "transport.websocket", "transport.tomcat", "transport", "runtime", "support", "json",
+					"map.key", "handler.failure", "handler", "handler.context", "map", "handler.execution", "shard",
+					"template", "group web template.validation", "template.proxy"),
+			below("internal.feature.", "event timer maintenance activity backup", "lock", "leader kubernetes session"),
+			below("", "integration shedlock"),
+			// vr-spring-boot-autoconfigure
+			below("internal.", "embedded.demo"),
+			below("internal.boot.", "actuate config diagnostics", "web console", "context"),
+			below("", "autoconfigure", "internal.embedded"),
+			// vr-spring-boot-test
+			below("", "embedded"))
+		.flatMap(List::stream)
+		.toList();
+
+	private Layers() {
+	}
+
+	/**
+	 * Build layers from names. Packages of one layer are separated by spaces.
+	 */
+	private static List<List<String>> below(String prefix, String... layers) {
+		return Stream.of(layers).map((layer) -> Stream.of(layer.split(" ")).map(prefix::concat).toList()).toList();
+	}
+
+}

@@ -1,0 +1,268 @@
+package dev.viewstamped.simulator.groups;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands;
+import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RunBatch;
+import dev.viewstamped.internal.feature.maintenance.PendingJob;
+import dev.viewstamped.internal.feature.timer.TimerDispatcher;
+import dev.viewstamped.internal.handler.CandidateBean;
+import dev.viewstamped.internal.handler.HandlerKind;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.handler.MessageType;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.execution.IdempotencySettings;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.shard.LocalGroup;
+import dev.viewstamped.internal.shard.Router;
+import dev.viewstamped.internal.shard.ShardAdmin;
+import dev.viewstamped.internal.shard.ShardMember;
+import dev.viewstamped.internal.shard.Topology;
+import dev.viewstamped.internal.template.VrTemplate;
+import dev.viewstamped.simulator.groups.Ledger.Scan;
+import dev.viewstamped.simulator.groups.Ledger.Seen;
+import dev.viewstamped.simulator.groups.Ledger.Update;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The production components of one process, put together as {@code ReplicaGroup} does,
+ * but on simulated threads, clocks and links.
+ */
+final class Application {
+
+	private static final long TICK_NANOS = ShardMember.TICK_INTERVAL.toNanos();
+
+	private static final int TICKS_PER_BATCH = 5;
+
+	private static final int MAX_BATCH_ENTRIES = 8;
+
+	private static final int MAX_PARKED_TIMERS = 100;
+
+	/** Shared by all runs, because analyzing the classes takes longer than a run. */
+	private static final PayloadMapper MAPPER = new PayloadMapper();
+
+	private static final UnaryOperator<byte[]> MAC = (bytes) -> new byte[] { (byte) bytes.length };
+
+	private final SimulatedProcess process;
+
+	private final Duration timeout;
+
+	private final RandomGenerator random;
+
+	private final ReplicatedMaps maps = new ReplicatedMaps(MAPPER);
+
+	private final ServiceStateMachine service;
+
+	private final SimulatedLinks links;
+
+	private final Topology topology;
+
+	private final Router router;
+
+	private final VrTemplate template;
+
+	private final @Nullable MemberWork memberWork;
+
+	/**
+	 * Create the components.
+	 * @param member the member that runs the process, or {@code null} for a client
+	 */
+	Application(Deployment deployment, SimulatedProcess process, @Nullable SimulatedMember member) {
+		GroupsOptions options = deployment.options();
+		LongSupplier nanoTime = process.clock()::monotonicNanos;
+		this.process = process;
+		this.timeout = options.requestTimeout();
+		this.random = process.splitRandom();
+		Release release = (member != null) ? member.group().release() : Release.LEDGER_ONLY;
+		HandlerRegistry registry = new HandlerRegistry(MAPPER, member != null);
+		this.service = new ServiceStateMachine(registry, MAPPER, this.maps, release.maxCommandBytes(),
+				StateShares.DEFAULT, MAX_PARKED_TIMERS, IdempotencySettings.DEFAULT, options.inlineHandlers(), nanoTime,
+				() -> deployment.fail("NOT-STOPPED", "node " + process.node() + " asks for a restart"));
+		List<CandidateBean> beans = new ArrayList<>(release.beans().apply(this.maps));
+		beans.add(CandidateBean.of("ledger", new Ledger(this.maps)));
+		beans.add(CandidateBean.of("maintenance", new MaintenanceCommands(this.maps, Long.MAX_VALUE, nanoTime)));
+		registry.register(beans);
+		this.links = new SimulatedLinks(deployment, process, member);
+		this.topology = new Topology(this.links, nanoTime);
+		this.router = new Router(this.topology, this.links, (delay, task) -> process.after(delay.toNanos(), task),
+				nanoTime, this.random);
+		this.template = new VrTemplate(this.links.local().calls(), MAPPER, registry, this.service::isHandling,
+				this.timeout, GroupsOptions.MAX_COMMAND_BYTES, (command, outcome, nanos) -> {
+				}, this.service.propagation(), null);
+		this.template.routeWith(() -> this.router);
+		this.template.router();
+		this.memberWork = (member != null) ? new MemberWork(member, options.commandTimeout()) : null;
+	}
+
+	/**
+	 * Start the threads. A client polls the groups less often, so that its routing is
+	 * stale.
+	 */
+	void start() {
+		MemberWork work = this.memberWork;
+		this.topology.refresh();
+		this.process.every(TICK_NANOS, () -> {
+			this.links.tick();
+			if (work != null) {
+				work.tick();
+			}
+		});
+		this.process.every(((work != null) ? 1 : 3) * Topology.TICK_INTERVAL.toNanos(), this.topology::tick);
+	}
+
+	SimulatedProcess process() {
+		return this.process;
+	}
+
+	ServiceStateMachine service() {
+		return this.service;
+	}
+
+	VrOperations operations() {
+		return this.template;
+	}
+
+	Topology topology() {
+		return this.topology;
+	}
+
+	SimulatedLinks links() {
+		return this.links;
+	}
+
+	ShardAdmin admin() {
+		return new ShardAdmin(this.topology, this.links, MAC);
+	}
+
+	/**
+	 * Variant of {@link VrOperations#queryAll} that does not block.
+	 */
+	CompletableFuture<List<Seen>> queryAll(Scan query) {
+		MessageType type = MAPPER.typeOf(HandlerKind.QUERY, Scan.class);
+		return this.router.queryAll(MAPPER.encode(Scan.class.getSimpleName(), type, query), this.timeout)
+			.thenApply((results) -> results.stream()
+				.map((result) -> (Seen) Objects.requireNonNull(MAPPER.decodeResult(result, type)))
+				.toList());
+	}
+
+	/**
+	 * Send a command to the local group, as a process with stale routing may.
+	 */
+	CompletableFuture<Seen> submitLocally(Update command) {
+		MessageType type = MAPPER.typeOf(HandlerKind.COMMAND, Update.class);
+		return this.links.local()
+			.calls()
+			.submit(MAPPER.encode(Update.class.getSimpleName(), type, command), this.timeout)
+			.thenApply((reply) -> (Seen) Objects.requireNonNull(MAPPER.decodeResult(reply.result(), type)));
+	}
+
+	void onLocalReply(ClientMessage reply) {
+		this.links.local().onReply(0, reply);
+	}
+
+	/**
+	 * What a member does besides serving requests: transactions, moves, timers, and the
+	 * jobs of the maps.
+	 */
+	private final class MemberWork implements LocalGroup {
+
+		private final Application application = Application.this;
+
+		private final SimulatedMember member;
+
+		private final ShardMember groupMember;
+
+		private final TimerDispatcher timers;
+
+		private Future<?> batch = CompletableFuture.completedFuture(null);
+
+		private long correctionNanos;
+
+		MemberWork(SimulatedMember member, Duration commandTimeout) {
+			this.member = member;
+			this.groupMember = new ShardMember(service(), this, links(), topology(), MAC, commandTimeout,
+					process().clock()::monotonicNanos, this.application.random);
+			this.timers = new TimerDispatcher(links().local().calls(), this.application.timeout, this::isPrimary,
+					this::groupTimeNanos);
+			service().onTimersChanged(this.timers);
+		}
+
+		void tick() {
+			if (this.member.report().status() == Status.STOPPED) {
+				return;
+			}
+			this.member.onLoop(process(), this.groupMember::tick);
+			if (isPrimary()) {
+				this.timers.send();
+				if (this.batch.isDone() && this.application.random.nextInt(TICKS_PER_BATCH) == 0) {
+					sendBatch();
+				}
+			}
+		}
+
+		private void sendBatch() {
+			this.correctionNanos = this.member.replica().report().statistics().clock().correctionNanos();
+			long nowNanos = groupTimeNanos();
+			List<PendingJob> due = PendingJob.in(service().view(), this.application.maps)
+				.stream()
+				.filter((job) -> job.dueNanos() <= nowNanos)
+				.toList();
+			if (!due.isEmpty()) {
+				RandomGenerator random = this.application.random;
+				this.batch = operations().submit(
+						new RunBatch(due.get(random.nextInt(due.size())).job(), 1 + random.nextInt(MAX_BATCH_ENTRIES)));
+			}
+		}
+
+		private long groupTimeNanos() {
+			return process().clock().wallClockNanos() + this.correctionNanos;
+		}
+
+		@Override
+		public int number() {
+			return this.member.group().number();
+		}
+
+		@Override
+		public @Nullable UUID id() {
+			return process().isAlive() ? this.member.groupId() : null;
+		}
+
+		@Override
+		public boolean isPrimary() {
+			return this.member.isPrimary();
+		}
+
+		@Override
+		public List<String> addresses() {
+			return this.member.group().members().stream().map(SimulatedMember::address).toList();
+		}
+
+		@Override
+		public void execute(Runnable task) {
+			process().after(0, () -> this.member.onLoop(process(), task));
+		}
+
+		@Override
+		public void stop(String reason) {
+			this.member.replica().stop(new Condition.GroupReplaced(reason));
+		}
+
+	}
+
+}

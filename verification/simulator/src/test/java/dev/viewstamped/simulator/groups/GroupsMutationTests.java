@@ -1,0 +1,211 @@
+package dev.viewstamped.simulator.groups;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Simpler rules for transactions, moves and cuts, which the simulator must reject. The
+ * random runs are made only in the {@code simulate} profile.
+ */
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+class GroupsMutationTests {
+
+	private static final long SEEDS = 500;
+
+	static final List<Mutation> MUTATIONS = List.of(
+			new Mutation("lets attempts survive a view change",
+					NaiveRule.replace("this.context.messenger().reset();", "").and("this.coordinator.reset();", ""),
+					"attemptEndsWithItsView", 0, "S20-ATOMIC"),
+			new Mutation("aborts its attempts when it steps down", NaiveRule.replace("this.undecided.clear();",
+					"this.undecided.clear(); this.appended.forEach((attempt) -> attempt.abort(Deferral.busy(\"\")));"),
+					"primaryThatStepsDownReleasesNothing", 0, "S20-ATOMIC"),
+			new Mutation("answers Resolve from the applied state",
+					NaiveRule.replace("mayRelease(resolve, command.head())", "mayRelease(resolve, applied())"),
+					"resolveSeesADecisionThatIsNotCommitted", 0, "S20-ATOMIC"),
+			new Mutation("sends Commit when the decision is appended", NaiveRule.replace(
+					"record.put(ShardState.DECISIONS, decision.key(), ShardJson.write(decision), null);",
+					"""
+							record.put(ShardState.DECISIONS, decision.key(), ShardJson.write(decision), null);
+							this.participants.stream().filter((group) -> group.number() == decision.participant())
+							.forEach((group) -> this.context.messenger().send(group, decision.commit(), (done) -> {}, (failure) -> {}));"""),
+					"commitLeavesOnlyAfterTheDecisionIsCommitted", 2, "S20-ATOMIC"),
+			new Mutation("grants a lock before its entry is committed",
+					NaiveRule.replace("this.stateMachine.appended(entry.opNumber(), payload);",
+							"""
+									this.stateMachine.appended(entry.opNumber(), payload);
+									var call = dev.viewstamped.internal.protocol.state.WriteSet.decode(payload);
+									if (call.command().equals("vr.group.lock") && call.reply()[0] == 0) {
+									this.state.network().reply(arrival.origin(), new dev.viewstamped.internal.protocol.message.Reply(
+									this.state.groupId(), request.client(), entry.epoch(), entry.view(), request.requestNumber(), entry.viewstamp(),
+									dev.viewstamped.internal.protocol.message.Reply.Outcome.EXECUTED, call.reply()));
+									}"""),
+					"lockIsGrantedOnlyAfterItsCommit", 1, "S20-ATOMIC"),
+			new Mutation("knows a lock by its ID alone",
+					NaiveRule.replace("holder == null || holder.opNumber() != commit.opNumber()", "holder == null"),
+					"repeatedCommitDoesNotMatchALateLock", 0, "S20-ATOMIC"),
+			new Mutation("releases what it has only read when the handler returns", NaiveRule.replace(
+					"if (record.changes() == 0) { return null; }",
+					"if (record.changes() == 0) { this.context.messenger().release(this.group, this.lock.attempt()); return null; }"),
+					"partitionThatIsOnlyReadStaysLockedUntilTheCommit", 0, "S20-SERIALIZABLE"),
+			new Mutation("lets queries read through locks",
+					NaiveRule.replace("holder != null && holder.opNumber() <= sinceOpNumber", "false"),
+					"queryWaitsForTheLockThatItFinds", 2, "S20-SERIALIZABLE", "S13-CAUSAL-READ"),
+			new Mutation("lets a query on several partitions ignore later locks",
+					NaiveRule.replace("holder != null && !single && sinceOpNumber > 0", "false"),
+					"queryOnSeveralPartitionsRespectsLaterLocks", 0, "S20-SERIALIZABLE"),
+			new Mutation("never locks its own partitions",
+					NaiveRule.replace(
+							"isLocal(this.steps.getLast().group()) ? this.steps.removeLast().prefixes() : List.of();",
+							"""
+									steps.stream().filter((step) -> isLocal(step.group())).flatMap((step) -> step.prefixes().stream()).toList();
+									this.steps.removeIf((step) -> isLocal(step.group()));"""),
+					"coordinatorsInOppositeDirectionsDoNotDeadlock", 0, "L10-LIVENESS-NO-DEADLOCK"),
+			new Mutation("checks its ownership only at the start", NaiveRule.replace(
+					"!attempt.unlocked().stream().allMatch((prefix) -> ownership.owns(Partition.slotOf(prefix)))",
+					"false"), "ownershipIsCheckedAgainWhenTheHandlerRuns", 0, "S20-ATOMIC", "S20-SERIALIZABLE"),
+			new Mutation("imports whatever is due to it", NaiveRule.replace(
+					"!owned.get(slot) && directory.homeOf(slot) == own",
+					"(!owned.get(slot) || this.context.topology().ownerOf(slot) != own) && directory.homeOf(slot) == own")
+				.and("this.slots.stream().anyMatch(command.head().ownership()::owns)", "false"),
+					"slotMovesBackOnlyAfterTheCommitOfItsLastMove", 0, "S20-ONE-OWNER", "S20-ATOMIC"),
+			new Mutation("imports on top of leftovers",
+					NaiveRule.replace("!this.sweeper.remove(this.slots, command)", "true"),
+					"abortedMoveDoesNotReviveADeletedEntry", 0, "S20-ONE-OWNER"),
+			new Mutation("sends Commit in the session of the locks",
+					NaiveRule.replace("deliver(link.settlements()", "deliver(link.calls()"),
+					"waitingLockDoesNotHoldUpTheCommitThatItWaitsFor", 0, "L10-LIVENESS-NO-DEADLOCK"),
+			new Mutation("lets requests wait without a limit",
+					NaiveRule.replace("now - waiter.arrivedNanos < MIN_WAIT_NANOS", "true"),
+					"waitingRequestFreesTheWindowOfItsClient", 0, "L10-LIVENESS-NO-DEADLOCK"),
+			new Mutation("lets an old call wait no longer than a new one",
+					NaiveRule.replace("2 * (nowNanos - sinceNanos)", "0"), "oldCallKeepsItsPlaceBehindSlowTransactions",
+					0, "L10-LIVENESS-SERVED"),
+			new Mutation("pauses the moves for a fixed time when a call starves",
+					NaiveRule.replace("Math.min(2 * ageNanos, MAX_HOLD_BACK_NANOS)", "STARVING_NANOS"),
+					"slowCallWithManyPartitionsGetsItsTurnBetweenMoves", 0, "L10-LIVENESS-SERVED"),
+			new Mutation("decides changes of any size",
+					NaiveRule.replace("changes.length() > MAX_CHANGES_BYTES", "false"),
+					"changesThatDoNotFitIntoACommitAreNotDecided", 0, "L10-LIVENESS-SETTLED"),
+			new Mutation("lets a request follow its slot",
+					NaiveRule.replace(
+							"CommandCall call = new CommandCall(footprint, payload, timeout, blocking, false);", """
+									CommandCall call = new CommandCall(footprint, payload, timeout, blocking, false);
+									int owner = call.lowestOwner();
+									this.scheduler.schedule(timeout.dividedBy(2), () -> {
+									if (!call.result.isDone() && call.lowestOwner() != owner) { call.send(); }
+									});"""),
+					"requestDoesNotFollowItsSlot", 0, "S20-ATOMIC"),
+			new Mutation("leaves timers behind when their slot moves",
+					NaiveRule.replace("tree.equals(TimerOwners.MAP) ? this.service.keysOfTimer",
+							"false ? this.service.keysOfTimer"),
+					"timerThatFallsDueWhileItsSlotMovesRunsOnceAndHoldsUpNoOther", 1, "L10-LIVENESS-SETTLED", "S20-"),
+			new Mutation("retires with a decision that it has yet to deliver",
+					NaiveRule.replace("&& state.tree(ShardState.DECISIONS).size() == 0", ""),
+					"drainedGroupRetiresOnlyAfterItsLastCommit", 0, "S20-ATOMIC", "S20-ONE-OWNER"),
+			new Mutation("takes a cut while locks and decisions remain",
+					NaiveRule.replace("&& tree(LOCKS).size() == 0 && tree(DECISIONS).size() == 0", ""),
+					"cutWaitsForTheTransactionThatIsBeingCommitted", 0, "S20-CUT"),
+			new Mutation("goes on with transactions during a pause",
+					NaiveRule.replace("obstacle == null && tree(PAUSE).size() > 0", "false"),
+					"abandonedPauseEndsByItself", 0, "S20-CUT"),
+			new Mutation("is restored from any paused state",
+					NaiveRule
+						.replace("UUID cut = applied.cut();",
+								"UUID cut = (applied.pause() != null) ? applied.pause().cut() : null;")
+						.and("UUID cut = command.head().cut();", "UUID cut = command.head().pause().cut();"),
+					"pausedStateWithALockOrADecisionIsNotRestored", 0, "S20-CUT"),
+			new Mutation("lets a timer wait from when it first asks",
+					NaiveRule.replace("TimerQueue.dueNanos(timer.position())", "invocation.timestampNanos()"),
+					"timerGoesBeforeCallsThatArriveAfterItsDueTime", 0, "S20-TIMER"),
+			new Mutation("lets later timers overtake one whose fetch has failed", NaiveRule.replace(
+					"this.timers.await(timer, null);",
+					"this.timers.postpone(timer, dev.viewstamped.internal.support.HandlerRefusal.upgradePending(\"\"));"),
+					"timerWhoseFetchFailsIsNotOvertakenWithinItsPartition", 0, "S20-TIMER"),
+			new Mutation("retains the locks of a command that does not ask again",
+					NaiveRule.replace("this.context.nowNanos() - this.lockedNanos > MAX_UNUSED_NANOS", "false"),
+					"timerThatIsCancelledWhileItLocksReleasesItsLocks", 0, "L10-LIVENESS-SETTLED"));
+
+	/** The mutations whose stories are in {@link ReleaseStoryTests}. */
+	static final List<Mutation> RELEASE_MUTATIONS = List.of(
+			new Mutation("imports migrated entries before its own migration",
+					NaiveRule.replace("migrated && (own == null || own.completedAt() == null)", "false"),
+					"entryThatMovesIsNotMigratedTwice", 0, "S20-PARTITION"),
+			new Mutation("imports slots while it is ahead of the others' level",
+					NaiveRule.replace("migration.level() > head.listing().commonLevel()", "false"),
+					"groupThatJoinsWithALaterReleaseMissesNoMigration", 0, "S20-PARTITION"),
+			new Mutation("migrates while a lock of the old release remains",
+					NaiveRule.replace("PartitionedMaps.hasLockOfEarlierLevel(view)", "false"),
+					"migrationWaitsForATransactionOfTheOldRelease", 0, "S20-PARTITION"),
+			new Mutation("reserves no partition for a job",
+					NaiveRule.replace("InternalCommandContext.of(context).reserve(job, batch.awaited());", ""),
+					"migrationGetsItsTurnAtAPartitionInConstantDemand", 0, "L10-LIVENESS-SETTLED"),
+			new Mutation("compares all migrations that it has ever run", NaiveRule.replace(
+					"return this.context.obstacleToForeignChanges(head);",
+					"""
+							return sourceMaps.stream().allMatch((map) -> MapStatus.in(this.sourceStatus::map, map).migrations().keySet()
+								.containsAll(MapStatus.in(head::tree, map).migrations().keySet())) ? null : Deferral.busy("");"""),
+					"deletedMigrationDoesNotHoldUpADrain", 0, "STORY"),
+			new Mutation("grants locks with any command size",
+					NaiveRule.replace("this.service.maxCommandBytes() < MIN_COMMAND_BYTES", "false"),
+					"groupWithASmallCommandSizeGrantsNoLock", 0, "S20-ATOMIC"),
+			new Mutation("grants locks while a map is declared in the wrong form",
+					NaiveRule.replace("this.service.maps().findMisdeclared(head::tree)", "null"),
+					"groupWithEntriesFromBeforeAMapWasPartitionedGrantsNoLock", 0, "S20-ATOMIC"),
+			new Mutation("imports into any map",
+					NaiveRule.replace("command.head().hasGlobalEntries(tree.map())", "false"),
+					"partitionsDoNotMoveIntoAGlobalMapOfTheSameName", 0, "S20-PARTITION", "NO-HANDLER-FAILURE"),
+			new Mutation("lets a timer wait for the global state",
+					NaiveRule.replace("deferral == null || deferral.kind() != Deferral.Kind.NEEDS_GROUP_ZERO", "true"),
+					"timerWhoseHandlerNowUsesTheGlobalStateHoldsUpNoOther", 0, "L10-LIVENESS-SETTLED"),
+			new Mutation("lets an imported timer wait for its handler",
+					NaiveRule.replace("this.waiting.remove(id);", ""), "timerThatMovesWithoutAHandlerHoldsUpNoOther", 0,
+					"L10-LIVENESS-SETTLED"));
+
+	@ParameterizedTest
+	@FieldSource("MUTATIONS")
+	void mutationIsCaughtByItsStory(Mutation mutation) {
+		mutation.rule().isCaughtBy(GroupsStoryTests.class, mutation.story(), mutation.checks());
+	}
+
+	@ParameterizedTest
+	@FieldSource("RELEASE_MUTATIONS")
+	void mutationIsCaughtByItsReleaseStory(Mutation mutation) {
+		mutation.rule().isCaughtBy(ReleaseStoryTests.class, mutation.story(), mutation.checks());
+	}
+
+	@ParameterizedTest
+	@MethodSource("reachedByRandomRuns")
+	@EnabledIfSystemProperty(named = "seeds", matches = ".+")
+	void mutationIsFoundByRandomRuns(Mutation mutation) {
+		System.out.printf("A group that %s: %s%n", mutation,
+				mutation.rule().isFoundBySeeds(GroupsRun.class, mutation.firstSeed(), SEEDS, mutation.checks()));
+	}
+
+	static Stream<Mutation> reachedByRandomRuns() {
+		return MUTATIONS.stream().filter((mutation) -> mutation.firstSeed() > 0);
+	}
+
+	/**
+	 * A mutation, and the checks of which one must be the first to fail.
+	 *
+	 * @param story the test method that has its schedule
+	 * @param firstSeed the seed from which random runs find it, or 0 if only the story is
+	 * expected to
+	 */
+	record Mutation(String description, NaiveRule rule, String story, long firstSeed, String... checks) {
+
+		@Override
+		public String toString() {
+			return this.description;
+		}
+
+	}
+
+}

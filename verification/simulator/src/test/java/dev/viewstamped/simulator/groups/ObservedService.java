@@ -1,0 +1,114 @@
+package dev.viewstamped.simulator.groups;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.WriteSet;
+
+/**
+ * Passes everything to the production service, and shows its entries to the checks and to
+ * the faults.
+ */
+record ObservedService(ServiceStateMachine service, SimulatedMember member,
+		Deployment deployment) implements StateMachine {
+
+	@Override
+	public void appended(long opNumber, byte[] payload) {
+		this.service.appended(opNumber, payload);
+		WriteSet entry = WriteSet.decode(payload);
+		Deferral deferral = Deferral.in(entry.reply());
+		this.deployment.log()
+			.note(() -> "%s appends op %d: %s %s".formatted(this.member.name(), opNumber, entry.command(),
+					(deferral != null) ? deferral.reason() : ""));
+		if (deferral != null) {
+			this.deployment.count(Situation.DEFERRED_REQUEST);
+			if (deferral.reason().contains("cannot serve")) {
+				this.deployment.fail("NO-HANDLER-FAILURE", deferral.reason());
+			}
+		}
+		else {
+			this.deployment.appended(this.member, entry);
+		}
+	}
+
+	@Override
+	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
+		byte[] reply = this.service.apply(viewstamp, timestampNanos, payload);
+		if (!this.member.group().isLost()) {
+			this.deployment.committed().applied(this.member.group().number(), viewstamp.opNumber(), this.service);
+		}
+		return reply;
+	}
+
+	@Override
+	public boolean knows(byte[] command) {
+		return this.service.knows(command);
+	}
+
+	@Override
+	public boolean readsAll(byte[] command) {
+		return this.service.readsAll(command);
+	}
+
+	@Override
+	public boolean answers(byte[] query) {
+		return this.service.answers(query);
+	}
+
+	@Override
+	public HandlerResult execute(Invocation invocation, byte[] command) {
+		return this.service.execute(invocation, command);
+	}
+
+	@Override
+	public byte[] abort() {
+		return this.service.abort();
+	}
+
+	@Override
+	public void forgetAppended() {
+		this.service.forgetAppended();
+	}
+
+	@Override
+	public void reached(long timestampNanos, Versions versions) {
+		this.service.reached(timestampNanos, versions);
+	}
+
+	@Override
+	public byte[] query(byte[] query) {
+		return this.service.query(query);
+	}
+
+	@Override
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
+		return this.service.answer(query, sinceOpNumber);
+	}
+
+	@Override
+	public void stopped() {
+		this.service.stopped();
+	}
+
+	@Override
+	public StateQuota quota(long quotaBytes) {
+		return this.service.quota(quotaBytes);
+	}
+
+	@Override
+	public Snapshot snapshot() {
+		return this.service.snapshot();
+	}
+
+	@Override
+	public void restore(long opNumber, Snapshot snapshot) {
+		this.service.restore(opNumber, snapshot);
+	}
+
+}

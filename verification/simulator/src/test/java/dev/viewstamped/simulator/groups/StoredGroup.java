@@ -1,0 +1,106 @@
+package dev.viewstamped.simulator.groups;
+
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.PartitionTree;
+import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.shard.Directory;
+import dev.viewstamped.internal.shard.ShardTrees;
+import dev.viewstamped.simulator.groups.Ledger.Tokens;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a committed state of one group.
+ */
+record StoredGroup(int number, Snapshot snapshot) {
+
+	/** Encodes keys and decodes values. */
+	private static final ReplicatedMaps MAPS = new ReplicatedMaps();
+
+	static {
+		new Ledger(MAPS);
+	}
+
+	@Nullable Directory directory() {
+		return Directory.in(this.snapshot::map);
+	}
+
+	Ownership ownership() {
+		return Ownership.in(this.snapshot::map);
+	}
+
+	/**
+	 * Return the version of a slot, or 0 if the group does not own it.
+	 */
+	long version(int slot) {
+		return hasJoined() ? ownership().version(slot) : 0;
+	}
+
+	long[] versions() {
+		return hasJoined() ? ownership().versions() : new long[Partition.SLOTS];
+	}
+
+	private boolean hasJoined() {
+		return this.number == 0 || size(ShardTrees.DIRECTORY) > 0;
+	}
+
+	boolean isLockedByMove(int slot) {
+		return ownership().locked().contains(Partition.slotPrefix(slot));
+	}
+
+	long size(String tree) {
+		return this.snapshot.map(tree).size();
+	}
+
+	boolean differsIn(String tree, StoredGroup other) {
+		return this.snapshot.map(tree) != other.snapshot.map(tree);
+	}
+
+	/**
+	 * Return the stored value of a list, whether or not the group owns it.
+	 */
+	byte @Nullable [] storedList(String key) {
+		TypedMap<String, Tokens> map = mapOf(key);
+		return this.snapshot.map(map.name()).get(map.keyCodec().encode(key));
+	}
+
+	List<Integer> list(String key) {
+		byte[] stored = storedList(key);
+		return (stored != null) ? mapOf(key).valueCodec().decode(stored).tokens() : List.of();
+	}
+
+	@SuppressWarnings("unchecked")
+	private static TypedMap<String, Tokens> mapOf(String key) {
+		return (TypedMap<String, Tokens>) Objects
+			.requireNonNull(MAPS.find(key.equals(Ledger.GLOBAL) ? Ledger.GLOBAL : Ledger.LISTS));
+	}
+
+	/**
+	 * Return the entries of a slot in all maps, indexes and expiry times.
+	 * @return the values by tree and key
+	 */
+	Map<String, ByteBuffer> entriesOf(int slot) {
+		Map<String, ByteBuffer> entries = new TreeMap<>();
+		for (PartitionTree tree : PartitionTree.in(this.snapshot::map)) {
+			Cursor cursor = KeyRange.startingWith(tree.start(Partition.slotPrefix(slot)))
+				.cursor(this.snapshot.map(tree.name()));
+			while (cursor.next()) {
+				entries.put(tree.name() + " " + HexFormat.of().formatHex(cursor.key()),
+						ByteBuffer.wrap(cursor.value()));
+			}
+		}
+		return entries;
+	}
+
+}

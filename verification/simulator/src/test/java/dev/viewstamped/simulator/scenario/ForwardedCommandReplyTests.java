@@ -1,0 +1,247 @@
+package dev.viewstamped.simulator.scenario;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.message.Forward;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.simulator.Disks;
+import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Test;
+
+import static dev.viewstamped.simulator.scenario.Members.A;
+import static dev.viewstamped.simulator.scenario.Members.B;
+import static dev.viewstamped.simulator.scenario.Members.C;
+import static dev.viewstamped.simulator.scenario.Members.D;
+
+/**
+ * Tests which replica replies to a command that a backup forwarded. In §4.1 step 5, the
+ * primary replies. Here the backup replies when it applies the entry, and the primary
+ * replies only if the backup is lagging.
+ */
+class ForwardedCommandReplyTests {
+
+	private static final int MORE_THAN_A_BATCH = 12;
+
+	@Test
+	void backupNeedsNoReplyFromPrimary() {
+		Story.bootstrapped(3).writeAt(B).succeeds().drop(A, B, Forward.class).writeAt(B).succeeds().converges();
+	}
+
+	@Test
+	void backupThatDoesNotReplyIsCaught() {
+		NaiveRule
+			.replace("return delegated ? this.state.isBackup() : this.state.isPrimary();",
+					"return !delegated && this.state.isPrimary();")
+			.isCaughtBy(getClass(), "backupNeedsNoReplyFromPrimary", "should be [OK]");
+	}
+
+	/**
+	 * The reply comes long before the primary's next regular announcement of the commit.
+	 */
+	@Test
+	void backupRepliesImmediately() {
+		Story story = Story.bootstrappedWithLateCommits(3).writeAt(B).succeeds();
+		for (int i = 0; i < 5; i++) {
+			story.writeAt(B).later(0.007).hasSucceeded().later(0.02);
+		}
+	}
+
+	@Test
+	void delayingCommitUntilNextHeartbeatIsCaught() {
+		NaiveRule.replace("this.normalCase.announcements().await(entry.opNumber());", "")
+			.isCaughtBy(getClass(), "backupRepliesImmediately", "should be answered by now");
+	}
+
+	/**
+	 * The backup learns that it is far behind.
+	 */
+	@Test
+	void primaryRepliesForLaggingBackup() {
+		Story.bootstrapped(3)
+			.writeAt(B)
+			.succeeds()
+			.drop(A, B, Prepare.class, NewState.class)
+			.writes(MORE_THAN_A_BATCH)
+			.later(0.2)
+			.writeAt(B)
+			.later(0.1)
+			.hasSucceeded()
+			.pass()
+			.converges();
+	}
+
+	@Test
+	void leavingReplyToLaggingBackupIsCaught() {
+		NaiveRule.replace("&& behind <= this.state.limits().maxBatch()", "")
+			.isCaughtBy(getClass(), "primaryRepliesForLaggingBackup", "STORY");
+	}
+
+	/**
+	 * In a group of three, a backup and the primary form a quorum. The backup's
+	 * acknowledgement reaches the primary late.
+	 */
+	@Test
+	void backupRepliesBeforePrimaryLearnsOfCommit() {
+		Story.bootstrapped(3)
+			.writeAt(B)
+			.succeeds()
+			.drop(-1, A, PrepareOk.class)
+			.writeAt(B)
+			.later(0.01)
+			.hasSucceeded()
+			.readAt(A, Consistency.LINEARIZABLE)
+			.later(0.05)
+			.pending()
+			.pass()
+			.succeeds()
+			.converges();
+	}
+
+	@Test
+	void omittingEarlyCommitAnnouncementIsCaught() {
+		NaiveRule.replace("isEarly() ? this.preparedNumber", "false ? 0")
+			.isCaughtBy(getClass(), "backupRepliesBeforePrimaryLearnsOfCommit", "should be answered by now");
+	}
+
+	@Test
+	void readThatIgnoresEarlyCommitsIsCaught() {
+		NaiveRule.replace("this.inheritedNumber), this.announcedNumber)", "this.inheritedNumber), 0)")
+			.isCaughtBy(getClass(), "backupRepliesBeforePrimaryLearnsOfCommit", "LINEARIZABLE-READ");
+	}
+
+	/**
+	 * In a group of five, a backup and the primary do not form a quorum. Three members
+	 * must hold the command.
+	 */
+	@Test
+	void backupInGroupOfFiveWaitsForPrimary() {
+		Story.bootstrapped(5)
+			.writeAt(B)
+			.succeeds()
+			.drop(-1, A, PrepareOk.class)
+			.writeAt(B)
+			.later(0.05)
+			.pending()
+			.pass()
+			.succeeds()
+			.converges();
+	}
+
+	@Test
+	void treatingTwoOfFiveAsQuorumIsCaught() {
+		NaiveRule.replace("state.quorums().replication() <= 2 &&", "")
+			.isCaughtBy(getClass(), "backupInGroupOfFiveWaitsForPrimary", "HELD-BY-QUORUM");
+	}
+
+	/**
+	 * D is a standby, so it follows the log without a vote.
+	 */
+	@Test
+	void standbyWaitsForThePrimary() {
+		Story.bootstrapped(3)
+			.join(D)
+			.write()
+			.succeeds()
+			.drop(A, B, Prepare.class, NewState.class)
+			.drop(A, C, Prepare.class, NewState.class)
+			.write()
+			.later(0.05)
+			.pending()
+			.pass()
+			.succeeds()
+			.converges();
+	}
+
+	@Test
+	void treatingStandbyAsMemberIsCaught() {
+		NaiveRule.replace("&& state.participants().membership().standbys().isEmpty()", "")
+			.isCaughtBy(getClass(), "standbyWaitsForThePrimary", "HELD-BY-QUORUM");
+	}
+
+	/**
+	 * A serves reads from its applied state under its lease, without contacting other
+	 * members.
+	 */
+	@Test
+	void backupWaitsForAPrimaryWithALease() {
+		Story.bootstrappedWithLeases(3)
+			.writeAt(B)
+			.succeeds()
+			.later(1)
+			.readAt(A, Consistency.LEASE)
+			.succeeds()
+			.drop(-1, A, PrepareOk.class)
+			.writeAt(B)
+			.later(0.05)
+			.readAt(A, Consistency.LEASE)
+			.later(0.05)
+			.hasSucceeded()
+			.pass()
+			.converges();
+	}
+
+	@Test
+	void earlyCommitThatDelaysLeaseReadsIsCaught() {
+		NaiveRule.replace("&& state.timing().leaseNanos() == 0", "")
+			.isCaughtBy(getClass(), "backupWaitsForAPrimaryWithALease", "STORY");
+	}
+
+	/**
+	 * An entry in A's memory is not necessarily on its disk.
+	 */
+	@Test
+	void treatingInMemoryEntryAsDurableIsCaught() {
+		NaiveRule.replace("&& !state.durability().isDurable()", "")
+			.isCaughtBy(getClass(), "backupWaitsForTheDisks", "HELD-BY-QUORUM");
+	}
+
+	@Test
+	void backupWaitsForTheDisks() {
+		Story.durable(3)
+			.writeAt(B)
+			.succeeds()
+			.drop(-1, A, PrepareOk.class)
+			.writeAt(B)
+			.later(0.05)
+			.pending()
+			.pass()
+			.succeeds()
+			.converges();
+	}
+
+	/**
+	 * The storage mode of the group is being changed, and only B has switched so far.
+	 */
+	@Test
+	void backupWaitsForItsOwnDisk() {
+		Story.durableAtEverySecondMember(3)
+			.writeAt(B)
+			.succeeds()
+			.drop(A, C, Prepare.class)
+			.happens(Disks.hang(B))
+			.writeAt(B)
+			.later(0.02)
+			.pending()
+			.happens(Disks.resume(B))
+			.later(0.02)
+			.hasSucceeded()
+			.pass()
+			.converges();
+	}
+
+	@Test
+	void countingItselfBeforeEntryIsDurableIsCaught() {
+		NaiveRule.replace("early && this.state.durability().isDurable()", "false")
+			.isCaughtBy(getClass(), "backupWaitsForItsOwnDisk", "HELD-BY-QUORUM");
+	}
+
+	@Test
+	void droppingDeferredCommitIsCaught() {
+		NaiveRule.replace(
+				"this.state.commit(Math.min(this.committedOnceStored, this.state.durability().durableOpNumber()));", "")
+			.isCaughtBy(getClass(), "backupWaitsForItsOwnDisk", "L3-LIVENESS-SAME-STATE");
+	}
+
+}

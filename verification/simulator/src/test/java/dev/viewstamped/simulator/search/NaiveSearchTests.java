@@ -1,0 +1,57 @@
+package dev.viewstamped.simulator.search;
+
+import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+/**
+ * Tests that, given a mutation, the search finds a schedule that loses a command, and
+ * that replaying the schedule on real replicas reproduces the loss.
+ */
+@Tag("slow")
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+class NaiveSearchTests {
+
+	@Test
+	void findsD1TruncatingStateTransfer() {
+		String ours = "int primary = this.state.participants().primaryToAsk(view);";
+		NaiveRule
+			.replace(ours,
+					ours + " if (this.state.isNormal() && primary != this.state.self()) {"
+							+ " this.state.log().replaceAfter(this.state.commitNumber(), List.of());"
+							+ " this.transitions.becomeNormal(view, () -> { });"
+							+ " request(primary, this.state.log().opNumber() + 1); return; }")
+			.isCaughtBy(NaiveSearches.class, "inTwoViewChanges", "LOST: member");
+	}
+
+	@Test
+	void findsD2DoViewChangeFromDeadIncarnation() {
+		String known = "message.header().incarnation() < this.state.crashVector().get(message.header().from())";
+		String naive = "message.header().incarnation() < 0";
+		NaiveRule
+			.replace("if (header.incarnation() < this.state.crashVector().get(header.from())) { ignore(",
+					"if (header.incarnation() < 0) { ignore(")
+			.and(known + "); return this.byMember.size()", naive + "); return this.byMember.size()")
+			.and(known + "); if (this.responses.size()", naive + "); if (this.responses.size()")
+			.isCaughtBy(NaiveSearches.class, "afterARecovery", "LOST: member");
+	}
+
+	@Test
+	void findsD3RestartMistakenForFirstBoot() {
+		NaiveRule.replace(
+				"if (this.state.configuration().size() == 1) { if (allMayBootstrap(this.responses) && this.restore.agreesWith(List.of())) { this.founding = this.restore.build(this.restore.propose(List.of())); this.proposed = supported(); form(this.state.randomId());",
+				"if (this.state.configuration().size() > 0) { if (true) { form(new UUID(0, 1));")
+			.isCaughtBy(NaiveSearches.class, "afterARestart", "LOST: member");
+	}
+
+	@Test
+	void findsD6DuplicateStartViewReplacingLog() {
+		NaiveRule.replace(
+				"if (message.history().opNumber() > this.state.log().opNumber()) { this.stateTransfer.fillGap(); } return;",
+				"this.state.log().replaceAfter(Math.min(this.state.log().opNumber(), message.history().opNumber()), "
+						+ "java.util.List.of()); return;")
+			.isCaughtBy(NaiveSearches.class, "inAViewChange", "EXECUTED-COMMIT-OP");
+	}
+
+}

@@ -1,0 +1,258 @@
+package dev.viewstamped;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.Timer;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
+import java.util.regex.Pattern;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.Transitions;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.util.CustomizableThreadCreator;
+
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the package layering: each package may depend only on lower layers.
+ */
+class ArchitectureTests {
+
+	private static final String ROOT = "dev.viewstamped";
+
+	private static final String PROTOCOL = ROOT + ".internal.protocol";
+
+	/** The only auto-configuration classes that lower layers may access. */
+	private static final Pattern PROPERTIES = Pattern
+		.compile(ROOT + "\\.autoconfigure\\.Vr(\\w*Properties(\\$.+)?|ConnectionDetails)");
+
+	private static final JavaClasses CLASSES = LibraryClasses.ALL;
+
+	@Test
+	void eachLayerImportsOnlyLayersBelow() {
+		checkOrder(Layers.ALL);
+	}
+
+	@Test
+	void eachSubProtocolDependsOnlyOnLowerOnes() {
+		checkOrder(Layers.REPLICA);
+		noClasses().that()
+			.resideInAPackage(PROTOCOL + ".replica.*..")
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage(PROTOCOL + ".replica")
+			.check(CLASSES);
+	}
+
+	@Test
+	void onlyTransitionsChangesStatusViewAndEpoch() {
+		methods().that()
+			.areDeclaredIn(ReplicaState.class)
+			.and()
+			.haveNameStartingWith("set")
+			.should()
+			.onlyBeCalled()
+			.byClassesThat(belongToAnyOf(Transitions.class))
+			.check(CLASSES);
+	}
+
+	@Test
+	void eachPackageBelongsToALayer() {
+		assertThat(CLASSES.stream()
+			.filter((type) -> !type.getSimpleName().equals("package-info"))
+			.map(JavaClass::getPackageName)
+			.distinct()).filteredOn((name) -> !name.equals(ROOT) && !name.equals(ROOT + ".session"))
+			.allMatch((name) -> packageIn(name.startsWith(PROTOCOL + ".replica.") ? Layers.REPLICA : Layers.ALL,
+					name) != null);
+	}
+
+	@Test
+	void noPackageIsInTwoModules() {
+		assertThat(SourceTree.LIBRARY.stream()
+			.flatMap((module) -> SourceTree.mainSources(List.of(module))
+				.stream()
+				.map((file) -> SourceTree.ROOT.resolve(module).relativize(file.getParent()))
+				.distinct()))
+			.doesNotHaveDuplicates();
+	}
+
+	@Test
+	void onlyTheTestModuleUsesTestLibraries() {
+		noClasses().that()
+			.resideOutsideOfPackage(ROOT + ".embedded")
+			.should()
+			.dependOnClassesThat()
+			.resideInAnyPackage("org.junit..", "org.springframework..test..")
+			.check(CLASSES);
+	}
+
+	@Test
+	void replicaInternalsAreNotUsedFromOutside() {
+		noClasses().that()
+			.resideOutsideOfPackage(PROTOCOL + ".replica..")
+			.should()
+			.dependOnClassesThat(
+					resideInAPackage(PROTOCOL + ".replica.*..").and(resideOutsideOfPackage(PROTOCOL + ".replica.port")))
+			.check(CLASSES);
+	}
+
+	private static void checkOrder(List<List<String>> layers) {
+		assertThat(CLASSES.stream()
+			.flatMap((type) -> type.getDirectDependenciesFromSelf().stream())
+			.filter((dependency) -> !isAllowed(dependency, layers))
+			.map(Dependency::getDescription)).isEmpty();
+	}
+
+	private static boolean isAllowed(Dependency dependency, List<List<String>> layers) {
+		String origin = packageIn(layers, dependency.getOriginClass().getPackageName());
+		String target = packageIn(layers, dependency.getTargetClass().getPackageName());
+		return origin == null || target == null || origin.equals(target)
+				|| layerOf(target, layers) < layerOf(origin, layers)
+				|| PROPERTIES.matcher(dependency.getTargetClass().getName()).matches();
+	}
+
+	/**
+	 * Return the innermost listed package that is or contains the given one, if any.
+	 */
+	private static @Nullable String packageIn(List<List<String>> layers, String name) {
+		return layers.stream()
+			.flatMap(List::stream)
+			.filter((listed) -> (name + ".").startsWith(ROOT + "." + listed + "."))
+			.max(Comparator.comparingInt(String::length))
+			.orElse(null);
+	}
+
+	private static int layerOf(String listed, List<List<String>> layers) {
+		return (int) layers.stream().takeWhile((layer) -> !layer.contains(listed)).count();
+	}
+
+	@Test
+	void rootPackageImportsNothingAbove() {
+		noClasses().that()
+			.resideInAPackage(ROOT)
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage(ROOT + ".*..")
+			.check(CLASSES);
+	}
+
+	@Test
+	void protocolAndClientImportOnlyTheJdk() {
+		classes().that()
+			.resideInAnyPackage(ROOT, PROTOCOL + "..")
+			.should()
+			.onlyDependOnClassesThat()
+			.resideInAnyPackage("java..", "org.jspecify..", ROOT, PROTOCOL + "..")
+			.check(CLASSES);
+	}
+
+	@Test
+	void protocolReadsNoClockAndStartsNoThread() {
+		noClasses().that()
+			.resideInAnyPackage(PROTOCOL + "..")
+			.should()
+			.callMethod(System.class, "nanoTime")
+			.orShould()
+			.callMethod(System.class, "currentTimeMillis")
+			.orShould()
+			.dependOnClassesThat()
+			.haveFullyQualifiedName("java.time.Clock")
+			.orShould()
+			.dependOnClassesThat()
+			.haveFullyQualifiedName("java.util.concurrent.ThreadLocalRandom")
+			.orShould()
+			.dependOnClassesThat()
+			.haveFullyQualifiedName("java.security.SecureRandom")
+			.orShould()
+			.callMethod(Thread.class, "start")
+			.orShould()
+			.callMethod(Instant.class, "now")
+			.orShould()
+			.callMethod(UUID.class, "randomUUID")
+			.orShould()
+			.callConstructor(Random.class)
+			.check(CLASSES);
+	}
+
+	@Test
+	void onlyGroupThreadsCreatesThreadsAndExecutors() {
+		noClasses().that()
+			.resideOutsideOfPackages(GroupThreads.class.getPackageName(), ROOT + ".internal.embedded",
+					ROOT + ".embedded")
+			.should()
+			.callConstructorWhere(target(owner(assignableTo(Thread.class).or(assignableTo(ThreadFactory.class))
+				.or(assignableTo(ExecutorService.class))
+				.or(assignableTo(Timer.class))
+				.or(assignableTo(CustomizableThreadCreator.class)))))
+			.orShould()
+			.dependOnClassesThat()
+			.belongToAnyOf(Executors.class)
+			.check(CLASSES);
+	}
+
+	@Test
+	void partsOfAGroupAreGivenTheirThreadFactory() {
+		noClasses().that()
+			.resideOutsideOfPackages(GroupThreads.class.getPackageName(), ROOT + ".internal.group",
+					ROOT + ".internal.boot..", ROOT + ".internal.embedded", ROOT + ".autoconfigure")
+			.should()
+			.callConstructor(GroupThreads.class)
+			.check(CLASSES);
+	}
+
+	@Test
+	void replicaUsesNoConcurrencyPrimitives() {
+		noClasses().that()
+			.resideInAPackage(PROTOCOL + ".replica..")
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage("java.util.concurrent..")
+			.check(CLASSES);
+		noFields().that()
+			.areDeclaredInClassesThat()
+			.resideInAPackage(PROTOCOL + ".replica..")
+			.should()
+			.haveModifier(JavaModifier.VOLATILE)
+			.check(CLASSES);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "replica", "client" })
+	void protocolAndClientDoNotMentionPropertiesOrUrls(String name) throws IOException {
+		for (Path file : SourceTree.files(
+				SourceTree.ROOT.resolve("vr-core/src/main/java/dev/viewstamped/internal/protocol").resolve(name),
+				".java")) {
+			assertThat(Files.readAllLines(file)).as("%s: leave it to Advice", file)
+				.noneMatch(Pattern.compile("\".*(\\bvr\\.[a-z]|/actuator)").asPredicate());
+		}
+	}
+
+}

@@ -1,0 +1,18 @@
+package dev.viewstamped;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+
+/**
+ * The compiled production classes of the library's modules.
+ */
+final class LibraryClasses {
+
+	static final JavaClasses ALL = new ClassFileImporter().importPaths(SourceTree.LIBRARY.stream()
+		.map((module) -> SourceTree.ROOT.resolve(module).resolve("target/classes"))
+		.toList());
+
+	private LibraryClasses() {
+	}
+
+}

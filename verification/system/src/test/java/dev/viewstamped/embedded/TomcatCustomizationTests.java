@@ -1,0 +1,99 @@
+package dev.viewstamped.embedded;
+
+import java.util.Objects;
+
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.embedded.EmbeddedVrClusterTests.CounterApplication;
+import dev.viewstamped.embedded.EmbeddedVrClusterTests.ReadAll;
+import dev.viewstamped.embedded.EmbeddedVrClusterTests.Write;
+import dev.viewstamped.internal.transport.tomcat.GracefulProtocol;
+import dev.viewstamped.internal.transport.tomcat.TomcatSocketTakeover;
+import dev.viewstamped.internal.transport.websocket.SocketTakeover;
+import dev.viewstamped.internal.web.ConnectionDrain;
+import org.apache.catalina.connector.Connector;
+import org.apache.coyote.http11.Http11NioProtocol;
+import org.assertj.core.api.AbstractObjectAssert;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.tomcat.TomcatWebServer;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the {@code vr.transport.customize-tomcat} property in a running group.
+ */
+@Tag("slow")
+class TomcatCustomizationTests {
+
+	@Test
+	void tomcatIsCustomizedByDefault() {
+		try (ConfigurableApplicationContext replica = startSingleReplica()) {
+			assertThat(connector(replica).getProtocolHandler()).isInstanceOf(GracefulProtocol.class);
+			assertTakeover(replica).isInstanceOf(TomcatSocketTakeover.class);
+			assertThat(portAfterDrain(replica)).isEqualTo(-1);
+		}
+	}
+
+	@Test
+	void groupWorksWithAnUnchangedTomcat() {
+		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(CounterApplication.class)
+
+			.property("vr.transport.customize-tomcat", false)
+			.build()) {
+			cluster.start();
+			for (int memberId = 0; memberId < cluster.size(); memberId++) {
+				ApplicationContext replica = cluster.replica(memberId);
+				VrOperations operations = replica.getBean(VrOperations.class);
+				operations.execute(new Write("key-" + memberId));
+				assertThat(operations.query(new ReadAll(), ReadOptions.linearizable())).hasSize(memberId + 1);
+				assertThat(connector(replica).getProtocolHandler()).isExactlyInstanceOf(Http11NioProtocol.class);
+				assertTakeover(replica).isSameAs(SocketTakeover.NONE);
+			}
+
+		}
+	}
+
+	@Test
+	void drainLeavesThePortOfAnUnchangedTomcatOpen() {
+		try (ConfigurableApplicationContext replica = startSingleReplica("vr.transport.customize-tomcat=false")) {
+			assertThat(portAfterDrain(replica)).isPositive();
+		}
+	}
+
+	/**
+	 * Start a replica with a graceful shutdown, which an embedded cluster disables.
+	 */
+	private static ConfigurableApplicationContext startSingleReplica(String... properties) {
+		return new SpringApplicationBuilder(CounterApplication.class).properties("server.port=0")
+			.properties(properties)
+			.run();
+	}
+
+	private static AbstractObjectAssert<?, ?> assertTakeover(ApplicationContext replica) {
+		Object endpoint = replica.getBean("vrHandlerMapping", SimpleUrlHandlerMapping.class)
+			.getUrlMap()
+			.get("/vr/peer");
+		return assertThat(endpoint).extracting("handshakeHandler.requestUpgradeStrategy.takeover");
+	}
+
+	/**
+	 * Drain the HTTP connections, and return the port, or -1 if it is closed.
+	 */
+	private static int portAfterDrain(ApplicationContext replica) {
+		replica.getBean(ConnectionDrain.class).finish();
+		return connector(replica).getLocalPort();
+	}
+
+	private static Connector connector(ApplicationContext replica) {
+		TomcatWebServer server = (TomcatWebServer) ((WebServerApplicationContext) replica).getWebServer();
+		return Objects.requireNonNull(server).getTomcat().getConnector();
+	}
+
+}

@@ -1,0 +1,130 @@
+package dev.viewstamped.faults;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * A group of three replicas and an optional client, each in its own restartable process.
+ */
+final class LocalGroup implements AutoCloseable {
+
+	static final int MEMBERS = 3;
+
+	private static final int PORT = Integer.getInteger("group.port", 28000);
+
+	private final Program program;
+
+	private final Path folder;
+
+	private final List<String> arguments;
+
+	private final TcpRelay relay;
+
+	private final List<LocalProcess> processes = new CopyOnWriteArrayList<>();
+
+	private final Thread shutdownHook = new Thread(this::kill);
+
+	/**
+	 * Start a group.
+	 * @param program the program that each process runs
+	 * @param name the log directory, relative to {@code target}
+	 * @param size the number of processes, including members and clients
+	 * @param arguments the application properties
+	 */
+	LocalGroup(Program program, String name, int size, String... arguments) throws IOException {
+		this.program = program;
+		this.folder = Path.of("target", name).toAbsolutePath();
+		FileSystemUtils.deleteRecursively(this.folder);
+		Files.createDirectories(this.folder);
+		this.arguments = List.of(arguments);
+		Runtime.getRuntime().addShutdownHook(this.shutdownHook);
+		this.relay = new TcpRelay(size, IntStream.range(0, MEMBERS).mapToObj((id) -> PORT + id).toList());
+		for (int id = 0; id < size; id++) {
+			this.processes.add(launch(id, this.arguments));
+		}
+	}
+
+	private LocalProcess launch(int id, List<String> arguments) throws IOException {
+		List<String> all = new ArrayList<>(arguments);
+		all.add("--name=" + id);
+		all.add("--folder=" + this.folder);
+		all.add("--vr.members=" + members());
+		all.add("--server.address=127.0.0.1");
+		all.add("--server.port=" + (PORT + id));
+		all.add((id < MEMBERS) ? "--vr.member-id=" + id : "--vr.mode=client");
+		all.add("--vr.storage.directory=" + this.folder.resolve("data-" + id));
+		return new LocalProcess(this.program, "process-" + id, TcpRelay.localhost(id),
+				this.folder.resolve("process-" + id + ".log"), all);
+	}
+
+	/**
+	 * Return the member addresses in the format of {@code vr.members}.
+	 */
+	static String members() {
+		return IntStream.range(0, MEMBERS)
+			.mapToObj((id) -> "localhost:" + (PORT + id))
+			.collect(Collectors.joining(","));
+	}
+
+	/**
+	 * Return a URI on the web server of a process, bypassing the relay.
+	 */
+	static URI uri(int id, String path) {
+		return URI.create("http://127.0.0.1:" + (PORT + id) + path);
+	}
+
+	Path folder() {
+		return this.folder;
+	}
+
+	TcpRelay relay() {
+		return this.relay;
+	}
+
+	int size() {
+		return this.processes.size();
+	}
+
+	LocalProcess process(int id) {
+		return this.processes.get(id);
+	}
+
+	List<LocalProcess> processes() {
+		return List.copyOf(this.processes);
+	}
+
+	/**
+	 * Start a new process to replace one that has exited.
+	 */
+	void restart(int id) throws IOException {
+		this.processes.set(id, launch(id, this.arguments));
+	}
+
+	/**
+	 * Start a new process with other application properties than the group started with.
+	 */
+	void restart(int id, String[] arguments) throws IOException {
+		this.processes.set(id, launch(id, List.of(arguments)));
+	}
+
+	private void kill() {
+		processes().forEach(LocalProcess::kill);
+	}
+
+	@Override
+	public void close() {
+		kill();
+		this.relay.close();
+		Runtime.getRuntime().removeShutdownHook(this.shutdownHook);
+	}
+
+}

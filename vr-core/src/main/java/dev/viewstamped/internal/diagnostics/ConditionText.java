@@ -1,0 +1,275 @@
+package dev.viewstamped.internal.diagnostics;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.TransferReport;
+
+/**
+ * Turns a {@link Condition} into a message for operators. The message describes the
+ * problem and names the properties and endpoints that fix it.
+ */
+public final class ConditionText {
+
+	private final boolean durable;
+
+	public ConditionText(boolean durable) {
+		this.durable = durable;
+	}
+
+	public String of(Condition condition) {
+		return switch (condition.code()) {
+			case NO_QUORUM, RECOVERING, STATE_TRANSFER -> waiting(condition);
+			case STATE_LOST, RETIRED -> outOfService(condition);
+			case UNDER_REPLICATED -> underReplicated((Condition.UnderReplicated) condition);
+			case MISSING_ENTRIES -> missingEntries((Condition.MissingEntries) condition);
+			case GROUP_REPLACED -> ((Condition.GroupReplaced) condition).reason();
+			default -> fault(condition);
+		};
+	}
+
+	private String waiting(Condition condition) {
+		if (condition instanceof Condition.NoQuorum it) {
+			return "Waiting for %s more of %s members".formatted(it.missing(), it.size());
+		}
+		if (condition instanceof Condition.NoPrimary it) {
+			return (it.primary() < 0) ? "Waiting for a primary" : "Waiting for the primary, member " + it.primary()
+					+ ", to connect to this member. Until then, commands cannot be forwarded to it";
+		}
+		if (condition instanceof Condition.Recovering it) {
+			return ((it.diskProblem() != null) ? it.diskProblem() + ". " : "") + phase(it);
+		}
+		if (condition instanceof Condition.Joining it) {
+			return ("Waiting for the group (epoch %s, members %s) to accept %s as a standby. Attempts so far: %s. "
+					+ "This requires a primary and a quorum")
+				.formatted(it.configuration().epoch(), addresses(it.configuration(), ", "), it.address(),
+						it.attempts());
+		}
+		if (condition instanceof Condition.EnteringEpoch it) {
+			return "The group advanced to epoch " + it.epoch() + ". " + progress(it.progress());
+		}
+		if (condition instanceof Condition.Standby it) {
+			return ("This replica is standby %s in epoch %s and does not vote. %s. To make it a member, include its "
+					+ "address in POST /actuator/vr/reconfiguration")
+				.formatted(it.memberId(), it.epoch(),
+						(it.progress() != null) ? progress(it.progress()) : "It is " + it.lag() + " operations behind");
+		}
+		return progress((Condition.Fetching) condition);
+	}
+
+	private static String phase(Condition.Recovering condition) {
+		String count = condition.done() + " of " + condition.total();
+		return switch (condition.phase()) {
+			case NOT_STARTED -> "The replica has not been started yet";
+			case READING_DISK -> "Reading the state from disk";
+			case NEW_INCARNATION -> "Starting a new incarnation of this replica because the membership changed";
+			case DISCOVERING_MEMBERS -> "Checking whether other members joined since this replica last ran alone";
+			case PROBING -> "Waiting for the other members: " + count + " responded, and none of them has the state. "
+					+ "A new group starts only when all of its members are running";
+			case READING_BACKUP ->
+				"Restoring the group from vr.restore.from: " + count + " members have verified the backup";
+			case AWAITING_RESPONSES -> "Recovering the state: " + count + " required members responded";
+			case APPLYING_LOG -> "Applying the recovered log: op " + count;
+			case AWAITING_EPOCH ->
+				"The current epoch started with an earlier process of this member. This replica will "
+						+ "recover from the other members once they have the state (" + count + " confirmed)";
+			case CONNECTING -> "Connecting to the group at one of " + condition.total() + " addresses";
+			case LOCATING ->
+				"Looking for the group: " + count + " addresses are connected, but no replica there has the state";
+		};
+	}
+
+	private static String progress(Condition.Fetching fetching) {
+		TransferReport checkpoint = fetching.checkpoint();
+		if (checkpoint == null) {
+			return "Fetching the log: op " + fetching.opNumber() + " of " + fetching.targetOpNumber();
+		}
+		return String.format(Locale.ROOT, "Fetching the state of op %d from member %d: %d %%, %.1f MB",
+				checkpoint.opNumber(), checkpoint.source(), (long) (100 * checkpoint.progress()),
+				checkpoint.bytes() / 1e6);
+	}
+
+	private String outOfService(Condition condition) {
+		if (condition instanceof Condition.StateLost it) {
+			return ("Members %s restarted without state, and the group needs %s members with state. Acknowledged "
+					+ "commands may be lost. %s. Then stop all replicas and standbys, %sand start the members with "
+					+ "vr.restore.from set to the backup and vr.bootstrap=auto. Without vr.restore.from, they bootstrap an empty group")
+				.formatted(it.withoutState(), it.needed(), (it.ownCommitNumber() < 0)
+						? "This replica has no state either. If possible, bring back a member that has it. Otherwise, "
+								+ "save a survivor's state with POST /actuator/vr/backup?consistency=stale, or use an earlier backup"
+						: "This replica has the state up to op " + it.ownCommitNumber()
+								+ " and serves only stale reads. Save its state with POST /actuator/vr/backup?consistency=stale",
+						this.durable ? "move their data directories away, " : "");
+		}
+		if (condition instanceof Condition.CannotRecover it) {
+			return ("This replica cannot recover, because that needs %s members with state and only %s have it. If "
+					+ "one of them is still the primary, no command is lost: reconfigure the group to those members and "
+					+ "this one, and then add the others again. Otherwise, follow the condition that those members report")
+				.formatted(it.needed(), it.withState());
+		}
+		if (condition instanceof Condition.BootstrapRefused it) {
+			return bootstrapRefused(it);
+		}
+		if (condition instanceof Condition.RestoreBlocked it) {
+			return restoreBlocked(it);
+		}
+		if (condition instanceof Condition.Retired it) {
+			return "This replica is not a member in epoch %s. The members are %s. %s".formatted(
+					it.configuration().epoch(), addresses(it.configuration(), ", "),
+					it.safeToStop() ? "They have the state, so this process can be stopped"
+							: "Do not stop it until they have the state (" + it.started() + " of " + it.needed()
+									+ " confirmed) and have committed an entry in the new epoch");
+		}
+		Condition.NotAMember it = (Condition.NotAMember) condition;
+		return ("%s is no longer a member of the group. The members in epoch %s are %s. Stop this process. To rejoin, "
+				+ "start it with vr.join=%s instead of vr.members")
+			.formatted(it.address(), it.configuration().epoch(), addresses(it.configuration(), ", "),
+					addresses(it.configuration(), ","));
+	}
+
+	private static String underReplicated(Condition.UnderReplicated condition) {
+		return ("The witness, member %s, has dropped the entries up to op %s, but enough full members hold them only up to "
+				+ "op %s. Its log has overflowed, or new members have yet to catch up. One more failure can lose "
+				+ "acknowledged commands. Bring back or replace the lagging members %s, and do not stop any other member until they "
+				+ "have caught up")
+			.formatted(condition.witness(), condition.baseOpNumber(), condition.stableOpNumber(), condition.lagging());
+	}
+
+	private static String missingEntries(Condition.MissingEntries condition) {
+		return ("No view can start, because ops %s to %s are missing. The witness dropped them when its log overflowed, "
+				+ "and only members %s had them. Bring back one of these members with its state. If that state is lost, "
+				+ "so are these commands: save a survivor's state with POST /actuator/vr/backup?consistency=stale, and "
+				+ "restore a new group from it")
+			.formatted(condition.fromOpNumber(), condition.toOpNumber(), condition.holders());
+	}
+
+	private static String bootstrapRefused(Condition.BootstrapRefused condition) {
+		String restore = "To restore a backup, set vr.restore.from on all members. Without it, the new group is empty";
+		if (condition.diskProblem() != null) {
+			return condition.diskProblem() + ". No other member has the state, and members " + condition.refusing()
+					+ " refuse to bootstrap a new group. To form one, stop them, move vr.storage.directory away and "
+					+ "start them with vr.bootstrap=auto. " + restore;
+		}
+		return "No member has the state, and members " + condition.refusing() + " refuse to bootstrap a new group. "
+				+ "A member refuses if vr.bootstrap=never is set, if a Kubernetes marker records an earlier bootstrap, "
+				+ "if its disk is damaged or was discarded, or if it knows of a group with other members. If the group has "
+				+ "moved to other members, restart these members with vr.join set to one of them. To form a new group, "
+				+ "restart them with vr.bootstrap=auto and an empty vr.storage.directory. " + restore;
+	}
+
+	private static String restoreBlocked(Condition.RestoreBlocked condition) {
+		List<String> sentences = new ArrayList<>(
+				List.of("No group forms until all members have verified the same backup"));
+		for (int memberId : condition.outdated()) {
+			sentences.add("Member " + memberId + " runs a release that cannot restore a backup. Deploy the release of "
+					+ "the other members there, with vr.restore.from");
+		}
+		for (int memberId : condition.withoutBackup()) {
+			sentences.add("Member " + memberId + " has no vr.restore.from. Restart it with that property, or restart "
+					+ "the other members without it to form an empty group");
+		}
+		condition.problems()
+			.forEach((memberId, problem) -> sentences.add("Member " + memberId + " cannot use its backup: " + problem));
+		if (!condition.differing().isEmpty()) {
+			sentences.add(condition.differing()
+				.entrySet()
+				.stream()
+				.map((it) -> "member %s has op %s with digest %.12s".formatted(it.getKey(), it.getValue().opNumber(),
+						it.getValue().digest()))
+				.collect(Collectors.joining(", ", "The backups differ: ", ". Copy the same file to all members")));
+		}
+		if (!condition.problems().isEmpty() || !condition.differing().isEmpty()) {
+			sentences.add("A file that is replaced is read again without a restart");
+		}
+		return String.join(". ", sentences);
+	}
+
+	private String fault(Condition condition) {
+		if (condition instanceof Condition.ConnectionRefused it) {
+			return it.reason();
+		}
+		if (condition instanceof Condition.Superseded it) {
+			return "This replica stopped because a newer process is running as member " + it.memberId()
+					+ ". Stop one of " + "the two processes. To keep this one, stop the other first. " + discardState();
+		}
+		if (condition instanceof Condition.OtherGroup it) {
+			return "This replica stopped because it belongs to group %s, but member %s belongs to the newer group %s. %s"
+				.formatted(Header.format(it.ownGroupId()), it.memberId(), Header.format(it.otherGroupId()),
+						discardState());
+		}
+		if (condition instanceof Condition.OtherMembers it) {
+			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "
+					+ "vr.members or vr.storage.directory")
+				.formatted(it.stored(), it.configured());
+		}
+		if (condition instanceof Condition.SeveralWitnesses it) {
+			return ("Members %s are witnesses, but a group can have only one. With more, a single failure can lose "
+					+ "acknowledged commands. Restart all but one of them as full members, one at a time, each with an "
+					+ "empty vr.storage.directory")
+				.formatted(it.witnesses());
+		}
+		if (condition instanceof Condition.OtherKind it) {
+			return ("This replica stopped because vr.storage.directory holds %s. Correct vr.mode and vr.witness.keep. To "
+					+ "convert this member, restart it with an empty directory while all other members are running")
+				.formatted(it.hasState() ? "the whole state, which a witness with vr.witness.keep=log would discard"
+						: "only the log of a witness with vr.witness.keep=log, and no state");
+		}
+		if (condition instanceof Condition.DigestMismatch it) {
+			return ("This replica stopped because its state after op %s has digest %s, but a quorum (members %s) has "
+					+ "digest %s. Application code cannot cause this. Call POST /actuator/vr/repair on this replica to "
+					+ "recover the state from the other members. If it happens again, test the memory and disk of this "
+					+ "machine, and report a bug if they are healthy")
+				.formatted(it.own().opNumber(), it.own().digest(), it.quorum(), it.quorumDigest());
+		}
+		if (condition instanceof Condition.LogMismatch it) {
+			return "This replica stopped because its log conflicts with the log of view %s at op %s. %s"
+				.formatted(it.view(), it.opNumber(), discardState());
+		}
+		if (condition instanceof Condition.Outdated it) {
+			return ("This replica stopped because the group uses %s, but this process supports only %s. Deploy the "
+					+ "release that the other members run")
+				.formatted(it.agreed(), it.supported());
+		}
+		if (condition instanceof Condition.DiskTooSlow it) {
+			return ("This replica stopped because its disk is too slow: %s MB of the log are waiting, and the last "
+					+ "progress was %s s ago. Fix the disk of vr.storage.directory and restart the application")
+				.formatted(it.waitingBytes() >> 20, TimeUnit.NANOSECONDS.toSeconds(it.stalledNanos()));
+		}
+		return (condition instanceof Condition.DiskFailed it) ? it.problem() : failure((Condition.Failed) condition);
+	}
+
+	private static String failure(Condition.Failed failure) {
+		String restart = "Restart the application. If it stops again, report a bug with the stack trace from the log";
+		String stopped = "This replica stopped because %s: %s. %s";
+		String op = "op " + failure.opNumber();
+		Throwable cause = failure.cause();
+		return switch (failure.activity()) {
+			case EXECUTE_COMMAND -> stopped.formatted("it could not execute a command", cause, restart);
+			case RUN_QUERY -> stopped.formatted("it could not read the state for a query", cause, restart);
+			case APPLY_ENTRY -> stopped.formatted("it could not apply committed " + op, cause, restart);
+			case TAKE_CHECKPOINT -> stopped.formatted("it could not take the checkpoint of " + op, cause,
+					"If it ran out of memory, increase the heap. Then restart the application");
+			case INSTALL_CHECKPOINT -> stopped.formatted("it could not install the checkpoint of " + op, cause,
+					"Restart it with the version of vr-spring-boot that the other members run");
+			case EVENT_LOOP -> "The event loop failed: " + cause + ". " + restart;
+		};
+	}
+
+	private String discardState() {
+		return this.durable
+				? "Call POST /actuator/vr/repair on this replica to discard its state and recover from the other members"
+				: "Restart this replica so that it recovers the state from the other members";
+	}
+
+	private static String addresses(Configuration configuration, String separator) {
+		return configuration.members().stream().map(Member::address).collect(Collectors.joining(separator));
+	}
+
+}

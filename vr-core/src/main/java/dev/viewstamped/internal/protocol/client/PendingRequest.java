@@ -1,0 +1,164 @@
+package dev.viewstamped.internal.protocol.client;
+
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.protocol.message.Refused.Reason;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Operation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Client-side state of an unanswered command. Tracks which of its transmissions were
+ * refused, because the command is known not to have been executed only if all of them
+ * were.
+ */
+final class PendingRequest extends PendingOperation<Reply> {
+
+	private final Registration registration;
+
+	private final byte[] payload;
+
+	/** All attempts up to and including this one were refused. */
+	private int refusedUpTo;
+
+	/** Bit set of the refused attempts after {@code refusedUpTo}, starting at bit 0. */
+	private long refusedBeyond;
+
+	private @Nullable Reason lastRefusal;
+
+	private int busyRefusals;
+
+	/** Supplies the request number up to which the session's requests have completed. */
+	private LongSupplier completedUpTo = () -> 0;
+
+	private long initiallyAcknowledged;
+
+	PendingRequest(Registration registration, byte[] payload, long timeoutNanos, long now,
+			Completion<Reply> completion) {
+		super(timeoutNanos, now, completion);
+		this.registration = registration;
+		this.payload = payload;
+	}
+
+	@Override
+	Request message(long now) {
+		return new Request(this.registration.groupId(), this.registration.client(), this.registration.session(),
+				number(), this.completedUpTo.getAsLong(), attempts(), Operation.COMMAND, this.payload);
+	}
+
+	/**
+	 * Assign the command its request number in the session.
+	 * @param number the request number
+	 * @param completedUpTo supplies the request number up to which all requests have
+	 * completed. Retransmissions carry the current value, because a primary with a
+	 * smaller window would otherwise never accept them
+	 */
+	void assignNumber(long number, LongSupplier completedUpTo) {
+		number(number);
+		this.completedUpTo = completedUpTo;
+		this.initiallyAcknowledged = completedUpTo.getAsLong();
+	}
+
+	/**
+	 * Return the acknowledgement of the first transmission. The group has received at
+	 * least this value, whichever transmission was executed.
+	 */
+	long initiallyAcknowledged() {
+		return this.initiallyAcknowledged;
+	}
+
+	int busyRefusals() {
+		return this.busyRefusals;
+	}
+
+	/**
+	 * Record the refusal of a transmission.
+	 * @param attempt the number of the transmission
+	 * @param reason the reason for the refusal
+	 * @return {@code false} if there was no such transmission or its refusal was already
+	 * recorded
+	 */
+	boolean refused(int attempt, Reason reason) {
+		int bit = attempt - this.refusedUpTo - 1;
+		if (bit < 0 || attempt > attempts()) {
+			return false;
+		}
+		// Ignore a refusal that is too far ahead. The outcome is then reported as
+		// unknown, which is safe
+		if (bit >= Long.SIZE || (this.refusedBeyond & (1L << bit)) != 0) {
+			return false;
+		}
+		this.refusedBeyond |= 1L << bit;
+		int run = Long.numberOfTrailingZeros(~this.refusedBeyond);
+		this.refusedUpTo += run;
+		this.refusedBeyond = (run < Long.SIZE) ? this.refusedBeyond >>> run : 0;
+		this.lastRefusal = reason;
+		if (reason == Reason.BUSY) {
+			this.busyRefusals++;
+		}
+		return true;
+	}
+
+	/**
+	 * Return whether no transmission is in the log or can still reach it.
+	 * @return {@code true} if the command was never sent or all transmissions were
+	 * refused
+	 */
+	boolean isCertainlyNotLogged() {
+		return this.refusedUpTo == attempts();
+	}
+
+	/**
+	 * Return whether at most one transmission can be in the log.
+	 * @return {@code true} if all other transmissions were refused
+	 */
+	boolean isLoggedAtMostOnce() {
+		return attempts() - this.refusedUpTo - Long.bitCount(this.refusedBeyond) <= 1;
+	}
+
+	/**
+	 * Reset the command so that it can be sent in a new session. This is safe only if the
+	 * command is definitely not in the log.
+	 * @param now the current time
+	 */
+	void moveToNewSession(long now) {
+		resetTransmissions(now);
+		this.refusedUpTo = 0;
+		this.refusedBeyond = 0;
+		this.lastRefusal = null;
+		this.busyRefusals = 0;
+	}
+
+	@Override
+	VrException toException(String cause, long now) {
+		if (!isCertainlyNotLogged()) {
+			return new CommandOutcomeUnknownException(cause + " after " + waitedMillis(now) + " ms and " + attempts()
+					+ " attempt(s) without a reply. The command may have been applied");
+		}
+		if (this.lastRefusal == null) {
+			return new ReplicaUnavailableException(
+					cause + " after " + waitedMillis(now) + " ms. The command was not sent and was not applied");
+		}
+		String refused = cause + " after " + waitedMillis(now) + " ms and " + attempts() + " rejected attempt(s): ";
+		return switch (this.lastRefusal) {
+			case BUSY -> new CommandRejectedException(
+					refused + "the group is busy. The command was not applied. Try again later", true);
+			case NO_PRIMARY -> new ReplicaUnavailableException(
+					refused + "no primary is currently accepting commands. The command was not applied");
+			case TOO_LARGE -> new CommandRejectedException(
+					refused + "the command has " + this.payload.length
+							+ " bytes, which is more than the replica accepts. The command was not applied",
+					CommandRejectedException.Reason.TOO_LARGE);
+			case UNKNOWN_COMMAND -> new CommandRejectedException(
+					refused + "the replica has no handler for the "
+							+ "command. The command was not applied. Add a handler to every replica",
+					CommandRejectedException.Reason.UNKNOWN_COMMAND);
+		};
+	}
+
+}

@@ -1,0 +1,304 @@
+package dev.viewstamped.internal.protocol.replica;
+
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.EpochStarted;
+import dev.viewstamped.internal.protocol.message.Forward;
+import dev.viewstamped.internal.protocol.message.GetEpoch;
+import dev.viewstamped.internal.protocol.message.GetPages;
+import dev.viewstamped.internal.protocol.message.GetState;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.IncarnationResponse;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.LocateGroup;
+import dev.viewstamped.internal.protocol.message.LocatePrimary;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.PeerMessage.Kind;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.PrimaryLocation;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.protocol.message.Recovery;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.message.StartEpoch;
+import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.replica.RoutingTable.Route;
+import dev.viewstamped.internal.protocol.replica.RoutingTable.Sender;
+import dev.viewstamped.internal.protocol.replica.RoutingTable.Shows;
+import dev.viewstamped.internal.protocol.replica.core.Participants;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+
+/**
+ * Delivers incoming messages to the sub-protocols. A message from another replica must
+ * come from this group and from the sender's latest incarnation. The {@link RoutingTable}
+ * then selects its handler. A message from another epoch also makes the replica that is
+ * behind catch up (§7.2), whether or not it is handled.
+ */
+final class Dispatch {
+
+	private final ReplicaState state;
+
+	private final SubProtocols protocols;
+
+	Dispatch(ReplicaState state, SubProtocols protocols) {
+		this.state = state;
+		this.protocols = protocols;
+	}
+
+	void on(PeerMessage message) {
+		if (message.header().from() == this.state.self()) {
+			ignore(message, "its sender has this member's own ID");
+		}
+		else if (message.kind() == Kind.OUTSIDE_GROUP) {
+			onOutsideGroup(message);
+		}
+		else if (this.state.status() == Status.RECOVERING && !joinsFormedGroup(message)) {
+			onRecovering(message);
+		}
+		else {
+			onInGroup(message);
+		}
+	}
+
+	/**
+	 * Handle a message to or from a process that has neither a group ID nor an
+	 * incarnation yet.
+	 */
+	private void onOutsideGroup(PeerMessage message) {
+		Header header = message.header();
+		if (header.epoch() < this.state.epoch()) {
+			this.protocols.epochs.announceTo(header.from());
+		}
+		else if (header.epoch() > this.state.epoch() && this.state.status() == Status.RECOVERING) {
+			this.state.bootstrapConsent().groupFound();
+		}
+		route(message, sender(header));
+	}
+
+	/**
+	 * Complete the bootstrap if the message proves that the group to which this replica
+	 * consented now exists. Requests that a recovering replica can send prove nothing.
+	 */
+	private boolean joinsFormedGroup(PeerMessage message) {
+		boolean fromMemberWithState = this.state.isMember(message.header().from())
+				&& !(message instanceof Recovery || message instanceof GetState || message instanceof GetPages);
+		return fromMemberWithState && this.protocols.bootstrap.joinIfPending(message.header().groupId());
+	}
+
+	/**
+	 * Handle a message at a replica without state, which may not know its group yet.
+	 */
+	private void onRecovering(PeerMessage message) {
+		Header header = message.header();
+		Sender sender = sender(header);
+		boolean ownGroup = this.state.hasGroup() && header.groupId().equals(this.state.groupId());
+		// Even after consenting to a new group, the replica must learn of an existing one
+		if (header.epoch() > this.state.epoch() && (ownGroup || !this.state.hasGroup())) {
+			if (!(message instanceof StartEpoch)) {
+				this.protocols.epochs.onLaterEpochSeen(header.from(), header.epoch());
+			}
+			route(message, sender);
+		}
+		else if (sender != Sender.MEMBER) {
+			ignore(message, "its sender is not a member in this epoch");
+		}
+		else if (this.protocols.bootstrap.isBound()) {
+			ignore(message, "this replica has consented to a new group");
+		}
+		else if (message instanceof IncarnationResponse) {
+			// This response is how the replica learns the group ID and the incarnations
+			route(message, sender);
+		}
+		else if (!ownGroup) {
+			ignore(message, "this replica is not recovering into the sender's group");
+		}
+		else if (isFromLatestIncarnation(message)) {
+			route(message, sender);
+		}
+	}
+
+	private void onInGroup(PeerMessage message) {
+		Header header = message.header();
+		if (!header.groupId().equals(this.state.groupId())) {
+			ignore(message, "it is from another group");
+			if (this.state.isMember(header.from())) {
+				this.protocols.fence.onForeign(header.from(), header.groupId());
+			}
+		}
+		else if (isFromLatestIncarnation(message)) {
+			Sender sender = sender(header);
+			noteEpoch(message, sender);
+			route(message, sender);
+		}
+	}
+
+	/**
+	 * Compare the sender's incarnation with the crash vector, and record a later one. A
+	 * superseded sender receives the crash vector, which makes it stop.
+	 */
+	private boolean isFromLatestIncarnation(PeerMessage message) {
+		Header header = message.header();
+		if (header.incarnation() < this.state.crashVector().get(header.from())) {
+			ignore(message, "it is from a superseded incarnation");
+			if (this.state.status().hasLog()) {
+				this.state.send(header.from(),
+						new IncarnationResponse(this.state.header(), Header.NO_GROUP, this.state.crashVector()));
+			}
+			return false;
+		}
+		this.protocols.transitions.learnIncarnation(header.from(), header.incarnation());
+		return true;
+	}
+
+	private Sender sender(Header header) {
+		int from = header.from();
+		Participants participants = this.state.participants();
+		if (header.epoch() < this.state.epoch()) {
+			return participants.isReplaced(from) ? Sender.REPLACED_IN_EARLIER_EPOCH : Sender.EARLIER_EPOCH;
+		}
+		if (header.epoch() > this.state.epoch()) {
+			boolean next = header.epoch() == this.protocols.epochs.nextEpoch() && participants.isKnown(from);
+			return next ? Sender.NEXT_EPOCH : Sender.LATER_EPOCH;
+		}
+		if (this.state.isMember(from)) {
+			return Sender.MEMBER;
+		}
+		if (!participants.isKnown(from)) {
+			return Sender.UNKNOWN;
+		}
+		return participants.isReplaced(from) ? Sender.REPLACED : Sender.STANDBY;
+	}
+
+	/**
+	 * React to the epoch and view in a header, whether or not the message is handled.
+	 */
+	private void noteEpoch(PeerMessage message, Sender sender) {
+		Header header = message.header();
+		this.state.peer(header.from()).contactedInEpoch(header.epoch());
+		if (message instanceof Ping ping) {
+			this.protocols.failureDetector.recordBuild(ping);
+		}
+		if (header.epoch() < this.state.epoch()) {
+			this.protocols.epochs.announceTo(header.from());
+			this.protocols.failureDetector.recordAlive(header.from());
+		}
+		else if (message instanceof StartEpoch) {
+			// The StartEpoch handler decides how to catch up
+			return;
+		}
+		else if (sender == Sender.LATER_EPOCH) {
+			this.protocols.epochs.onLaterEpochSeen(header.from(), header.epoch());
+		}
+		else if (sender == Sender.NEXT_EPOCH) {
+			this.protocols.failureDetector.recordContact(header.from());
+			this.protocols.epochs.onViewSeen(header.view());
+		}
+		else if (sender == Sender.MEMBER && this.state.isOut()
+				&& !(message instanceof EpochStarted || message instanceof GetEpoch)) {
+			this.protocols.transitions.followView(header.view());
+		}
+	}
+
+	private void route(PeerMessage message, Sender sender) {
+		Route<?> route = RoutingTable.find(message.getClass(), this.state.status(), sender);
+		if (route != null) {
+			deliver(route, message);
+		}
+		else {
+			ignore(message, "this replica does not read it from this sender in its current status and epoch");
+		}
+	}
+
+	private <M extends PeerMessage> void deliver(Route<M> route, PeerMessage received) {
+		M message = route.type().cast(received);
+		Header header = message.header();
+		if (route.shows() == Shows.NO_STATE) {
+			this.protocols.failureDetector.recordBlank(header.from());
+		}
+		else if (route.shows() != Shows.NOTHING) {
+			this.protocols.failureDetector.recordContact(header.from());
+			this.protocols.grant.onMessage(header);
+		}
+		if (route.shows() == Shows.ITS_VIEW) {
+			this.protocols.stateTransfer.onNormalView(header.view());
+		}
+		Function<M, CrashVector> crashVector = route.crashVector();
+		if (crashVector != null && !this.protocols.transitions.learn(crashVector.apply(message))) {
+			return;
+		}
+		BiConsumer<SubProtocols, M> handler = route.handler();
+		// Merging a crash vector can complete a recovery, and so change the status
+		if (handler == null || !route.statuses().contains(this.state.status())) {
+			ignore(message, "this replica has no further use for it in its current status");
+		}
+		else if (!route.view().admits(this.state, header)) {
+			ignore(message, route.view().refusal);
+		}
+		else {
+			handler.accept(this.protocols, message);
+		}
+	}
+
+	private void ignore(PeerMessage message, String reason) {
+		this.state.network().ignored(message, reason);
+	}
+
+	/**
+	 * Handle a message from a client that is connected to this replica.
+	 */
+	void on(long origin, ClientMessage message) {
+		if (message instanceof Request request) {
+			this.protocols.requests.on(origin, request);
+		}
+		else if (message instanceof LocateGroup locate) {
+			this.protocols.joinRequests.on(origin, locate);
+		}
+		else if (message instanceof LocatePrimary) {
+			// Without a quorum, there may be a later view or no primary at all
+			boolean known = this.state.isNormal() && this.protocols.failureDetector.quorum().hasQuorum();
+			int primary = known ? this.state.primary() : -1;
+			this.state.network()
+				.reply(origin, new PrimaryLocation(this.state.groupId(), message.client(), this.state.epoch(),
+						this.state.view(), primary));
+		}
+		else {
+			onForwardable(this.protocols, origin, message);
+		}
+	}
+
+	/**
+	 * Handle a client's message that another replica forwarded, or the response to one
+	 * that this replica forwarded.
+	 */
+	static void onForward(SubProtocols protocols, Forward forward) {
+		ClientMessage message = forward.message();
+		long origin = ReplyRoutes.ofMember(forward.header().from());
+		if (message instanceof Request request) {
+			protocols.requests.onForwarded(origin, request, forward.senderReplies());
+		}
+		else if (!onForwardable(protocols, origin, message)) {
+			protocols.routes.deliver(message);
+		}
+	}
+
+	private static boolean onForwardable(SubProtocols protocols, long origin, ClientMessage message) {
+		if (message instanceof QueryRequest query) {
+			protocols.clientReads.on(origin, query);
+		}
+		else if (message instanceof Join join) {
+			protocols.joinRequests.on(origin, join);
+		}
+		else if (message instanceof OperatorRequest operatorRequest) {
+			protocols.operators.on(origin, operatorRequest);
+		}
+		else {
+			return false;
+		}
+		return true;
+	}
+
+}

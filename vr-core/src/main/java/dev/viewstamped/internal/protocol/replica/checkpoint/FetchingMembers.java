@@ -1,0 +1,107 @@
+package dev.viewstamped.internal.protocol.replica.checkpoint;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the members that are fetching state from this replica, and pins the checkpoints
+ * (§5.1) and log entries (§5.2) that they still need. Without this, a member that fetches
+ * more slowly than checkpoints are taken would never complete one, or would find the
+ * subsequent log already truncated. At most one checkpoint is pinned per member, and only
+ * a few in total. A pin expires soon after the member stops sending requests.
+ */
+public final class FetchingMembers {
+
+	private static final int MAX_PINNED = 3;
+
+	private static final int LEASE_TIMEOUTS = 4;
+
+	private final ReplicaState state;
+
+	/** The members that are fetching a checkpoint. */
+	private final Map<Integer, Pin> pages = new HashMap<>();
+
+	/** The members that are fetching entries. */
+	private final Map<Integer, Pin> entries = new HashMap<>();
+
+	public FetchingMembers(ReplicaState state) {
+		this.state = state;
+	}
+
+	/**
+	 * Record a member's request for pages of a checkpoint.
+	 */
+	void onRequest(int memberId, Checkpoint checkpoint) {
+		long pinned = this.pages.values().stream().map(Pin::pinned).distinct().count();
+		if (pinned < MAX_PINNED || this.pages.containsKey(memberId) || find(Checkpoints.idOf(checkpoint)) != null) {
+			this.pages.put(memberId, new Pin(checkpoint, checkpoint.opNumber() + 1, this.state.nowNanos()));
+		}
+	}
+
+	/**
+	 * Record a member's request for entries.
+	 */
+	void onRequest(int memberId, long fromOpNumber) {
+		this.entries.put(memberId, new Pin(null, fromOpNumber, this.state.nowNanos()));
+	}
+
+	/**
+	 * Release the pins of a member that requested data that is no longer available.
+	 */
+	void release(int memberId) {
+		this.pages.remove(memberId);
+		this.entries.remove(memberId);
+	}
+
+	/**
+	 * Return the pinned checkpoint with the given ID, if any.
+	 */
+	@Nullable Checkpoint find(CheckpointId id) {
+		for (Pin pin : this.pages.values()) {
+			if (pin.pinned() != null && Checkpoints.idOf(pin.pinned()).equals(id)) {
+				return pin.pinned();
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Return the lowest op-number that any member will request next.
+	 * @return the op-number, or {@link Long#MAX_VALUE} if no member is fetching
+	 */
+	long neededOpNumber() {
+		return Stream.concat(this.pages.values().stream(), this.entries.values().stream())
+			.mapToLong(Pin::fromOpNumber)
+			.min()
+			.orElse(Long.MAX_VALUE);
+	}
+
+	void tick() {
+		this.pages.values().removeIf(this::isExpired);
+		this.entries.values().removeIf(this::isExpired);
+	}
+
+	private boolean isExpired(Pin pin) {
+		return this.state.nowNanos() - pin.requestedNanos() > LEASE_TIMEOUTS
+				* this.state.timing().viewChangeTimeoutNanos();
+	}
+
+	/**
+	 * The data that a member needs next.
+	 *
+	 * @param pinned the checkpoint that it is fetching, or {@code null} if it is fetching
+	 * entries
+	 * @param fromOpNumber the first op-number that it needs
+	 * @param requestedNanos the time of its latest request
+	 */
+	private record Pin(@Nullable Checkpoint pinned, long fromOpNumber, long requestedNanos) {
+
+	}
+
+}

@@ -1,0 +1,135 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Survey of the versions that all members and standbys support. Shows how far the group
+ * can upgrade and which replicas are holding it back.
+ */
+final class VersionSurvey {
+
+	private final ReplicaState state;
+
+	private final FailureDetector failureDetector;
+
+	private final List<Participant> participants = new ArrayList<>();
+
+	private Versions common;
+
+	private Versions newest;
+
+	VersionSurvey(ReplicaState state, FailureDetector failureDetector) {
+		this.state = state;
+		this.failureDetector = failureDetector;
+		this.common = state.options().upgrades().build().newest();
+		this.newest = Versions.FIRST;
+		Membership membership = state.participants().membership();
+		for (Member member : membership.configuration().members()) {
+			add(member, false);
+		}
+		// A standby that has had no contact for this long has resigned
+		long resignNanos = StandbyLifecycle.SILENT_TIMEOUTS * state.timing().viewChangeTimeoutNanos();
+		for (Standby standby : membership.standbys()) {
+			if (standby.memberId() == state.self() || failureDetector.silentNanos(standby.memberId()) <= resignNanos) {
+				add(new Member(standby.memberId(), standby.address()), true);
+			}
+		}
+	}
+
+	private void add(Member process, boolean isStandby) {
+		int id = process.memberId();
+		boolean self = id == this.state.self();
+		Versions supported = (self ? this.state.options().upgrades().build() : this.failureDetector.build(id)).newest();
+		this.participants.add(new Participant(process, isStandby, self || this.failureDetector.isBuildKnown(id),
+				!self && this.failureDetector.isStopping(id), supported));
+		this.common = this.common.common(supported);
+		// A witness accepts every application level, but leaves no member behind
+		boolean isWitness = supported.level() == Versions.EVERY_LEVEL;
+		this.newest = this.newest.union(isWitness ? new Versions(supported.protocol(), 0) : supported);
+	}
+
+	/**
+	 * Return the newest versions that all replicas support, according to their latest
+	 * reports.
+	 */
+	Versions common() {
+		return this.common;
+	}
+
+	/**
+	 * Describe the replicas that have not recently reported their supported versions.
+	 * @return the description, or {@code null} if there are none
+	 */
+	@Nullable String silent() {
+		return names((participant) -> !participant.hasReported());
+	}
+
+	/**
+	 * Describe the replicas that are about to stop and might return with an older
+	 * release.
+	 * @return the description, or {@code null} if there are none
+	 */
+	@Nullable String stopping() {
+		return names(Participant::isStopping);
+	}
+
+	private @Nullable String names(Predicate<Participant> filter) {
+		String names = null;
+		for (Participant participant : this.participants) {
+			if (filter.test(participant)) {
+				names = (names != null) ? names + ", " + participant.name() : participant.name();
+			}
+		}
+		return names;
+	}
+
+	/**
+	 * Describe the replicas that support only older versions than the others.
+	 * @return the description, or {@code null} if there are none
+	 */
+	@Nullable String behind() {
+		if (this.common.cover(this.newest)) {
+			return null;
+		}
+		List<String> behind = this.participants.stream()
+			.filter((participant) -> !participant.newest().cover(this.newest))
+			.map((participant) -> participant.name() + " runs a release that only supports up to "
+					+ participant.newest())
+			.toList();
+		return String.join("; ", behind) + ". Other replicas support " + this.newest;
+	}
+
+	/**
+	 * A member or standby.
+	 *
+	 * @param process its ID and address
+	 * @param isStandby whether it is a standby
+	 * @param hasReported whether it recently reported its supported versions
+	 * @param isStopping whether its latest ping reported that it is about to stop
+	 * @param newest the newest versions that it last reported
+	 */
+	private record Participant(Member process, boolean isStandby, boolean hasReported, boolean isStopping,
+			Versions newest) {
+
+		/**
+		 * Return a name for operators. It is built on demand because surveys are
+		 * frequent.
+		 */
+		String name() {
+			return this.isStandby ? "the standby at " + this.process.address()
+					: "member " + this.process.memberId() + " at " + this.process.address();
+		}
+
+	}
+
+}

@@ -1,0 +1,103 @@
+package dev.viewstamped.internal.protocol.replica.port;
+
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Port to the durable storage of a replica. Calls do not block. Writes happen
+ * asynchronously, in the order of the calls, and are durable once
+ * {@code Replica.onStored} reports them. A crash preserves a prefix of the calls, and
+ * each call is atomic. If the disk fails, {@code Replica.stop} is called and further
+ * calls have no effect.
+ */
+public interface Storage {
+
+	/**
+	 * The storage for memory mode, which persists nothing.
+	 */
+	Storage NONE = new NoStorage();
+
+	/**
+	 * Return whether this storage persists anything. If it does not, all other methods do
+	 * nothing.
+	 * @return {@code true} in durable mode
+	 */
+	boolean isDurable();
+
+	/**
+	 * Load the state that an earlier process left, and make it durable if it is not
+	 * already. Called once, before any other method except {@link #isDurable()}, and may
+	 * block. If it returns {@code null}, the first write discards any existing data.
+	 * @return the stored state, or {@code null} if there is none or it cannot be trusted,
+	 * in which case the replica must recover from the others (§4.3)
+	 */
+	@Nullable StoredState load();
+
+	/**
+	 * Return why the state that an earlier process left cannot be trusted, as long as no
+	 * new state has replaced it. Such a member is not new and must not bootstrap a group.
+	 * The result is available once the state has been read.
+	 * @return a sentence without a final period that says where the state was and what
+	 * was found, or {@code null} if no state was lost
+	 */
+	default @Nullable String whyStateLost() {
+		return null;
+	}
+
+	/**
+	 * Append an entry to the stored log.
+	 * @param entry the entry
+	 */
+	void append(Entry entry);
+
+	/**
+	 * Write the persistent state without changing the log.
+	 * @param persistentState the complete persistent state
+	 */
+	void persist(PersistentState persistentState);
+
+	/**
+	 * Atomically replace the tail of the log and the persistent state.
+	 * @param keep the last op-number to retain
+	 * @param suffix the entries after that op-number
+	 * @param persistentState the complete persistent state
+	 */
+	void replace(long keep, List<Entry> suffix, PersistentState persistentState);
+
+	/**
+	 * Atomically replace the log, the application state and the persistent state.
+	 * @param checkpoint the new application state
+	 * @param suffix the entries after the checkpoint
+	 * @param persistentState the complete persistent state
+	 */
+	void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState);
+
+	/**
+	 * Offer a new checkpoint of the current state. The storage decides whether it is
+	 * worth writing. Once it is written, the storage no longer needs the log before the
+	 * previously written checkpoint.
+	 * @param checkpoint the checkpoint
+	 */
+	void checkpoint(Checkpoint checkpoint);
+
+	/**
+	 * Record the commit-number. It is written with the next write, so it needs no flush.
+	 * It is never written ahead of earlier calls, because it refers to the log that they
+	 * produced.
+	 * @param commitNumber the commit-number
+	 */
+	void commit(long commitNumber);
+
+	/**
+	 * Request that all submitted writes be made durable. They may be durable already if
+	 * they were written together with the previous flush. In that case the replica may
+	 * have been notified before this method returns, and is not notified again.
+	 * @return a sequence number for {@code Replica.onStored}. This is the number of the
+	 * previous flush if no write was submitted since, or 0 if none ever was.
+	 */
+	long flush();
+
+}

@@ -1,0 +1,150 @@
+package dev.viewstamped.internal.protocol.replica.session;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+
+import dev.viewstamped.internal.protocol.message.Reply.Outcome;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client table (§4). Every replica records the client sessions and their cached
+ * replies here, so that a retried request is not executed twice. The table depends only
+ * on the applied log. The paper's table holds one reply per client, whereas a session
+ * here has a window of requests. A window of one matches the paper.
+ */
+public final class ClientTable {
+
+	private static final byte[] EMPTY = {};
+
+	private final ReplicaOptions options;
+
+	private final LongConsumer onEvicted;
+
+	private final Map<UUID, ClientTableEntry> sessions = new HashMap<>();
+
+	private long replyBytes;
+
+	public ClientTable(ReplicaOptions options, LongConsumer onEvicted) {
+		this.options = options;
+		this.onEvicted = onEvicted;
+	}
+
+	public int size() {
+		return this.sessions.size();
+	}
+
+	public @Nullable ClientTableEntry find(UUID client) {
+		return this.sessions.get(client);
+	}
+
+	/**
+	 * Return the session of a client if it has the given session ID.
+	 */
+	public @Nullable ClientTableEntry find(UUID client, long session) {
+		ClientTableEntry found = this.sessions.get(client);
+		return (found != null && found.session() == session) ? found : null;
+	}
+
+	/**
+	 * Open a session, or return the client's existing one. If the table is full, the
+	 * least recently used session is evicted.
+	 * @return the session, or {@code null} if the table is full and no session can be
+	 * evicted
+	 * @throws IllegalArgumentException if the entry does not contain valid session limits
+	 */
+	public @Nullable ClientTableEntry register(Entry entry) {
+		ClientTableEntry known = this.sessions.get(entry.client());
+		if (known != null) {
+			known.touch(entry);
+			return known;
+		}
+		SessionLimits limits = SessionLimits.decode(entry.payload());
+		if (this.sessions.size() >= limits.maxSessions()) {
+			ClientTableEntry oldest = leastRecentlyUsed(null);
+			if (oldest == null || entry.timestampNanos() - oldest.lastTimestampNanos() < this.options.limits()
+				.minSessionIdleNanos()) {
+				return null;
+			}
+			evict(oldest);
+		}
+		ClientTableEntry session = new ClientTableEntry(entry, limits.maxResultBytes());
+		this.sessions.put(entry.client(), session);
+		return session;
+	}
+
+	/**
+	 * Discard the replies that the client has acknowledged.
+	 */
+	public void acknowledge(ClientTableEntry session, Entry entry) {
+		session.touch(entry);
+		this.replyBytes -= session.acknowledge(entry.acknowledged());
+	}
+
+	/**
+	 * Cache the reply to an entry of the session.
+	 */
+	public CachedReply store(ClientTableEntry session, Entry entry, byte[] result) {
+		boolean tooLarge = result.length > session.maxResultBytes();
+		CachedReply reply = new CachedReply(entry.requestNumber(), entry.viewstamp(),
+				tooLarge ? Outcome.RESULT_TOO_LARGE : Outcome.EXECUTED, tooLarge ? EMPTY : result);
+		session.store(reply);
+		this.replyBytes += reply.result().length;
+		while (this.replyBytes > this.options.limits().maxReplyBytes()) {
+			ClientTableEntry oldest = leastRecentlyUsed(session);
+			if (oldest == null) {
+				break;
+			}
+			evict(oldest);
+		}
+		return reply;
+	}
+
+	/**
+	 * Return a snapshot of the table.
+	 */
+	public ClientTableSnapshot snapshot() {
+		List<SessionSnapshot> snapshots = new ArrayList<>(this.sessions.size());
+		this.sessions.values().forEach((session) -> snapshots.add(session.snapshot()));
+		return new ClientTableSnapshot(snapshots);
+	}
+
+	/**
+	 * Replace the contents of the table with a snapshot.
+	 */
+	public void restore(ClientTableSnapshot snapshot) {
+		this.sessions.clear();
+		this.replyBytes = 0;
+		for (SessionSnapshot sessionSnapshot : snapshot.sessions()) {
+			ClientTableEntry session = new ClientTableEntry(sessionSnapshot);
+			this.sessions.put(session.client(), session);
+			this.replyBytes += session.replyBytes();
+		}
+	}
+
+	private void evict(ClientTableEntry session) {
+		this.sessions.remove(session.client());
+		this.replyBytes -= session.replyBytes();
+		this.onEvicted.accept(session.session());
+	}
+
+	/**
+	 * Find the least recently used session. Last op-numbers are unique, so the choice
+	 * does not depend on the map's iteration order.
+	 */
+	private @Nullable ClientTableEntry leastRecentlyUsed(@Nullable ClientTableEntry except) {
+		ClientTableEntry oldest = null;
+		for (ClientTableEntry session : this.sessions.values()) {
+			if (session != except && (oldest == null || session.lastOpNumber() < oldest.lastOpNumber())) {
+				oldest = session;
+			}
+		}
+		return oldest;
+	}
+
+}

@@ -1,0 +1,203 @@
+package dev.viewstamped.internal.protocol.state;
+
+import java.util.Arrays;
+
+import dev.viewstamped.internal.protocol.model.Digest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A leaf page of a B+tree, which holds entries. Entries that were put since the page was
+ * encoded are held in a separate {@link LeafBuffer}, so that a put copies very little.
+ * {@link #pack} merges them into the page.
+ */
+final class Leaf extends Page {
+
+	static final Leaf EMPTY = new Leaf(PageBytes.of(0, new byte[0][], new byte[0][]), null, null);
+
+	/**
+	 * The write buffer, which references its base page. It is read before the bytes and
+	 * cleared after they are written, so a reader that finds no buffer finds all entries
+	 * in the bytes.
+	 */
+	private volatile @Nullable LeafBuffer buffer;
+
+	/**
+	 * The bytes of a large leaf, which never has a write buffer. The superclass then
+	 * holds only the header.
+	 */
+	private final @Nullable ChunkedBytes chunks;
+
+	/**
+	 * Create a leaf.
+	 * @param digest the digest, if known
+	 * @param owner the owner that may modify the leaf in place
+	 */
+	Leaf(byte[] bytes, @Nullable Digest digest, @Nullable PageOwner owner) {
+		super(ChunkedBytes.suits(bytes) ? Arrays.copyOf(bytes, PageBytes.EMPTY_LENGTH) : bytes, digest, owner);
+		this.chunks = ChunkedBytes.suits(bytes) ? new ChunkedBytes(bytes) : null;
+	}
+
+	@Override
+	byte[] bytes() {
+		return (this.chunks != null) ? this.chunks.join() : super.bytes();
+	}
+
+	byte @Nullable [] get(byte[] key) {
+		LeafBuffer changed = this.buffer;
+		if (changed != null) {
+			return changed.get(key);
+		}
+		byte[] page = bytes();
+		int index = PageBytes.find(page, key);
+		return (index >= 0) ? PageBytes.value(page, index) : null;
+	}
+
+	boolean contains(byte[] key) {
+		LeafBuffer changed = this.buffer;
+		return (changed != null) ? changed.contains(key) : PageBytes.find(bytes(), key) >= 0;
+	}
+
+	@Override
+	Page put(byte[] key, byte[] value, PageOwner owner) {
+		LeafBuffer changed = this.buffer;
+		if (changed != null && changed.hasDelta()) {
+			pack();
+			changed = null;
+		}
+		if (isOrBecomesLarge(key, value.length)) {
+			// A write buffer would retain large arrays until the next checkpoint
+			LeafBuffer merged = (changed != null) ? changed.copy() : new LeafBuffer(bytes());
+			boolean grownAtEnd = put(merged, key, value, owner);
+			return new Leaf(merged.encode(), null, owner).fit(grownAtEnd, owner);
+		}
+		Leaf leaf = belongsTo(owner) ? this : new Leaf(bytes(), null, owner);
+		if (changed == null) {
+			changed = new LeafBuffer(leaf.bytes());
+		}
+		else if (leaf != this) {
+			changed = changed.copy();
+		}
+		leaf.buffer = changed;
+		boolean grownAtEnd = put(changed, key, value, owner);
+		return leaf.isTooLarge() ? new Leaf(changed.encode(), null, owner).fit(grownAtEnd, owner) : leaf;
+	}
+
+	/**
+	 * {@inheritDoc} A large value has a leaf of its own, which only records the delta.
+	 */
+	@Override
+	Page put(byte[] key, ValueDelta delta, PageOwner owner) {
+		if (isOrBecomesLarge(key, delta.length()) || width() != 1 || !contains(key)) {
+			return put(key, delta.applyTo(get(key)), owner);
+		}
+		LeafBuffer changed = this.buffer;
+		if (changed != null && !changed.hasDelta()) {
+			pack();
+			changed = null;
+		}
+		int length = length();
+		byte[] page = bytes();
+		if (!delta.fits(length - PageBytes.lastValueStart(page))) {
+			throw ValueDelta.mismatch();
+		}
+		Leaf leaf = belongsTo(owner) ? this : new Leaf(page, null, owner);
+		leaf.buffer = LeafBuffer.withDelta(page, changed, delta);
+		owner.added(0, leaf.length() - length);
+		return leaf;
+	}
+
+	/**
+	 * Return whether this page, or a page with only the given entry, is too large for a
+	 * write buffer. The page counts and not the value, because a buffer on chunks would
+	 * be lost.
+	 */
+	private boolean isOrBecomesLarge(byte[] key, int valueLength) {
+		long alone = (long) PageBytes.EMPTY_LENGTH + PageBytes.ENTRY_LENGTH + key.length + valueLength;
+		return Math.max(length(), alone) >= ChunkedBytes.MIN_BYTES;
+	}
+
+	private static boolean put(LeafBuffer buffer, byte[] key, byte[] value, PageOwner owner) {
+		int width = buffer.width();
+		int length = buffer.length();
+		boolean grownAtEnd = buffer.put(key, value);
+		owner.added(buffer.width() - width, buffer.length() - length);
+		return grownAtEnd;
+	}
+
+	@Override
+	Page remove(byte[] key, PageOwner owner) {
+		if (!contains(key)) {
+			return this;
+		}
+		byte[] page = pack();
+		byte[] rest = PageBytes.splice(page, PageBytes.find(page, key), 1, new byte[0][], new byte[0][]);
+		owner.added(-1, rest.length - page.length);
+		return new Leaf(rest, null, owner);
+	}
+
+	/**
+	 * Merge the write buffer into the bytes, without changing any entry. Racing threads
+	 * produce equal bytes.
+	 */
+	byte[] pack() {
+		LeafBuffer changed = this.buffer;
+		if (changed == null) {
+			return bytes();
+		}
+		byte[] packed = changed.encode();
+		setBytes(packed);
+		this.buffer = null;
+		return packed;
+	}
+
+	@Override
+	int width() {
+		LeafBuffer changed = this.buffer;
+		return (changed != null) ? changed.width() : super.width();
+	}
+
+	@Override
+	int length() {
+		if (this.chunks != null) {
+			return this.chunks.length();
+		}
+		LeafBuffer changed = this.buffer;
+		return (changed != null) ? changed.length() : bytes().length;
+	}
+
+	@Override
+	boolean isEmpty() {
+		return width() == 0;
+	}
+
+	@Override
+	long entries() {
+		return width();
+	}
+
+	@Override
+	long entryBytes() {
+		return length() - PageBytes.EMPTY_LENGTH;
+	}
+
+	@Override
+	Page part(int from, int to, PageOwner owner) {
+		return new Leaf(PageBytes.range(pack(), from, to), null, owner);
+	}
+
+	@Override
+	byte[] separator(int index) {
+		return PageBytes.separator(pack(), index);
+	}
+
+	@Override
+	Page join(Page right, PageOwner owner) {
+		return new Leaf(PageBytes.join(pack(), ((Leaf) right).pack()), null, owner);
+	}
+
+	@Override
+	byte[] encode(Digester digester) {
+		return pack();
+	}
+
+}

@@ -1,0 +1,39 @@
+package dev.viewstamped.internal.storage;
+
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+
+/**
+ * Metadata of a checkpoint file.
+ *
+ * @param id the checkpoint ID
+ * @param generation the generation of the journal that follows the checkpoint
+ * @param bytes the size of the file
+ * @param writtenAtMillis the time at which it was written, in milliseconds since the Unix
+ * epoch
+ */
+record CheckpointFile(CheckpointId id, long generation, long bytes, long writtenAtMillis) {
+
+	private static final String PREFIX = "checkpoint-";
+
+	long opNumber() {
+		return this.id.opNumber();
+	}
+
+	String fileName() {
+		return fileName(opNumber(), this.generation);
+	}
+
+	static String fileName(long opNumber, long generation) {
+		return PREFIX + opNumber + "-" + generation;
+	}
+
+	/**
+	 * Return whether a file is a checkpoint file, complete or not.
+	 * @param fileName the name of the file
+	 * @return {@code true} if it is a checkpoint file
+	 */
+	static boolean isName(String fileName) {
+		return fileName.startsWith(PREFIX);
+	}
+
+}

@@ -1,0 +1,89 @@
+package dev.viewstamped.internal.storage;
+
+import java.io.IOException;
+
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+
+/**
+ * Writes and reads checkpoint files. A file is written under a temporary name, synced,
+ * and only then renamed.
+ * <p>
+ * Each file holds a full checkpoint. It is written once the journal since the previous
+ * checkpoint exceeds half the size of the state, so checkpoint writes amount to at most
+ * about twice the journal writes. The file needs no checksums, because the superblock
+ * holds the digest of the checkpoint, which covers the digests of all its pages.
+ */
+final class CheckpointFiles {
+
+	private static final String TEMP_SUFFIX = ".tmp";
+
+	private final StorageDirectory directory;
+
+	static boolean isTemporary(String fileName) {
+		return fileName.endsWith(TEMP_SUFFIX);
+	}
+
+	CheckpointFiles(StorageDirectory directory) {
+		this.directory = directory;
+	}
+
+	/**
+	 * Write a checkpoint to a temporary file.
+	 * @param checkpoint the checkpoint
+	 * @param generation the generation of the journal that it belongs to
+	 * @param nowMillis the current wall-clock time
+	 * @param progress the progress callback
+	 * @return the metadata of the file, which has yet to be published
+	 * @throws IOException if an I/O error occurs
+	 */
+	CheckpointFile write(Checkpoint checkpoint, long generation, long nowMillis, SequentialOutput.Progress progress)
+			throws IOException {
+		String fileName = CheckpointFile.fileName(checkpoint.opNumber(), generation);
+		this.directory.delete(fileName + TEMP_SUFFIX);
+		SequentialOutput out = new SequentialOutput(this.directory, fileName + TEMP_SUFFIX, progress);
+		checkpoint.write(out);
+		out.flush();
+		return new CheckpointFile(new CheckpointId(checkpoint.viewstamp(), checkpoint.digest()), generation,
+				out.position(), nowMillis);
+	}
+
+	/**
+	 * Sync a temporary checkpoint file and rename it to its final name.
+	 * @param file the file
+	 * @throws IOException if an I/O error occurs
+	 */
+	void publish(CheckpointFile file) throws IOException {
+		this.directory.sync(file.fileName() + TEMP_SUFFIX);
+		this.directory.rename(file.fileName() + TEMP_SUFFIX, file.fileName());
+		this.directory.syncDirectory();
+	}
+
+	/**
+	 * Read a checkpoint.
+	 * @param file the file
+	 * @return the checkpoint
+	 * @throws MalformedDataException if the file is missing or corrupt
+	 * @throws StorageException if the file is intact, but was written by an incompatible
+	 * version
+	 */
+	Checkpoint read(CheckpointFile file) throws MalformedDataException {
+		try {
+			if (this.directory.size(file.fileName()) < 0) {
+				throw new IOException("The file is missing");
+			}
+			return Checkpoint.read(file.id().digest(), SequentialInput.open(this.directory, file.fileName()));
+		}
+		catch (IOException ex) {
+			throw new MalformedDataException("'%s' cannot be read: %s".formatted(file.fileName(), ex.getMessage()));
+		}
+		catch (IllegalStateException ex) {
+			throw new StorageException(
+					"The checkpoint '%s' in %s is intact but cannot be read: %s".formatted(file.fileName(),
+							this.directory.location(), ex.getMessage()),
+					"Run the version of the library that wrote the checkpoint", ex);
+		}
+	}
+
+}

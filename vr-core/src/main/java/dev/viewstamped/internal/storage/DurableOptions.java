@@ -1,0 +1,42 @@
+package dev.viewstamped.internal.storage;
+
+/**
+ * Size limits of a durable storage.
+ *
+ * @param segmentBytes the size of a journal segment, unless a single write needs more
+ * @param batchBytes the maximum number of bytes per journal fsync, unless a single call
+ * needs more
+ * @param checkpointBytes the journal growth after which a checkpoint is written to disk,
+ * or half the size of the state if that is larger
+ * @param checkpointBytesPerSecond the rate limit for writing checkpoint files, which
+ * leaves disk bandwidth for the journal
+ */
+public record DurableOptions(long segmentBytes, int batchBytes, long checkpointBytes, long checkpointBytesPerSecond) {
+
+	public DurableOptions {
+		if (segmentBytes < 1 || batchBytes < 1 || checkpointBytes < 1 || checkpointBytesPerSecond < 1) {
+			throw new IllegalArgumentException("All sizes must be positive");
+		}
+	}
+
+	/**
+	 * Return options that suit most disks.
+	 * @return the default options
+	 */
+	public static DurableOptions defaults() {
+		return new DurableOptions(16L << 20, 4 << 20, 8L << 20, 64L << 20);
+	}
+
+	/**
+	 * Return the options for a replica whose checkpoints hold no state. They cost little,
+	 * so they are written more often. Otherwise a restart would load many entries that
+	 * the replica had already dropped to stay within its heap.
+	 * @return the options
+	 */
+	public static DurableOptions withoutState() {
+		DurableOptions defaults = defaults();
+		return new DurableOptions(defaults.segmentBytes, defaults.batchBytes, 2L << 20,
+				defaults.checkpointBytesPerSecond);
+	}
+
+}

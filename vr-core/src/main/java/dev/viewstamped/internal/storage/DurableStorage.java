@@ -1,0 +1,325 @@
+package dev.viewstamped.internal.storage;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+import dev.viewstamped.internal.storage.StorageLanes.Lane;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A replica's on-disk storage, consisting of a write-ahead journal with group commit and
+ * of checkpoint files that bound the journal's length. Each instance serves one
+ * incarnation of a replica. All methods except {@link #report()} and {@link #close()} are
+ * called on the replica's loop.
+ */
+public final class DurableStorage implements Storage, AutoCloseable {
+
+	/**
+	 * A checkpoint is written once the journal has grown by the size of the previous
+	 * checkpoint file divided by this value.
+	 */
+	private static final int CHECKPOINT_DIVISOR = 2;
+
+	/**
+	 * The divisor at shutdown. Above this threshold, writing a checkpoint is faster than
+	 * replaying the log.
+	 */
+	private static final int SHUTDOWN_CHECKPOINT_DIVISOR = 8;
+
+	/**
+	 * The time without a commit after which the commit-number gets a write of its own.
+	 */
+	private static final long IDLE_NANOS = 250_000_000;
+
+	private final StorageDirectory directory;
+
+	private final StorageIdentity identity;
+
+	private final DurableOptions options;
+
+	private final StorageLanes lanes;
+
+	private final StorageListener listener;
+
+	private final JournalContext context;
+
+	private final StorageQueue queue = new StorageQueue();
+
+	private final AtomicBoolean failed = new AtomicBoolean();
+
+	private volatile boolean closed;
+
+	private volatile @Nullable StorageWorker worker;
+
+	private volatile @Nullable String lost;
+
+	private @Nullable StoredState found;
+
+	private boolean hasState;
+
+	private long submittedBytes;
+
+	private long bytesAtOffer;
+
+	private @Nullable Checkpoint latest;
+
+	private long bytesAtLatest;
+
+	private boolean commitUnwritten;
+
+	/** Whether the commit-number has changed since the last tick. */
+	private boolean commitChanged;
+
+	private long commitChangedNanos;
+
+	private DurableStorage(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
+			StorageLanes lanes, StorageListener listener) {
+		this.directory = directory;
+		this.identity = identity;
+		this.options = options;
+		this.lanes = lanes;
+		this.listener = listener;
+		this.context = JournalContext.of(directory, options, lanes);
+	}
+
+	/**
+	 * Open the storage of a replica.
+	 * @param directory the storage directory
+	 * @param identity the replica that owns the storage
+	 * @param options the size limits
+	 * @param lanes the executors for disk operations, which are closed with the storage
+	 * @param listener the listener for storage events
+	 * @return the storage
+	 * @throws StorageException if the directory belongs to another replica, was written
+	 * by an incompatible version, or cannot be read. The directory is left unchanged
+	 */
+	public static DurableStorage open(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
+			StorageLanes lanes, StorageListener listener) {
+		identity.check(directory);
+		return new DurableStorage(directory, identity, options, lanes, listener);
+	}
+
+	@Override
+	public boolean isDurable() {
+		return true;
+	}
+
+	/**
+	 * {@inheritDoc}
+	 * @throws StorageException in the same cases as {@link #readAhead()}
+	 */
+	@Override
+	public @Nullable StoredState load() {
+		StoredState state = readAhead();
+		this.found = null;
+		return state;
+	}
+
+	/**
+	 * Read the state that {@link #load()} will return.
+	 * @return the state, or {@code null} if there is none
+	 * @throws StorageException if the existing state cannot be made durable or was
+	 * written by an incompatible version of this library. The replica must not start in
+	 * that case, and no data is lost
+	 */
+	public @Nullable StoredState readAhead() {
+		if (this.worker == null) {
+			try {
+				StateLoader.Loaded loaded = new StateLoader(this.context, new CheckpointFiles(this.directory),
+						this.listener::onNotice)
+					.load(this.identity);
+				this.found = loaded.state();
+				this.hasState = this.found != null;
+				this.lost = loaded.lost();
+				this.submittedBytes = this.context.meter().bytes();
+				this.worker = new StorageWorker(this.queue, loaded.files(), this.listener, this::isStopped, this::fail);
+			}
+			catch (IOException ex) {
+				throw StorageException.unwritable(this.directory, ex);
+			}
+		}
+		return this.found;
+	}
+
+	@Override
+	public @Nullable String whyStateLost() {
+		StorageWorker current = this.worker;
+		return (current != null && current.superblock().state() == Superblock.State.LOST) ? this.lost : null;
+	}
+
+	@Override
+	public void append(Entry entry) {
+		if (!this.hasState) {
+			throw new IllegalStateException("Log entries cannot be stored before the persistent state");
+		}
+		add(new StorageQueue.Append(entry));
+	}
+
+	@Override
+	public void persist(PersistentState persistentState) {
+		this.hasState = true;
+		add(new StorageQueue.Persist(persistentState));
+	}
+
+	@Override
+	public void replace(long keepUpTo, List<Entry> suffix, PersistentState persistentState) {
+		if (!this.hasState && keepUpTo != 0) {
+			throw new IllegalStateException("Cannot retain %s entries because there is no log".formatted(keepUpTo));
+		}
+		this.hasState = true;
+		add(new StorageQueue.Replace(keepUpTo, null, suffix, persistentState));
+	}
+
+	@Override
+	public void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState) {
+		this.hasState = true;
+		add(new StorageQueue.Replace(checkpoint.opNumber(), checkpoint, suffix, persistentState));
+		this.bytesAtOffer = this.submittedBytes;
+		this.latest = null;
+	}
+
+	@Override
+	public void checkpoint(Checkpoint checkpoint) {
+		this.latest = checkpoint;
+		this.bytesAtLatest = this.submittedBytes;
+		StorageWorker current = this.worker;
+		if (current != null && !isStopped() && this.hasState && isWorthWriting(current, CHECKPOINT_DIVISOR)
+				&& current.beginWriting(0)) {
+			offer(checkpoint);
+		}
+	}
+
+	private boolean isWorthWriting(StorageWorker current, int divisor) {
+		return this.bytesAtLatest - this.bytesAtOffer >= Math.max(this.options.checkpointBytes(),
+				current.latestFileBytes() / divisor);
+	}
+
+	private void offer(Checkpoint checkpoint) {
+		this.bytesAtOffer = this.bytesAtLatest;
+		this.queue.add(new StorageQueue.Offer(checkpoint));
+		scheduleWrite();
+	}
+
+	/**
+	 * Write the latest checkpoint to speed up the next start, unless there is little log
+	 * to replay after the checkpoint on disk. Call this during a graceful shutdown, after
+	 * the loop has stopped.
+	 * @param timeout the maximum time to spend. A write that is incomplete by then is
+	 * abandoned, and one that is known to take longer is not started
+	 */
+	public void finish(Duration timeout) {
+		StorageWorker current = this.worker;
+		Checkpoint last = this.latest;
+		if (current == null || last == null || !this.hasState || isStopped()) {
+			return;
+		}
+		long endNanos = this.lanes.nanoTime() + timeout.toNanos();
+		long maxBytes = current.hurry() * timeout.toMillis() / 1000;
+		this.directory.hurry();
+		if (current.beginWriting(timeout.toNanos()) && !isStopped()
+				&& isWorthWriting(current, SHUTDOWN_CHECKPOINT_DIVISOR) && current.latestFileBytes() <= maxBytes) {
+			offer(last);
+			current.beginWriting(endNanos - this.lanes.nanoTime());
+		}
+	}
+
+	@Override
+	public void commit(long commitNumber) {
+		this.queue.commit(commitNumber);
+		this.commitUnwritten = true;
+		this.commitChanged = true;
+	}
+
+	/**
+	 * Write the commit-number once it has stopped changing. It otherwise waits for the
+	 * next entry, however long that takes, and a replica that restarts without a quorum
+	 * could not include the last commands in a backup. Call this every few milliseconds.
+	 * @param nowNanos the monotonic time
+	 */
+	public void tick(long nowNanos) {
+		if (this.commitChanged) {
+			this.commitChanged = false;
+			this.commitChangedNanos = nowNanos;
+		}
+		else if (this.commitUnwritten && this.hasState && nowNanos - this.commitChangedNanos >= IDLE_NANOS) {
+			this.commitUnwritten = false;
+			add(new StorageQueue.Commit());
+			scheduleWrite();
+		}
+	}
+
+	@Override
+	public long flush() {
+		long added = this.queue.added();
+		if (added > 0) {
+			scheduleWrite();
+		}
+		return added;
+	}
+
+	/**
+	 * Return the storage status for operators. May be called on any thread.
+	 * @return the report
+	 */
+	public StorageReport report() {
+		JournalMeter meter = this.context.meter();
+		StorageWorker current = this.worker;
+		List<CheckpointFile> files = (current != null) ? current.superblock().checkpoints() : List.of();
+		CheckpointFile latest = files.isEmpty() ? null : files.get(0);
+		long age = (latest != null) ? Math.max(0, this.lanes.currentTimeMillis() - latest.writtenAtMillis()) : -1;
+		return new StorageReport(this.directory.location(), whyStateLost() != null, this.failed.get(), meter.bytes(),
+				meter.segments(), meter.syncCount(), meter.totalSyncNanos(), meter.lastSyncNanos(),
+				(latest != null) ? latest.opNumber() : 0, (latest != null) ? latest.bytes() : 0, age,
+				(current != null) ? current.writingOpNumber() : 0, (current != null) ? current.writtenBytes() : 0);
+	}
+
+	/**
+	 * Finish the current write and discard all queued ones. The directory remains open.
+	 */
+	@Override
+	public void close() {
+		this.closed = true;
+		this.lanes.close();
+	}
+
+	private void add(StorageQueue.Task task) {
+		// Queue the task even after a failure, so that the replica does not mistake new
+		// writes for already stored ones before it stops
+		this.submittedBytes += task.bytes();
+		this.queue.add(task);
+	}
+
+	private void scheduleWrite() {
+		StorageWorker current = this.worker;
+		if (current == null) {
+			throw new IllegalStateException("The state has not been read yet");
+		}
+		if (!isStopped() && this.queue.requestWrite()) {
+			this.lanes.execute(Lane.COMMIT, current::write);
+		}
+	}
+
+	private boolean isStopped() {
+		return this.closed || this.failed.get();
+	}
+
+	private void fail(Exception ex) {
+		if (!this.closed && this.failed.compareAndSet(false, true)) {
+			String problem = (ex instanceof IOException)
+					? "The directory %s cannot be written: %s. Check that the disk works and has free space"
+					: "The state cannot be stored in the directory %s: %s. Fix the error in the "
+							+ "application or the library";
+			this.listener.onFailure(
+					(problem + ", then restart the application. Until then, this replica is stopped and writes nothing")
+						.formatted(this.directory.location(), ex));
+		}
+	}
+
+}

@@ -1,0 +1,312 @@
+package dev.viewstamped.internal.storage;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.StampedLock;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * File system implementation of a replica's storage directory. A file lock prevents other
+ * processes from using it.
+ */
+public final class FileDirectory implements StorageDirectory {
+
+	static final String LOCK = "lock";
+
+	private static final String PROPERTY = "vr.storage.directory";
+
+	/** A replica stops itself after this long without progress on disk. */
+	private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+	/**
+	 * The directories that this process has locked, by real path. Their lock files must
+	 * not be opened again, because on POSIX systems closing any channel to a file
+	 * releases the process's lock on it.
+	 */
+	private static final Map<Path, FileChannel> LOCKS = new ConcurrentHashMap<>();
+
+	private final Path path;
+
+	private final FileChannel lock;
+
+	private final ResourceShortage shortage;
+
+	private final Map<String, FileChannel> channels = new ConcurrentHashMap<>();
+
+	/**
+	 * Operations in progress hold the read lock. Closing takes the write lock
+	 * permanently, since another process may own the directory afterwards.
+	 */
+	private final StampedLock use = new StampedLock();
+
+	private FileDirectory(Path path, FileChannel lock) {
+		this.path = path;
+		this.lock = lock;
+		this.shortage = new ResourceShortage(path.toString(), TIMEOUT_NANOS);
+	}
+
+	/**
+	 * Open and lock a directory, creating it if necessary.
+	 * @param path the path of the directory
+	 * @return the directory
+	 * @throws StorageException if the directory is not readable and writable, or is
+	 * already in use
+	 */
+	public static synchronized FileDirectory open(Path path) {
+		Path directory = path.toAbsolutePath().normalize();
+		FileChannel channel = null;
+		try {
+			Files.createDirectories(directory, OwnerOnly.DIRECTORY.attributes(directory));
+			if (!Files.isReadable(directory) || !Files.isWritable(directory)) {
+				throw unusable(directory, "this process does not have read and write permission", null);
+			}
+			Path real = directory.toRealPath();
+			LOCKS.values().removeIf((lock) -> !lock.isOpen());
+			if (LOCKS.containsKey(real)) {
+				throw inUse(directory);
+			}
+			channel = FileChannel.open(directory.resolve(LOCK),
+					Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), OwnerOnly.FILE.attributes(directory));
+			if (!isLocked(channel)) {
+				close(channel);
+				throw inUse(directory);
+			}
+			LOCKS.put(real, channel);
+			OwnerOnly.DIRECTORY.apply(directory);
+			OwnerOnly.FILE.apply(directory.resolve(LOCK));
+			return new FileDirectory(directory, channel);
+		}
+		catch (IOException ex) {
+			close(channel);
+			throw unusable(directory, ex.toString(), ex);
+		}
+	}
+
+	private static boolean isLocked(FileChannel channel) throws IOException {
+		try {
+			FileLock lock = channel.tryLock();
+			return lock != null;
+		}
+		catch (OverlappingFileLockException ex) {
+			return false;
+		}
+	}
+
+	private static StorageException inUse(Path directory) {
+		return new StorageException("The directory %s (%s) is in use by another replica".formatted(directory, PROPERTY),
+				"Stop the other process, or set " + PROPERTY
+						+ " to a separate directory for each replica. In tests, @EmbeddedVr provides a temporary directory",
+				null);
+	}
+
+	private static StorageException unusable(Path directory, String reason, @Nullable Throwable cause) {
+		return new StorageException("The directory %s (%s) cannot be used: %s".formatted(directory, PROPERTY, reason),
+				"Set " + PROPERTY + " to a directory that this process can create, read and write", cause);
+	}
+
+	private static void close(@Nullable FileChannel channel) {
+		if (channel != null) {
+			try {
+				channel.close();
+			}
+			catch (IOException ex) {
+				throw new StorageException("Failed to close a storage file: " + ex, "Check the disk", ex);
+			}
+		}
+	}
+
+	@Override
+	public String location() {
+		return this.path.toString();
+	}
+
+	@Override
+	public List<String> list() throws IOException {
+		List<String> names = new ArrayList<>();
+		try (Stream<Path> files = this.shortage.retry(() -> Files.list(this.path))) {
+			files.forEach((file) -> names.add(String.valueOf(file.getFileName())));
+		}
+		names.remove(LOCK);
+		return names;
+	}
+
+	@Override
+	public long size(String name) throws IOException {
+		try {
+			return Files.size(this.path.resolve(name));
+		}
+		catch (NoSuchFileException ex) {
+			return -1;
+		}
+	}
+
+	@Override
+	public void read(String name, long position, ByteBuffer into) throws IOException {
+		use(() -> {
+			FileChannel channel = channel(name, false);
+			int count = 0;
+			for (long at = position; count >= 0 && into.hasRemaining(); at += count) {
+				count = channel.read(into, at);
+			}
+		});
+	}
+
+	@Override
+	public void write(String name, long position, ByteBuffer from) throws IOException {
+		use(() -> {
+			FileChannel channel = channel(name, true);
+			long at = position;
+			while (from.hasRemaining()) {
+				long next = at;
+				at += this.shortage.retry(() -> channel.write(from, next));
+			}
+		});
+	}
+
+	@Override
+	public void sync(String name) throws IOException {
+		use(() -> channel(name, false).force(false));
+	}
+
+	@Override
+	public void trim(String name, long size) throws IOException {
+		use(() -> channel(name, false).truncate(size));
+	}
+
+	@Override
+	public void rename(String from, String to) throws IOException {
+		use(() -> {
+			// Windows cannot rename open files
+			closeChannel(from);
+			closeChannel(to);
+			Files.move(this.path.resolve(from), this.path.resolve(to), StandardCopyOption.ATOMIC_MOVE,
+					StandardCopyOption.REPLACE_EXISTING);
+		});
+	}
+
+	@Override
+	public void delete(String name) throws IOException {
+		use(() -> {
+			closeChannel(name);
+			Files.deleteIfExists(this.path.resolve(name));
+		});
+	}
+
+	@Override
+	public void syncDirectory() throws IOException {
+		if (File.separatorChar == '\\') {
+			// Windows cannot sync a directory, and its file system journals changes to
+			// file names
+			return;
+		}
+		use(() -> {
+			try (FileChannel channel = open(this.path, StandardOpenOption.READ)) {
+				channel.force(true);
+			}
+		});
+	}
+
+	@Override
+	public void hurry() {
+		this.shortage.disableRetries();
+	}
+
+	/**
+	 * {@inheritDoc}
+	 * @throws StorageException if an operation does not complete in time, in which case
+	 * the directory remains locked until this process exits
+	 */
+	@Override
+	public void close() {
+		if (this.use.isWriteLocked()) {
+			return;
+		}
+		if (!awaitOperations()) {
+			throw new StorageException("The directory %s is still in use".formatted(this.path), "Check the disk", null);
+		}
+		this.channels.values().forEach(FileDirectory::close);
+		this.channels.clear();
+		close(this.lock);
+	}
+
+	private boolean awaitOperations() {
+		try {
+			return this.use.tryWriteLock() != 0 || this.use.tryWriteLock(TIMEOUT_NANOS, TimeUnit.NANOSECONDS) != 0;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
+	}
+
+	private void use(Operation operation) throws IOException {
+		long stamp = this.use.tryReadLock();
+		if (stamp == 0) {
+			throw new IOException("The directory is closed");
+		}
+		try {
+			operation.run();
+		}
+		finally {
+			this.use.unlockRead(stamp);
+		}
+	}
+
+	private FileChannel channel(String name, boolean create) throws IOException {
+		FileChannel channel = this.channels.get(name);
+		if (channel == null) {
+			Path file = this.path.resolve(name);
+			channel = create
+					? this.shortage.retry(
+							() -> FileChannel.open(file,
+									Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ,
+											StandardOpenOption.WRITE),
+									OwnerOnly.FILE.attributes(file)))
+					: open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+			this.channels.put(name, channel);
+			// An earlier release or a manual copy may have left the permissions too broad
+			OwnerOnly.FILE.apply(file);
+		}
+		return channel;
+	}
+
+	private FileChannel open(Path file, OpenOption... options) throws IOException {
+		return this.shortage.retry(() -> FileChannel.open(file, options));
+	}
+
+	private void closeChannel(String name) throws IOException {
+		FileChannel channel = this.channels.remove(name);
+		if (channel != null) {
+			channel.close();
+		}
+	}
+
+	/**
+	 * An operation that may start only while this process owns the directory.
+	 */
+	@FunctionalInterface
+	private interface Operation {
+
+		void run() throws IOException;
+
+	}
+
+}

@@ -1,0 +1,206 @@
+package dev.viewstamped.internal.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+
+/**
+ * The write-ahead journal of a replica, consisting of full segments and one active
+ * segment. Each segment starts with the persistent state, so earlier segments are needed
+ * only for their entries.
+ */
+final class Journal {
+
+	private static final int COPY_BYTES = 1 << 20;
+
+	private final JournalContext context;
+
+	private final Deque<Segment> full = new ArrayDeque<>();
+
+	private JournalWriter active;
+
+	private PersistentState persistentState;
+
+	private long commitNumber;
+
+	private long fullBytes;
+
+	private boolean hasDropped;
+
+	private Journal(JournalContext context, SegmentHeader first, PersistentState persistentState) throws IOException {
+		this.context = context;
+		this.persistentState = persistentState;
+		this.active = start(first, true);
+	}
+
+	/**
+	 * Create a journal with one segment, which is not yet durable.
+	 * @param context the journal context
+	 * @param generation the generation of the journal
+	 * @param segment the number of the first segment
+	 * @param persistentState the persistent state
+	 * @return the journal
+	 * @throws IOException if an I/O error occurs
+	 */
+	static Journal create(JournalContext context, long generation, long segment, PersistentState persistentState)
+			throws IOException {
+		return new Journal(context, new SegmentHeader(generation, segment, 0), persistentState);
+	}
+
+	/**
+	 * Resume a scanned journal in a new segment, and make the whole journal durable. Data
+	 * that an earlier process failed to sync may exist only in the page cache, where the
+	 * next fsync would skip it, so that data is written again.
+	 * @param context the journal context
+	 * @param generation the generation of the journal
+	 * @param scan the result of scanning the journal
+	 * @param persistentState the persistent state
+	 * @return the journal
+	 * @throws IOException if an I/O error occurs
+	 */
+	static Journal resume(JournalContext context, long generation, JournalScan scan, PersistentState persistentState)
+			throws IOException {
+		Segment last = scan.last();
+		rewrite(context.directory(), last, scan.unsyncedFrom());
+		Journal journal = new Journal(context, new SegmentHeader(generation, last.number() + 1, last.bytes()),
+				persistentState);
+		for (Segment segment : scan.segments()) {
+			journal.full.add(segment);
+			journal.fullBytes += segment.bytes();
+		}
+		journal.commitNumber = scan.replay().commitNumber();
+		journal.sync();
+		context.directory().syncDirectory();
+		context.directory().trim(SegmentHeader.fileName(last.number()), last.bytes());
+		journal.mark();
+		return journal;
+	}
+
+	private static void rewrite(StorageDirectory directory, Segment segment, long from) throws IOException {
+		String fileName = SegmentHeader.fileName(segment.number());
+		for (long position = from; position < segment.bytes(); position += COPY_BYTES) {
+			ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(COPY_BYTES, segment.bytes() - position));
+			directory.read(fileName, position, chunk);
+			directory.write(fileName, position, chunk.flip());
+		}
+		directory.sync(fileName);
+	}
+
+	long firstSegment() {
+		Segment first = this.full.peekFirst();
+		return (first != null) ? first.number() : this.active.header().segment();
+	}
+
+	/**
+	 * Start a new segment if a batch does not fit into the active one. Must be called
+	 * only between batches.
+	 * @param batchBytes the approximate size of the batch
+	 * @throws IOException if an I/O error occurs
+	 */
+	void reserve(long batchBytes) throws IOException {
+		if (this.active.isFresh() || this.active.position() + batchBytes <= this.context.options().segmentBytes()) {
+			return;
+		}
+		Segment done = this.active.segment();
+		SegmentHeader header = this.active.header();
+		this.active = start(new SegmentHeader(header.generation(), done.number() + 1, done.bytes()), false);
+		this.full.add(done);
+		this.fullBytes += done.bytes();
+		sync();
+		this.context.directory().syncDirectory();
+		mark();
+	}
+
+	/**
+	 * Return whether the next segment must be allocated now. Once checkpoints free
+	 * segments, that waits until the active one is mostly full, because reusing a segment
+	 * saves writing the zeros.
+	 */
+	boolean needsSpareSoon() {
+		return !this.hasDropped || this.active.position() >= this.context.options().segmentBytes() / 4 * 3;
+	}
+
+	void append(Entry entry) throws IOException {
+		this.active.append(entry);
+	}
+
+	void persist(PersistentState newState) throws IOException {
+		this.active.persist(newState);
+		this.persistentState = newState;
+	}
+
+	void replace(long keepUpTo, List<Entry> suffix, PersistentState newState) throws IOException {
+		this.active.replace(keepUpTo, suffix, newState);
+		this.persistentState = newState;
+	}
+
+	void commit(long newCommitNumber) throws IOException {
+		if (newCommitNumber > this.commitNumber) {
+			this.active.commit(newCommitNumber);
+			this.commitNumber = newCommitNumber;
+		}
+	}
+
+	void write() throws IOException {
+		this.active.write();
+	}
+
+	/**
+	 * Make all writes durable.
+	 * @throws IOException if an I/O error occurs
+	 */
+	void sync() throws IOException {
+		this.active.write();
+		if (!this.active.isSynced()) {
+			long start = this.context.lanes().nanoTime();
+			this.active.sync();
+			this.context.meter().synced(this.context.lanes().nanoTime() - start);
+			updateMeter();
+		}
+	}
+
+	/**
+	 * Record the position up to which the journal is durable.
+	 * @throws IOException if an I/O error occurs
+	 */
+	void mark() throws IOException {
+		SegmentHeader header = this.active.header();
+		SyncedMark mark = new SyncedMark(header.generation(), header.segment(), this.active.position());
+		mark.write(this.context.directory(), this.context.meter().syncCount());
+	}
+
+	/**
+	 * Drop the leading segments that contain no entry after the given op-number.
+	 * @param opNumber the op-number
+	 * @return the file names of the dropped segments
+	 */
+	List<String> dropThrough(long opNumber) {
+		List<String> dropped = new ArrayList<>();
+		Segment first = this.full.peekFirst();
+		while (first != null && first.maxOpNumber() <= opNumber) {
+			dropped.add(SegmentHeader.fileName(first.number()));
+			this.fullBytes -= first.bytes();
+			this.full.removeFirst();
+			this.hasDropped = true;
+			first = this.full.peekFirst();
+		}
+		updateMeter();
+		return dropped;
+	}
+
+	private JournalWriter start(SegmentHeader header, boolean waitForSpare) throws IOException {
+		this.context.spare().useAs(header.segment(), waitForSpare);
+		return JournalWriter.start(this.context.directory(), header, this.persistentState);
+	}
+
+	private void updateMeter() {
+		this.context.meter().size(this.fullBytes + this.active.position(), this.full.size() + 1);
+	}
+
+}

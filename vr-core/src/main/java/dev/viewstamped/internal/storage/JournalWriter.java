@@ -1,0 +1,170 @@
+package dev.viewstamped.internal.storage;
+
+import java.io.IOException;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+
+/**
+ * Appends checksummed records to the active journal segment through a reusable buffer,
+ * and makes them durable with a single fsync. The records between two fsyncs form a
+ * batch, which never spans segments.
+ */
+final class JournalWriter {
+
+	private static final int WRITE_BYTES = 1 << 20;
+
+	private final StorageDirectory directory;
+
+	private final RecordFrame frame = new RecordFrame();
+
+	private final ByteWriter buffer = new ByteWriter(1 << 16);
+
+	private final SegmentHeader header;
+
+	private final String fileName;
+
+	private long written;
+
+	private long synced;
+
+	private long maxOpNumber;
+
+	private long freshEnd;
+
+	private int recordStart;
+
+	private JournalWriter(StorageDirectory directory, SegmentHeader header) {
+		this.directory = directory;
+		this.header = header;
+		this.fileName = SegmentHeader.fileName(header.segment());
+	}
+
+	/**
+	 * Start a segment, which is not yet durable.
+	 * @param directory the storage directory
+	 * @param header the header that identifies the segment
+	 * @param persistentState the current persistent state
+	 * @return the writer
+	 * @throws IOException if an I/O error occurs
+	 */
+	static JournalWriter start(StorageDirectory directory, SegmentHeader header, PersistentState persistentState)
+			throws IOException {
+		JournalWriter writer = new JournalWriter(directory, header);
+		header.write(writer.buffer);
+		writer.persist(persistentState);
+		writer.write();
+		writer.freshEnd = writer.position();
+		return writer;
+	}
+
+	SegmentHeader header() {
+		return this.header;
+	}
+
+	/**
+	 * Return the position of the next record.
+	 * @return the position
+	 */
+	long position() {
+		return this.written + this.buffer.position();
+	}
+
+	boolean isSynced() {
+		return position() == this.synced;
+	}
+
+	/**
+	 * Return whether the segment contains only its header and the initial persistent
+	 * state.
+	 */
+	boolean isFresh() {
+		return position() == this.freshEnd;
+	}
+
+	Segment segment() {
+		return new Segment(this.header.segment(), position(), this.maxOpNumber);
+	}
+
+	void append(Entry entry) throws IOException {
+		start(RecordType.ENTRY);
+		ModelCodec.write(this.buffer, entry);
+		finish();
+		this.maxOpNumber = Math.max(this.maxOpNumber, entry.opNumber());
+	}
+
+	void persist(PersistentState persistentState) throws IOException {
+		start(RecordType.PERSISTENT_STATE);
+		PersistentStateCodec.write(this.buffer, persistentState);
+		finish();
+	}
+
+	void commit(long commitNumber) throws IOException {
+		start(RecordType.COMMIT);
+		this.buffer.writeNumber(commitNumber);
+		finish();
+	}
+
+	void replace(long keepUpTo, List<Entry> suffix, PersistentState persistentState) throws IOException {
+		start(RecordType.REPLACE_BEGIN);
+		this.buffer.writeNumber(keepUpTo);
+		finish();
+		for (Entry entry : suffix) {
+			append(entry);
+		}
+		persist(persistentState);
+		start(RecordType.REPLACE_END);
+		finish();
+	}
+
+	/**
+	 * Write the buffer to the file.
+	 * @throws IOException if an I/O error occurs
+	 */
+	void write() throws IOException {
+		if (this.buffer.position() == 0) {
+			return;
+		}
+		this.directory.write(this.fileName, this.written, this.buffer.written());
+		this.written += this.buffer.position();
+		this.buffer.clear();
+	}
+
+	/**
+	 * Make all written data durable.
+	 * @throws IOException if an I/O error occurs
+	 */
+	void sync() throws IOException {
+		this.directory.sync(this.fileName);
+		this.synced = this.written;
+	}
+
+	private void start(RecordType type) {
+		this.recordStart = this.buffer.position();
+		long batchStart = Math.max(this.synced, SegmentHeader.BYTES);
+		this.buffer.writeInt(0);
+		this.buffer.writeInt(0);
+		this.buffer.writeInt(Math.toIntExact(batchStart / RecordFrame.ALIGNMENT));
+		this.buffer.writeByte(type.code());
+	}
+
+	private void finish() throws IOException {
+		int bodyBytes = this.buffer.position() - this.recordStart - RecordFrame.BYTES;
+		if (bodyBytes > RecordFrame.MAX_BODY_BYTES) {
+			throw new IOException("A record of %s bytes is too large for the journal".formatted(bodyBytes));
+		}
+		this.buffer.putInt(this.recordStart + Integer.BYTES, bodyBytes);
+		this.buffer.putInt(this.recordStart, this.frame.checksum(this.header.generation(), this.header.segment(),
+				this.written + this.recordStart, this.buffer.buffer(), this.recordStart, bodyBytes));
+		// The buffer is always written at an aligned position, so padding it also aligns
+		// the file
+		this.buffer.pad(RecordFrame.ALIGNMENT);
+		if (this.buffer.position() >= WRITE_BYTES) {
+			write();
+		}
+	}
+
+}

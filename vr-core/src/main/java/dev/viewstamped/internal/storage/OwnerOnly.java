@@ -1,0 +1,68 @@
+package dev.viewstamped.internal.storage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Restricts storage files and directories to their owner, where the file system supports
+ * POSIX permissions.
+ */
+public final class OwnerOnly {
+
+	public static final OwnerOnly DIRECTORY = new OwnerOnly("rwx------");
+
+	public static final OwnerOnly FILE = new OwnerOnly("rw-------");
+
+	private static final Log logger = LogFactory.getLog(OwnerOnly.class);
+
+	private static final FileAttribute<?>[] NONE = {};
+
+	private final Set<PosixFilePermission> permissions;
+
+	private OwnerOnly(String permissions) {
+		this.permissions = PosixFilePermissions.fromString(permissions);
+	}
+
+	/**
+	 * Return the attributes with which to create a file or directory.
+	 * @param path the path to create
+	 * @return the attributes, or an empty array if the file system does not support POSIX
+	 * permissions
+	 */
+	public FileAttribute<?>[] attributes(Path path) {
+		return isSupported(path) ? new FileAttribute<?>[] { PosixFilePermissions.asFileAttribute(this.permissions) }
+				: NONE;
+	}
+
+	/**
+	 * Restrict an existing file or directory to its owner. A path that belongs to another
+	 * user, such as a mounted volume, is left unchanged.
+	 * @param path the file or directory
+	 * @throws IOException if the path does not exist
+	 */
+	void apply(Path path) throws IOException {
+		if (!isSupported(path) || this.permissions.equals(Files.getPosixFilePermissions(path))) {
+			return;
+		}
+		try {
+			Files.setPosixFilePermissions(path, this.permissions);
+		}
+		catch (IOException ex) {
+			logger.warn(
+					"Failed to restrict the permissions of " + path + ", so other users may be able to read it: " + ex);
+		}
+	}
+
+	private static boolean isSupported(Path path) {
+		return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+	}
+
+}

@@ -1,0 +1,161 @@
+package dev.viewstamped.internal.storage;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Updates a replica's set of files atomically. It either installs a new state, or
+ * registers a checkpoint file and drops the obsolete journal segments. Writing the
+ * superblock is the commit point of each update.
+ */
+final class StateFiles {
+
+	private final JournalContext context;
+
+	private final SuperblockFile superblockFile;
+
+	private final CheckpointFiles checkpointFiles;
+
+	private volatile Superblock superblock;
+
+	private @Nullable Journal journal;
+
+	StateFiles(JournalContext context, SuperblockFile superblockFile, CheckpointFiles checkpointFiles,
+			Superblock superblock, @Nullable Journal journal) {
+		this.context = context;
+		this.superblockFile = superblockFile;
+		this.checkpointFiles = checkpointFiles;
+		this.superblock = superblock;
+		this.journal = journal;
+	}
+
+	/**
+	 * Return the latest superblock. May be called on any thread.
+	 * @return the superblock
+	 */
+	Superblock superblock() {
+		return this.superblock;
+	}
+
+	/**
+	 * Return the journal of the current state.
+	 * @return the journal, or {@code null} if no state is stored
+	 */
+	@Nullable Journal journal() {
+		return this.journal;
+	}
+
+	JournalContext context() {
+		return this.context;
+	}
+
+	CheckpointFiles checkpointFiles() {
+		return this.checkpointFiles;
+	}
+
+	/**
+	 * Atomically replace the stored state, if any, with a new one.
+	 * @param checkpoint the checkpoint, or {@code null} if the state consists only of the
+	 * log
+	 * @param suffix the log entries after the checkpoint
+	 * @param persistentState the persistent state
+	 * @param progress the progress callback for writing the checkpoint
+	 * @return the names of the files that can be deleted
+	 * @throws IOException if an I/O error occurs
+	 */
+	List<String> install(@Nullable Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState,
+			SequentialOutput.Progress progress) throws IOException {
+		StorageDirectory directory = this.context.directory();
+		List<String> garbage = new ArrayList<>();
+		long generation = Math.max(this.superblock.generation(), SyncedMark.read(directory).generation());
+		long segment = this.superblock.firstSegment() - 1;
+		for (String name : directory.list()) {
+			long number = SegmentHeader.segment(name);
+			if (number > 0) {
+				SegmentHeader header = SegmentHeader.read(directory, number);
+				generation = Math.max(generation, (header != null) ? header.generation() : 0);
+				segment = Math.max(segment, number);
+			}
+			// Temporary files are deleted by their writer
+			if (number > 0 || (CheckpointFile.isName(name) && !CheckpointFiles.isTemporary(name))) {
+				garbage.add(name);
+			}
+		}
+		generation++;
+		segment++;
+		List<CheckpointFile> files = new ArrayList<>();
+		if (checkpoint != null) {
+			CheckpointFile file = this.checkpointFiles.write(checkpoint, generation,
+					this.context.lanes().currentTimeMillis(), progress);
+			this.checkpointFiles.publish(file);
+			files.add(file);
+		}
+		Journal next = Journal.create(this.context, generation, segment, persistentState);
+		for (Entry entry : suffix) {
+			next.append(entry);
+		}
+		next.sync();
+		directory.syncDirectory();
+		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
+		write(new Superblock(DirectoryFormat.of(persistentState.protocol()), this.superblock.identity(),
+				Superblock.State.STORED, generation, segment, base, files));
+		next.mark();
+		this.journal = next;
+		return garbage;
+	}
+
+	/**
+	 * Upgrade the directory format if necessary, so that releases that cannot read the
+	 * upcoming writes reject the directory.
+	 * @param persistentState the persistent state that is about to be written
+	 * @throws IOException if an I/O error occurs
+	 */
+	void prepare(PersistentState persistentState) throws IOException {
+		Superblock next = this.superblock.upgradedFor(persistentState);
+		if (next != this.superblock) {
+			write(next);
+		}
+	}
+
+	/**
+	 * Register a published checkpoint file. The journal up to the previous checkpoint
+	 * becomes obsolete.
+	 * @param file the checkpoint file
+	 * @return the names of the files that can be deleted
+	 * @throws IOException if an I/O error occurs
+	 */
+	List<String> register(CheckpointFile file) throws IOException {
+		Journal current = this.journal;
+		Superblock before = this.superblock;
+		if (current == null || before.generation() != file.generation()) {
+			return List.of(file.fileName());
+		}
+		List<CheckpointFile> retained = new ArrayList<>(List.of(file));
+		List<String> garbage = new ArrayList<>();
+		long base = before.journalBase();
+		for (CheckpointFile earlier : before.checkpoints()) {
+			if (retained.size() == 1) {
+				retained.add(earlier);
+				base = earlier.opNumber();
+			}
+			else {
+				garbage.add(earlier.fileName());
+			}
+		}
+		garbage.addAll(current.dropThrough(base));
+		write(before.withCheckpoints(retained, base, current.firstSegment()));
+		return garbage;
+	}
+
+	private void write(Superblock next) throws IOException {
+		this.superblockFile.write(next);
+		this.superblock = next;
+	}
+
+}

@@ -1,0 +1,107 @@
+package dev.viewstamped.internal.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * File I/O abstraction over a replica's storage directory, which reads, writes, syncs,
+ * renames and deletes files by name. All methods block. Two threads may use it
+ * concurrently for different files. Written data is immediately readable, but survives a
+ * crash only after {@link #sync}. File names survive a crash only after
+ * {@link #syncDirectory}.
+ */
+public interface StorageDirectory extends AutoCloseable {
+
+	/**
+	 * Return the location of the directory, for use in messages.
+	 * @return the path
+	 */
+	String location();
+
+	/**
+	 * List the names of all files.
+	 * @return the names, in no particular order
+	 * @throws IOException if an I/O error occurs
+	 */
+	List<String> list() throws IOException;
+
+	/**
+	 * Return the size of a file.
+	 * @param name the file name
+	 * @return the size in bytes, or -1 if the file does not exist
+	 * @throws IOException if an I/O error occurs
+	 */
+	long size(String name) throws IOException;
+
+	/**
+	 * Read until the buffer is full or the file ends.
+	 * @param name the file name
+	 * @param position the file position at which to start
+	 * @param into the destination buffer
+	 * @throws IOException if the file does not exist or an I/O error occurs
+	 */
+	void read(String name, long position, ByteBuffer into) throws IOException;
+
+	/**
+	 * Write all remaining bytes of a buffer. The file is created if it does not exist,
+	 * and padded with zeros if it ends before the position.
+	 * @param name the file name
+	 * @param position the file position at which to start
+	 * @param from the source buffer
+	 * @throws IOException if an I/O error occurs, in which case some of the bytes may
+	 * have been written
+	 */
+	void write(String name, long position, ByteBuffer from) throws IOException;
+
+	/**
+	 * Make all writes to a file durable.
+	 * @param name the file name
+	 * @throws IOException if an I/O error occurs. The state of all writes since the last
+	 * sync is then unknown, even if a retry succeeds
+	 */
+	void sync(String name) throws IOException;
+
+	/**
+	 * Free the space after the given position. Implementations may do nothing.
+	 * @param name the file name
+	 * @param size the number of bytes to retain
+	 * @throws IOException if an I/O error occurs
+	 */
+	void trim(String name, long size) throws IOException;
+
+	/**
+	 * Rename a file, replacing any file with the new name.
+	 * @param from the current name
+	 * @param to the new name
+	 * @throws IOException if an I/O error occurs
+	 */
+	void rename(String from, String to) throws IOException;
+
+	/**
+	 * Delete a file if it exists.
+	 * @param name the file name
+	 * @throws IOException if an I/O error occurs
+	 */
+	void delete(String name) throws IOException;
+
+	/**
+	 * Make the directory entries durable.
+	 * @throws IOException if an I/O error occurs
+	 */
+	void syncDirectory() throws IOException;
+
+	/**
+	 * Stop waiting for resources such as disk space, because the process is shutting
+	 * down. The default implementation does nothing.
+	 */
+	default void hurry() {
+	}
+
+	/**
+	 * Close the files and release the directory lock.
+	 */
+	@Override
+	void close();
+
+}

@@ -1,0 +1,118 @@
+package dev.viewstamped.internal.storage;
+
+import java.io.IOException;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The group and member ID that own a storage directory, with operations to check the
+ * ownership and to invalidate or delete the stored state.
+ *
+ * @param groupName the name of the group
+ * @param memberId the member ID
+ */
+public record StorageIdentity(String groupName, int memberId) {
+
+	private static final int MAX_NAME_LENGTH = 512;
+
+	public StorageIdentity {
+		if (groupName.length() > MAX_NAME_LENGTH) {
+			throw new IllegalArgumentException(
+					"vr.group has %s characters, but the name of a durable group is limited to %s"
+						.formatted(groupName.length(), MAX_NAME_LENGTH));
+		}
+		if (memberId < 0) {
+			throw new IllegalArgumentException("Invalid member ID " + memberId);
+		}
+	}
+
+	/**
+	 * Return the owner of the state in a directory, without modifying the directory.
+	 * @param directory the directory
+	 * @return the identity, or {@code null} if the directory holds no trusted state
+	 * @throws StorageException if the directory cannot be read or has an unsupported
+	 * format
+	 */
+	public static @Nullable StorageIdentity peek(StorageDirectory directory) {
+		Superblock superblock = read(directory);
+		return (superblock != null && superblock.state() == Superblock.State.STORED) ? superblock.identity() : null;
+	}
+
+	/**
+	 * Durably mark a directory's state as lost, at an operator's request. The files
+	 * remain until a new state is stored. A directory that has never held state is left
+	 * unchanged.
+	 * @param directory the directory, whose storage must be closed
+	 * @throws StorageException if the change cannot be made durable
+	 */
+	public static void markLost(StorageDirectory directory) {
+		try {
+			SuperblockFile file = new SuperblockFile(directory);
+			Superblock superblock = file.read();
+			if (superblock != null && superblock.state() != Superblock.State.EMPTY) {
+				file.write(superblock.lost());
+			}
+		}
+		catch (IOException ex) {
+			throw StorageException.unwritable(directory, ex);
+		}
+	}
+
+	/**
+	 * Delete the state that a member of the same group left in a directory, so that a
+	 * replica can start there without state under this identity. The superblock is
+	 * deleted first, because the other files are not trusted without it.
+	 * @param directory the directory
+	 * @throws StorageException if the state cannot be deleted
+	 */
+	public void clearPreviousState(StorageDirectory directory) {
+		Superblock superblock = read(directory);
+		if (superblock == null || !superblock.identity().groupName().equals(this.groupName)
+				|| (superblock.identity().equals(this) && superblock.state() != Superblock.State.STORED)) {
+			return;
+		}
+		try {
+			directory.delete(SuperblockFile.FILE);
+			directory.syncDirectory();
+			for (String name : directory.list()) {
+				if (SegmentHeader.segment(name) > 0 || CheckpointFile.isName(name) || name.equals(SyncedMark.FILE)) {
+					directory.delete(name);
+				}
+			}
+			directory.syncDirectory();
+		}
+		catch (IOException ex) {
+			throw StorageException.unwritable(directory, ex);
+		}
+	}
+
+	/**
+	 * Check that a directory does not belong to another replica.
+	 * @param directory the directory
+	 * @throws StorageException if the directory belongs to another replica, has an
+	 * unsupported format, or cannot be read
+	 */
+	void check(StorageDirectory directory) {
+		Superblock superblock = read(directory);
+		if (superblock != null && !superblock.identity().equals(this)) {
+			StorageIdentity other = superblock.identity();
+			throw new StorageException(
+					("The directory %s belongs to member %s of group '%s', but this replica is "
+							+ "member %s of group '%s'")
+						.formatted(directory.location(), other.memberId, other.groupName, this.memberId,
+								this.groupName),
+					"Set vr.storage.directory to this replica's own directory, or correct vr.group, vr.groups.number and vr.member-id",
+					null);
+		}
+	}
+
+	private static @Nullable Superblock read(StorageDirectory directory) {
+		try {
+			return new SuperblockFile(directory).read();
+		}
+		catch (IOException ex) {
+			throw StorageException.unreadable(directory, ex);
+		}
+	}
+
+}

@@ -1,0 +1,59 @@
+package dev.viewstamped.internal.storage;
+
+/**
+ * Executor for disk I/O with two serial queues, called lanes: one for journal commits,
+ * and one for background work such as writing checkpoints. Tasks in the same lane run
+ * sequentially, in submission order. Tasks in different lanes may run concurrently.
+ */
+public interface StorageLanes extends AutoCloseable {
+
+	/**
+	 * The lanes in which tasks run.
+	 */
+	enum Lane {
+
+		/**
+		 * Work that the replica is waiting for.
+		 */
+		COMMIT,
+
+		/**
+		 * Long-running work that nothing waits for.
+		 */
+		BACKGROUND
+
+	}
+
+	/**
+	 * Submit a task and return immediately.
+	 * @param lane the lane in which to run the task
+	 * @param task the task
+	 */
+	void execute(Lane lane, Runnable task);
+
+	/**
+	 * Pause a {@link Lane#BACKGROUND} task to leave disk bandwidth for other work. May
+	 * return immediately.
+	 * @param nanos the length of the pause
+	 */
+	void pause(long nanos);
+
+	/**
+	 * Return the monotonic time, for measuring durations.
+	 * @return the time in nanoseconds
+	 */
+	long nanoTime();
+
+	/**
+	 * Return the wall-clock time.
+	 * @return the time in milliseconds since the Unix epoch
+	 */
+	long currentTimeMillis();
+
+	/**
+	 * Wait for the running tasks to finish, and accept no new ones.
+	 */
+	@Override
+	void close();
+
+}

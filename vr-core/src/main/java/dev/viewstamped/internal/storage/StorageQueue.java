@@ -1,0 +1,203 @@
+package dev.viewstamped.internal.storage;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queue of a replica's pending disk writes, which the storage thread takes in batches for
+ * group commit. Supports one producer thread and one consumer thread.
+ */
+final class StorageQueue {
+
+	private static final int RECORD_BYTES = 128;
+
+	private final Deque<Task> tasks = new ArrayDeque<>();
+
+	private long added;
+
+	private long taken;
+
+	private long requested;
+
+	private boolean working;
+
+	private long commitNumber;
+
+	private long takenCommitNumber;
+
+	/**
+	 * A storage operation that the replica requested.
+	 */
+	sealed interface Task {
+
+		/**
+		 * Return the approximate journal space that this task needs.
+		 * @return the size in bytes
+		 */
+		long bytes();
+
+		/**
+		 * Return whether the replica waits for this task, which then has a sequence
+		 * number.
+		 * @return {@code false} for a task that only the storage itself needs
+		 */
+		default boolean isAwaited() {
+			return !(this instanceof Offer || this instanceof Commit);
+		}
+
+	}
+
+	record Append(Entry entry) implements Task {
+
+		@Override
+		public long bytes() {
+			return RECORD_BYTES + this.entry.payload().length;
+		}
+
+	}
+
+	record Persist(PersistentState persistentState) implements Task {
+
+		@Override
+		public long bytes() {
+			return (long) RECORD_BYTES * (2 + this.persistentState.configuration().size());
+		}
+
+	}
+
+	/**
+	 * Replaces a suffix of the log, or the whole log if a checkpoint is given.
+	 */
+	record Replace(long keep, @Nullable Checkpoint checkpoint, List<Entry> suffix,
+			PersistentState persistentState) implements Task {
+
+		Replace {
+			suffix = List.copyOf(suffix);
+		}
+
+		@Override
+		public long bytes() {
+			long bytes = (long) RECORD_BYTES * (4 + this.persistentState.configuration().size());
+			for (Entry entry : this.suffix) {
+				bytes += RECORD_BYTES + entry.payload().length;
+			}
+			return bytes;
+		}
+
+	}
+
+	/**
+	 * Offers a checkpoint to be written in the background. The replica does not wait for
+	 * it to become durable.
+	 */
+	record Offer(Checkpoint checkpoint) implements Task {
+
+		@Override
+		public long bytes() {
+			return 0;
+		}
+
+	}
+
+	/**
+	 * Causes a batch that holds only the commit-number. The replica does not wait for it
+	 * to become durable.
+	 */
+	record Commit() implements Task {
+
+		@Override
+		public long bytes() {
+			return RECORD_BYTES;
+		}
+
+	}
+
+	/**
+	 * The tasks that are written with a single sync.
+	 *
+	 * @param tasks the tasks, in order
+	 * @param bytes the approximate journal space that the tasks need
+	 * @param upTo the sequence number of the last task
+	 * @param commitNumber a commit-number that is valid for the log after these tasks
+	 */
+	record Batch(List<Task> tasks, long bytes, long upTo, long commitNumber) {
+
+	}
+
+	synchronized void add(Task task) {
+		this.tasks.add(task);
+		if (task.isAwaited()) {
+			this.added++;
+		}
+	}
+
+	/**
+	 * Set the commit-number of the log that results from all tasks added so far.
+	 */
+	synchronized void commit(long newCommitNumber) {
+		this.commitNumber = newCommitNumber;
+	}
+
+	/**
+	 * Return the sequence number of the last task that was added.
+	 * @return the sequence number
+	 */
+	synchronized long added() {
+		return this.added;
+	}
+
+	/**
+	 * Request that all tasks added so far be written.
+	 * @return whether the caller must start the worker
+	 */
+	synchronized boolean requestWrite() {
+		this.requested = this.added;
+		boolean mustStart = !this.working && !this.tasks.isEmpty();
+		this.working |= mustStart;
+		return mustStart;
+	}
+
+	/**
+	 * Take the next batch.
+	 * @param maxBytes the approximate maximum size of the batch in the journal
+	 * @return the batch
+	 */
+	synchronized Batch take(long maxBytes) {
+		List<Task> batch = new ArrayList<>();
+		long bytes = 0;
+		Task next = this.tasks.peek();
+		while (next != null && (batch.isEmpty() || bytes + next.bytes() <= maxBytes)) {
+			batch.add(next);
+			bytes += next.bytes();
+			if (next.isAwaited()) {
+				this.taken++;
+			}
+			this.tasks.remove();
+			next = this.tasks.peek();
+		}
+		// The commit-number applies only once the queue is drained. Otherwise, entries
+		// from an earlier view that a pending task replaces would appear committed
+		if (next == null) {
+			this.takenCommitNumber = this.commitNumber;
+		}
+		return new Batch(batch, bytes, this.taken, this.takenCommitNumber);
+	}
+
+	/**
+	 * Record that a batch has been written.
+	 * @return whether another batch must be written immediately
+	 */
+	synchronized boolean next() {
+		Task first = this.tasks.peek();
+		this.working = this.requested > this.taken || (first != null && !first.isAwaited());
+		return this.working;
+	}
+
+}

@@ -1,0 +1,161 @@
+package dev.viewstamped.internal.storage;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The superblock file, which holds four copies of the superblock. Two copies are written
+ * and synced before the other two, so a crash at any point leaves at least two valid
+ * copies. The valid copy with the highest counter wins.
+ * <p>
+ * The directory's format number is at the same offset in all formats. Since format 3, the
+ * file also names the first release that can read the format, so that earlier releases
+ * can report it.
+ */
+final class SuperblockFile {
+
+	static final String FILE = "superblock";
+
+	static final int COPIES = 4;
+
+	static final int BLOCK_BYTES = 4096;
+
+	private static final String TEMP_FILE = FILE + ".tmp";
+
+	private static final long MAGIC = 0x5652_5355_5045_5242L;
+
+	private static final int HEADER_BYTES = Long.BYTES + 4 * Integer.BYTES;
+
+	private final StorageDirectory directory;
+
+	private long counter;
+
+	SuperblockFile(StorageDirectory directory) {
+		this.directory = directory;
+	}
+
+	boolean exists() throws IOException {
+		return this.directory.size(FILE) >= 0;
+	}
+
+	/**
+	 * Read the latest valid copy.
+	 * @return the superblock, or {@code null} if the file is missing or has no valid copy
+	 * @throws IOException if the file cannot be read
+	 * @throws StorageException if the file has an unsupported format
+	 */
+	@Nullable Superblock read() throws IOException {
+		if (!exists()) {
+			return null;
+		}
+		Superblock latest = null;
+		for (int copy = 0; copy < COPIES; copy++) {
+			ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
+			this.directory.read(FILE, (long) copy * BLOCK_BYTES, block);
+			ByteReader body = body(block);
+			if (body != null) {
+				long found = body.readLong();
+				DirectoryFormat format = format(block.getInt(Long.BYTES), body);
+				if (found > this.counter) {
+					this.counter = found;
+					latest = Superblock.read(format, body);
+				}
+			}
+		}
+		return latest;
+	}
+
+	/**
+	 * Overwrite the existing superblock in place.
+	 * @param superblock the superblock
+	 * @throws IOException if an I/O error occurs
+	 */
+	void write(Superblock superblock) throws IOException {
+		this.counter++;
+		for (int copy = 0; copy < COPIES; copy++) {
+			this.directory.write(FILE, (long) copy * BLOCK_BYTES, block(superblock));
+			if (copy % 2 == 1) {
+				this.directory.sync(FILE);
+			}
+		}
+	}
+
+	/**
+	 * Create the file atomically, replacing any existing file that has no valid copy.
+	 * @param superblock the superblock
+	 * @throws IOException if an I/O error occurs
+	 */
+	void create(Superblock superblock) throws IOException {
+		this.counter++;
+		this.directory.delete(TEMP_FILE);
+		for (int copy = 0; copy < COPIES; copy++) {
+			this.directory.write(TEMP_FILE, (long) copy * BLOCK_BYTES, block(superblock));
+		}
+		this.directory.sync(TEMP_FILE);
+		this.directory.rename(TEMP_FILE, FILE);
+		this.directory.syncDirectory();
+	}
+
+	private ByteBuffer block(Superblock superblock) {
+		ByteWriter body = new ByteWriter(BLOCK_BYTES);
+		body.writeLong(this.counter);
+		if (superblock.format() != DirectoryFormat.FORMAT_2) {
+			body.writeString(superblock.format().release());
+		}
+		superblock.write(body);
+		ByteWriter out = new ByteWriter(BLOCK_BYTES);
+		out.writeLong(MAGIC);
+		out.writeInt(superblock.format().number());
+		out.writeInt(body.position());
+		out.writeInt(0);
+		out.writeInt(0);
+		out.writeRaw(body.buffer(), 0, body.position());
+		CRC32C crc = new CRC32C();
+		crc.update(out.buffer(), 0, out.position());
+		out.putInt(HEADER_BYTES - Integer.BYTES, (int) crc.getValue());
+		out.pad(BLOCK_BYTES);
+		return out.written();
+	}
+
+	private @Nullable ByteReader body(ByteBuffer block) {
+		block.clear();
+		long magic = block.getLong();
+		int length = block.getInt(Long.BYTES + Integer.BYTES);
+		if (magic != MAGIC || length < Long.BYTES || length > BLOCK_BYTES - HEADER_BYTES) {
+			return null;
+		}
+		int checksumAt = HEADER_BYTES - Integer.BYTES;
+		int checksum = block.getInt(checksumAt);
+		block.putInt(checksumAt, 0);
+		CRC32C crc = new CRC32C();
+		crc.update(block.array(), 0, HEADER_BYTES + length);
+		if (checksum != (int) crc.getValue()) {
+			return null;
+		}
+		return new ByteReader(block.array(), HEADER_BYTES, length);
+	}
+
+	private DirectoryFormat format(int number, ByteReader body) throws MalformedDataException {
+		String release = (number > DirectoryFormat.FORMAT_2.number()) ? body.readString(BLOCK_BYTES) : null;
+		DirectoryFormat format = DirectoryFormat.forNumber(number);
+		if (format == null) {
+			throw new StorageException(
+					("The directory %s was written in format %s, but this version of the library "
+							+ "only reads formats %s to %s")
+						.formatted(this.directory.location(), number, DirectoryFormat.FORMAT_2.number(),
+								DirectoryFormat.newest().number()),
+					((release != null) ? "Run the application with vr-spring-boot " + release + " or later"
+							: "Run the version of the library that wrote it")
+							+ ", or set vr.storage.directory to another directory",
+					null);
+		}
+		return format;
+	}
+
+}

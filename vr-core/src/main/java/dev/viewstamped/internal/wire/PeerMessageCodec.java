@@ -1,0 +1,331 @@
+package dev.viewstamped.internal.wire;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.EnumFormat;
+import dev.viewstamped.internal.protocol.codec.LegacyFormats;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.message.BootstrapStatus;
+import dev.viewstamped.internal.protocol.message.CheckpointTaken;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.ConfirmView;
+import dev.viewstamped.internal.protocol.message.ConfirmViewOk;
+import dev.viewstamped.internal.protocol.message.Consent;
+import dev.viewstamped.internal.protocol.message.DoViewChange;
+import dev.viewstamped.internal.protocol.message.EpochStarted;
+import dev.viewstamped.internal.protocol.message.Forward;
+import dev.viewstamped.internal.protocol.message.GetEpoch;
+import dev.viewstamped.internal.protocol.message.GetPages;
+import dev.viewstamped.internal.protocol.message.GetReadIndex;
+import dev.viewstamped.internal.protocol.message.GetState;
+import dev.viewstamped.internal.protocol.message.GetView;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.Hello;
+import dev.viewstamped.internal.protocol.message.HelloResponse;
+import dev.viewstamped.internal.protocol.message.IncarnationRequest;
+import dev.viewstamped.internal.protocol.message.IncarnationResponse;
+import dev.viewstamped.internal.protocol.message.NewBase;
+import dev.viewstamped.internal.protocol.message.NewCheckpoint;
+import dev.viewstamped.internal.protocol.message.NewPages;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.Propose;
+import dev.viewstamped.internal.protocol.message.ReadIndex;
+import dev.viewstamped.internal.protocol.message.Recovery;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.RestoreStatus;
+import dev.viewstamped.internal.protocol.message.StartEpoch;
+import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.message.StartViewChange;
+import dev.viewstamped.internal.protocol.message.Withdraw;
+import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Founding;
+import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.wire.MessageCodec.WireFormat;
+import org.jspecify.annotations.Nullable;
+
+import static dev.viewstamped.internal.protocol.codec.ModelCodec.readCrashVector;
+import static dev.viewstamped.internal.protocol.codec.ModelCodec.readEntries;
+import static dev.viewstamped.internal.protocol.codec.ModelCodec.readHistory;
+import static dev.viewstamped.internal.protocol.codec.ModelCodec.readViewstamp;
+
+/**
+ * Wire formats of the messages between replicas.
+ */
+public final class PeerMessageCodec {
+
+	/** An upper bound on the number of page ranges in a request. */
+	static final int MAX_RANGES = 4096;
+
+	/** UTF-8 needs at most three bytes for each character of a string. */
+	private static final int MAX_PROBLEM_BYTES = 3 * RestoreStatus.MAX_PROBLEM_LENGTH;
+
+	private static final EnumFormat<BootstrapStatus> BOOTSTRAP_STATUSES = EnumFormat.of(BootstrapStatus.class);
+
+	private static final EnumFormat<MemberKind> MEMBER_KINDS = EnumFormat.of(MemberKind.class);
+
+	private PeerMessageCodec() {
+	}
+
+	public static List<WireFormat<? extends PeerMessage>> types() {
+		return Stream.concat(protocolTypes().stream(), checkpointTypes().stream()).toList();
+	}
+
+	private static List<WireFormat<? extends PeerMessage>> protocolTypes() {
+		return List.of(type(1, Ping.class, (out, ping) -> {
+			out.writeBoolean(ping.normal());
+			out.writeBoolean(ping.stopping());
+			out.writeSince(10, ping.build(), ModelCodec::write);
+			out.writeSince(11, ping.stateQuotaBytes(), ByteWriter::writeLong);
+			out.writeLong(ping.sentAtNanos());
+			out.writeSince(Versions.WITNESS_PROTOCOL, ping.holdings(), PeerMessageCodec::write);
+		}, (in) -> new Ping(readHeader(in), in.readBoolean(), in.readBoolean(),
+				in.readSince(10, ModelCodec::readBuild, Build.OLDEST),
+				in.readSince(11, ByteReader::readLong, Long.MAX_VALUE), in.readLong(),
+				in.readSince(Versions.WITNESS_PROTOCOL, PeerMessageCodec::readHoldings, Holdings.UNKNOWN))),
+				type(2, Pong.class, (out, pong) -> {
+					out.writeLong(pong.sentAtNanos());
+					out.writeLong(pong.wallClockNanos());
+					out.writeSince(15, pong.monotonicNanos(), ByteWriter::writeLong);
+				}, (in) -> new Pong(readHeader(in), in.readLong(), in.readLong(),
+						in.readSince(15, ByteReader::readLong, Pong.NO_CLOCK))),
+				type(3, Prepare.class, (out, prepare) -> {
+					LegacyFormats.writeCommitRule(out, prepare.earlyCommit(), prepare.crashVector());
+					ModelCodec.write(out, prepare.parent());
+					out.writeNumber(prepare.commitNumber());
+					out.writeList(prepare.entries(), ModelCodec::write);
+					LegacyFormats.writeReplier(out, prepare.legacyReplier());
+				}, (in) -> new Prepare(readHeader(in), LegacyFormats.readEarlyCommit(in), readCrashVector(in),
+						readViewstamp(in), in.readNumber(), readEntries(in), LegacyFormats.readReplier(in))),
+				type(4, PrepareOk.class, (out, ok) -> out.writeNumber(ok.opNumber()),
+						(in) -> new PrepareOk(readHeader(in), in.readNumber())),
+				type(5, Commit.class, (out, commit) -> {
+					LegacyFormats.writeCommitRule(out, commit.earlyCommit(), commit.crashVector());
+					out.writeNumber(commit.opNumber());
+					out.writeNumber(commit.commitNumber());
+				}, (in) -> new Commit(readHeader(in), LegacyFormats.readEarlyCommit(in), readCrashVector(in),
+						in.readNumber(), in.readNumber())),
+				type(6, StartViewChange.class, (out, change) -> out.writeBoolean(change.entered()),
+						(in) -> new StartViewChange(readHeader(in), in.readBoolean())),
+				type(7, DoViewChange.class, (out, change) -> {
+					ModelCodec.write(out, change.crashVector());
+					out.writeNumberOrNone(change.lastNormalView());
+					ModelCodec.write(out, change.history());
+					out.writeNumber(change.commitNumber());
+				}, (in) -> new DoViewChange(readHeader(in), readCrashVector(in), in.readNumberOrNone(), readHistory(in),
+						in.readNumber())),
+				type(8, StartView.class, (out, start) -> {
+					ModelCodec.write(out, start.crashVector());
+					ModelCodec.write(out, start.history());
+					out.writeNumber(start.commitNumber());
+				}, (in) -> new StartView(readHeader(in), readCrashVector(in), readHistory(in), in.readNumber())),
+				type(9, GetView.class, (out, get) -> out.writeNumber(get.wantedView()),
+						(in) -> new GetView(readHeader(in), in.readNumber())),
+				type(10, GetState.class, (out, get) -> {
+					out.writeNumber(get.fromOpNumber());
+					out.writeSince(Versions.WITNESS_PROTOCOL, get.skipBytes(), ByteWriter::writeNumberOrNone);
+				}, (in) -> new GetState(readHeader(in), in.readNumber(),
+						in.readSince(Versions.WITNESS_PROTOCOL, ByteReader::readNumberOrNone, GetState.NEVER_SKIP))),
+				type(11, NewState.class, (out, state) -> {
+					ModelCodec.write(out, state.parent());
+					out.writeList(state.entries(), ModelCodec::write);
+					out.writeNumber(state.commitNumber());
+				}, (in) -> new NewState(readHeader(in), readViewstamp(in), readEntries(in), in.readNumber())),
+				type(12, IncarnationRequest.class, (out, request) -> out.writeUuid(request.nonce()),
+						(in) -> new IncarnationRequest(readHeader(in), in.readUuid())),
+				type(13, IncarnationResponse.class, (out, response) -> {
+					out.writeUuid(response.nonce());
+					ModelCodec.write(out, response.crashVector());
+				}, (in) -> new IncarnationResponse(readHeader(in), in.readUuid(), readCrashVector(in))),
+				type(14, Recovery.class, (out, recovery) -> {
+					out.writeUuid(recovery.nonce());
+					ModelCodec.write(out, recovery.crashVector());
+				}, (in) -> new Recovery(readHeader(in), in.readUuid(), readCrashVector(in))),
+				type(15, RecoveryResponse.class, (out, response) -> {
+					out.writeUuid(response.nonce());
+					ModelCodec.write(out, response.crashVector());
+					out.writeOptional(response.history(), ModelCodec::write);
+					out.writeNumber(response.commitNumber());
+					out.writeSince(Versions.WITNESS_PROTOCOL, response.senderKind(), MEMBER_KINDS::write);
+				}, (in) -> new RecoveryResponse(readHeader(in), in.readUuid(), readCrashVector(in),
+						in.readOptional(ModelCodec::readHistory), in.readNumber(),
+						in.readSince(Versions.WITNESS_PROTOCOL, MEMBER_KINDS::read, MemberKind.FULL))),
+				type(16, Hello.class, (out, hello) -> {
+					out.writeUuid(hello.processId());
+					out.writeUuid(hello.nonce());
+				}, (in) -> new Hello(readHeader(in), in.readUuid(), in.readUuid())),
+				type(17, HelloResponse.class, (out, response) -> {
+					out.writeUuid(response.nonce());
+					out.writeUuid(response.processId());
+					out.writeUuid(response.token());
+					BOOTSTRAP_STATUSES.write(out, response.status());
+					// An older release can only bootstrap an empty group, which a member
+					// with a backup refuses
+					boolean understood = response.restore() == null || out.version() >= Versions.RESTORE_PROTOCOL;
+					out.writeBoolean(response.mayBootstrap() && understood);
+					out.writeSince(11, response.newest(), ModelCodec::write);
+					writeForRestore(out, response.restore(), PeerMessageCodec::write);
+				}, (in) -> new HelloResponse(readHeader(in), in.readUuid(), in.readUuid(), in.readUuid(),
+						BOOTSTRAP_STATUSES.read(in), in.readBoolean(), readBootstrapVersions(in),
+						readForRestore(in, PeerMessageCodec::readRestoreStatus))),
+				type(18, Propose.class, (out, propose) -> {
+					out.writeList(propose.processIds(), ByteWriter::writeUuid);
+					out.writeList(propose.tokens(), ByteWriter::writeUuid);
+					out.writeSince(11, propose.versions(), ModelCodec::write);
+					writeForRestore(out, propose.founding(), PeerMessageCodec::write);
+				}, (in) -> new Propose(readHeader(in), readUuids(in), readUuids(in),
+						in.readSince(11, ModelCodec::readVersions, Versions.FIRST),
+						readForRestore(in, PeerMessageCodec::readFounding))),
+				type(19, Consent.class, (out, consent) -> out.writeLong(consent.wallClockNanos()),
+						(in) -> new Consent(readHeader(in), in.readLong())),
+				type(20, Withdraw.class, PeerMessageCodec::writeNothing, (in) -> new Withdraw(readHeader(in))),
+				type(21, ConfirmView.class, (out, confirm) -> {
+					out.writeNumber(confirm.round());
+					out.writeNumber(confirm.leaseNanos());
+				}, (in) -> new ConfirmView(readHeader(in), in.readNumber(), in.readNumber())),
+				type(22, ConfirmViewOk.class, (out, ok) -> {
+					out.writeNumber(ok.round());
+					out.writeBoolean(ok.granted());
+				}, (in) -> new ConfirmViewOk(readHeader(in), in.readNumber(), in.readBoolean())),
+				type(23, Forward.class, (out, forward) -> {
+					ClientMessageCodec.write(out, forward.message());
+					out.writeBoolean(forward.senderReplies());
+				}, (in) -> new Forward(readHeader(in), ClientMessageCodec.read(in), in.readBoolean())),
+				type(28, StartEpoch.class, (out, start) -> {
+					ModelCodec.write(out, start.membership());
+					ModelCodec.write(out, start.history());
+				}, (in) -> new StartEpoch(readHeader(in), ModelCodec.readMembership(in), readHistory(in))),
+				type(29, EpochStarted.class, (out, started) -> out.writeBoolean(started.checked()),
+						(in) -> new EpochStarted(readHeader(in), in.readBoolean())),
+				type(30, GetEpoch.class, PeerMessageCodec::writeNothing, (in) -> new GetEpoch(readHeader(in))),
+				type(31, GetReadIndex.class, (out, get) -> {
+					out.writeNumber(get.round());
+					out.writeBoolean(get.onLease());
+				}, (in) -> new GetReadIndex(readHeader(in), in.readNumber(), in.readBoolean())),
+				type(32, ReadIndex.class, (out, index) -> {
+					out.writeNumber(index.round());
+					out.writeNumber(index.opNumber());
+					out.writeNumber(index.commitNumber());
+				}, (in) -> new ReadIndex(readHeader(in), in.readNumber(), in.readNumber(), in.readNumber())));
+	}
+
+	private static List<WireFormat<? extends PeerMessage>> checkpointTypes() {
+		return List.of(type(24, GetPages.class, (out, get) -> {
+			ModelCodec.write(out, get.checkpoint());
+			out.writeNumber(get.requestNumber());
+			out.writeNumber(get.offset());
+			out.writeList(get.pages(), ModelCodec::write);
+		}, (in) -> new GetPages(readHeader(in), ModelCodec.readCheckpointId(in), in.readNumber(),
+				in.readNumber(Integer.MAX_VALUE), in.readList(MAX_RANGES, ModelCodec::readRange))),
+				type(25, NewPages.class, (out, pages) -> {
+					ModelCodec.write(out, pages.checkpoint());
+					out.writeNumber(pages.requestNumber());
+					out.writeList(pages.pages(), ByteWriter::writeBytes);
+					out.writeNumber(pages.remainingBytes());
+				}, (in) -> new NewPages(readHeader(in), ModelCodec.readCheckpointId(in), in.readNumber(),
+						in.readList(Integer.MAX_VALUE, ByteReader::readBytes), in.readNumber(Integer.MAX_VALUE))),
+				type(26, NewCheckpoint.class, (out, checkpoint) -> ModelCodec.write(out, checkpoint.checkpoint()),
+						(in) -> new NewCheckpoint(readHeader(in), ModelCodec.readCheckpointId(in))),
+				type(27, CheckpointTaken.class, (out, taken) -> ModelCodec.write(out, taken.checkpoint()),
+						(in) -> new CheckpointTaken(readHeader(in), ModelCodec.readCheckpointId(in))),
+				type(33, NewBase.class, (out, base) -> {
+					ModelCodec.write(out, base.history());
+					out.writeLong(base.timestampNanos());
+					ModelCodec.write(out, base.membership());
+				}, (in) -> new NewBase(readHeader(in), readHistory(in), in.readLong(), ModelCodec.readMembership(in)))
+					.since(Versions.WITNESS_PROTOCOL));
+	}
+
+	static <M extends PeerMessage> WireFormat<M> type(int code, Class<M> type, BiConsumer<ByteWriter, M> body,
+			ByteReader.Decoder<M> reader) {
+		return new WireFormat<>(code, type, (out, message) -> {
+			write(out, message.header());
+			body.accept(out, message);
+		}, reader);
+	}
+
+	private static void write(ByteWriter out, Header header) {
+		out.writeUuid(header.groupId());
+		out.writeNumber(header.epoch());
+		out.writeNumber(header.view());
+		out.writeNumber(header.from());
+		out.writeNumber(header.incarnation());
+	}
+
+	static Header readHeader(ByteReader in) throws MalformedDataException {
+		return new Header(in.readUuid(), in.readNumber(), in.readNumber(), in.readNumber(Member.MAX_ID),
+				in.readNumber());
+	}
+
+	private static List<UUID> readUuids(ByteReader in) throws MalformedDataException {
+		return in.readList(Member.MAX_ID, ByteReader::readUuid);
+	}
+
+	/**
+	 * Read the versions that a bootstrapping member supports. An older release does not
+	 * send them, but is known to support the protocol version of its connection.
+	 */
+	private static Versions readBootstrapVersions(ByteReader in) throws MalformedDataException {
+		return in.readSince(11, ModelCodec::readVersions, new Versions(in.version(), 0));
+	}
+
+	private static <T> void writeForRestore(ByteWriter out, @Nullable T value, BiConsumer<ByteWriter, T> writer) {
+		if (out.version() >= Versions.RESTORE_PROTOCOL) {
+			out.writeOptional(value, writer);
+		}
+	}
+
+	private static <T> @Nullable T readForRestore(ByteReader in, ByteReader.Decoder<T> reader)
+			throws MalformedDataException {
+		return (in.version() >= Versions.RESTORE_PROTOCOL) ? in.readOptional(reader) : null;
+	}
+
+	private static void write(ByteWriter out, RestoreStatus status) {
+		out.writeOptional(status.verified(), ModelCodec::write);
+		out.writeOptional(status.problem(), ByteWriter::writeString);
+		out.writeLong(status.wallClockNanos());
+	}
+
+	private static RestoreStatus readRestoreStatus(ByteReader in) throws MalformedDataException {
+		return new RestoreStatus(in.readOptional(ModelCodec::readCheckpointId),
+				in.readOptional((text) -> text.readString(MAX_PROBLEM_BYTES)), in.readLong());
+	}
+
+	private static void write(ByteWriter out, Founding founding) {
+		ModelCodec.write(out, founding.backup());
+		out.writeNumber(founding.opNumber());
+		out.writeLong(founding.timestampNanos());
+	}
+
+	private static Founding readFounding(ByteReader in) throws MalformedDataException {
+		return new Founding(ModelCodec.readCheckpointId(in), in.readNumber(), in.readLong());
+	}
+
+	private static void write(ByteWriter out, Holdings holdings) {
+		MEMBER_KINDS.write(out, holdings.kind());
+		out.writeNumber(holdings.heldOpNumber());
+		out.writeNumber(holdings.baseOpNumber());
+		out.writeNumber(holdings.maxLogBytes());
+	}
+
+	private static Holdings readHoldings(ByteReader in) throws MalformedDataException {
+		return new Holdings(MEMBER_KINDS.read(in), in.readNumber(), in.readNumber(), in.readNumber());
+	}
+
+	private static void writeNothing(ByteWriter out, PeerMessage message) {
+	}
+
+}

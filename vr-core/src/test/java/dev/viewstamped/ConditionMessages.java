@@ -1,0 +1,18 @@
+package dev.viewstamped;
+
+import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+
+/**
+ * Renders conditions as operators see them, for a replica in memory mode.
+ */
+public final class ConditionMessages {
+
+	private ConditionMessages() {
+	}
+
+	public static String of(Condition condition) {
+		return new ConditionText(false).of(condition);
+	}
+
+}

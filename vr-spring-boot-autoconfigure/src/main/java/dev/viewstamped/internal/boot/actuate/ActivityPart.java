@@ -1,0 +1,41 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.util.Objects;
+
+import dev.viewstamped.internal.feature.activity.Activity;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+
+/**
+ * The {@code activity} part of the endpoint: the throughput and latency of the last
+ * minutes.
+ */
+final class ActivityPart implements EndpointPart {
+
+	private final Activity activity;
+
+	ActivityPart(Activity activity) {
+		this.activity = activity;
+	}
+
+	@Override
+	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
+		String from = Objects.requireNonNullElse(request.from(), "0");
+		if (!from.matches("\\d{1,18}")) {
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
+					"'from' must be a time in milliseconds since the epoch, but is '" + from + "'");
+		}
+		return new WebEndpointResponse<>(new JsonObject().with("samples",
+				this.activity.samplesFrom(Long.parseLong(from)).stream().map(ActivityPart::describe).toList()));
+	}
+
+	private static JsonObject describe(Activity.Sample sample) {
+		return new JsonObject().with("time", sample.epochMillis())
+			.with("commands", sample.commandsPerSecond())
+			.with("latencyMillis", sample.latency(),
+					(it) -> new JsonObject().with("p50", NodeDescription.millis(it.medianNanos()))
+						.with("p99", NodeDescription.millis(it.p99Nanos())));
+	}
+
+}

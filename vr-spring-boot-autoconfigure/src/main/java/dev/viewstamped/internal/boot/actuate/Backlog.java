@@ -1,0 +1,115 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.feature.event.OutboxOperations.CountEvents;
+import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.handler.execution.TimerOperations.CountTimers;
+import dev.viewstamped.internal.handler.execution.TimerOperations.TimerCounts;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The timers and events that wait in the state of the local replica, for meters and
+ * health checks.
+ */
+public final class Backlog {
+
+	/** The delay at which waiting work is mentioned in the health details. */
+	private static final Duration WARNING_DELAY = Duration.ofMinutes(1);
+
+	private final ReplicaGroup group;
+
+	private final SampledQuery<TimerCounts> timers;
+
+	private final SampledQuery<List<EventCounts>> events;
+
+	/**
+	 * Create the backlog of a group.
+	 * @param group a group that has a local replica
+	 */
+	public Backlog(ReplicaGroup group) {
+		this.group = group;
+		this.timers = new SampledQuery<>(group, new CountTimers());
+		this.events = new SampledQuery<>(group, new CountEvents());
+	}
+
+	/**
+	 * Return a figure about the timers, or {@code NaN} if it is unknown.
+	 */
+	double timers(ToDoubleFunction<TimerCounts> figure) {
+		TimerCounts counts = this.timers.get();
+		return (counts != null) ? figure.applyAsDouble(counts) : Double.NaN;
+	}
+
+	/**
+	 * Return a figure about the events of a listener, or {@code NaN} if it is unknown.
+	 */
+	double events(String listener, ToDoubleFunction<EventCounts> figure) {
+		List<EventCounts> all = this.events.get();
+		if (all == null) {
+			return Double.NaN;
+		}
+		return all.stream().filter((counts) -> counts.listener().equals(listener)).mapToDouble(figure).sum();
+	}
+
+	/**
+	 * Return how long ago a moment was by the group's clock.
+	 * @return the duration, which is zero for a moment in the future or none
+	 */
+	Duration since(@Nullable Instant moment) {
+		Instant now = Instant.ofEpochSecond(0, this.group.groupTimeNanos());
+		return (moment != null && moment.isBefore(now)) ? Duration.between(moment, now) : Duration.ZERO;
+	}
+
+	/**
+	 * Describe the work that is stuck or parked.
+	 * @return the health details, which are empty if all is well
+	 */
+	public Map<String, String> warnings() {
+		Map<String, String> details = new LinkedHashMap<>();
+		add(details, "timerWarning", Stream.ofNullable(this.timers.get()).flatMap(this::warnings));
+		add(details, "outboxWarning",
+				Stream.ofNullable(this.events.get()).flatMap(List::stream).flatMap(this::warnings));
+		return details;
+	}
+
+	static void add(Map<String, String> details, String name, Stream<String> warnings) {
+		String text = warnings.collect(Collectors.joining(". "));
+		if (!text.isEmpty()) {
+			details.put(name, text);
+		}
+	}
+
+	private Stream<String> warnings(TimerCounts counts) {
+		Stream.Builder<String> warnings = Stream.builder();
+		Duration lateness = since(counts.nextDue());
+		if (lateness.compareTo(WARNING_DELAY) >= 0) {
+			warnings.add("A timer has been due for %s s".formatted(lateness.toSeconds()));
+		}
+		if (counts.parked() > 0) {
+			warnings.add("Parked timers: " + counts.parked());
+		}
+		return warnings.build();
+	}
+
+	private Stream<String> warnings(EventCounts counts) {
+		Stream.Builder<String> warnings = Stream.builder();
+		if (counts.attempts() > 0 || since(counts.oldest()).compareTo(WARNING_DELAY) >= 0) {
+			warnings.add("Delivery to '%s' is delayed (pending events: %s, failed attempts of the first: %s)"
+				.formatted(counts.listener(), counts.pending(), counts.attempts()));
+		}
+		if (counts.parked() > 0) {
+			warnings.add("Parked events for '%s': %s".formatted(counts.listener(), counts.parked()));
+		}
+		return warnings.build();
+	}
+
+}

@@ -1,0 +1,135 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Objects;
+
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.feature.backup.BackupBusyException;
+import dev.viewstamped.internal.feature.backup.BackupDirectory;
+import dev.viewstamped.internal.feature.backup.BackupRefusedException;
+import dev.viewstamped.internal.feature.backup.Backups;
+import dev.viewstamped.internal.protocol.state.BackupFile;
+import dev.viewstamped.internal.protocol.state.BackupHeader;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.http.CacheControl;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.ServletRequestAttributes;
+
+/**
+ * Responds to {@code POST /actuator/vr/backup}. It uses the servlet request and response
+ * directly, because an Actuator operation cannot set headers, and accepts parameters only
+ * from a request that declares a JSON body.
+ */
+final class BackupDownload {
+
+	private static final Log logger = LogFactory.getLog(BackupDownload.class);
+
+	private static final String LINEARIZABLE = "linearizable";
+
+	private static final String STALE = "stale";
+
+	private final HttpServletRequest request;
+
+	private final HttpServletResponse response;
+
+	/** The body, once the response has begun. */
+	private @Nullable Body body;
+
+	BackupDownload(RequestAttributes attributes) {
+		ServletRequestAttributes servlet = (ServletRequestAttributes) attributes;
+		this.request = servlet.getRequest();
+		this.response = Objects.requireNonNull(servlet.getResponse(), "The request has no response");
+	}
+
+	WebEndpointResponse<OperationResponseBody> send(Backups backups) {
+		String[] values = this.request.getParameterValues("consistency");
+		String consistency = (values != null) ? String.join(",", values) : LINEARIZABLE;
+		if (!LINEARIZABLE.equalsIgnoreCase(consistency) && !STALE.equalsIgnoreCase(consistency)) {
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
+					"consistency must be 'linearizable' or 'stale', but was '%s'"
+						.formatted(GroupOperations.truncate(consistency)));
+		}
+		try {
+			BackupHeader header = backups.take(STALE.equalsIgnoreCase(consistency), this::write);
+			Objects.requireNonNull(this.body).finish();
+			logger.info("Sent the backup %s (%s bytes) to %s".formatted(BackupDirectory.fileName(header),
+					BackupFile.sizeBytes(header), this.request.getRemoteAddr()));
+		}
+		catch (BackupBusyException | BackupRefusedException ex) {
+			return GroupOperations.messageResponse(GroupOperations.CONFLICT, String.valueOf(ex.getMessage()));
+		}
+		catch (IOException | VrException ex) {
+			if (this.body == null) {
+				return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+						String.valueOf(ex.getMessage()));
+			}
+			logger.warn("The backup that %s was downloading is incomplete: %s".formatted(this.request.getRemoteAddr(),
+					ex.getMessage()));
+		}
+		return new WebEndpointResponse<>(WebEndpointResponse.STATUS_OK);
+	}
+
+	private void write(BackupHeader header, BackupDirectory.Content content) throws IOException {
+
+		this.response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
+		this.response.setContentLengthLong(BackupFile.sizeBytes(header));
+		this.response.setHeader(HttpHeaders.CONTENT_DISPOSITION,
+				ContentDisposition.attachment().filename(BackupDirectory.fileName(header)).build().toString());
+		this.response.setHeader(HttpHeaders.CACHE_CONTROL, CacheControl.noStore().getHeaderValue());
+		if (this.request.getProtocol().startsWith("HTTP/1")) {
+			// On an open connection, a client would wait for the rest of a backup that
+			// has ended early
+			this.response.setHeader(HttpHeaders.CONNECTION, "close");
+		}
+		this.body = new Body(this.response.getOutputStream());
+		content.writeTo(this.body);
+	}
+
+	/**
+	 * Holds back the last byte until the backup has ended. Otherwise a client that asks
+	 * for the next backup immediately could find this one still running.
+	 */
+	private static final class Body extends FilterOutputStream {
+
+		private int held = -1;
+
+		Body(OutputStream out) {
+			super(out);
+		}
+
+		@Override
+		public void write(int value) throws IOException {
+			write(new byte[] { (byte) value }, 0, 1);
+		}
+
+		@Override
+		public void write(byte[] bytes, int offset, int length) throws IOException {
+			if (length > 0) {
+				if (this.held >= 0) {
+					this.out.write(this.held);
+				}
+				this.out.write(bytes, offset, length - 1);
+				this.held = Byte.toUnsignedInt(bytes[offset + length - 1]);
+			}
+		}
+
+		void finish() throws IOException {
+			this.out.write(this.held);
+			flush();
+		}
+
+	}
+
+}

@@ -1,0 +1,63 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.template.CommandObserver;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+
+/**
+ * Records the client-side latency of commands and queries in Micrometer timers, tagged by
+ * name and outcome. The tag cardinality is bounded by the number of command and query
+ * classes.
+ */
+public class CommandTimers implements CommandObserver, SmartInitializingSingleton {
+
+	private final Supplier<MeterRegistry> registrySupplier;
+
+	private volatile @Nullable MeterRegistry registry;
+
+	private final Map<Key, Timer> timers = new ConcurrentHashMap<>();
+
+	/**
+	 * Create an observer that starts to record once all singletons exist. The group
+	 * depends on its observers, and the registry may depend on beans that use the group.
+	 * @param registry supplies the registry
+	 */
+	public CommandTimers(Supplier<MeterRegistry> registry) {
+		this.registrySupplier = registry;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.registry = this.registrySupplier.get();
+	}
+
+	@Override
+	public void completed(String command, String outcome, long nanos) {
+		if (this.registry != null) {
+			this.timers.computeIfAbsent(new Key(command, outcome), this::register).record(nanos, TimeUnit.NANOSECONDS);
+		}
+	}
+
+	private Timer register(Key key) {
+		return Timer.builder("vr.request")
+			.description("Duration of commands and queries, from the call to its outcome")
+			.tags("command", key.command(), "outcome", key.outcome())
+			.minimumExpectedValue(Duration.ofNanos(1000))
+			.register(Objects.requireNonNull(this.registry));
+	}
+
+	private record Key(String command, String outcome) {
+
+	}
+
+}

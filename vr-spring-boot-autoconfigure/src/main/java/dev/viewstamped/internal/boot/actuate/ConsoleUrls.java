@@ -1,0 +1,92 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.util.Collection;
+import java.util.Set;
+
+import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/**
+ * Derives the URL of a member's console from the member's address, on the assumption that
+ * all members configure their web servers as this one does. It gives no URL rather than a
+ * wrong one.
+ */
+public final class ConsoleUrls {
+
+	/** The console's path within the Actuator's dispatcher servlet. */
+	public static final String PATH = "/vr-console";
+
+	private static final Set<String> ANY_ADDRESS = Set.of("", "0.0.0.0", "::");
+
+	private final VrConnectionDetails details;
+
+	private final boolean separateServer;
+
+	private final String scheme;
+
+	private final String managementAddress;
+
+	private final int managementPort;
+
+	private final String path;
+
+	public ConsoleUrls(Environment environment, VrConnectionDetails details) {
+		Binder binder = Binder.get(environment);
+		this.details = details;
+		this.separateServer = ManagementPortType.get(environment) == ManagementPortType.DIFFERENT;
+		Ssl ssl = binder.bind("management.server.ssl", Ssl.class).orElse(null);
+		this.scheme = Ssl
+			.isEnabled((ssl != null && this.separateServer) ? ssl : binder.bind("server.ssl", Ssl.class).orElse(null))
+					? "https://" : "http://";
+		this.managementAddress = environment.getProperty("management.server.address", "");
+		this.managementPort = environment.getProperty("management.server.port", Integer.class, 0);
+		this.path = (this.separateServer ? prefix(environment, "management.server.base-path")
+				: prefix(environment, "server.servlet.context-path") + prefix(environment, "spring.mvc.servlet.path"))
+				+ PATH + "/";
+	}
+
+	private static String prefix(Environment environment, String property) {
+		String path = StringUtils.trimTrailingCharacter(environment.getProperty(property, "").strip(), '/');
+		return (path.isEmpty() || path.startsWith("/")) ? path : "/" + path;
+	}
+
+	/**
+	 * Return the URL of a member's console.
+	 * @param memberId the member ID
+	 * @param address the member's address, as {@code host:port}
+	 * @param addresses the addresses of all members
+	 * @return the URL, or {@code null} if it cannot be derived
+	 */
+	public @Nullable String of(int memberId, String address, Collection<String> addresses) {
+		// Members that are given as URLs may be behind proxies, or have paths of their
+		// own
+		if (address.contains("/") || this.details.getMembers().stream().anyMatch((member) -> member.contains("/"))) {
+			return null;
+		}
+		String authority = this.separateServer ? managementAuthority(memberId, host(address), addresses) : address;
+		return (authority != null) ? this.scheme + authority + this.path : null;
+	}
+
+	private @Nullable String managementAuthority(int memberId, String host, Collection<String> addresses) {
+		boolean anyAddress = ANY_ADDRESS.contains(this.managementAddress);
+		if (this.details instanceof ManagementPorts ports && ports.managementPort(memberId) > 0) {
+			String bound = this.managementAddress.contains(":") ? "[" + this.managementAddress + "]"
+					: this.managementAddress;
+			return (anyAddress ? host : bound) + ":" + ports.managementPort(memberId);
+		}
+		// Members on one host cannot have the same management port
+		boolean ownHosts = addresses.stream().map(ConsoleUrls::host).distinct().count() == addresses.size();
+		return (anyAddress && ownHosts && this.managementPort > 0) ? host + ":" + this.managementPort : null;
+	}
+
+	private static String host(String address) {
+		return address.substring(0, Math.max(0, address.lastIndexOf(':')));
+	}
+
+}

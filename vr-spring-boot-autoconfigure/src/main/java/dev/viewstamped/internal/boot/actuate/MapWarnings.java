@@ -1,0 +1,67 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.feature.maintenance.Inventory;
+import dev.viewstamped.internal.feature.maintenance.Inventory.IndexSummary;
+import dev.viewstamped.internal.feature.maintenance.Inventory.MigrationState;
+import dev.viewstamped.internal.feature.maintenance.Inventory.MigrationSummary;
+import dev.viewstamped.internal.feature.maintenance.MapQueries.TakeInventory;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.map.MapStatus.Phase;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Supplies the health details about undeclared maps, incomplete indexes, and migrations
+ * that are running or have failed. The details contain no keys.
+ */
+public final class MapWarnings implements Supplier<Map<String, String>> {
+
+	private final SampledQuery<Inventory> inventory;
+
+	/**
+	 * Create the warnings of a group.
+	 * @param group a group that has a local replica
+	 */
+	public MapWarnings(ReplicaGroup group) {
+		this.inventory = new SampledQuery<>(group, new TakeInventory());
+	}
+
+	@Override
+	public Map<String, String> get() {
+		Inventory sample = this.inventory.get();
+		Map<String, String> details = new LinkedHashMap<>();
+		if (sample != null) {
+			Backlog.add(details, "mapWarning",
+					sample.undeclaredMaps().map((map) -> "This release does not declare the map " + map));
+			Backlog.add(details, "indexWarning",
+					sample.declaredIndexes()
+						.filter((index) -> index.phase() != Phase.COMPLETE)
+						.map(MapWarnings::describe));
+			Backlog.add(details, "migrationWarning",
+					sample.declaredMigrations()
+						.filter((migration) -> migration.state() == MigrationState.RUNNING
+								|| migration.state() == MigrationState.FAILED)
+						.map(MapWarnings::describe));
+		}
+		return details;
+	}
+
+	private static String describe(IndexSummary index) {
+		String subject = "The build of the index '%s' of '%s' ".formatted(index.name(), index.map());
+		return subject + ((index.waitingFor() != null) ? "waits for " + index.waitingFor()
+				: describe(index.progress(), index.failure()));
+	}
+
+	private static String describe(MigrationSummary migration) {
+		return "The migration '%s' of '%s' %s".formatted(migration.name(), migration.map(),
+				describe(migration.progress(), migration.failure()));
+	}
+
+	private static String describe(double progress, @Nullable String failure) {
+		return "%s at %s%%".formatted((failure != null) ? "has failed" : "is", Math.round(100 * progress));
+	}
+
+}

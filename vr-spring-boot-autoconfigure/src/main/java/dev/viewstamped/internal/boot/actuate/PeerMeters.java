@@ -1,0 +1,156 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
+
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
+import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.runtime.NodeReport;
+import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.transport.ConnectionReport;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Micrometer gauges for each peer's connectivity, replication lag and clock. There is no
+ * notification when members or standbys are added or removed. Instead, reading the peer
+ * count gauge registers the meters for new peers and removes those of departed ones.
+ */
+final class PeerMeters {
+
+	private static final double NANOS_PER_SECOND = 1e9;
+
+	private final VrNode node;
+
+	private final MeterRegistry registry;
+
+	private final MultiGauge connected;
+
+	private final MultiGauge lag;
+
+	private final MultiGauge clockAhead;
+
+	private final MultiGauge clockOffset;
+
+	private final MultiGauge clockRate;
+
+	private final MultiGauge roundTrip;
+
+	private Set<Integer> known = Set.of();
+
+	PeerMeters(VrNode node, MeterRegistry registry) {
+		this.node = node;
+		this.registry = registry;
+		this.connected = MultiGauge.builder("vr.peer.connected")
+			.description("Whether messages can be sent to the peer")
+			.register(registry);
+		this.lag = MultiGauge.builder("vr.peer.lag")
+			.description("Ops that the peer has not acknowledged (reported by the primary only)")
+			.register(registry);
+		this.roundTrip = MultiGauge.builder("vr.peer.round.trip")
+			.description("Round-trip time to the peer")
+			.baseUnit("seconds")
+			.register(registry);
+		this.clockOffset = MultiGauge.builder("vr.peer.clock.offset")
+			.description("Offset of the peer's clock from the group's time: positive if ahead, negative if behind")
+			.baseUnit("seconds")
+			.register(registry);
+		this.clockRate = MultiGauge.builder("vr.peer.clock.rate")
+			.description("Rate of the peer's clock as a multiple of the median rate of the members")
+			.register(registry);
+		this.clockAhead = MultiGauge.builder("vr.peer.clock.ahead")
+			.description("Offset of the peer's clock from "
+					+ "the quorum's time: positive if ahead, negative if behind, 0 if negligible")
+			.baseUnit("seconds")
+			.register(registry);
+	}
+
+	void bind() {
+		refresh();
+		Gauge.builder("vr.peers", this::refresh)
+			.description("Other members and standbys known to this replica")
+			.strongReference(true)
+			.register(this.registry);
+	}
+
+	private synchronized int refresh() {
+		NodeReport report = this.node.report();
+		Set<Integer> peers = peers(report);
+		if (!peers.equals(this.known)) {
+			this.known = peers;
+			this.connected.register(peers.stream().map((peer) -> row(peer, (node) -> connected(node, peer))).toList());
+			if (report.replica() != null) {
+				this.lag.register(peers.stream().map((peer) -> row(peer, (node) -> lag(node, peer))).toList());
+				this.roundTrip
+					.register(peers.stream().map((peer) -> row(peer, (node) -> roundTrip(node, peer))).toList());
+				registerClock(this.clockAhead, peers, (clock) -> clock.aheadNanos() / NANOS_PER_SECOND);
+				registerClock(this.clockOffset, peers, PeerMeters::offsetSeconds);
+				registerClock(this.clockRate, peers, MemberClock::rate);
+			}
+		}
+		return peers.size();
+	}
+
+	private static Set<Integer> peers(NodeReport report) {
+		Set<Integer> peers = new TreeSet<>();
+		report.connections().stream().map(ConnectionReport::memberId).filter((peer) -> peer >= 0).forEach(peers::add);
+		ReplicaReport replica = report.replica();
+		if (replica != null) {
+			replica.configuration().members().stream().map(Member::memberId).forEach(peers::add);
+			replica.membership().standbys().stream().map(Standby::memberId).forEach(peers::add);
+			peers.remove(replica.memberId());
+		}
+		return peers;
+	}
+
+	private MultiGauge.Row<?> row(int peer, ToDoubleFunction<VrNode> value) {
+		return MultiGauge.Row.of(Tags.of("peer", Integer.toString(peer)), this.node, value);
+	}
+
+	private static double connected(VrNode node, int peer) {
+		double connected = Double.NaN;
+		for (ConnectionReport connection : node.report().connections()) {
+			if (connection.memberId() == peer && (connection.connected() || connected != 1)) {
+				connected = connection.connected() ? 1 : 0;
+			}
+		}
+		return connected;
+	}
+
+	private static double lag(VrNode node, int peer) {
+		PeerReport report = report(node, peer);
+		return (report != null && report.lag() >= 0) ? report.lag() : Double.NaN;
+	}
+
+	private static double roundTrip(VrNode node, int peer) {
+		PeerReport report = report(node, peer);
+		return (report != null && report.roundTripNanos() >= 0) ? report.roundTripNanos() / NANOS_PER_SECOND
+				: Double.NaN;
+	}
+
+	private void registerClock(MultiGauge gauge, Set<Integer> peers, ToDoubleFunction<MemberClock> value) {
+		gauge.register(peers.stream().map((peer) -> row(peer, (node) -> {
+			MemberClock clock = node.report().clock().of(peer);
+			return (clock != null) ? value.applyAsDouble(clock) : Double.NaN;
+		})).toList());
+	}
+
+	private static double offsetSeconds(MemberClock clock) {
+		Long nanos = clock.offsetNanos();
+		return (nanos != null) ? nanos / NANOS_PER_SECOND : Double.NaN;
+	}
+
+	private static @Nullable PeerReport report(VrNode node, int peer) {
+		ReplicaReport replica = node.report().replica();
+		return (replica == null) ? null
+				: replica.peers().stream().filter((report) -> report.memberId() == peer).findFirst().orElse(null);
+	}
+
+}

@@ -1,0 +1,65 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.time.Instant;
+import java.util.UUID;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.handler.execution.TimerOperations.CountTimers;
+import dev.viewstamped.internal.handler.execution.TimerOperations.DiscardTimer;
+import dev.viewstamped.internal.handler.execution.TimerOperations.ListTimers;
+import dev.viewstamped.internal.handler.execution.TimerOperations.ListedTimer;
+import dev.viewstamped.internal.handler.execution.TimerOperations.RetryTimer;
+import dev.viewstamped.internal.handler.execution.TimerOperations.TimerCounts;
+import dev.viewstamped.internal.support.Listing;
+import dev.viewstamped.internal.support.OperatorOutcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@code /actuator/vr/timers}.
+ */
+final class TimersPart extends WorkPart<UUID> {
+
+	TimersPart(VrOperations operations) {
+		super("timer", operations);
+	}
+
+	@Override
+	UUID parse(String key) {
+		return UUID.fromString(key);
+	}
+
+	@Override
+	JsonObject count(VrOperations operations) {
+		TimerCounts counts = operations.query(new CountTimers());
+		return new JsonObject().with("pending", counts.pending())
+			.with("parked", counts.parked())
+			.with("nextDue", counts.nextDue(), Instant::toString);
+	}
+
+	@Override
+	Listing<JsonObject> list(VrOperations operations, boolean parked, @Nullable UUID from, ReadRequest request) {
+		Listing<ListedTimer> page = operations.query(new ListTimers(parked, from, request.showValues()));
+		return new Listing<>(page.items().stream().map((timer) -> describe(timer, request)).toList(), page.next());
+	}
+
+	private static JsonObject describe(ListedTimer timer, ReadRequest request) {
+		return new JsonObject().with("id", timer.id().toString())
+			.with("command", timer.command())
+			.with("value", request.json(timer.json()))
+			.with("due", timer.due().toString())
+			.with("attempts", timer.attempts())
+			.with("failure", timer.failure(), (failure) -> describe(failure, request));
+	}
+
+	@Override
+	Command<OperatorOutcome> retry(UUID key) {
+		return new RetryTimer(key);
+	}
+
+	@Override
+	Command<OperatorOutcome> discard(UUID key) {
+		return new DiscardTimer(key);
+	}
+
+}

@@ -1,0 +1,112 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.StateQuota.Usage;
+import dev.viewstamped.internal.runtime.BootstrapGuard;
+import dev.viewstamped.internal.runtime.NodeReport;
+import dev.viewstamped.internal.runtime.VrNode;
+
+import org.springframework.boot.health.contributor.AbstractHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+
+/**
+ * {@link HealthIndicator} that reports {@code UP} while this application can serve
+ * requests. A replica must be normal, in contact with a quorum, and able to send commands
+ * to the primary. A client-only application must know the primary. A new group is not up
+ * until its bootstrap has been recorded. The status is {@code DOWN} if a fault stopped
+ * the replica. Any other problem is considered transient and reported as
+ * {@code OUT_OF_SERVICE}.
+ */
+public class VrHealthIndicator extends AbstractHealthIndicator {
+
+	private final VrNode node;
+
+	private final List<BootstrapGuard> guards;
+
+	private final List<Supplier<Map<String, String>>> warnings;
+
+	/**
+	 * Create a new health indicator.
+	 * @param node the local replica or client
+	 * @param guards the guards that must record a new group before it accepts traffic
+	 * @param warnings supply details about work that is unfinished or stuck. They do not
+	 * affect the status, because taking replicas out of service would not help
+	 */
+	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards, List<Supplier<Map<String, String>>> warnings) {
+		super("Replica health check failed");
+		this.node = node;
+		this.warnings = warnings;
+		this.guards = List.copyOf(guards);
+	}
+
+	@Override
+	protected void doHealthCheck(Health.Builder builder) {
+		NodeReport report = this.node.report();
+		ReplicaReport replica = report.replica();
+		boolean admitted = replica == null || this.guards.stream().allMatch((guard) -> guard.admitsTraffic(replica));
+		if (report.isAvailable() && admitted) {
+			builder.up();
+			this.warnings.forEach((details) -> builder.withDetails(details.get()));
+		}
+		else if (replica != null && replica.status() == Status.STOPPED) {
+			builder.down();
+		}
+		else {
+			builder.outOfService();
+		}
+		if (replica != null) {
+			describe(builder, replica);
+			describe(builder, replica.statistics().quota());
+		}
+		else if (report.primary() >= 0) {
+			builder.withDetail("primary", report.primary());
+		}
+		if (!admitted) {
+			builder.withDetail("reason", "The formation of this group has not been recorded yet");
+		}
+		GroupCondition condition = report.condition();
+		if (condition != null) {
+			builder.withDetail("condition", condition.code().label()).withDetail("message", condition.message());
+		}
+	}
+
+	/**
+	 * An exhausted quota does not affect the status, because the replica still serves
+	 * reads and commands that free space.
+	 */
+	private static void describe(Health.Builder builder, StateQuota quota) {
+		if (!quota.isEnforced()) {
+			return;
+		}
+		builder.withDetail("stateSizeBytes", quota.used().totalBytes())
+			.withDetail("stateQuotaBytes", quota.quotaBytes());
+		List<String> warnings = quota.usages()
+			.stream()
+			.filter((usage) -> usage.percent() >= Usage.WARNING_PERCENT)
+			.map(Usage::describe)
+			.toList();
+		if (!warnings.isEmpty()) {
+			builder.withDetail("quotaWarning", String.join(". ", warnings));
+		}
+	}
+
+	private static void describe(Health.Builder builder, ReplicaReport replica) {
+		if (NodeDescription.hasMemberId(replica)) {
+			builder.withDetail("memberId", replica.memberId());
+		}
+		builder.withDetail("role", NodeDescription.label(replica.role()))
+			.withDetail("status", replica.status().label());
+		if (NodeDescription.hasMemberId(replica)) {
+			builder.withDetail("view", replica.view()).withDetail("epoch", replica.configuration().epoch());
+		}
+	}
+
+}

@@ -1,0 +1,80 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders what a replica knows about witnesses as JSON for the Actuator endpoint.
+ *
+ * @param replica the report of the replica
+ */
+record WitnessDescription(ReplicaReport replica) {
+
+	private WitnessReport witness() {
+		return this.replica.membership().witness();
+	}
+
+	/**
+	 * Describe the part that witnesses play in the group.
+	 * @return the description, or {@code null} if no witness is known
+	 */
+	@Nullable JsonObject describe() {
+		WitnessReport witness = witness();
+		if (witness.witnesses().isEmpty() && !witness.kind().isWitness()) {
+			return null;
+		}
+		JsonObject described = new JsonObject().with("keep", keep(witness.kind()));
+		if (amongMembers().anyMatch((kind) -> !kind.keepsState())) {
+			described.with("baseOpNumber", witness.baseOpNumber())
+				.with("stableOpNumber", witness.stableOpNumber())
+				.with("underReplicated", witness.underReplicated());
+		}
+		if (!witness.kind().keepsState()) {
+			described.with("maxLogBytes", witness.maxLogBytes())
+				.with("logUsage", Math.round(logUsage() * 1000) / 1000.0);
+		}
+		return described;
+	}
+
+	/**
+	 * Describe a member or standby.
+	 * @return the description, or {@code null} unless it is known to be a witness
+	 */
+	@Nullable JsonObject describe(int memberId) {
+		MemberKind kind = witness().witnesses().get(memberId);
+		return (kind != null) ? new JsonObject().with("keep", keep(kind)) : null;
+	}
+
+	/**
+	 * Return the number of witnesses among the members.
+	 */
+	long count() {
+		return amongMembers().count();
+	}
+
+	private Stream<MemberKind> amongMembers() {
+		SortedMap<Integer, MemberKind> witnesses = witness().witnesses();
+		return witnesses.keySet().stream().filter(this.replica.configuration()::contains).map(witnesses::get);
+	}
+
+	/**
+	 * Return how full the log of a witness without state is, from 0 to 1.
+	 */
+	double logUsage() {
+		return Math.min(1, (double) this.replica.statistics().logBytes() / witness().maxLogBytes());
+	}
+
+	private static @Nullable String keep(MemberKind kind) {
+		return switch (kind) {
+			case FULL -> null;
+			case STATE_WITNESS -> "state";
+			case LOG_WITNESS -> "log";
+		};
+	}
+
+}

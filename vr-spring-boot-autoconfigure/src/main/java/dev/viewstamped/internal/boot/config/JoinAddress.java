@@ -1,0 +1,42 @@
+package dev.viewstamped.internal.boot.config;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.env.Environment;
+
+/**
+ * Supplies the address that a new replica advertises when it joins a group:
+ * {@code vr.address}, or else its host name and web server port. If all seed members have
+ * loopback addresses, the whole group is on this machine, so the new replica uses the
+ * loopback address too.
+ *
+ * @param address the configured address
+ * @param seeds the known members of the running group
+ * @param environment the environment that provides the server port
+ * @param hostName supplies the host name of this machine
+ */
+record JoinAddress(@Nullable String address, List<MemberEntry> seeds, Environment environment,
+		Supplier<String> hostName) implements Supplier<String> {
+
+	/**
+	 * Return the address. The port may be unknown until the web server has started.
+	 */
+	@Override
+	public String get() {
+		if (this.address != null) {
+			return MemberEntry.parse("vr.address", this.address, false).hostAndPort();
+		}
+		return MemberEntry
+			.parse("server.port", host() + ":" + PropertiesVrConnectionDetails.serverPort(this.environment), true)
+			.hostAndPort();
+	}
+
+	private String host() {
+		boolean loopback = !this.seeds.isEmpty() && this.seeds.stream().allMatch(MemberEntry::isLoopback);
+		return loopback ? this.seeds.get(0).uriHost() : this.hostName.get();
+	}
+
+}

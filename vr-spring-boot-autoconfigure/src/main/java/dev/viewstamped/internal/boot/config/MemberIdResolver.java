@@ -1,0 +1,143 @@
+package dev.viewstamped.internal.boot.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+import dev.viewstamped.internal.feature.kubernetes.PodName;
+import dev.viewstamped.internal.support.StartupException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.env.Environment;
+
+/**
+ * Derives this instance's member ID from its address or its pod ordinal.
+ *
+ * @param environment the environment that provides the server port and pod name
+ * @param localHosts the names and addresses of this machine, in lower case
+ */
+record MemberIdResolver(Environment environment, Set<String> localHosts) {
+
+	/**
+	 * Resolve the member ID, or fail startup if that is not possible.
+	 */
+	int resolve(List<MemberEntry> members, @Nullable Integer memberId, @Nullable String address) {
+		MemberEntry own = (address != null) ? MemberEntry.parse("vr.address", address, true) : null;
+		if (memberId != null) {
+			checkRange(members, memberId, "vr.member-id", memberId);
+			if (own != null) {
+				checkAddress(members, memberId, own);
+			}
+			else {
+				checkServerPort(members, memberId);
+			}
+			return memberId;
+		}
+		if (own != null) {
+			return find(members, own);
+		}
+		List<Integer> local = findLocal(members);
+		if (local.size() == 1) {
+			return local.get(0);
+		}
+		Integer ordinal = podOrdinal();
+		if (ordinal != null) {
+			checkRange(members, ordinal, "HOSTNAME", this.environment.getProperty("HOSTNAME"));
+			return ordinal;
+		}
+		if (members.size() == 1) {
+			return 0;
+		}
+		throw StartupException.ofProperty("vr.member-id", null, noneDerivable(members, local),
+				"Set 'vr.member-id' to this application's zero-based index in 'vr.members', or set 'vr.address' "
+						+ "to its entry in that list.");
+	}
+
+	private String noneDerivable(List<MemberEntry> members, List<Integer> local) {
+		String port = "server port " + this.environment.getProperty("server.port", "8080");
+		return local.isEmpty()
+				? "no entry of " + originalEntries(members) + " is an address of this machine with " + port
+				: "the entries " + local + " of " + originalEntries(members)
+						+ " are all addresses of this machine with " + port;
+	}
+
+	private static void checkRange(List<MemberEntry> members, int memberId, String property, @Nullable Object value) {
+		if (memberId < 0 || memberId >= members.size()) {
+			int last = members.size() - 1;
+			throw StartupException.ofProperty(property, value,
+					"there is no member " + memberId + " among " + originalEntries(members),
+					(last == 0) ? "List all members in 'vr.members', or use member ID 0 for a single-member group."
+							: "Use a member ID from 0 to " + last + ", or list all members in 'vr.members'.");
+		}
+	}
+
+	private static void checkAddress(List<MemberEntry> members, int memberId, MemberEntry own) {
+		MemberEntry entry = members.get(memberId);
+		if (entry.port() == 0 || entry.hasSameAddress(own)) {
+			return;
+		}
+		int matching = find(members, own);
+		throw StartupException.ofProperty("vr.member-id", memberId,
+				"member " + memberId + " is '" + entry.hostAndPort() + "', but 'vr.address' is '" + own.text() + "'",
+				"Set 'vr.member-id=" + matching + "' to match this address, or remove one of the two properties.");
+	}
+
+	private static int find(List<MemberEntry> members, MemberEntry own) {
+		for (int i = 0; i < members.size(); i++) {
+			if (members.get(i).hasSameAddress(own)) {
+				return i;
+			}
+		}
+		throw StartupException.ofProperty("vr.address", own.text(),
+				"the address is not among the members " + originalEntries(members),
+				"Use this application's address from 'vr.members', or add the address to "
+						+ "'vr.members' on all members.");
+	}
+
+	private void checkServerPort(List<MemberEntry> members, int memberId) {
+		MemberEntry own = members.get(memberId);
+		int serverPort = serverPort();
+		if (own.port() == 0 || serverPort <= 0 || own.port() == serverPort) {
+			return;
+		}
+		for (int i = 0; i < members.size(); i++) {
+			MemberEntry other = members.get(i);
+			if (other.host().equals(own.host()) && other.port() == serverPort) {
+				throw StartupException.ofProperty("vr.member-id", memberId,
+						"member " + memberId + " is '" + own.hostAndPort()
+								+ "', but this application listens on server port " + serverPort
+								+ ", which belongs to member " + i,
+						"Set 'vr.member-id=" + i + "' to match this port, or set 'server.port=" + own.port() + "'.");
+			}
+		}
+	}
+
+	private List<Integer> findLocal(List<MemberEntry> members) {
+		int serverPort = serverPort();
+		List<Integer> found = new ArrayList<>();
+		for (int i = 0; i < members.size(); i++) {
+			MemberEntry member = members.get(i);
+			if (serverPort > 0 && member.port() == serverPort && this.localHosts.contains(member.host())) {
+				found.add(i);
+			}
+		}
+		return found;
+	}
+
+	private int serverPort() {
+		return this.environment.getProperty("server.port", Integer.class, 8080);
+	}
+
+	private @Nullable Integer podOrdinal() {
+		if (!this.environment.containsProperty("KUBERNETES_SERVICE_HOST")) {
+			return null;
+		}
+		PodName pod = PodName.parse(this.environment.getProperty("HOSTNAME", ""));
+		return (pod != null) ? pod.ordinal() : null;
+	}
+
+	private static List<String> originalEntries(List<MemberEntry> members) {
+		return members.stream().map(MemberEntry::text).toList();
+	}
+
+}

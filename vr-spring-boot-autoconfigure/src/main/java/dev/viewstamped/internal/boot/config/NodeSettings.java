@@ -1,0 +1,404 @@
+package dev.viewstamped.internal.boot.config;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import javax.net.ssl.SSLContext;
+
+import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.autoconfigure.VrProperties.Bootstrap;
+import dev.viewstamped.autoconfigure.VrProperties.Mode;
+import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
+import dev.viewstamped.autoconfigure.VrProperties.Witness.Keep;
+import dev.viewstamped.internal.feature.backup.RestoreFile;
+import dev.viewstamped.internal.group.LinkSettings;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Advice;
+import dev.viewstamped.internal.protocol.replica.port.BackupSource;
+import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+import dev.viewstamped.internal.runtime.HeapBudget;
+import dev.viewstamped.internal.runtime.JoinSettings;
+import dev.viewstamped.internal.runtime.StorageSettings;
+import dev.viewstamped.internal.storage.DurableOptions;
+import dev.viewstamped.internal.storage.FileDirectory;
+import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.transport.MemberAddresses;
+import dev.viewstamped.internal.transport.TransportSettings;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.boot.info.BuildProperties;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * Converts {@link VrProperties} to the options of replica, client, storage and transport.
+ */
+class NodeSettings {
+
+	private static final Log logger = LogFactory.getLog(NodeSettings.class);
+
+	private static final String APPLICATION_NAME = "spring.application.name";
+
+	private static final String APPLICATION_VERSION = "spring.application.version";
+
+	private static final int MAX_GROUP_LENGTH = 200;
+
+	private static final int MAX_BATCH_BYTES = 512 * 1024;
+
+	private static final long MAX_REPLY_BYTES = 64L * 1024 * 1024;
+
+	/**
+	 * Data that changed since the latest checkpoint is held in memory twice, together
+	 * with the pages that contain it.
+	 */
+	private static final long CHECKPOINT_BYTES = 8L * 1024 * 1024;
+
+	private static final Duration CHECKPOINT_PAUSE = Duration.ofMillis(200);
+
+	/**
+	 * The maximum log size as a multiple of the retained size. The excess holds the
+	 * entries since the last two checkpoints.
+	 */
+	private static final int MAX_LOG_TO_RETAINED_RATIO = 5;
+
+	/**
+	 * A page must fit into a connection's 128 KB read buffer, because a larger message
+	 * needs a new buffer.
+	 */
+	private static final int PAGE_BYTES = 120 * 1024;
+
+	private static final int LARGEST_COMMANDS_PER_QUEUE = 8;
+
+	private static final int RETRIES_PER_VIEW_CHANGE_TIMEOUT = 8;
+
+	private static final int LOCATIONS_PER_VIEW_CHANGE_TIMEOUT = 2;
+
+	private static final Duration MIN_SESSION_IDLE = Duration.ofMinutes(1);
+
+	private static final Duration ACKNOWLEDGE_AFTER = Duration.ofSeconds(2);
+
+	private static final Duration SHORTEST_IO_TIMEOUT = Duration.ofSeconds(2);
+
+	private final VrProperties properties;
+
+	private final VrConnectionDetails connectionDetails;
+
+	private final Environment environment;
+
+	private final @Nullable SslBundles sslBundles;
+
+	private final @Nullable BuildProperties buildProperties;
+
+	private final HeapBudget heap;
+
+	NodeSettings(VrProperties properties, VrConnectionDetails connectionDetails, Environment environment,
+			@Nullable SslBundles sslBundles, @Nullable BuildProperties buildProperties, HeapBudget heap) {
+		this.heap = heap;
+		this.properties = properties;
+		this.connectionDetails = connectionDetails;
+		this.environment = environment;
+		this.sslBundles = sslBundles;
+		this.buildProperties = buildProperties;
+	}
+
+	/**
+	 * Return whether the member list comes from the properties.
+	 * @return {@code false} if the application provides its own connection details
+	 */
+	boolean fromProperties() {
+		return this.connectionDetails instanceof PropertiesVrConnectionDetails;
+	}
+
+	List<MemberEntry> members() {
+		String source = VrConnectionDetails.class.getSimpleName();
+		if (fromProperties()) {
+			source = this.properties.members().isEmpty() ? "vr.address" : "vr.members";
+		}
+		List<String> members = this.connectionDetails.getMembers();
+		if (members.isEmpty()) {
+			throw StartupException.ofProperty(source, null, "a group needs at least one member",
+					"Return one address for each member. Use port 0 for an address that is not known yet.");
+		}
+		boolean unknownPorts = this.properties.members().isEmpty() || !fromProperties();
+		return MemberEntry.parseAll(source, members, unknownPorts);
+	}
+
+	int memberId(List<MemberEntry> members, Set<String> localHosts) {
+		return new MemberIdResolver(this.environment, localHosts).resolve(members, this.properties.memberId(),
+				this.properties.address());
+	}
+
+	/**
+	 * Warn if this member's entry in the member list has a port on which the application
+	 * does not listen. This is not an error, because the port may be forwarded.
+	 */
+	void warnOnPortMismatch(MemberEntry own, int memberId) {
+		int serverPort = this.environment.getProperty("server.port", Integer.class, 8080);
+		if (this.properties.address() == null && own.port() > 0 && serverPort > 0 && own.port() != serverPort) {
+			logger.warn("Member " + memberId + " is '" + own.hostAndPort() + "', but this application listens on port "
+					+ serverPort + ". The other members cannot reach "
+					+ "it unless the port is forwarded. Check 'vr.member-id', 'vr.members' and 'server.port'");
+		}
+	}
+
+	MemberAddresses addresses() {
+		return addresses(this.connectionDetails);
+	}
+
+	private MemberAddresses addresses(VrConnectionDetails details) {
+		return new ConnectionAddresses(details, sslBundle() != null, path());
+	}
+
+	/**
+	 * Return whether this replica joins a running group.
+	 */
+	boolean joins() {
+		return !this.properties.join().isEmpty();
+	}
+
+	/**
+	 * Return an empty address list, for a replica that does not know the initial
+	 * configuration.
+	 */
+	MemberAddresses noAddresses() {
+		return addresses(List::of);
+	}
+
+	/**
+	 * Return the settings for joining a running group.
+	 */
+	JoinSettings join() {
+		List<MemberEntry> seeds = MemberEntry.parseAll("vr.join", this.properties.join(), false);
+		return new JoinSettings(
+				new JoinAddress(this.properties.address(), seeds, this.environment, LocalHosts::hostName),
+				addresses(this.properties::join));
+	}
+
+	private String path() {
+		return trim(this.environment.getProperty("server.servlet.context-path"))
+				+ trim(this.environment.getProperty("spring.mvc.servlet.path")) + this.properties.transport().path();
+	}
+
+	private static String trim(@Nullable String path) {
+		String trimmed = StringUtils.trimTrailingCharacter((path != null) ? path : "", '/');
+		return (trimmed.isEmpty() || trimmed.startsWith("/")) ? trimmed : "/" + trimmed;
+	}
+
+	/**
+	 * Return the options for a replica that has no member ID yet.
+	 * @return options whose configuration contains only this process
+	 */
+	ReplicaOptions newReplica(String address, UUID processId) {
+		return replica(List.of(new Member(0, address)), 0, processId, false);
+	}
+
+	ReplicaOptions replica(List<MemberEntry> entries, int memberId, UUID processId) {
+		List<Member> members = new ArrayList<>();
+		for (MemberEntry entry : entries) {
+			members.add(new Member(members.size(), entry.hostAndPort()));
+		}
+		return replica(members, memberId, processId, this.properties.bootstrap() == Bootstrap.AUTO)
+			.withBackup(backup());
+	}
+
+	MemberKind kind() {
+		if (this.properties.mode() != Mode.WITNESS) {
+			return MemberKind.FULL;
+		}
+		return (this.properties.witness().keep() == Keep.LOG) ? MemberKind.LOG_WITNESS : MemberKind.STATE_WITNESS;
+	}
+
+	private @Nullable BackupSource backup() {
+		Path file = this.properties.restore().from();
+		return (file != null && !file.toString().isBlank()) ? new RestoreFile(file.toAbsolutePath(),
+				this.properties.groups().number(), upgrades().build().newest(), this.heap) : null;
+	}
+
+	private ReplicaOptions replica(List<Member> members, int memberId, UUID processId, boolean mayBootstrap) {
+		ReplicaTiming timing = new ReplicaTiming(this.properties.timing().heartbeatInterval().toNanos(),
+				this.properties.timing().viewChangeTimeout().toNanos(), this.properties.reads().lease());
+		ReplicaLimits limits = new ReplicaLimits(this.properties.pipeline().maxRequests(),
+				this.properties.pipeline().maxBatch(), MAX_BATCH_BYTES, this.properties.client().window(),
+				this.properties.client().maxSessions(), MAX_REPLY_BYTES, MIN_SESSION_IDLE.toNanos(), commandBytes(),
+				this.properties.limits().commandTime().toNanos(), stateQuotaBytes());
+		return new ReplicaOptions(memberId, processId, new Configuration(0, members), mayBootstrap, timing, limits,
+				checkpoints())
+			.withUpgrades(upgrades())
+			.withAdvice(new Advice("Start a replica there with vr.join=%s", "POST /actuator/vr/upgrade"))
+			.withKind(kind());
+	}
+
+	private long stateQuotaBytes() {
+		DataSize configured = this.properties.limits().stateSize();
+		if (configured == null) {
+			return this.heap.stateBytes();
+		}
+		if (kind().keepsState() && configured.toBytes() > this.heap.bytes() / 2) {
+			logger.warn(("'vr.limits.state-size' is %s bytes, more than half of this replica's heap of %s bytes. "
+					+ "All replicas may run out of memory before the quota rejects a command. "
+					+ "Lower the quota, or increase -Xmx")
+				.formatted(configured.toBytes(), this.heap.bytes()));
+		}
+		return configured.toBytes();
+	}
+
+	private UpgradeOptions upgrades() {
+		int level = kind().isWitness() ? Versions.EVERY_LEVEL : this.properties.application().level();
+		Versions newest = new Versions(Versions.NEWEST_PROTOCOL, level);
+		return new UpgradeOptions(new Build(newest, release()), soakNanos(this.properties.upgrade()));
+	}
+
+	/**
+	 * Parse the soak time.
+	 * @throws IllegalArgumentException if it is neither a duration nor "never"
+	 */
+	static long soakNanos(VrProperties.Upgrade upgrade) {
+		String soak = upgrade.soak().strip();
+		return soak.equalsIgnoreCase("never") ? UpgradeOptions.NEVER : DurationStyle.detectAndParse(soak).toNanos();
+	}
+
+	/**
+	 * Return the application's release, taken from the property, the build information or
+	 * the manifest version that Spring Boot reads, in that order. The build time
+	 * distinguishes builds of the same version, such as snapshots.
+	 * @return the release, or an empty string if it is unknown
+	 */
+	private String release() {
+		String release = this.properties.application().release();
+		BuildProperties build = this.buildProperties;
+		if (!StringUtils.hasText(release) && build != null && StringUtils.hasText(build.getVersion())) {
+			release = build.getVersion() + ((build.getTime() != null) ? "+" + build.getTime() : "");
+		}
+		if (!StringUtils.hasText(release)) {
+			release = this.environment.getProperty(APPLICATION_VERSION);
+		}
+		return (release != null) ? release.strip() : "";
+	}
+
+	private CheckpointOptions checkpoints() {
+		VrProperties.Log log = this.properties.log();
+		long shareBytes = this.heap.retainedLogBytes();
+		long retainedBytes = Math.min(log.maxSize().toBytes(), shareBytes);
+		long maxBytes = kind().keepsState() ? MAX_LOG_TO_RETAINED_RATIO * shareBytes : this.heap.witnessLogBytes();
+		return new CheckpointOptions(this.properties.checkpoint().interval(), CHECKPOINT_BYTES,
+				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), retainedBytes, maxBytes, PAGE_BYTES);
+	}
+
+	/**
+	 * Return the settings for storing the replica's persistent state.
+	 * @return the settings, or {@code null} in memory mode
+	 */
+	@Nullable StorageSettings storage() {
+		if (this.properties.storage().mode() == StorageMode.MEMORY) {
+			return null;
+		}
+		Path path = this.properties.storage().directory();
+		return new StorageSettings(group(), () -> FileDirectory.open(path),
+				kind().keepsState() ? DurableOptions.defaults() : DurableOptions.withoutState());
+	}
+
+	ClientOptions client() {
+		long viewChangeTimeoutNanos = this.properties.timing().viewChangeTimeout().toNanos();
+		return new ClientOptions(this.properties.client().window(), this.properties.pipeline().maxRequests(),
+				commandBytes(), viewChangeTimeoutNanos / RETRIES_PER_VIEW_CHANGE_TIMEOUT, ACKNOWLEDGE_AFTER.toNanos(),
+				viewChangeTimeoutNanos / LOCATIONS_PER_VIEW_CHANGE_TIMEOUT);
+	}
+
+	TransportSettings transport(int memberId, int memberCount, UUID processId) {
+		Duration viewChangeTimeout = this.properties.timing().viewChangeTimeout();
+		Duration ioTimeout = (viewChangeTimeout.compareTo(SHORTEST_IO_TIMEOUT) > 0) ? viewChangeTimeout
+				: SHORTEST_IO_TIMEOUT;
+		int queueBytes = Math.max(this.heap.sendQueueBytes(), LARGEST_COMMANDS_PER_QUEUE * commandBytes());
+		String secret = this.properties.transport().secret();
+		String clientSecret = this.properties.client().secret();
+		return new TransportSettings(group(), memberId, processId, memberCount, secret,
+				(clientSecret != null) ? clientSecret : secret, sslContext(), commandBytes(), queueBytes, ioTimeout);
+	}
+
+	/**
+	 * Return the name of this process's group.
+	 */
+	String group() {
+		return LinkSettings.nameOf(firstGroupName(), this.properties.groups().number());
+	}
+
+	LinkSettings links() {
+		return new LinkSettings(firstGroupName(), this.properties.groups().number(),
+				(this.properties.groups().number() == 0 || kind().isWitness()) ? null : addresses(this::firstGroup));
+	}
+
+	/**
+	 * Return the known members of group 0, which may be none.
+	 */
+	List<MemberEntry> firstGroupMembers() {
+		boolean discovered = !this.connectionDetails.getFirstGroupMembers().isEmpty();
+		return MemberEntry.parseAll(discovered ? VrConnectionDetails.class.getSimpleName() : "vr.groups.first",
+				firstGroup(), discovered);
+	}
+
+	private List<String> firstGroup() {
+		List<String> discovered = this.connectionDetails.getFirstGroupMembers();
+		return discovered.isEmpty() ? this.properties.groups().first() : discovered;
+	}
+
+	private String firstGroupName() {
+		String group = this.properties.group();
+		if (group != null) {
+			return checked("vr.group", group);
+		}
+		String application = this.environment.getProperty(APPLICATION_NAME);
+		return StringUtils.hasText(application) ? checked(APPLICATION_NAME, application) : "vr";
+	}
+
+	private static String checked(String property, String group) {
+		if (group.length() > MAX_GROUP_LENGTH) {
+			throw StartupException.ofProperty(property, group.substring(0, MAX_GROUP_LENGTH) + "…",
+					"the name of a replica group must not exceed " + MAX_GROUP_LENGTH + " characters",
+					"Set 'vr.group' to a shorter name, and use the same name on all members and clients.");
+		}
+		return group;
+	}
+
+	int commandBytes() {
+		return Math.toIntExact(this.properties.limits().commandSize().toBytes());
+	}
+
+	/**
+	 * Return the SSL bundle for outbound connections. Members normally share their
+	 * settings, so if this replica's port uses TLS, the other members' ports are assumed
+	 * to use it too. This does not apply to a client's port.
+	 */
+	private @Nullable String sslBundle() {
+		String bundle = this.properties.transport().sslBundle();
+		boolean sameAsPort = bundle == null && this.properties.mode() != Mode.CLIENT
+				&& this.environment.getProperty("server.ssl.enabled", Boolean.class, true);
+		return sameAsPort ? this.environment.getProperty("server.ssl.bundle") : bundle;
+	}
+
+	private @Nullable Supplier<SSLContext> sslContext() {
+		String bundle = sslBundle();
+		SslBundles bundles = this.sslBundles;
+		return (bundle != null && bundles != null) ? () -> bundles.getBundle(bundle).createSslContext() : null;
+	}
+
+}

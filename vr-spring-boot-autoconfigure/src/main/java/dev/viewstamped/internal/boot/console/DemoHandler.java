@@ -1,0 +1,171 @@
+package dev.viewstamped.internal.boot.console;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.viewstamped.internal.embedded.demo.Demo;
+import dev.viewstamped.internal.embedded.demo.DemoLoad;
+import jakarta.servlet.ServletRequestEvent;
+import jakarta.servlet.ServletRequestListener;
+import jakarta.servlet.ServletRequestWrapper;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.HttpRequestHandler;
+import org.springframework.web.servlet.HandlerMapping;
+import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
+
+/**
+ * Serves the {@link Demo} below the path of the {@code vr} endpoint, so that the
+ * application's security rules for the endpoint apply. It is not an operation of the
+ * endpoint, because an operation would also be available over JMX, could not act after
+ * its response, and would be 405 rather than 404 where there is no demo and the endpoint
+ * is read-only.
+ */
+public final class DemoHandler implements HttpRequestHandler {
+
+	private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[?(::1|(0:){7}1)]?");
+
+	private static final Pattern FORWARDING_HEADER = Pattern.compile("(?i)forwarded|x-forwarded-.*|x-real-ip|via");
+
+	/** Set by Tomcat when it has consumed forwarding headers. */
+	private static final String FORWARDED_ATTRIBUTE = "org.apache.tomcat.request.forwarded";
+
+	private static final Pattern MEMBER_ACTION = Pattern.compile("POST (crash|restart)/(\\d{1,9})");
+
+	private final @Nullable Demo demo;
+
+	private final ExposedEndpoint endpoint;
+
+	/**
+	 * Create a handler.
+	 * @param demo the demo, or {@code null} to respond with 404
+	 * @param endpoint the endpoint, whose path and access level apply
+	 */
+	public DemoHandler(@Nullable Demo demo, ExposedEndpoint endpoint) {
+		this.demo = demo;
+		this.endpoint = endpoint;
+	}
+
+	/**
+	 * Create the mapping for this handler.
+	 * @param order an order that precedes the Actuator's mapping
+	 * @return the mapping
+	 */
+	public SimpleUrlHandlerMapping mapping(int order) {
+		return new SimpleUrlHandlerMapping(Map.of(this.endpoint.path() + "/demo/**", this), order);
+	}
+
+	@Override
+	public void handleRequest(HttpServletRequest request, HttpServletResponse response) throws IOException {
+		List<Demo.Replica> replicas = (this.demo != null && isFromLoopback(request)) ? this.demo.replicas() : List.of();
+		String operation = request.getMethod() + " "
+				+ request.getAttribute(HandlerMapping.PATH_WITHIN_HANDLER_MAPPING_ATTRIBUTE);
+		Matcher action = MEMBER_ACTION.matcher(operation);
+		boolean onMember = action.matches()
+				&& replicas.stream().anyMatch((replica) -> action.group(2).equals(String.valueOf(replica.memberId())));
+		if (this.demo == null || replicas.isEmpty()
+				|| !(onMember || List.of("GET ", "POST load", "DELETE load").contains(operation))) {
+			response.setStatus(HttpStatus.NOT_FOUND.value());
+		}
+		else if (operation.equals("GET ")) {
+			JsonResponses.send(response, HttpStatus.OK, Map.of("replicas",
+					replicas.stream().map(DemoHandler::describe).toList(), "load", describe(this.demo.load())));
+		}
+		else if (!this.endpoint.isWritable()) {
+			response.setHeader(HttpHeaders.ALLOW, "");
+			JsonResponses.sendMessage(response, HttpStatus.METHOD_NOT_ALLOWED,
+					"The endpoint is read-only. Set 'management.endpoint.vr.access' to 'unrestricted'.");
+		}
+		else if (!onMember) {
+			switchLoad(this.demo.load(), request.getMethod().equals("POST"), response);
+		}
+		else if (action.group(1).equals("crash")) {
+			CompletableFuture<@Nullable Void> requestEnded = new CompletableFuture<>();
+			request.setAttribute(CrashTrigger.ATTRIBUTE, requestEnded);
+			respond(response, this.demo.crash(Integer.parseInt(action.group(2)), requestEnded),
+					"Member " + action.group(2) + " is crashing.");
+		}
+		else {
+			respond(response, this.demo.restart(Integer.parseInt(action.group(2))),
+					"Member " + action.group(2) + " is restarting.");
+		}
+	}
+
+	/**
+	 * Return whether a request comes from a user of this machine. One that a local proxy
+	 * forwarded does not, and neither does one from a page whose host name merely
+	 * resolves to this machine.
+	 */
+	static boolean isFromLoopback(HttpServletRequest request) {
+		// Wrappers may hide forwarding headers, and report what they say as the truth
+		HttpServletRequest received = request;
+		while (received instanceof ServletRequestWrapper wrapper) {
+			received = (HttpServletRequest) wrapper.getRequest();
+		}
+		return LOOPBACK.matcher(received.getRemoteAddr()).matches()
+				&& LOOPBACK.matcher(received.getServerName()).matches()
+				&& received.getAttribute(FORWARDED_ATTRIBUTE) == null
+				&& Collections.list(received.getHeaderNames()).stream().noneMatch(FORWARDING_HEADER.asMatchPredicate());
+	}
+
+	private static void switchLoad(DemoLoad load, boolean on, HttpServletResponse response) throws IOException {
+		if (on) {
+			load.start();
+		}
+		else {
+			load.stop();
+		}
+		JsonResponses.send(response, HttpStatus.OK, describe(load));
+	}
+
+	private static void respond(HttpServletResponse response, @Nullable String refusal, String acceptance)
+			throws IOException {
+		JsonResponses.sendMessage(response, (refusal != null) ? HttpStatus.CONFLICT : HttpStatus.ACCEPTED,
+				(refusal != null) ? refusal : acceptance);
+	}
+
+	private static Map<String, Object> describe(Demo.Replica replica) {
+		Map<String, Object> described = new LinkedHashMap<>();
+		described.put("memberId", replica.memberId());
+		described.put("state", replica.state().name().toLowerCase(Locale.ROOT));
+		if (replica.crashRefusal() != null) {
+			described.put("crashRefusal", replica.crashRefusal());
+		}
+		return described;
+	}
+
+	private static Map<String, Object> describe(DemoLoad load) {
+		Duration remaining = load.remaining();
+		return Map.of("running", !remaining.isZero(), "remainingSeconds", (long) Math.ceil(remaining.toNanos() / 1e9));
+	}
+
+	/**
+	 * Lets a crash happen once its request has ended, so that the application's filters,
+	 * such as one that writes an audit log, still have their replica.
+	 */
+	public static final class CrashTrigger implements ServletRequestListener {
+
+		private static final String ATTRIBUTE = CrashTrigger.class.getName();
+
+		@Override
+		public void requestDestroyed(ServletRequestEvent event) {
+			if (event.getServletRequest().getAttribute(ATTRIBUTE) instanceof CompletableFuture<?> requestEnded) {
+				requestEnded.complete(null);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,65 @@
+package dev.viewstamped.internal.boot.context;
+
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.Stage;
+
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Starts and stops one {@link Stage} of a group with the application context.
+ */
+public class GroupLifecycle implements SmartLifecycle {
+
+	private final ReplicaGroup group;
+
+	private final Stage stage;
+
+	public GroupLifecycle(ReplicaGroup group, Stage stage) {
+		this.group = group;
+		this.stage = stage;
+	}
+
+	@Override
+	public int getPhase() {
+		return switch (this.stage) {
+			// Starts once the web server is listening, and stops after the server has
+			// completed its in-flight requests
+			case SERVICE -> WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE - 512;
+			// Stops before the web server refuses requests
+			case TRAFFIC -> WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE + 512;
+			// Starts last and stops first
+			case APPLICATION -> DEFAULT_PHASE;
+		};
+	}
+
+	@Override
+	public void start() {
+		this.group.start(this.stage);
+	}
+
+	/**
+	 * Stop the stage. The group bounds the wait itself, because
+	 * {@code spring.lifecycle.timeout-per-shutdown-phase} starts counting only after this
+	 * method returns.
+	 */
+	@Override
+	public void stop() {
+		this.group.stop(this.stage);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.group.isRunning(this.stage);
+	}
+
+	/**
+	 * A replica cannot be restarted, so it keeps running while a test framework pauses
+	 * the context.
+	 */
+	@Override
+	public boolean isPauseable() {
+		return this.stage == Stage.APPLICATION;
+	}
+
+}

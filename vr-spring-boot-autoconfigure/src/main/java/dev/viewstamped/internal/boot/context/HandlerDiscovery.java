@@ -1,0 +1,58 @@
+package dev.viewstamped.internal.boot.context;
+
+import java.util.List;
+
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.handler.CandidateBean;
+import dev.viewstamped.internal.template.proxy.HandlerAdvisor;
+import dev.viewstamped.internal.template.proxy.ServiceProxyFactoryBean;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+
+/**
+ * Registers the application's beans with the group once all singletons exist, which is
+ * before any lifecycle starts. Warns if a replica has no handlers.
+ */
+public final class HandlerDiscovery implements SmartInitializingSingleton {
+
+	private static final Log logger = LogFactory.getLog(HandlerDiscovery.class);
+
+	private final ReplicaGroup group;
+
+	private final HandlerAdvisor advisor;
+
+	private final ConfigurableListableBeanFactory beanFactory;
+
+	public HandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor, ConfigurableListableBeanFactory beanFactory) {
+		this.group = group;
+		this.advisor = advisor;
+		this.beanFactory = beanFactory;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		List<CandidateBean> beans = CandidateBean.allIn(this.beanFactory)
+			.stream()
+			.filter((bean) -> !ServiceProxyFactoryBean.isProxy(bean))
+			.toList();
+		this.group.register(beans);
+		beans.forEach(this.advisor::takeFirstPlace);
+		if (this.group.hasFullReplica() && this.group.handlers().isEmpty()) {
+			boolean known = AutoConfigurationPackages.has(this.beanFactory);
+			warn(known ? AutoConfigurationPackages.get(this.beanFactory) : List.of());
+		}
+	}
+
+	private static void warn(List<String> scannedPackages) {
+		String scanned = scannedPackages.isEmpty() ? "" : ", for example by adding @Component. "
+				+ "This application scans the package " + String.join(" or ", scannedPackages) + " and its subpackages";
+		logger.warn("No bean has a method with @ReplicatedCommand or @ReplicatedQuery, so this replica only "
+				+ "supports locks, leader election and sessions. If you have such methods, make their class a bean"
+				+ scanned);
+	}
+
+}

@@ -1,0 +1,222 @@
+package dev.viewstamped.internal.embedded;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.internal.runtime.BootstrapGuard;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.web.server.context.WebServerInitializedEvent;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
+
+/**
+ * Turns an application context into a member of an embedded group by assigning its member
+ * ID, address and port, and connecting it to the other members. Registers itself as a
+ * singleton, which marks the context as a member.
+ */
+public final class EmbeddedMember implements ApplicationContextInitializer<ConfigurableApplicationContext>,
+		ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
+
+	static final String BEAN_NAME = "vrEmbeddedMember";
+
+	private static final String MEMBER_ID = "vr.member-id";
+
+	private static final String GROUP_NUMBER = "vr.groups.number";
+
+	private static final String ADDRESS = "vr.address";
+
+	private static final String DRAIN_TIMEOUT = "vr.drain.timeout";
+
+	/** Embedded members stop together, so they do not drain. */
+	private static final String NO_DRAIN = "0s";
+
+	private static final String DIRECTORY = "vr.storage.directory";
+
+	private static final String DEFAULT_DIRECTORY = "./vr-data";
+
+	private static final String CONNECTION_DETAILS_BEAN_NAME = "vrEmbeddedConnectionDetails";
+
+	private static final String BOOTSTRAP_GUARD_BEAN_NAME = "vrEmbeddedFormationGuard";
+
+	private static final String HEAP_BUDGET_BEAN_NAME = "vrEmbeddedHeapBudget";
+
+	/**
+	 * An authoritative guard, since no process outside this JVM can know of the group.
+	 */
+	private static final BootstrapGuard AUTHORITATIVE_GUARD = new BootstrapGuard() {
+
+		@Override
+		public boolean mayBootstrap() {
+			return true;
+		}
+
+		@Override
+		public boolean isAuthoritative() {
+			return true;
+		}
+
+	};
+
+	private final EmbeddedGroup group;
+
+	private final int memberId;
+
+	private final Map<String, Object> properties = new LinkedHashMap<>();
+
+	private final List<PropertySource<?>> inherited;
+
+	/**
+	 * Create a member.
+	 * @param inherited the property sources to add to those that the context discovers
+	 * itself, in order of precedence
+	 */
+	public EmbeddedMember(EmbeddedGroup group, int memberId, Map<String, ?> properties,
+			List<PropertySource<?>> inherited) {
+		this.group = group;
+		this.memberId = memberId;
+		this.properties.putAll(properties);
+		this.properties.put(MEMBER_ID, memberId);
+		if (group.number() > 0) {
+			this.properties.put(GROUP_NUMBER, group.number());
+		}
+		this.properties.putIfAbsent(DRAIN_TIMEOUT, NO_DRAIN);
+		this.properties.put(ADDRESS, group.getMembers().get(memberId));
+		this.inherited = List.copyOf(inherited);
+	}
+
+	/**
+	 * Run an application as this member. The logging system is shared by the whole JVM,
+	 * so members initialize it one at a time.
+	 */
+	public ConfigurableApplicationContext run(SpringApplication application, String... args) {
+		application.addListeners(this);
+		application.addInitializers(this);
+		this.group.preparationLock().lock();
+		try {
+			return application.run(args);
+		}
+		finally {
+			endPreparation();
+		}
+	}
+
+	private void endPreparation() {
+		if (this.group.preparationLock().isHeldByCurrentThread()) {
+			this.group.preparationLock().unlock();
+		}
+	}
+
+	/**
+	 * Return whether the environment belongs to a member other than the first. This
+	 * checks the environment because, unlike the context's singletons, it survives a
+	 * failed startup.
+	 */
+	static boolean isSibling(ConfigurableEnvironment environment) {
+		return environment.getPropertySources().get(BEAN_NAME) instanceof MapPropertySource properties
+				&& (!Integer.valueOf(0).equals(properties.getProperty(MEMBER_ID))
+						|| properties.getProperty(GROUP_NUMBER) instanceof Integer number && number > 0);
+	}
+
+	/**
+	 * Add this member's properties early enough to affect the application's own
+	 * properties and the loading of its configuration files.
+	 */
+	@Override
+	public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
+		addProperties(event.getEnvironment());
+	}
+
+	@Override
+	public void initialize(ConfigurableApplicationContext context) {
+		addProperties(context.getEnvironment());
+		inherit(context.getEnvironment().getPropertySources());
+		assignDirectory(context.getEnvironment());
+		context.getBeanFactory().registerSingleton(BEAN_NAME, this);
+		registerConnectionDetails((BeanDefinitionRegistry) context.getBeanFactory());
+		context.getBeanFactory().registerSingleton(BOOTSTRAP_GUARD_BEAN_NAME, AUTHORITATIVE_GUARD);
+		context.getBeanFactory().registerSingleton(HEAP_BUDGET_BEAN_NAME, this.group.heapBudget());
+		context.addApplicationListener(new PortListener(this.group, this.memberId));
+		endPreparation();
+	}
+
+	/**
+	 * Register the group as the primary connection details bean. An AOT-processed
+	 * application also has the default bean, because it was not known to be an embedded
+	 * member at build time.
+	 */
+	private void registerConnectionDetails(BeanDefinitionRegistry registry) {
+		RootBeanDefinition definition = new RootBeanDefinition(VrConnectionDetails.class, () -> this.group);
+		definition.setPrimary(true);
+		registry.registerBeanDefinition(CONNECTION_DETAILS_BEAN_NAME, definition);
+	}
+
+	private void addProperties(ConfigurableEnvironment environment) {
+		environment.getPropertySources()
+			.addFirst(new MapPropertySource(BEAN_NAME, new LinkedHashMap<>(this.properties)));
+	}
+
+	/**
+	 * Give this member its own storage subdirectory, since replicas cannot share one. The
+	 * application's configured directory is not known any earlier.
+	 */
+	private void assignDirectory(ConfigurableEnvironment environment) {
+		String directory = Binder.get(environment).bind(DIRECTORY, String.class).orElse(DEFAULT_DIRECTORY);
+		this.properties.put(DIRECTORY, this.group.directory(this.memberId, directory));
+		addProperties(environment);
+	}
+
+	private void inherit(MutablePropertySources sources) {
+		String next = null;
+		for (int i = this.inherited.size() - 1; i >= 0; i--) {
+			PropertySource<?> source = this.inherited.get(i);
+			if (!sources.contains(source.getName())) {
+				add(sources, source, next);
+			}
+			next = source.getName();
+		}
+	}
+
+	private static void add(MutablePropertySources sources, PropertySource<?> source, @Nullable String next) {
+		if (next != null) {
+			sources.addBefore(next, source);
+		}
+		else {
+			sources.addLast(source);
+		}
+	}
+
+	@Override
+	public int getOrder() {
+		return Ordered.HIGHEST_PRECEDENCE;
+	}
+
+	private record PortListener(EmbeddedGroup group,
+			int memberId) implements ApplicationListener<WebServerInitializedEvent> {
+
+		@Override
+		public void onApplicationEvent(WebServerInitializedEvent event) {
+			if (event.getApplicationContext().getServerNamespace() == null) {
+				this.group.setPort(this.memberId, event.getWebServer().getPort());
+			}
+			else if ("management".equals(event.getApplicationContext().getServerNamespace())) {
+				this.group.setManagementPort(this.memberId, event.getWebServer().getPort());
+			}
+		}
+
+	}
+
+}

@@ -1,7 +1,0 @@
-/**
- * The event loops that own a replica or a client, and their lifecycle.
- */
-@NullMarked
-package dev.viewstamped.internal.io.runtime;
-
-import org.jspecify.annotations.NullMarked;

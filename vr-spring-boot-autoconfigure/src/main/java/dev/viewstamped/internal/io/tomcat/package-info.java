@@ -1,8 +1,0 @@
-/**
- * The changes to the application's embedded Tomcat. Setting
- * {@code vr.transport.customize-tomcat} to {@code false} disables all of them.
- */
-@NullMarked
-package dev.viewstamped.internal.io.tomcat;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Sockets and a minimal WebSocket implementation (RFC 6455). This package knows nothing
- * about replicas or their messages.
- */
-@NullMarked
-package dev.viewstamped.internal.io.websocket;
-
-import org.jspecify.annotations.NullMarked;

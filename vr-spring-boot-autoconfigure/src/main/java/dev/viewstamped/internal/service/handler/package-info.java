@@ -1,8 +1,0 @@
-/**
- * Discovers and validates handler methods, and encodes their arguments, results and
- * failures.
- */
-@NullMarked
-package dev.viewstamped.internal.service.handler;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Lossless conversion of values, commands and results to and from JSON.
- */
-@NullMarked
-package dev.viewstamped.internal.service.json;
-
-import org.jspecify.annotations.NullMarked;

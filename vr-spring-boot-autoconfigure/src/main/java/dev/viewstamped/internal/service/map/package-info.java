@@ -1,7 +1,0 @@
-/**
- * Typed replicated maps, and the unit of work in which a command changes them.
- */
-@NullMarked
-package dev.viewstamped.internal.service.map;
-
-import org.jspecify.annotations.NullMarked;

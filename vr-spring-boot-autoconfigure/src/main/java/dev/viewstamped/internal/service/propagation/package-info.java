@@ -1,7 +1,0 @@
-/**
- * Carries the principal, the headers and the trace from a caller to its handler.
- */
-@NullMarked
-package dev.viewstamped.internal.service.propagation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * The client side of the service layer, which submits commands and queries.
- */
-@NullMarked
-package dev.viewstamped.internal.service.template;
-
-import org.jspecify.annotations.NullMarked;

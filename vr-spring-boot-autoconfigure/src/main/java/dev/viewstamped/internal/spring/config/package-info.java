@@ -1,7 +1,0 @@
-/**
- * Validates the configuration properties and converts them to the settings of a group.
- */
-@NullMarked
-package dev.viewstamped.internal.spring.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Spring Boot integration classes that applications do not use directly.
- */
-@NullMarked
-package dev.viewstamped.internal.spring;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Integrates a replica with the web server of its application.
- */
-@NullMarked
-package dev.viewstamped.internal.spring.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,18 @@
+package dev.viewstamped.internal.boot.diagnostics;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+class SpringBootCheckTests {
+
+	@Test
+	void olderMajorVersionIsRejectedWithBothVersionsInMessage() {
+		assertThatIllegalStateException().isThrownBy(() -> SpringBootCheck.check("3.5.7"))
+			.withMessageContainingAll("requires Spring Boot 4", "uses 3.5.7");
+		assertThatCode(() -> SpringBootCheck.check("4.0.0-SNAPSHOT")).doesNotThrowAnyException();
+		assertThatCode(() -> SpringBootCheck.check("10.0.1")).doesNotThrowAnyException();
+	}
+
+}

@@ -1,0 +1,185 @@
+package dev.viewstamped.embedded;
+
+import java.util.Arrays;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.execution.EventPublisher;
+import dev.viewstamped.internal.handler.execution.Transactions;
+import dev.viewstamped.internal.map.PartitionedMaps;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+
+/**
+ * Decorates the service of a group under test. Replaces the timestamps of log entries
+ * with the {@link TestTime}, and adds a command that clears the state.
+ */
+final class TestStateMachine implements StateMachine {
+
+	private static final String CLEAR_NAME = "vr.test.clear";
+
+	/** Removes a batch of entries. It must be repeated until {@link #isCleared}. */
+	static final byte[] CLEAR = PayloadMapper.header(CLEAR_NAME);
+
+	private static final byte[] CLEARED = { 0 };
+
+	private static final byte[] NOT_CLEARED = { 0, 1 };
+
+	private static final int MAX_BATCH_BYTES = 256 * 1024;
+
+	private final StateMachine service;
+
+	private final TestTime time;
+
+	private long appendedNumber;
+
+	private long appliedNumber;
+
+	TestStateMachine(StateMachine service, TestTime time) {
+		this.service = service;
+		this.time = time;
+	}
+
+	static boolean isCleared(byte[] reply) {
+		return Arrays.equals(reply, CLEARED);
+	}
+
+	@Override
+	public HandlerResult execute(Invocation invocation, byte[] command) {
+		long timeNanos = this.time.assign(invocation.timestampNanos());
+		if (Arrays.equals(command, CLEAR)) {
+			return HandlerResult.of(clear());
+		}
+		return this.service.execute(new Invocation(invocation.opNumber(), timeNanos, invocation.client(),
+				invocation.session(), invocation.requestNumber(), invocation.repeated(), invocation.level(),
+				invocation.protocol(), invocation.stateQuotaBytes(), invocation.newerElsewhere()), command);
+	}
+
+	private byte[] clear() {
+		WriteSetWriter batch = new WriteSetWriter(CLEAR_NAME, NOT_CLEARED);
+		if (this.appendedNumber > this.appliedNumber) {
+			// The snapshot would lack the changes of the entries before this one
+			return batch.toByteArray();
+		}
+		// As at the start of a view, the service forgets which timers it has examined
+		this.service.forgetAppended();
+		if (!removeEntries(batch)) {
+			return batch.toByteArray();
+		}
+		WriteSetWriter last = new WriteSetWriter(CLEAR_NAME, CLEARED);
+		removeEntries(last);
+		return last.toByteArray();
+	}
+
+	/**
+	 * Add removals to a batch until it is full.
+	 * @return whether the batch removes all entries
+	 */
+	private boolean removeEntries(WriteSetWriter batch) {
+		Snapshot state = this.service.snapshot();
+		for (String map : state.mapNames()) {
+			Cursor cursor = state.map(map).cursor(null, null);
+			while (!isRetained(map) && cursor.next()) {
+				if (batch.length() > MAX_BATCH_BYTES) {
+					return false;
+				}
+				batch.remove(map, cursor.key(), cursor.value());
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * The process relies on its lock session, and any change of the events map is a
+	 * publication. What the group knows of its slots and maps is not the test's data.
+	 */
+	private static boolean isRetained(String map) {
+		return map.equals("vr.locks") || map.startsWith("vr.lock.") || map.equals(EventPublisher.MAP)
+				|| map.startsWith(Transactions.PREFIX) || map.equals(PartitionedMaps.TREE);
+	}
+
+	@Override
+	public boolean knows(byte[] command) {
+		return Arrays.equals(command, CLEAR) || this.service.knows(command);
+	}
+
+	@Override
+	public boolean readsAll(byte[] command) {
+		return Arrays.equals(command, CLEAR) || this.service.readsAll(command);
+	}
+
+	@Override
+	public void appended(long opNumber, byte[] payload) {
+		this.appendedNumber = opNumber;
+		this.service.appended(opNumber, payload);
+	}
+
+	@Override
+	public void forgetAppended() {
+		this.appendedNumber = 0;
+		this.service.forgetAppended();
+	}
+
+	@Override
+	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
+		this.appliedNumber = viewstamp.opNumber();
+		return this.service.apply(viewstamp, this.time.ofEntry(timestampNanos), payload);
+	}
+
+	@Override
+	public void reached(long timestampNanos, Versions versions) {
+		this.service.reached(this.time.ofEntry(timestampNanos), versions);
+	}
+
+	@Override
+	public void stopped() {
+		this.service.stopped();
+	}
+
+	@Override
+	public boolean answers(byte[] query) {
+		return this.service.answers(query);
+	}
+
+	@Override
+	public byte[] abort() {
+		return this.service.abort();
+	}
+
+	@Override
+	public byte[] query(byte[] query) {
+		return this.service.query(query);
+	}
+
+	@Override
+	public HandlerResult answer(byte[] query) {
+		return this.service.answer(query);
+	}
+
+	@Override
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
+		return this.service.answer(query, sinceOpNumber);
+	}
+
+	@Override
+	public StateQuota quota(long quotaBytes) {
+		return this.service.quota(quotaBytes);
+	}
+
+	@Override
+	public Snapshot snapshot() {
+		return this.service.snapshot();
+	}
+
+	@Override
+	public void restore(long opNumber, Snapshot snapshot) {
+		this.service.restore(opNumber, snapshot);
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Support for the tests of an application, with its replicas in the test's JVM.
+ */
+@NullMarked
+package dev.viewstamped.embedded;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,126 @@
+package dev.viewstamped.internal.feature.activity;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.template.CommandObserver;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The group's throughput and the latency of this instance's calls, sampled every second
+ * for ten minutes. The throughput is derived from the replica's reports, so it costs
+ * nothing per command.
+ */
+public final class Activity implements CommandObserver, GroupExtension.Factory {
+
+	static final int MAX_SAMPLES = 600;
+
+	private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+	private final LatencyHistogram latencies = new LatencyHistogram();
+
+	private final Deque<Sample> samples = new ArrayDeque<>();
+
+	/** The previous report, if the replica was following the group at that time. */
+	private @Nullable ReplicaReport previous;
+
+	private long previousNanos;
+
+	/**
+	 * Record the latency of a call. The library's own calls are left out, because some of
+	 * them wait on purpose.
+	 */
+	@Override
+	public void completed(String command, String outcome, long nanos) {
+		if (!command.startsWith(HandlerRegistry.OWN_PREFIX) || command.equals(DemoWrites.COMMAND)) {
+			this.latencies.record(nanos);
+		}
+	}
+
+	@Override
+	public GroupExtension create(ReplicaGroup group) {
+		return new GroupExtension() {
+
+			@Override
+			public void start() {
+				// Ends when the group closes its threads
+				group.threads()
+					.repeat(INTERVAL,
+							() -> sample(group.node().report().replica(),
+									TimeUnit.NANOSECONDS.toMillis(group.time().wallClockNanos()),
+									group.time().monotonicNanos()));
+			}
+
+		};
+	}
+
+	synchronized void sample(@Nullable ReplicaReport replica, long epochMillis, long nowNanos) {
+		ReplicaReport before = this.previous;
+		Long commands = null;
+		if (replica != null && before != null && continues(before, replica)) {
+			commands = Math
+				.round((replica.appliedNumber() - before.appliedNumber()) * 1e9 / (nowNanos - this.previousNanos));
+		}
+		// Without a quorum the rate is known to be 0, but a replica that starts must
+		// catch up first
+		this.previous = (replica != null && (replica.available() || commands != null)) ? replica : null;
+		this.previousNanos = nowNanos;
+		if (this.samples.size() == MAX_SAMPLES) {
+			this.samples.removeFirst();
+		}
+		this.samples.addLast(new Sample(epochMillis, commands, this.latencies.drain()));
+	}
+
+	/**
+	 * Return whether the replica applied the entries between two reports as they were
+	 * committed, rather than by recovering or by installing a checkpoint.
+	 */
+	private static boolean continues(ReplicaReport before, ReplicaReport now) {
+		Condition condition = now.condition();
+		boolean catchingUp = condition != null
+				&& (condition.code() == Code.RECOVERING || condition.code() == Code.STATE_TRANSFER);
+		return now.status().hasLog() && !catchingUp && now.groupId().equals(before.groupId())
+				&& now.appliedNumber() >= before.appliedNumber()
+				&& now.statistics().transferredPages() == before.statistics().transferredPages();
+	}
+
+	/**
+	 * Return the samples that were taken at or after a time, oldest first.
+	 * @param epochMillis the time
+	 * @return the samples
+	 */
+	public synchronized List<Sample> samplesFrom(long epochMillis) {
+		return this.samples.stream().filter((sample) -> sample.epochMillis() >= epochMillis).toList();
+	}
+
+	/**
+	 * The activity of one second.
+	 *
+	 * @param epochMillis the end of that second
+	 * @param commandsPerSecond the rate of log entries, or {@code null} if this instance
+	 * cannot tell
+	 * @param latency the latency of this instance's calls, or {@code null} if none
+	 * completed
+	 */
+	public record Sample(long epochMillis, @Nullable Long commandsPerSecond, @Nullable Latency latency) {
+	}
+
+	/**
+	 * Percentiles of the time from a call to its outcome.
+	 *
+	 * @param medianNanos the median
+	 * @param p99Nanos the 99th percentile
+	 */
+	public record Latency(long medianNanos, long p99Nanos) {
+	}
+
+}

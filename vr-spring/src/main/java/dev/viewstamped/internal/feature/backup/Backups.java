@@ -1,0 +1,283 @@
+package dev.viewstamped.internal.feature.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
+
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReadToken;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.execution.LocalSnapshots;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.replica.port.CapturedState;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.state.BackupFile;
+import dev.viewstamped.internal.protocol.state.BackupHeader;
+import dev.viewstamped.internal.runtime.NodeReport;
+import dev.viewstamped.internal.shard.Directory;
+import dev.viewstamped.internal.shard.ShardEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes backups of the local replica, one at a time. The event loop only captures the
+ * state. All other work happens on the caller's thread. If the application has several
+ * groups, a backup is a {@link Cut} of all of them.
+ */
+public final class Backups {
+
+	private static final int BUFFER_BYTES = 64 * 1024;
+
+	private static final long POLL_MILLIS = 20;
+
+	private final ReplicaGroup group;
+
+	private final BackupSlot slot;
+
+	private volatile @Nullable CompletedBackup last;
+
+	Backups(ReplicaGroup group) {
+		this.group = group;
+		this.slot = new BackupSlot(group.time()::monotonicNanos);
+	}
+
+	/**
+	 * Take a backup.
+	 * @param stale {@code true} to take whatever this replica has applied, or
+	 * {@code false} to wait, as a linearizable read does, until that includes every
+	 * acknowledged command
+	 * @param target receives the backup once it is built
+	 * @return the header of the backup
+	 * @throws BackupBusyException if this replica is taking another backup
+	 * @throws BackupRefusedException if there are several groups, and the backup is stale
+	 * or this is a witness
+	 * @throws VrException if this replica cannot supply the state, or is stopping
+	 * @throws IOException if the target fails
+	 */
+	public BackupHeader take(boolean stale, Target target) throws IOException {
+		try (BackupSlot.Claim claim = this.slot.claim()) {
+			claim.renew();
+			long startNanos = this.group.time().monotonicNanos();
+			CapturedState state = capture(stale, claim::renew);
+			Directory directory = Directory.in(state.snapshot().get()::map);
+			BackupHeader header;
+			if (directory == null && this.group.settings().links().number() == 0) {
+				header = write(state, claim::renew, target);
+			}
+			else {
+				List<ShardEntry> groups = groupsOfCut(stale, directory, state.groupId());
+				// The snapshot would retain pages for as long as the backup takes
+				state = null;
+				header = new Cut(this.group.partitioning().admin(), groups, this.group.settings().requestTimeout(),
+						this.group.time(), claim::renew)
+					.take(target);
+			}
+			this.last = new CompletedBackup(header, Duration.ofNanos(this.group.time().monotonicNanos() - startNanos));
+			return header;
+		}
+	}
+
+	private List<ShardEntry> groupsOfCut(boolean stale, @Nullable Directory own, UUID groupId) {
+		if (stale) {
+			throw new BackupRefusedException("A stale backup is not possible once an application has had several "
+					+ "groups, because it may hold half of a transaction and could not be restored. "
+					+ "Take a backup without consistency=stale, which needs a quorum in every group");
+		}
+		if (!this.group.hasFullReplica()) {
+			throw new BackupRefusedException("This member is a witness, which has no links to the other groups. "
+					+ "Take and schedule the backups on full members");
+		}
+		if (own == null || !own.complete() || !own.lists(this.group.settings().links().number(), groupId)) {
+			throw new BackupBusyException("Not all groups have registered with group 0 yet");
+		}
+		try {
+			// This group's copy of the directory may lag
+			Directory latest = Cut.await(this.group.partitioning().topology().describe(own.entry(0))).directory();
+			return ((latest != null && latest.complete() && latest.firstId().equals(own.firstId())) ? latest : own)
+				.groups();
+		}
+		catch (VrException ex) {
+			throw new ReplicaUnavailableException(
+					"A backup needs all groups, but group 0 does not answer: " + ex.getMessage());
+		}
+	}
+
+	/**
+	 * Build the backup of a state of this group.
+	 * @param onProgress is called regularly, and throws if the backup must end
+	 */
+	BackupHeader write(CapturedState state, Runnable onProgress, Target target) throws IOException {
+		BackupThrottle throttle = new BackupThrottle(this.group.service().changes()::appliedNumber,
+				LockSupport::parkNanos);
+		IntConsumer progress = (length) -> {
+			onProgress.run();
+			throttle.processed(length);
+		};
+		BackupFile backup = state.toBackup(this.group.settings().transport().group(),
+				Instant.ofEpochSecond(0, this.group.time().wallClockNanos()), progress);
+		target.accept(backup.header(), (out) -> {
+			OutputStream buffered = new BufferedOutputStream(new ProgressStream(out, progress), BUFFER_BYTES);
+			backup.write(buffered);
+			buffered.flush();
+		});
+		return backup.header();
+	}
+
+	CapturedState capture(boolean stale, Runnable onProgress) {
+		ReplicaReport replica = replicaWithState();
+		ReadToken required = stale ? new ReadToken(replica.groupId(), 0, replica.commitNumber()) : readIndex();
+		long deadlineNanos = this.group.time().monotonicNanos() + this.group.settings().requestTimeout().toNanos();
+		try {
+			while (true) {
+				onProgress.run();
+				long remainingNanos = deadlineNanos - this.group.time().monotonicNanos();
+				if (remainingNanos <= 0) {
+					throw notCaughtUp();
+				}
+				Optional<CapturedState> state = this.group.replica()
+					.captureState(required.opNumber())
+					.get(remainingNanos, TimeUnit.NANOSECONDS)
+					.filter((captured) -> captured.groupId().equals(required.groupId()));
+				if (state.isPresent()) {
+					return state.get();
+				}
+				replicaWithState();
+				Thread.sleep(POLL_MILLIS);
+			}
+		}
+		catch (TimeoutException ex) {
+			throw notCaughtUp();
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new ReplicaUnavailableException("The backup was interrupted");
+		}
+		catch (ExecutionException ex) {
+			throw new IllegalStateException("The state cannot be captured", ex.getCause());
+		}
+	}
+
+	private ReplicaReport replicaWithState() {
+		NodeReport report = this.group.node().report();
+		ReplicaReport replica = Objects.requireNonNull(report.replica());
+		if (replica.status() != Status.STOPPED && replica.status() != Status.RECOVERING) {
+			return replica;
+		}
+		GroupCondition condition = report.condition();
+		String problem = (replica.status() == Status.STOPPED)
+				? "This replica has stopped, and its state cannot be trusted" : "This replica has no state to back up";
+		throw new ReplicaUnavailableException(problem + ". Ask another replica" + ((condition != null)
+				? ". Its condition is '%s': %s".formatted(condition.code().label(), condition.message()) : ""));
+	}
+
+	/**
+	 * Ask the runtime's own client, because the template of a witness rejects all calls.
+	 */
+	private ReadToken readIndex() {
+		try {
+			Duration timeout = this.group.settings().requestTimeout();
+			QueryReply reply = this.group.replica()
+				.client()
+				.query(PayloadMapper.header(LocalSnapshots.QUERY), Consistency.LINEARIZABLE, 0, timeout)
+				.get(2 * timeout.toNanos(), TimeUnit.NANOSECONDS);
+			return new ReadToken(reply.groupId(), reply.epoch(), reply.opNumber());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new ReplicaUnavailableException("The backup was interrupted");
+		}
+		catch (TimeoutException ex) {
+			throw notCaughtUp();
+		}
+		catch (ExecutionException ex) {
+			throw new ReplicaUnavailableException("This replica cannot confirm that its state is current: "
+					+ Objects.requireNonNull(ex.getCause()).getMessage()
+					+ (hasSeveralGroups() ? ""
+							: ". If the group has lost its majority, take the backup with consistency=stale, "
+									+ "which may lack acknowledged commands"));
+		}
+	}
+
+	private boolean hasSeveralGroups() {
+		return this.group.partitioning().topology().directory() != null;
+	}
+
+	private ReplicaUnavailableException notCaughtUp() {
+		return new ReplicaUnavailableException(
+				"This replica has not caught up with the group within %s ms. Try again, or ask another replica"
+					.formatted(this.group.settings().requestTimeout().toMillis()));
+	}
+
+	public boolean isRunning() {
+		return this.slot.isTaken();
+	}
+
+	public @Nullable CompletedBackup last() {
+		return this.last;
+	}
+
+	/**
+	 * End the running backup, and refuse later ones.
+	 */
+	void close() {
+		this.slot.close();
+	}
+
+	/**
+	 * Where a backup goes.
+	 */
+	@FunctionalInterface
+	public interface Target {
+
+		/**
+		 * Store or send a backup.
+		 * @param header the header of the backup
+		 * @param content writes the whole file, and throws a {@link VrException} if the
+		 * backup must end
+		 * @throws IOException if that fails
+		 */
+		void accept(BackupHeader header, BackupDirectory.Content content) throws IOException;
+
+	}
+
+	/**
+	 * Reports each write. A large page is written in parts, so that a slow target is not
+	 * mistaken for one that has stalled.
+	 */
+	private static final class ProgressStream extends FilterOutputStream {
+
+		private final IntConsumer progress;
+
+		ProgressStream(OutputStream out, IntConsumer progress) {
+			super(out);
+			this.progress = progress;
+		}
+
+		@Override
+		public void write(byte[] bytes, int offset, int length) throws IOException {
+			for (int done = 0; done < length; done += BUFFER_BYTES) {
+				int part = Math.min(BUFFER_BYTES, length - done);
+				this.progress.accept(part);
+				this.out.write(bytes, offset + done, part);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,218 @@
+package dev.viewstamped.internal.feature.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.UUID;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.protocol.replica.port.CapturedState;
+import dev.viewstamped.internal.shard.BackupExport;
+import dev.viewstamped.internal.shard.ShardAdmin;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Supplies this group's part of one backup at a time. A thread captures the state and
+ * encodes it, and stays one chunk ahead of the reader. It gives up if the reader has not
+ * been in contact for {@link BackupSlot#STALL_TIMEOUT}.
+ */
+final class PartExport implements BackupExport {
+
+	private static final int CHUNK_BYTES = 256 * 1024;
+
+	private static final long CHECK_MILLIS = 1000;
+
+	private static final byte[] NONE = {};
+
+	private static final Log logger = LogFactory.getLog(PartExport.class);
+
+	private final ReplicaGroup group;
+
+	private final Backups backups;
+
+	private @Nullable Reservation current;
+
+	private boolean closed;
+
+	PartExport(ReplicaGroup group, Backups backups) {
+		this.group = group;
+		this.backups = backups;
+	}
+
+	@Override
+	public synchronized boolean reserve(UUID cut) {
+		checkOpen();
+		if (this.current == null || this.current.isAbandoned()) {
+			this.current = new Reservation(cut);
+		}
+		return reservationOf(cut) != null;
+	}
+
+	private void checkOpen() {
+		if (this.closed) {
+			throw new ReplicaUnavailableException("its replica is stopping");
+		}
+	}
+
+	private @Nullable Reservation reservationOf(UUID cut) {
+		if (this.current == null || !this.current.cut.equals(cut)) {
+			return null;
+		}
+		this.current.contactNanos = this.group.time().monotonicNanos();
+		return this.current;
+	}
+
+	@Override
+	public synchronized boolean capture(UUID cut) {
+		if (!reserve(cut)) {
+			throw new CommandRejectedException("its replica is busy with another backup", true);
+		}
+		Reservation reservation = Objects.requireNonNull(this.current);
+		if (!reservation.started) {
+			reservation.started = true;
+			this.group.threads().newThread("backup-part", () -> export(reservation)).start();
+		}
+		reservation.checkFailure();
+		return reservation.opNumber > 0;
+	}
+
+	@Override
+	public synchronized byte[] read(UUID cut, long opNumber, long offset) {
+		checkOpen();
+		Reservation reservation = reservationOf(cut);
+		if (reservation == null || !reservation.started || offset > reservation.endOfOffered()
+				|| (opNumber > 0 && opNumber != reservation.opNumber)) {
+			throw new CommandRejectedException("its primary has changed", true);
+		}
+		reservation.checkFailure();
+		if (offset == reservation.endOfOffered() && reservation.next != null) {
+			reservation.offset = offset;
+			reservation.offered = reservation.next;
+			reservation.next = null;
+			notifyAll();
+		}
+		return (offset == reservation.offset) ? reservation.offered : NONE;
+	}
+
+	@Override
+	public synchronized void discard(UUID cut) {
+		if (reservationOf(cut) != null) {
+			this.current = null;
+			notifyAll();
+		}
+	}
+
+	synchronized void close() {
+		this.closed = true;
+		this.current = null;
+		notifyAll();
+	}
+
+	private void export(Reservation reservation) {
+		try {
+			CapturedState state = this.backups.capture(true, () -> checkWanted(reservation));
+			if (!reservation.cut.equals(ShardAdmin.cutOf(state.snapshot().get()::map))) {
+				throw new ReplicaUnavailableException("its pause ended before its state was captured");
+			}
+			synchronized (this) {
+				reservation.opNumber = state.viewstamp().opNumber();
+			}
+			this.backups.write(state, () -> checkWanted(reservation),
+					(header, content) -> content.writeTo(new BufferedOutputStream(reservation, CHUNK_BYTES)));
+		}
+		catch (IOException | RuntimeException | OutOfMemoryError ex) {
+			boolean expected = ex instanceof VrException;
+			if (!expected) {
+				logger.warn("This group's part of a backup cannot be written", ex);
+			}
+			synchronized (this) {
+				reservation.failure = expected ? ex.getMessage() : ex.toString();
+			}
+		}
+	}
+
+	private synchronized void checkWanted(Reservation reservation) {
+		if (this.current != reservation || reservation.isAbandoned()) {
+			throw new ReplicaUnavailableException(
+					"its part was not read for %s s".formatted(BackupSlot.STALL_TIMEOUT.toSeconds()));
+		}
+	}
+
+	private synchronized void offer(Reservation reservation, byte[] chunk) throws InterruptedIOException {
+		try {
+			while (reservation.next != null) {
+				checkWanted(reservation);
+				wait(CHECK_MILLIS);
+			}
+			reservation.next = chunk;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new InterruptedIOException();
+		}
+	}
+
+	/**
+	 * The progress of one backup, and the stream that its part is written to. The fields
+	 * are guarded by the export.
+	 */
+	private final class Reservation extends OutputStream {
+
+		private final UUID cut;
+
+		private long contactNanos;
+
+		private boolean started;
+
+		/** The op-number of the captured state, or 0 until it has been captured. */
+		private long opNumber;
+
+		/** The last chunk that was read, which is retained in case its reply is lost. */
+		private byte[] offered = NONE;
+
+		private long offset;
+
+		private byte @Nullable [] next;
+
+		private @Nullable String failure;
+
+		Reservation(UUID cut) {
+			this.cut = cut;
+		}
+
+		boolean isAbandoned() {
+			return PartExport.this.group.time().monotonicNanos() - this.contactNanos > BackupSlot.STALL_TIMEOUT
+				.toNanos();
+		}
+
+		long endOfOffered() {
+			return this.offset + this.offered.length;
+		}
+
+		void checkFailure() {
+			if (this.failure != null) {
+				throw new ReplicaUnavailableException(this.failure);
+			}
+		}
+
+		@Override
+		public void write(int value) throws IOException {
+			offer(this, new byte[] { (byte) value });
+		}
+
+		@Override
+		public void write(byte[] bytes, int start, int length) throws IOException {
+			offer(this, Arrays.copyOfRange(bytes, start, start + length));
+		}
+
+	}
+
+}

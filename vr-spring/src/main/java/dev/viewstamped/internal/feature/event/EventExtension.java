@@ -1,0 +1,183 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+
+import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.GroupEvent;
+import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.handler.CandidateBean;
+import dev.viewstamped.internal.handler.execution.ChangeFeed;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds {@link ReplicatedEventListener} methods to a group. Listeners may use locks, so
+ * add this extension after the one that provides them.
+ */
+public final class EventExtension implements GroupExtension {
+
+	private final ReplicaGroup group;
+
+	private final List<Object> handlers = new ArrayList<>();
+
+	private final EventListeners listeners;
+
+	private final ChangePollers pollers;
+
+	private final Duration stopTimeout;
+
+	/**
+	 * The consumers that wait for the listeners, or {@code null} once these are known.
+	 */
+	private @Nullable List<BiConsumer<String, Number>> listenerConsumers = new ArrayList<>();
+
+	private boolean outboxChecked;
+
+	/**
+	 * Create the extension.
+	 * @param group the group
+	 * @param locks prevents two replicas from delivering to the same outbox listener
+	 * @param stopTimeout how long to wait for running outbox listeners on shutdown
+	 */
+	public EventExtension(ReplicaGroup group, ReplicatedLocks locks, Duration stopTimeout) {
+		ChangeFeed changes = group.service().changes();
+		RecentChanges recent = new RecentChanges(group.maps(), changes, group.settings().heap().changeBufferBytes(),
+				System::nanoTime);
+		this.handlers.add(recent);
+		this.handlers.add(new RemoteSubscriptions(group.maps(), changes, recent));
+		Outbox outbox = group.hasReplica() ? new Outbox(group.maps(), group.settings().maxParked()) : null;
+		this.listeners = new EventListeners(group.maps(), group.service(), recent, outbox, group.operations(), locks,
+				() -> group.monitor().status().isPrimary(), group.threads());
+		this.pollers = new ChangePollers(group, recent);
+		this.group = group;
+		this.stopTimeout = stopTimeout;
+		if (outbox != null) {
+			this.handlers.add(outbox);
+			this.handlers.add(new OutboxOperations(outbox));
+			group.monitor().addListener(this::statusChanged);
+		}
+	}
+
+	private void statusChanged(GroupEvent event) {
+		if (!this.group.isRunning(Stage.SERVICE) || this.group.isKilled()) {
+			return;
+		}
+		this.listeners.replicaDetached(isDetached(this.group.node().report().replica()));
+		if (event instanceof GroupEvent.RoleChanged) {
+			this.listeners.wakeDeliveries();
+		}
+		if (event instanceof GroupEvent.AvailabilityChanged && event.current().available() && !this.outboxChecked) {
+			this.outboxChecked = true;
+			this.listeners.checkOutbox();
+		}
+	}
+
+	/**
+	 * A removed replica applies no further commands, even while its status is still
+	 * {@code transitioning}. The later change to {@code retired} causes no event.
+	 */
+	private static boolean isDetached(@Nullable ReplicaReport replica) {
+		if (replica == null) {
+			return false;
+		}
+		Condition condition = replica.condition();
+		return replica.status() == Status.RETIRED || replica.status() == Status.STOPPED
+				|| condition instanceof Condition.Retired || (condition != null && condition.code() == Code.SUPERSEDED);
+	}
+
+	/**
+	 * Return how many changes listeners missed because they were too slow.
+	 * @return the number of changes, counted once for each bean
+	 */
+	public long missed() {
+		return this.listeners.missed();
+	}
+
+	/**
+	 * Pass the outbox listeners to a consumer, as soon as they are registered.
+	 * @param consumer receives the ID of each listener, and the counter of its failed
+	 * attempts on this instance
+	 */
+	public synchronized void forEachOutboxListener(BiConsumer<String, Number> consumer) {
+		if (this.listenerConsumers != null) {
+			this.listenerConsumers.add(consumer);
+		}
+		else {
+			this.listeners.forEachOutboxListener(consumer);
+		}
+	}
+
+	/**
+	 * Check that this release can deliver a stored event.
+	 * @param key the key of an entry of any map; others than the outbox are ignored
+	 * @param value the value of the entry
+	 * @throws IllegalArgumentException if it cannot
+	 */
+	public void checkReadable(Object key, Object value) {
+		if (key instanceof Outbox.Key position && value instanceof Outbox.StoredEvent stored) {
+			this.listeners.checkReadable(position, stored);
+		}
+	}
+
+	/**
+	 * Retry the deliveries that have failed now, instead of after their back-off.
+	 */
+	public void retryDeliveries() {
+		this.listeners.retryDeliveries();
+	}
+
+	/**
+	 * Pass the applied changes to the listeners without delay. Does not wait for them.
+	 * @return the names of the listeners that still have work, other than a retry
+	 */
+	public List<String> flush() {
+		return this.listeners.flush();
+	}
+
+	@Override
+	public List<Object> handlers() {
+		return this.handlers;
+	}
+
+	@Override
+	public void register(List<CandidateBean> beans) {
+		this.listeners.register(beans);
+		synchronized (this) {
+			Objects.requireNonNull(this.listenerConsumers).forEach(this.listeners::forEachOutboxListener);
+			this.listenerConsumers = null;
+		}
+	}
+
+	@Override
+	public void start() {
+		this.listeners.start();
+		if (this.listeners.hasSubscribers()) {
+			this.pollers.start();
+		}
+	}
+
+	@Override
+	public void stop() {
+		this.pollers.stop();
+		if (!this.group.isKilled()) {
+			this.listeners.stop(this.stopTimeout);
+		}
+	}
+
+	@Override
+	public void kill() {
+		this.pollers.stop();
+		this.listeners.kill();
+	}
+
+}

@@ -1,0 +1,458 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
+import dev.viewstamped.EventContext;
+import dev.viewstamped.HeldLock;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.event.Outbox.Consequence;
+import dev.viewstamped.internal.feature.event.Outbox.Failed;
+import dev.viewstamped.internal.feature.event.Outbox.FindNext;
+import dev.viewstamped.internal.feature.event.Outbox.Handled;
+import dev.viewstamped.internal.feature.event.Outbox.Key;
+import dev.viewstamped.internal.feature.event.Outbox.Next;
+import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
+import dev.viewstamped.internal.handler.context.CallScope;
+import dev.viewstamped.internal.handler.context.ContextPropagation;
+import dev.viewstamped.internal.handler.execution.EventPublisher;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.support.FailedAttempt;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Outbox relay that runs on the primary. Delivers the events in the {@link Outbox} to one
+ * listener in order, retrying each until it succeeds or is parked.
+ * <p>
+ * The primary can change while a listener is running. The relay therefore acquires a
+ * distributed lock before it reads events, and holds it until the group has removed the
+ * delivered events. The next primary waits for that lock.
+ */
+final class OutboxDelivery implements Runnable {
+
+	private static final Log logger = LogFactory.getLog(OutboxDelivery.class);
+
+	/**
+	 * How soon the primary checks again, in case it could not read the events or take the
+	 * lock.
+	 */
+	private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+	private static final long INITIAL_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	private static final String LOCK_PREFIX = "outbox:";
+
+	private static final Duration LOCK_WAIT = Duration.ofSeconds(1);
+
+	private final ListenerMethod listener;
+
+	private final int group;
+
+	private final EventPublisher publisher;
+
+	private final ContextPropagation propagation;
+
+	private final VrOperations operations;
+
+	private final ReplicatedLocks locks;
+
+	private final BooleanSupplier primary;
+
+	private final LongSupplier nanoTime;
+
+	private final Signal signal = new Signal();
+
+	private final Key first;
+
+	/** The last event that the listener handled on this instance. */
+	private volatile Key handled;
+
+	/** The last event for which an acknowledgement was sent to the group. */
+	private Key lastSent;
+
+	private CompletableFuture<?> acknowledgement = CompletableFuture.completedFuture(null);
+
+	/**
+	 * Whether a request for the lock has exceeded the state quota since the last request
+	 * that did not fail.
+	 */
+	private boolean quotaRejected;
+
+	/** The event whose attempt failed last on this instance. */
+	private @Nullable Key failed;
+
+	/** When that event may be attempted again. */
+	private long retryNanos;
+
+	private final AtomicLong failures = new AtomicLong();
+
+	/** Whether an event that has not been handled has changed since it was read. */
+	private volatile boolean outdated;
+
+	/** Whether the next attempt is to be made without a back-off. */
+	private volatile boolean retryRequested;
+
+	private volatile Activity activity = Activity.IDLE;
+
+	private volatile boolean woken;
+
+	private volatile boolean stopped;
+
+	/**
+	 * Create a relay without starting it.
+	 * @param primary whether the local replica is the primary
+	 * @param nanoTime a monotonic clock
+	 */
+	OutboxDelivery(ListenerMethod listener, int group, EventPublisher publisher, ContextPropagation propagation,
+			VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary, LongSupplier nanoTime) {
+		this.listener = listener;
+		this.group = group;
+		this.publisher = publisher;
+		this.propagation = propagation;
+		this.operations = operations;
+		this.locks = locks;
+		this.primary = primary;
+		this.nanoTime = nanoTime;
+		this.first = Outbox.first(listener.id());
+		this.handled = this.first;
+		this.lastSent = this.first;
+	}
+
+	/**
+	 * Return whether the listener accepts events of the given class.
+	 */
+	boolean accepts(@Nullable Class<?> type) {
+		return this.listener.accepts(type);
+	}
+
+	/**
+	 * Deserialize an event for the listener.
+	 * @throws IllegalArgumentException if this release cannot read the event
+	 */
+	Object decode(StoredEvent stored) {
+		return this.publisher.read(this.listener.eventClass(), stored.event());
+	}
+
+	/**
+	 * Signal that there may be events to deliver. Can be called from any thread and does
+	 * not block.
+	 */
+	void wake() {
+		this.woken = true;
+		this.signal.raise();
+	}
+
+	/**
+	 * Signal that a stored event was changed or removed. Can be called from any thread
+	 * and does not block.
+	 */
+	void changed(Key event) {
+		if (!this.outdated && event.isAfter(this.handled)) {
+			this.outdated = true;
+			this.signal.raise();
+		}
+	}
+
+	/**
+	 * Return the counter of the attempts that failed on this instance.
+	 */
+	Number failures() {
+		return this.failures;
+	}
+
+	/**
+	 * Make the next attempt without a back-off.
+	 */
+	void retryNow() {
+		this.retryRequested = true;
+		this.signal.raise();
+	}
+
+	/**
+	 * Return whether the listener has handled all its events, or waits for a retry.
+	 */
+	boolean isSettled() {
+		// Read the flags first, because the relay resets them after it has stopped
+		// waiting
+		boolean interrupted = isBackoffInterrupted();
+		return switch (this.activity) {
+			case IDLE -> !this.primary.getAsBoolean() || !hasPending();
+			case DELIVERING -> false;
+			case BACKING_OFF -> !interrupted;
+		};
+	}
+
+	private boolean hasPending() {
+		return !this.operations.query(new FindNext(this.first), ReadOptions.stale()).isEmpty();
+	}
+
+	void stop() {
+		this.stopped = true;
+		this.signal.raise();
+	}
+
+	@Override
+	public void run() {
+		try {
+			while (!this.stopped) {
+				this.woken = false;
+				boolean leading = this.primary.getAsBoolean();
+				if (!leading || !deliverPending()) {
+					this.signal.await(() -> this.woken || this.stopped, leading ? IDLE_NANOS : Long.MAX_VALUE);
+				}
+			}
+		}
+		catch (InterruptedException ex) {
+			logger.debug("Delivery to " + this.listener + " was aborted by the shutdown", ex);
+		}
+	}
+
+	/**
+	 * Deliver the pending events, if there are any and the lock is available.
+	 * @return whether there may be more events
+	 */
+	private boolean deliverPending() throws InterruptedException {
+		try {
+			if (!hasPending()) {
+				return false;
+			}
+			try (HeldLock lock = this.locks.tryLock(LOCK_PREFIX + this.listener.id(), LOCK_WAIT)) {
+				this.quotaRejected = false;
+				return lock != null && deliverAndAcknowledge(lock);
+			}
+		}
+		catch (VrException ex) {
+			logFailure(ex);
+			return false;
+		}
+	}
+
+	/**
+	 * Log a failure. Outages are reported elsewhere, so only a quota rejection, which
+	 * persists, is logged as a warning.
+	 */
+	private void logFailure(VrException failure) {
+		if (!this.quotaRejected && failure instanceof CommandRejectedException rejection
+				&& rejection.getReason() == Reason.STATE_FULL) {
+			this.quotaRejected = true;
+			logger.warn("Events for %s are delayed until the state has capacity for the listener's lock. %s"
+				.formatted(this.listener, failure.getMessage()));
+		}
+		else {
+			logger.debug("Failed to read the events for " + this.listener + "; retrying", failure);
+		}
+	}
+
+	private boolean deliverAndAcknowledge(HeldLock lock) throws InterruptedException {
+		this.handled = this.first;
+		this.lastSent = this.first;
+		this.activity = Activity.DELIVERING;
+		try {
+			// This replica may not have applied the previous holder's acknowledgement yet
+			this.outdated = true;
+			for (List<Next> events = read(); !events.isEmpty(); events = read()) {
+				for (Next event : events) {
+					awaitBackoff(event, lock);
+					if (!mayDeliver(lock)) {
+						return false;
+					}
+					if (this.outdated || !deliver(event, lock)) {
+						break;
+					}
+					this.handled = event.key();
+					acknowledge();
+				}
+			}
+			return this.handled != this.first;
+		}
+		finally {
+			awaitAcknowledgement(lock);
+			this.activity = Activity.IDLE;
+		}
+	}
+
+	private List<Next> read() {
+		ReadOptions options = this.outdated ? ReadOptions.linearizable() : ReadOptions.stale();
+		this.outdated = false;
+		return this.operations.query(new FindNext(this.handled), options);
+	}
+
+	private boolean mayDeliver(HeldLock lock) {
+		return !this.stopped && this.primary.getAsBoolean() && lock.isHeld();
+	}
+
+	/**
+	 * Wait until an event that has failed may be attempted again, unless an operator has
+	 * retried it.
+	 */
+	private void awaitBackoff(Next event, HeldLock lock) {
+		if (event.kept().usedAttempts() == 0 || !event.key().equals(this.failed)) {
+			return;
+		}
+		long leftNanos = this.retryNanos - this.nanoTime.getAsLong();
+		while (leftNanos > 0 && !isBackoffInterrupted() && mayDeliver(lock)) {
+			this.activity = Activity.BACKING_OFF;
+			acknowledge();
+			this.signal.await(() -> this.stopped || isBackoffInterrupted(), Math.min(leftNanos, IDLE_NANOS));
+			leftNanos = this.retryNanos - this.nanoTime.getAsLong();
+		}
+		this.activity = Activity.DELIVERING;
+	}
+
+	private boolean isBackoffInterrupted() {
+		return this.outdated || this.retryRequested;
+	}
+
+	/**
+	 * Make one attempt to deliver an event.
+	 * @return whether the listener succeeded
+	 */
+	private boolean deliver(Next event, HeldLock lock) throws InterruptedException {
+		this.retryRequested = false;
+		StoredEvent stored = event.kept();
+		CallScope scope = this.propagation.follow("outbox", this.listener.id(), stored.cause());
+		try {
+			Object value = decode(stored);
+			this.listener.invoke(value, new EventContext(stored.opNumber(event.key()), stored.id(), this.group));
+			return true;
+		}
+		catch (Throwable ex) {
+			Throwable failure = describable(ex);
+			scope.failed(failure);
+			onFailure(event, failure, lock);
+			return false;
+		}
+		finally {
+			scope.close();
+		}
+	}
+
+	/**
+	 * An application's exception may itself throw from {@code getMessage()}, which must
+	 * not end the delivery.
+	 */
+	private static Throwable describable(Throwable failure) {
+		try {
+			failure.getMessage();
+			return failure;
+		}
+		catch (RuntimeException ex) {
+			return ex;
+		}
+	}
+
+	private void onFailure(Next event, Throwable failure, HeldLock lock) throws InterruptedException {
+		this.failures.incrementAndGet();
+		int attempt = event.kept().usedAttempts() + 1;
+		boolean last = attempt >= this.listener.maxAttempts();
+		long backoffNanos = Math.min(INITIAL_BACKOFF_NANOS << Math.min(attempt - 1, Short.SIZE), MAX_BACKOFF_NANOS);
+		this.failed = event.key();
+		this.retryNanos = this.nanoTime.getAsLong() + backoffNanos;
+		String outlook = last ? "It has no attempts left" : "It will be retried in %s ms, and later events wait for it"
+			.formatted(TimeUnit.NANOSECONDS.toMillis(backoffNanos));
+		logger.error("%s failed to handle an event of op %s in attempt %s. %s".formatted(this.listener,
+				event.kept().opNumber(event.key()), attempt, outlook), failure);
+		// The shutdown may have caused the failure
+		if (!this.stopped) {
+			record(new Failed(event.key(), attempt, last, failure.getClass().getName(),
+					FailedAttempt.abbreviate(failure.getMessage())), lock);
+		}
+		this.outdated = true;
+	}
+
+	/**
+	 * Record a failed attempt. No further attempt is made until that has succeeded, so
+	 * that each is counted.
+	 */
+	private void record(Failed attempt, HeldLock lock) throws InterruptedException {
+		do {
+			try {
+				report(attempt.key(), this.operations.execute(attempt));
+				return;
+			}
+			catch (VrException ex) {
+				logger.debug("The failure of " + this.listener + " has not been recorded yet", ex);
+				TimeUnit.NANOSECONDS.sleep(INITIAL_BACKOFF_NANOS);
+			}
+		}
+		while (mayDeliver(lock));
+	}
+
+	private void report(Key event, Consequence consequence) {
+		String report = switch (consequence) {
+			case PARKED -> "is parked, and later events are delivered. Retry it with POST /actuator/vr/events/"
+					+ event.toText() + ", or discard it with DELETE";
+			case TOO_MANY_PARKED -> "cannot be parked, so it is retried and later events wait. Retry or discard the "
+					+ "listener's parked events, or increase vr.limits.parked";
+			case UPGRADE_PENDING -> "cannot be parked, so it is retried and later events wait. Events are parked only "
+					+ "once the group has agreed on protocol version " + Versions.PROGRAMMING_MODEL_PROTOCOL;
+			case WAITING, GONE -> null;
+		};
+		if (report != null) {
+			logger.warn("The event %s for %s %s".formatted(event.toText(), this.listener, report));
+		}
+	}
+
+	/**
+	 * Acknowledge the handled events to the group, unless an acknowledgement is in
+	 * flight.
+	 */
+	private void acknowledge() {
+		if (!this.acknowledgement.isDone()) {
+			return;
+		}
+		if (this.acknowledgement.isCompletedExceptionally()) {
+			this.lastSent = this.first;
+		}
+		if (!this.lastSent.equals(this.handled)) {
+			this.lastSent = this.handled;
+			this.acknowledgement = this.operations.submit(new Handled(this.handled));
+		}
+	}
+
+	/**
+	 * Wait until the group has removed all delivered events, or the lock is lost.
+	 */
+	private void awaitAcknowledgement(HeldLock lock) throws InterruptedException {
+		do {
+			try {
+				acknowledge();
+				if (this.handled == this.first) {
+					return;
+				}
+				this.acknowledgement.get(IDLE_NANOS, TimeUnit.NANOSECONDS);
+				if (this.lastSent.equals(this.handled)) {
+					return;
+				}
+			}
+			catch (ExecutionException | TimeoutException ex) {
+				logger.debug("The events that " + this.listener + " handled have not been acknowledged yet", ex);
+				TimeUnit.NANOSECONDS.sleep(INITIAL_BACKOFF_NANOS);
+			}
+		}
+		while (lock.isHeld());
+	}
+
+	private enum Activity {
+
+		IDLE, DELIVERING, BACKING_OFF
+
+	}
+
+}

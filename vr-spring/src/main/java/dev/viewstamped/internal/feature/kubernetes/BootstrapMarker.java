@@ -1,0 +1,139 @@
+package dev.viewstamped.internal.feature.kubernetes;
+
+import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.internal.feature.kubernetes.Marker.State;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.runtime.BootstrapGuard;
+import dev.viewstamped.internal.runtime.NodeReport;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records in a Kubernetes ConfigMap that the group has been bootstrapped, and prevents
+ * pods that have lost their state from bootstrapping a new one.
+ * <p>
+ * When all pods start without state, the marker distinguishes the first start from a
+ * restart of the whole group. A first start bootstraps a group. After a restart, an empty
+ * group must not replace the lost one. The replicas then remain without a group and
+ * report the condition {@code state-lost} until an operator resets the marker to
+ * {@code NEW} or restores the state.
+ * <p>
+ * A new group is recorded in the marker before it reports that it is ready for traffic.
+ */
+public final class BootstrapMarker implements BootstrapGuard {
+
+	private static final Log logger = LogFactory.getLog(BootstrapMarker.class);
+
+	private final Cluster cluster;
+
+	private final String name;
+
+	private volatile boolean settled;
+
+	private volatile @Nullable String refusal;
+
+	/**
+	 * Create a marker.
+	 * @param cluster the cluster that stores the marker
+	 * @param name the name shown to operators, such as {@code ConfigMap 'vr-cluster'}
+	 */
+	public BootstrapMarker(Cluster cluster, String name) {
+		this.cluster = cluster;
+		this.name = name;
+	}
+
+	/**
+	 * {@inheritDoc} Returns {@code false} if the marker cannot be read. The replica can
+	 * still recover from a running group.
+	 */
+	@Override
+	public boolean mayBootstrap() {
+		Marker marker;
+		try {
+			marker = this.cluster.readMarker();
+		}
+		catch (RuntimeException ex) {
+			this.refusal = "could not be read when this pod started, so this replica will not bootstrap a group. "
+					+ "If this is the first start of the group, restart the pod (" + ex.getMessage() + ")";
+			logger.warn("The " + this.name + " cannot be read, so this replica will not bootstrap a new group. "
+					+ "If this is the first start of the group, restart this pod once the "
+					+ "Kubernetes API is available", ex);
+			return false;
+		}
+		if (marker == null) {
+			logger.warn("There is no " + this.name + ", so a restart of all pods without state looks like a first "
+					+ "start. Such a restart forms a new, empty group unless vr.bootstrap=never");
+			return true;
+		}
+		if (marker.state() == State.FORMED) {
+			this.refusal = "records that a group was formed, but no member has its state. "
+					+ "Bring back a member that has the state. To discard the state instead, set the marker's state "
+					+ "to NEW and restart all pods";
+			logger.info("The " + this.name + " records that group " + marker.groupId()
+					+ " was formed, so this replica will not bootstrap a new one");
+			return false;
+		}
+		return true;
+	}
+
+	/**
+	 * {@inheritDoc} A replica that took part in bootstrapping the group may not accept
+	 * traffic until the marker records the bootstrap.
+	 */
+	@Override
+	public boolean admitsTraffic(ReplicaReport replica) {
+		return this.settled || !replica.membership().formedGroup();
+	}
+
+	/**
+	 * Record in the marker that the group was bootstrapped, once the group can serve.
+	 * @param node the report of the local node
+	 * @return the reason why the marker cannot be updated, or
+	 * {@link ReconcilerAction#NONE}
+	 */
+	ReconcilerAction advance(NodeReport node) {
+		ReplicaReport report = node.replica();
+		if (this.settled || report == null) {
+			return ReconcilerAction.NONE;
+		}
+		if (report.groupId().equals(Header.NO_GROUP)) {
+			return withoutGroup(report.condition());
+		}
+		Marker marker = this.cluster.readMarker();
+		if (marker == null) {
+			this.settled = true;
+			return ReconcilerAction.NONE;
+		}
+		String groupId = Header.format(report.groupId());
+		if (marker.state() == State.FORMED) {
+			this.settled = marker.groupId().equals(groupId);
+			return this.settled ? ReconcilerAction.NONE
+					: new ReconcilerAction.Wait("marker-mismatch",
+							"The " + this.name + " records that group " + marker.groupId()
+									+ " was formed, but this is group " + groupId
+									+ ". If the earlier group was discarded on purpose, set the marker's state to NEW");
+		}
+		return node.status().isPrimary() ? recordBootstrap(marker, groupId) : ReconcilerAction.NONE;
+	}
+
+	private ReconcilerAction withoutGroup(@Nullable Condition condition) {
+		String reason = this.refusal;
+		return (reason != null && condition != null && condition.code() == Code.STATE_LOST)
+				? new ReconcilerAction.Wait("marker-refuses", "The " + this.name + " " + reason)
+				: ReconcilerAction.NONE;
+	}
+
+	private ReconcilerAction recordBootstrap(Marker marker, String groupId) {
+		if (!this.cluster.writeMarker(new Marker(State.FORMED, groupId, marker.version()))) {
+			return new ReconcilerAction.Wait("marker-conflict",
+					"The " + this.name + " was modified concurrently; retrying");
+		}
+		logger.info("The " + this.name + " now records that group " + groupId + " was formed");
+		this.settled = true;
+		return ReconcilerAction.NONE;
+	}
+
+}

@@ -1,0 +1,202 @@
+package dev.viewstamped.internal.feature.kubernetes;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.runtime.ControllerReport;
+import dev.viewstamped.internal.runtime.GroupControllers;
+import dev.viewstamped.internal.runtime.NodeReport;
+import dev.viewstamped.internal.runtime.VrNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Kubernetes reconciliation loop, which acts only on the primary. It reconfigures the
+ * group, scales the StatefulSet and evicts outdated pods, one step at a time.
+ * <p>
+ * Each step is fenced against concurrent changes. A reconfiguration carries the expected
+ * epoch. An eviction is subject to the pod's identity and the disruption budget. Updates
+ * to the StatefulSet's size and to the marker carry the version that was read.
+ * <p>
+ * Reconciliation passes must not overlap.
+ */
+final class ClusterReconciliation implements GroupControllers {
+
+	static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+
+	private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+
+	private final VrNode node;
+
+	private final Cluster cluster;
+
+	private final BootstrapMarker marker;
+
+	private final MembershipReconciler membership;
+
+	private final RolloutReconciler rollout;
+
+	private final LongSupplier nanoTime;
+
+	private final ReconcilerStatus markerStatus = new ReconcilerStatus("bootstrap-marker");
+
+	private final ReconcilerStatus membershipStatus = new ReconcilerStatus("membership");
+
+	private final ReconcilerStatus rolloutStatus = new ReconcilerStatus("rollout");
+
+	private @Nullable PendingRequest pendingRequest;
+
+	private long notBeforeNanos;
+
+	/**
+	 * Create a reconciliation loop.
+	 * @param node the replica in this pod
+	 * @param cluster the StatefulSet and its pods
+	 * @param marker the marker that records the bootstrap of the group
+	 * @param addresses the addresses of the pods
+	 * @param thresholds the thresholds within which a member is considered healthy
+	 * @param nanoTime a monotonic clock
+	 */
+	ClusterReconciliation(VrNode node, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
+			HealthThresholds thresholds, LongSupplier nanoTime) {
+		this.node = node;
+		this.cluster = cluster;
+		this.marker = marker;
+		this.membership = new MembershipReconciler(addresses, thresholds);
+		this.rollout = new RolloutReconciler(addresses, thresholds);
+		this.nanoTime = nanoTime;
+		this.notBeforeNanos = nanoTime.getAsLong();
+	}
+
+	/**
+	 * Run one reconciliation pass, which takes at most one step.
+	 */
+	void reconcile() {
+		advanceMarker();
+		if (isRequestInFlight() || this.nanoTime.getAsLong() - this.notBeforeNanos < 0) {
+			return;
+		}
+		ReconcilerStatus current = this.membershipStatus;
+		try {
+			ReplicaReport replica = ifPrimary(this.node.report());
+			ObservedStatefulSet set = null;
+			if (replica != null) {
+				set = this.cluster.read();
+				replica = ifPrimary(this.node.report());
+			}
+			if (!perform(this.membership.reconcile(set, replica, this.nanoTime.getAsLong()), set, current)) {
+				current = this.rolloutStatus;
+				perform(this.rollout.reconcile(set, replica), set, current);
+			}
+		}
+		catch (RuntimeException ex) {
+			backOff();
+			current.recordFailure("api-error", "A Kubernetes API call failed: " + ex.getMessage());
+		}
+	}
+
+	static @Nullable ReplicaReport ifPrimary(NodeReport report) {
+		return report.status().isPrimary() ? report.replica() : null;
+	}
+
+	private void backOff() {
+		this.notBeforeNanos = this.nanoTime.getAsLong() + RETRY_DELAY.toNanos();
+	}
+
+	private void advanceMarker() {
+		try {
+			this.markerStatus.recordDecision(this.marker.advance(this.node.report()));
+		}
+		catch (RuntimeException ex) {
+			this.markerStatus.recordFailure("api-error", "The marker cannot be read or written: " + ex.getMessage());
+		}
+	}
+
+	/**
+	 * Return whether a request to the primary is still in flight.
+	 */
+	private boolean isRequestInFlight() {
+		PendingRequest current = this.pendingRequest;
+		if (current == null) {
+			return false;
+		}
+		if (!current.response().isDone()) {
+			return true;
+		}
+		this.pendingRequest = null;
+		current.response().whenComplete((reply, ex) -> finish(current, reply, ex));
+		return false;
+	}
+
+	private void finish(PendingRequest current, @Nullable OperatorReply reply, @Nullable Throwable failure) {
+		if (reply != null && reply.outcome() == Outcome.ACCEPTED) {
+			current.status().recordAction(current.action());
+			return;
+		}
+		backOff();
+		if (reply != null) {
+			current.status()
+				.recordFailure("refused", "The group refused to " + current.action() + ": " + reply.message());
+		}
+		else {
+			current.status()
+				.recordFailure("no-answer", "No response to the request to " + current.action() + ": " + failure);
+		}
+	}
+
+	/**
+	 * Perform the given action.
+	 * @return {@code false} if there is currently nothing to do
+	 */
+	private boolean perform(ReconcilerAction step, @Nullable ObservedStatefulSet set, ReconcilerStatus status) {
+		if (step instanceof ReconcilerAction.Reconfigure change) {
+			reconfigure(status, change,
+					"start epoch " + (change.expectedEpoch() + 1) + " with the members " + change.members());
+		}
+		else if (step instanceof ReconcilerAction.Scale scale && set != null) {
+			this.cluster.scale(set, scale.replicas());
+			status.recordAction(
+					"scaled the StatefulSet from " + set.replicas() + " to " + scale.replicas() + " replicas");
+		}
+		else if (step instanceof ReconcilerAction.Evict eviction) {
+			evict(eviction.pod(), status);
+		}
+		else {
+			status.recordDecision(step);
+			return false;
+		}
+		return true;
+	}
+
+	private void evict(ObservedPod pod, ReconcilerStatus status) {
+		if (this.cluster.evict(pod)) {
+			status.recordAction("evicted pod " + pod.name());
+			return;
+		}
+		backOff();
+		status.recordFailure("disruption-budget",
+				"The disruption budget does not currently allow evicting pod " + pod.name());
+	}
+
+	private void reconfigure(ReconcilerStatus status, ReconcilerAction.Reconfigure change, String action) {
+		CompletableFuture<OperatorReply> response = this.node.operate(OperatorCommand.RECONFIGURE,
+				change.expectedEpoch(), change.members(), RESPONSE_TIMEOUT);
+		this.pendingRequest = new PendingRequest(status, action, response);
+		status.recordDecision(new ReconcilerAction.Wait("under-way", "Asked the group to " + action));
+	}
+
+	@Override
+	public List<ControllerReport> reports() {
+		return List.of(this.markerStatus.report(), this.membershipStatus.report(), this.rolloutStatus.report());
+	}
+
+	private record PendingRequest(ReconcilerStatus status, String action, CompletableFuture<OperatorReply> response) {
+
+	}
+
+}

@@ -1,0 +1,88 @@
+package dev.viewstamped.internal.feature.kubernetes;
+
+import java.time.Duration;
+
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.runtime.GroupControllers;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the {@link ClusterReconciliation} of a group once a second. It stops before the
+ * replica drains, so that a stopping primary does not evict other pods.
+ */
+public final class KubernetesExtension implements GroupExtension {
+
+	private static final Log logger = LogFactory.getLog(KubernetesExtension.class);
+
+	private static final Duration RECONCILE_INTERVAL = Duration.ofSeconds(1);
+
+	private static final Duration GRACE_PERIOD = Duration.ofMinutes(2);
+
+	private final ClusterReconciliation reconciliation;
+
+	private final GroupThreads threads;
+
+	private volatile @Nullable Thread thread;
+
+	/**
+	 * Create the extension.
+	 * @param group the group, which must have a local replica
+	 * @param cluster the StatefulSet and its pods
+	 * @param marker records that the group was bootstrapped
+	 * @param addresses the addresses of the pods
+	 * @param maxLag how many operations a healthy member may lag behind
+	 */
+	public KubernetesExtension(ReplicaGroup group, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
+			int maxLag) {
+		HealthThresholds thresholds = new HealthThresholds(group.settings().viewChangeTimeout().toNanos(), maxLag,
+				GRACE_PERIOD.toNanos());
+		this.reconciliation = new ClusterReconciliation(group.node(), cluster, marker, addresses, thresholds,
+				System::nanoTime);
+		this.threads = group.threads();
+	}
+
+	public GroupControllers controllers() {
+		return this.reconciliation;
+	}
+
+	@Override
+	public Stage stage() {
+		return Stage.APPLICATION;
+	}
+
+	@Override
+	public void start() {
+		Thread started = this.threads.newThread("kubernetes", this::reconcile);
+		this.thread = started;
+		started.start();
+	}
+
+	private void reconcile() {
+		try {
+			// The Kubernetes client may consume an interrupt, so the loop also checks the
+			// field
+			while (this.thread == Thread.currentThread()) {
+				this.reconciliation.reconcile();
+				Thread.sleep(RECONCILE_INTERVAL.toMillis());
+			}
+		}
+		catch (InterruptedException ex) {
+			logger.debug("The Kubernetes reconciliation stops with its group");
+		}
+	}
+
+	@Override
+	public void stop() {
+		Thread stopped = this.thread;
+		this.thread = null;
+		if (stopped != null) {
+			stopped.interrupt();
+		}
+	}
+
+}

@@ -1,0 +1,372 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.internal.feature.lock.LockCommands.ReleaseLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.RenewLock;
+import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Client-side state of one lock request: waiting, held, cached or lost. The request can
+ * outlive the {@link GrantedLock} for which it was made, because the process may cache
+ * the lock and reuse it for the next acquisition.
+ */
+final class LocalLockRequest {
+
+	private final LockSession session;
+
+	private final LockRequestId id;
+
+	private final String lock;
+
+	private final Time time;
+
+	private final Semaphore changeSignal = new Semaphore(0);
+
+	/** The latest notification from the change feed that has not been consumed yet. */
+	private final AtomicReference<@Nullable Change<LockRequestId, LockRequest>> latest = new AtomicReference<>();
+
+	/** The op-number of the latest change. */
+	private volatile long changed;
+
+	private volatile long fencingToken;
+
+	private volatile long grantOpNumber;
+
+	/**
+	 * The deadline of an explicit lease, or {@code null} if the lock lasts as long as the
+	 * session.
+	 */
+	private volatile @Nullable LeaseDeadline leaseDeadline;
+
+	/** Whether the process may cache the lock until another process requests it. */
+	private volatile boolean cacheable;
+
+	/** The sequence number of the latest renewal of the explicit lease. */
+	private long renewals;
+
+	/** Whether the lock is cached and not in use. */
+	private final AtomicBoolean free = new AtomicBoolean();
+
+	private volatile boolean contended;
+
+	private volatile boolean lost;
+
+	private volatile boolean abandoned;
+
+	private volatile boolean releaseInFlight;
+
+	/**
+	 * When a delayed release is due, by the monotonic clock, or {@code null} if there is
+	 * none.
+	 */
+	private volatile @Nullable Long releaseAtNanos;
+
+	private volatile @Nullable GrantedLock user;
+
+	/** Whether the lock has been used since the last maintenance round. */
+	private volatile boolean used;
+
+	/** The time of the last maintenance round that found the lock used. */
+	private long usedNanos;
+
+	/**
+	 * Create a new lock request.
+	 * @param explicitLease the length of an explicit lease, or {@code null} if the lock
+	 * lasts as long as the session
+	 */
+	LocalLockRequest(LockSession session, String lock, @Nullable Duration explicitLease, Time time) {
+		this.session = session;
+		this.id = session.nextRequestId();
+		this.lock = lock;
+		this.leaseDeadline = (explicitLease != null) ? LeaseDeadline.startingNow(explicitLease, time) : null;
+		this.time = time;
+		this.usedNanos = time.monotonicNanos();
+	}
+
+	LockRequestId id() {
+		return this.id;
+	}
+
+	String lock() {
+		return this.lock;
+	}
+
+	LockSession session() {
+		return this.session;
+	}
+
+	long fencingToken() {
+		return this.fencingToken;
+	}
+
+	long grantOpNumber() {
+		return this.grantOpNumber;
+	}
+
+	/**
+	 * Record that the group changed this request. Called on the replica's loop.
+	 * @return whether the request was already granted, in which case no thread is waiting
+	 * for the notification
+	 */
+	boolean changed(Change<LockRequestId, LockRequest> change) {
+		this.latest.set(change);
+		this.changed = change.opNumber();
+		wake();
+		return !this.abandoned && isChangedSinceGrant();
+	}
+
+	/**
+	 * Discard the latest notification, which may be outdated because the replica's state
+	 * was restored.
+	 */
+	void onRestored() {
+		this.latest.set(null);
+		wake();
+	}
+
+	/**
+	 * Wake the thread that is waiting for the lock, so that it rechecks the request.
+	 */
+	void wake() {
+		this.changeSignal.release();
+	}
+
+	/**
+	 * Wait up to the given time for the group to change this request.
+	 * @return the new state of the request, or {@code null} if the caller must query the
+	 * group
+	 */
+	@Nullable LockResponse awaitChange(long nanos) throws InterruptedException {
+		if (this.changeSignal.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
+			this.changeSignal.drainPermits();
+		}
+		return pollChange();
+	}
+
+	/**
+	 * Consume the latest notification from the change feed.
+	 * @return the new state of the request, or {@code null} if there has been no
+	 * notification since the last call
+	 */
+	@Nullable LockResponse pollChange() {
+		Change<LockRequestId, LockRequest> change = this.latest.getAndSet(null);
+		return (change != null) ? LockResponse.of(change.after()) : null;
+	}
+
+	/**
+	 * Record that the lock was granted.
+	 * @param grant the response that granted the lock
+	 * @param mayCache whether the process may cache the lock until another process
+	 * requests it
+	 */
+	void granted(LockResponse grant, boolean mayCache) {
+		this.cacheable = mayCache;
+		this.grantOpNumber = grant.grantOpNumber();
+		this.fencingToken = grant.fencingNumber();
+	}
+
+	/**
+	 * Return whether the group changed this request after granting it.
+	 */
+	boolean isChangedSinceGrant() {
+		long granted = this.grantOpNumber;
+		return granted != 0 && this.changed > granted;
+	}
+
+	boolean hasExplicitLease() {
+		return this.leaseDeadline != null;
+	}
+
+	synchronized long nextRenewal() {
+		return ++this.renewals;
+	}
+
+	/**
+	 * Record that the group renewed the explicit lease. The group rejects earlier
+	 * renewals from then on.
+	 */
+	synchronized void onRenewed(long number, LeaseDeadline explicitLease) {
+		if (number == this.renewals) {
+			this.leaseDeadline = explicitLease;
+		}
+	}
+
+	/**
+	 * Adopt the given deadline if it is earlier, because the group may already have
+	 * applied a pending renewal.
+	 */
+	synchronized void shorten(LeaseDeadline other) {
+		if (other.remainingNanos(this.time) < remainingNanos()) {
+			this.leaseDeadline = other;
+		}
+	}
+
+	/**
+	 * Return whether the lock was granted with an explicit lease.
+	 */
+	boolean outlastsSession() {
+		return this.leaseDeadline != null && this.fencingToken != 0;
+	}
+
+	/**
+	 * Return the minimum time for which the process holds the lock without further
+	 * renewal.
+	 * @return the time in nanoseconds, or 0 if the lock is not held
+	 */
+	long remainingNanos() {
+		LeaseDeadline explicitLease = this.leaseDeadline;
+		return this.lost ? 0
+				: (explicitLease != null) ? explicitLease.remainingNanos(this.time) : this.session.remainingNanos();
+	}
+
+	boolean isHeld() {
+		return remainingNanos() > 0;
+	}
+
+	/**
+	 * Record that another request is waiting for the lock.
+	 */
+	void contended() {
+		this.contended = true;
+	}
+
+	boolean isCacheable() {
+		return this.cacheable && !this.contended && isHeld();
+	}
+
+	boolean isContended() {
+		return this.contended;
+	}
+
+	GrantedLock use(GrantedLock next) {
+		this.user = next;
+		if (!this.used) {
+			this.used = true;
+		}
+		return next;
+	}
+
+	/**
+	 * Record that the lock is no longer in use.
+	 */
+	void markUnused() {
+		this.user = null;
+	}
+
+	/**
+	 * Make the cached lock available to the next local thread.
+	 */
+	void free() {
+		this.free.set(true);
+	}
+
+	/**
+	 * Take the cached lock if it is available.
+	 * @return whether the lock was taken
+	 */
+	boolean tryTake() {
+		return this.free.get() && this.free.compareAndSet(true, false);
+	}
+
+	/**
+	 * Return whether the lock has been unused for the given time. Must be called in every
+	 * maintenance round.
+	 */
+	boolean isUnusedFor(long nanos) {
+		long now = this.time.monotonicNanos();
+		if (this.used || this.user != null) {
+			this.used = false;
+			this.usedNanos = now;
+		}
+		return now - this.usedNanos > nanos;
+	}
+
+	/**
+	 * Mark this request as abandoned, just before the release is sent to the group.
+	 */
+	void abandon() {
+		this.releaseInFlight = true;
+		this.abandoned = true;
+		markUnused();
+	}
+
+	/**
+	 * Schedule the release for after the given delay.
+	 */
+	void scheduleRelease(Duration delay) {
+		this.releaseAtNanos = this.time.monotonicNanos() + delay.toNanos();
+	}
+
+	/**
+	 * Return the command that releases this request in the group.
+	 */
+	Command<Boolean> releaseCommand() {
+		Long end = this.releaseAtNanos;
+		long delayNanos = (end != null) ? end - this.time.monotonicNanos() : 0;
+		return (delayNanos > 0) ? new RenewLock(this.id, nextRenewal(),
+				LeaseDeadline.leaseMillisForDelay(Duration.ofNanos(delayNanos)), true) : new ReleaseLock(this.id);
+	}
+
+	/**
+	 * Return whether the lock is in use, or has an unconfirmed release that ending the
+	 * session would not perform.
+	 */
+	boolean isBusy() {
+		return (this.user != null && isHeld())
+				|| (this.abandoned && (hasExplicitLease() || this.releaseAtNanos != null));
+	}
+
+	boolean isAbandoned() {
+		return this.abandoned;
+	}
+
+	/**
+	 * Record that the release may not have reached the group, so that it is retried.
+	 */
+	void onReleaseFailed() {
+		this.releaseInFlight = false;
+	}
+
+	boolean needsRelease() {
+		return this.abandoned && !this.releaseInFlight;
+	}
+
+	/**
+	 * Record that the lock has been lost, or may have been.
+	 */
+	void lost() {
+		this.lost = true;
+		wake();
+		notifyLoss();
+	}
+
+	/**
+	 * Return whether this request has been lost or abandoned.
+	 */
+	boolean isFinished() {
+		return this.lost || this.abandoned;
+	}
+
+	/**
+	 * Return whether the explicit lease expired while the lock was in use.
+	 */
+	boolean hasExpiredInUse() {
+		return this.leaseDeadline != null && this.user != null && !isHeld();
+	}
+
+	void notifyLoss() {
+		GrantedLock holder = this.user;
+		if (holder != null) {
+			holder.lost();
+		}
+	}
+
+}

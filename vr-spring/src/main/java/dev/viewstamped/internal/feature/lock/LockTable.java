@@ -1,0 +1,418 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ValueType;
+import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.ClaimLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.EndLease;
+import dev.viewstamped.internal.feature.lock.LockCommands.FindAsked;
+import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
+import dev.viewstamped.internal.feature.lock.LockCommands.ListLeases;
+import dev.viewstamped.internal.feature.lock.LockCommands.ListedLease;
+import dev.viewstamped.internal.feature.lock.LockCommands.ReleaseLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.ReleaseLocks;
+import dev.viewstamped.internal.feature.lock.LockCommands.RenewLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
+import dev.viewstamped.internal.feature.lock.LockCommands.UseLock;
+import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
+import dev.viewstamped.internal.group.TimeShift;
+import dev.viewstamped.internal.handler.execution.InternalCommandContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicated state machine of the lock service. Handles the lock commands and stores each
+ * lock's holder, waiters and leases. Each lock has a queue of requests, and the first
+ * request holds the lock.
+ * <p>
+ * {@link LeaseWatch} decides when a lease has expired. Only a lock with a delayed release
+ * also expires by replicated time.
+ * <p>
+ * The state quota limits only new requests. The other commands add a bounded amount of
+ * state per process or request, and rejecting them would cost holders their locks.
+ */
+public final class LockTable {
+
+	static final String REQUESTS = "vr.lock.claims";
+
+	static final String ASKED = "vr.lock.asked";
+
+	/**
+	 * The maximum number of requests that one command removes, so that it does not hold
+	 * up other commands.
+	 */
+	private static final int MAX_REMOVED = 500;
+
+	private final ReplicatedMap<QueueKey, LockRequestId> queues;
+
+	private final ReplicatedMap<LockRequestId, LockRequest> requests;
+
+	/** The leases of sessions, and of requests with an explicit lease. */
+	private final ReplicatedMap<LockRequestId, LockLease> leases;
+
+	/**
+	 * For each session, the sequence numbers of the requests that need its process's
+	 * attention.
+	 */
+	private final ReplicatedMap<UUID, List<Long>> asked;
+
+	private final FencingTokens tokens;
+
+	private final TimeShift timeShift;
+
+	/**
+	 * Create the table, which is empty in a new group.
+	 * @param state the replicated state that stores the table
+	 */
+	public LockTable(ReplicatedState state) {
+		this(state, TimeShift.NONE);
+	}
+
+	LockTable(ReplicatedState state, TimeShift timeShift) {
+		this.timeShift = timeShift;
+		this.queues = state.map("vr.locks", QueueKey.class, LockRequestId.class);
+		this.requests = state.map(REQUESTS, LockRequestId.class, LockRequest.class);
+		this.tokens = new FencingTokens(state);
+		this.leases = state.map("vr.lock.leases", LockRequestId.class, LockLease.class);
+		this.asked = state.map(ASKED, UUID.class, new ValueType<List<Long>>() {
+		});
+	}
+
+	ReplicatedMap<LockRequestId, LockRequest> requests() {
+		return this.requests;
+	}
+
+	ReplicatedMap<LockRequestId, LockLease> leases() {
+		return this.leases;
+	}
+
+	@ReplicatedCommand("vr.lock.session")
+	boolean renew(RenewSession command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		LockRequestId id = LockRequestId.ofSession(command.session());
+		LockLease current = this.leases.get(id);
+		if ((current != null) ? current.ended() : !command.opens()) {
+			return false;
+		}
+		long lateUpTo = (current != null) ? current.lateUpTo() : 0;
+		this.leases.put(id,
+				new LockLease(command.process(), command.leaseMillis(), context.opNumber(), lateUpTo, false));
+		return true;
+	}
+
+	@ReplicatedCommand("vr.lock.claim")
+	LockResponse request(ClaimLock command, CommandContext context) {
+		LockRequestId id = command.id();
+		if (this.requests.containsKey(id)) {
+			return find(id);
+		}
+		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
+		if (session == null || session.ended()) {
+			return LockResponse.of(Outcome.NO_SESSION);
+		}
+		if (id.number() <= session.lateUpTo()) {
+			return LockResponse.of(Outcome.LATE);
+		}
+		LockRequestId holder = holder(command.lock());
+		if (holder != null && request(holder).standing() == RequestState.LAPSED) {
+			remove(holder, context);
+			holder = null;
+		}
+		if (holder != null && !command.waits() && !request(holder).maybeUnused()) {
+			return LockResponse.of(Outcome.REFUSED);
+		}
+		this.queues.put(new QueueKey(command.lock(), context.opNumber()), id);
+		// A request that has to wait starts its explicit lease only after its process
+		// learns of the grant
+		long leaseMillis = (holder == null) ? command.leaseMillis() : 0;
+		LockRequest request = new LockRequest(command.lock(), command.owner(), context.opNumber(), leaseMillis,
+				RequestState.WAITING, 0, context.time().toEpochMilli(), 0, 0);
+		if (holder == null) {
+			return LockResponse
+				.of(grant(id, request, command.keeps() ? RequestState.KEPT : RequestState.USED, context));
+		}
+		this.requests.put(id, request);
+		if (request(holder).standing() == RequestState.KEPT) {
+			this.requests.put(holder, request(holder).with(RequestState.ASKED));
+			ask(holder);
+		}
+		return find(id);
+	}
+
+	/**
+	 * Ask a request's process to check the request and report whether it is using the
+	 * lock.
+	 */
+	private void ask(LockRequestId id) {
+		List<Long> numbers = new ArrayList<>(asked(id.session()));
+		if (!numbers.contains(id.number())) {
+			numbers.add(id.number());
+			this.asked.put(id.session(), numbers);
+		}
+	}
+
+	private void clearAsked(LockRequestId id) {
+		List<Long> numbers = new ArrayList<>(asked(id.session()));
+		if (numbers.remove(Long.valueOf(id.number()))) {
+			if (numbers.isEmpty()) {
+				this.asked.remove(id.session());
+			}
+			else {
+				this.asked.put(id.session(), numbers);
+			}
+		}
+	}
+
+	private List<Long> asked(UUID session) {
+		List<Long> numbers = this.asked.get(session);
+		return (numbers != null) ? numbers : List.of();
+	}
+
+	@ReplicatedQuery("vr.lock.asked")
+	List<Long> find(FindAsked query) {
+		return asked(query.session());
+	}
+
+	@ReplicatedCommand("vr.lock.use")
+	boolean use(UseLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		clearAsked(command.id());
+		LockRequest request = this.requests.get(command.id());
+		if (request != null && request.maybeUnused()) {
+			this.requests.put(command.id(), request.with(RequestState.USED));
+		}
+		return request != null && request.standing() != RequestState.WAITING;
+	}
+
+	@ReplicatedCommand("vr.lock.renew")
+	boolean renew(RenewLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		clearAsked(command.id());
+		LockRequest request = this.requests.get(command.id());
+		if (request == null || request.standing() == RequestState.WAITING) {
+			return false;
+		}
+		if (command.number() <= request.renewals()) {
+			return request.standing() == RequestState.USED;
+		}
+		LockRequest renewed = request.renewed(command.number(), command.leaseMillis(),
+				command.last() ? RequestState.LEAVING : RequestState.USED);
+		this.requests.put(command.id(), renewed);
+		lease(command.id(), renewed, context);
+		if (command.last()) {
+			// A replica that restarts would time the lease from the beginning. A timer is
+			// safe here, because no holder relies on this lease
+			context.schedule(context.time().plusNanos(LeaseDeadline.expiryNanos(command.leaseMillis())),
+					new EndLease(command.id(), context.opNumber()));
+		}
+		return true;
+	}
+
+	@ReplicatedCommand("vr.lock.release")
+	boolean release(ReleaseLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		LockRequestId id = command.id();
+		clearAsked(id);
+		if (this.requests.containsKey(id)) {
+			return remove(id, context);
+		}
+		LockRequestId sessionId = LockRequestId.ofSession(id.session());
+		LockLease session = this.leases.get(sessionId);
+		if (session != null) {
+			this.leases.put(sessionId, session.withLateUpTo(id.number()));
+		}
+		return false;
+	}
+
+	@ReplicatedCommand("vr.lock.release-all")
+	int release(ReleaseLocks command, CommandContext context) {
+		int released = 0;
+		for (LockRequestId id : command.ids()) {
+			released += release(new ReleaseLock(id), context) ? 1 : 0;
+		}
+		return released;
+	}
+
+	@ReplicatedCommand("vr.lock.end")
+	boolean end(EndLease command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		if (InternalCommandContext.of(context).isTimer() && this.timeShift.isMoved()) {
+			// The timer may be early. LeaseWatch ends the lease in real time
+			return false;
+		}
+		LockLease lease = this.leases.get(command.id());
+		boolean renewedSince = lease != null && command.renewed() != 0 && command.renewed() != lease.renewed();
+		if (lease == null || (renewedSince && !lease.ended())) {
+			return false;
+		}
+		if (command.id().number() != 0) {
+			expireRequest(command.id(), context);
+			return false;
+		}
+		boolean more = endSession(command.id().session(), context);
+		if (more) {
+			this.leases.put(command.id(), lease.end());
+		}
+		else {
+			this.leases.remove(command.id());
+			this.asked.remove(command.id().session());
+		}
+		return more;
+	}
+
+	private void expireRequest(LockRequestId id, CommandContext context) {
+		LockRequest request = request(id);
+		boolean contended = queue(request.lock()).skip(1).findFirst().isPresent();
+		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
+		if (request.standing() == RequestState.LEAVING || request.standing() == RequestState.LAPSED || contended
+				|| session == null) {
+			remove(id, context);
+		}
+		else {
+			this.leases.put(id, new LockLease(session.holder(), session.millis(), context.opNumber(), 0, false));
+			this.requests.put(id, request.with(RequestState.LAPSED));
+		}
+	}
+
+	/**
+	 * Remove a batch of a session's requests.
+	 * @return whether more requests may remain
+	 */
+	private boolean endSession(UUID session, CommandContext context) {
+		List<LockRequestId> batch = this.requests
+			.entries(LockRequestId.ofSession(session), new LockRequestId(session, Long.MAX_VALUE))
+			.filter((entry) -> !entry.getValue().outlastsSession())
+			.limit(MAX_REMOVED)
+			.map(Map.Entry::getKey)
+			.toList();
+		batch.forEach((id) -> remove(id, context));
+		return batch.size() == MAX_REMOVED;
+	}
+
+	@ReplicatedCommand("vr.lock.break")
+	boolean forceRelease(BreakLock command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		LockRequestId holder = holder(command.lock());
+		if (holder == null || request(holder).fencingNumber() != command.fencingNumber()) {
+			return false;
+		}
+		if (this.leases.containsKey(LockRequestId.ofSession(holder.session()))) {
+			ask(holder);
+		}
+		return remove(holder, context);
+	}
+
+	@ReplicatedQuery("vr.lock.find")
+	LockResponse find(FindClaim query) {
+		return find(query.id());
+	}
+
+	private LockResponse find(LockRequestId id) {
+		LockRequest request = this.requests.get(id);
+		if (request != null && request.standing() == RequestState.WAITING) {
+			LockRequestId holder = Objects.requireNonNull(holder(request.lock()));
+			return LockResponse.of(request(holder).maybeUnused() ? Outcome.ASKING : Outcome.WAITING);
+		}
+		return LockResponse.of(request);
+	}
+
+	@ReplicatedQuery("vr.lock.leases")
+	List<ListedLease> list(ListLeases query) {
+		return this.leases.entriesFrom(query.from())
+			.limit(query.limit())
+			.map((entry) -> new ListedLease(entry.getKey(), entry.getValue()))
+			.toList();
+	}
+
+	@ReplicatedQuery("vr.lock.list")
+	List<ListedLock> list(ListLocks query) {
+		List<ListedLock> locks = new ArrayList<>();
+		Iterator<Map.Entry<QueueKey, LockRequestId>> entries = this.queues.entriesFrom(new QueueKey(query.from(), 0))
+			.iterator();
+		Map.Entry<QueueKey, LockRequestId> next = entries.hasNext() ? entries.next() : null;
+		while (next != null && locks.size() < query.limit()) {
+			Map.Entry<QueueKey, LockRequestId> holder = next;
+			int waiting = -1;
+			while (next != null && next.getKey().lock().equals(holder.getKey().lock())) {
+				waiting++;
+				next = entries.hasNext() ? entries.next() : null;
+			}
+			locks.add(describe(holder.getValue(), waiting));
+		}
+		return locks;
+	}
+
+	private ListedLock describe(LockRequestId id, int waiting) {
+		LockRequest request = request(id);
+		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
+		LockLease lease = (request.leaseMillis() > 0) ? this.leases.get(id) : session;
+		String process = (lease != null) ? lease.holder() : (session != null) ? session.holder() : "";
+		return new ListedLock(request.lock(), process, request.owner(), request.fencingNumber(),
+				Instant.ofEpochMilli(request.sinceMillis()), request.standing() == RequestState.USED,
+				(lease != null) ? lease.millis() : 0, waiting);
+	}
+
+	private Stream<LockRequestId> queue(String lock) {
+		return this.queues.entries(new QueueKey(lock, 0), new QueueKey(lock, Long.MAX_VALUE)).map(Map.Entry::getValue);
+	}
+
+	private @Nullable LockRequestId holder(String lock) {
+		return queue(lock).findFirst().orElse(null);
+	}
+
+	private LockRequest request(LockRequestId id) {
+		return Objects.requireNonNull(this.requests.get(id));
+	}
+
+	private LockRequest grant(LockRequestId id, LockRequest request, RequestState initialState,
+			CommandContext context) {
+		LockRequest granted = request.granted(initialState, this.tokens.next(context), context.opNumber(),
+				context.time().toEpochMilli());
+		this.requests.put(id, granted);
+		if (granted.leaseMillis() > 0) {
+			lease(id, granted, context);
+		}
+		return granted;
+	}
+
+	private void lease(LockRequestId id, LockRequest request, CommandContext context) {
+		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
+		String holder = (session != null) ? session.holder() : request.owner();
+		this.leases.put(id, new LockLease(holder, request.leaseMillis(), context.opNumber(), 0, false));
+	}
+
+	/**
+	 * Remove a request. If it held the lock, grant the lock to the next request in the
+	 * queue.
+	 * @return whether the request held the lock
+	 */
+	private boolean remove(LockRequestId id, CommandContext context) {
+		LockRequest request = request(id);
+		this.requests.remove(id);
+		this.queues.remove(new QueueKey(request.lock(), request.place()));
+		if (request.leaseMillis() > 0) {
+			this.leases.remove(id);
+		}
+		if (request.standing() == RequestState.WAITING) {
+			return false;
+		}
+		LockRequestId next = holder(request.lock());
+		if (next != null) {
+			grant(next, request(next), RequestState.USED, context);
+		}
+		return true;
+	}
+
+}

@@ -1,0 +1,95 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.key.Partition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The budget of one batch of a job, in entries, bytes and time. A batch always has room
+ * for its first entry.
+ */
+final class Batch {
+
+	/** Limits the time that a batch occupies the connections to the backups. */
+	private static final int MAX_BYTES = 256 * 1024;
+
+	private final int maxEntries;
+
+	private final LongSupplier nanoTime;
+
+	private final long startNanos;
+
+	private final long maxNanos;
+
+	private int entries;
+
+	private long bytes;
+
+	private boolean blocked;
+
+	private @Nullable Partition awaited;
+
+	Batch(int maxEntries, long maxNanos, LongSupplier nanoTime) {
+		this.maxEntries = maxEntries;
+		this.nanoTime = nanoTime;
+		this.startNanos = nanoTime.getAsLong();
+		this.maxNanos = maxNanos;
+	}
+
+	/**
+	 * Count an entry, if the batch has room for it.
+	 */
+	boolean tryAdd(int entryBytes) {
+		if (this.entries > 0 && (this.entries >= this.maxEntries || this.bytes + entryBytes > MAX_BYTES
+				|| elapsedNanos() >= this.maxNanos)) {
+			return false;
+		}
+		this.entries++;
+		this.bytes += entryBytes;
+		return true;
+	}
+
+	/**
+	 * Return how many entries would take the given time, at the pace of this batch so
+	 * far.
+	 */
+	int entriesWithin(long nanos) {
+		return (int) ((double) this.entries * nanos / Math.max(1, elapsedNanos()));
+	}
+
+	private long elapsedNanos() {
+		return this.nanoTime.getAsLong() - this.startNanos;
+	}
+
+	/**
+	 * Return whether the batch must end before an entry, because a transaction has locked
+	 * it.
+	 */
+	boolean endsAt(Ownership ownership, @Nullable Partition partition) {
+		this.blocked = ownership.isLocked(partition);
+		this.awaited = this.blocked ? partition : null;
+		return this.blocked;
+	}
+
+	void block() {
+		this.blocked = true;
+	}
+
+	/**
+	 * Return the locked partition at which the batch has ended, if any.
+	 */
+	@Nullable Partition awaited() {
+		return this.awaited;
+	}
+
+	boolean isBlocked() {
+		return this.blocked;
+	}
+
+	int entries() {
+		return this.entries;
+	}
+
+}

@@ -1,0 +1,302 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedName;
+import dev.viewstamped.UniqueIndexViolationException;
+import dev.viewstamped.internal.handler.execution.InternalCommandContext;
+import dev.viewstamped.internal.map.MapIndex;
+import dev.viewstamped.internal.map.MapStatus.IndexStatus;
+import dev.viewstamped.internal.map.MapStatus.MigrationStatus;
+import dev.viewstamped.internal.map.MapStatus.Phase;
+import dev.viewstamped.internal.map.Migration;
+import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.map.UnitOfWork;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.support.HandlerRefusal;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the commands that perform {@link Job jobs}. Each batch is an ordinary command
+ * that records its progress together with its changes, so a job resumes exactly where it
+ * stopped. The state decides what a batch does, so a surplus or late command is harmless.
+ */
+public final class MaintenanceCommands {
+
+	private static final Log logger = LogFactory.getLog(MaintenanceCommands.class);
+
+	private static final Duration MAX_BATCH_TIME = Duration.ofMillis(10);
+
+	/** Leaves most of the command time limit for serializing the changes. */
+	private static final int BATCHES_PER_TIME_LIMIT = 10;
+
+	/**
+	 * How many times its own budget a batch may take, including the serialization of its
+	 * changes.
+	 */
+	private static final int TOTAL_TIME_FACTOR = 5;
+
+	private static final int MAX_FAILURE_LENGTH = 1000;
+
+	private final ReplicatedMaps maps;
+
+	private final long maxBatchNanos;
+
+	private final LongSupplier nanoTime;
+
+	/**
+	 * The number of entries that each job can afford, judging by its last batch. A batch
+	 * cannot stop by itself in time, because index functions run after it has ended.
+	 */
+	private final transient Map<Job, Integer> affordableEntries = new ConcurrentHashMap<>();
+
+	/**
+	 * Create the handlers.
+	 * @param commandTimeoutNanos the time limit of a command
+	 * @param nanoTime the clock that measures a batch
+	 */
+	public MaintenanceCommands(ReplicatedMaps maps, long commandTimeoutNanos, LongSupplier nanoTime) {
+		this.maps = maps;
+		this.maxBatchNanos = Math.min(MAX_BATCH_TIME.toNanos(), commandTimeoutNanos / BATCHES_PER_TIME_LIMIT);
+		this.nanoTime = nanoTime;
+	}
+
+	@ReplicatedCommand
+	int run(RunBatch command, CommandContext context) {
+		Job job = command.job();
+		TypedMap<?, ?> map = this.maps.find(job.map());
+		UnitOfWork work = this.maps.handlers().forWriting(job.map());
+		if (map == null || work.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
+			return 0;
+		}
+		map.checkStoredForm(work);
+		Batch batch = startBatch(
+				Math.min(command.maxEntries(), this.affordableEntries.getOrDefault(job, Integer.MAX_VALUE)));
+		switch (job.kind()) {
+			case EXPIRY -> removeExpired(work, map, batch);
+			case INDEX -> advanceIndex(work, map, job, batch, context);
+			case MIGRATION -> migrate(work, job, batch, context.time());
+		}
+		if (batch.entries() > 0) {
+			work.onWritten(
+					() -> this.affordableEntries.put(job, batch.entriesWithin(TOTAL_TIME_FACTOR * this.maxBatchNanos)));
+		}
+		InternalCommandContext.of(context).reserve(job, batch.awaited());
+		return batch.isBlocked() ? RunBatch.BLOCKED : batch.entries();
+	}
+
+	Batch startBatch(int maxEntries) {
+		return new Batch(maxEntries, this.maxBatchNanos, this.nanoTime);
+	}
+
+	private static void removeExpired(UnitOfWork work, TypedMap<?, ?> map, Batch batch) {
+		Tree entries = work.tree(map.name());
+		Ownership ownership = work.ownership();
+		work.expiry(map).forEachExpired((key) -> {
+			Partition partition = map.partitionAt(key);
+			if (ownership.isForeign(partition) || ownership.isLocked(partition)) {
+				return true;
+			}
+			// Indexes are updated after the batch, at a cost that grows with the value
+			byte[] indexed = map.indexes().isEmpty() ? null : entries.get(key);
+			boolean added = batch.tryAdd(key.length + ((indexed != null) ? indexed.length : 0));
+			if (added) {
+				work.remove(map, key);
+			}
+			return added;
+		});
+	}
+
+	private static void advanceIndex(UnitOfWork work, TypedMap<?, ?> map, Job job, Batch batch,
+			CommandContext context) {
+		MapIndex<?, ?, ?> index = map.indexStoredIn(job.name());
+		IndexStatus status = map.status(work).indexes().get(job.name());
+		if (status == null || status.phase() == Phase.STALE) {
+			// Only a build that has started can report that the quota is full
+			InternalCommandContext.of(context).useQuotaReserve();
+			if (removeAll(work, job.name(), map.isPartitioned(), batch)) {
+				setStatus(work, job, (index != null)
+						? IndexStatus.of((work.tree(job.map()).size() > 0) ? Phase.BUILDING : Phase.COMPLETE) : null);
+			}
+		}
+		else if (index != null && status.phase() == Phase.BUILDING) {
+			IndexStatus next = build(work, index, status, batch);
+			if (next.failure() != null && !next.failure().equals(status.failure())) {
+				logger.error("The %s has stopped, and continues when the entry is fixed or removed. %s".formatted(job,
+						next.failure()));
+			}
+			setStatus(work, job, next);
+		}
+	}
+
+	/**
+	 * Remove as many entries from a tree as the batch allows.
+	 * @return whether the tree is empty afterwards
+	 */
+	static boolean removeAll(UnitOfWork work, String tree, boolean partitioned, Batch batch) {
+		Ownership ownership = work.ownership();
+		for (Cursor cursor = KeyRange.ALL.cursor(work.tree(tree)); cursor.next();) {
+			byte[] key = cursor.key();
+			// The keys of an index begin with one byte that is not part of the partition
+			if (batch.endsAt(ownership, partitioned ? Partition.at(key, 1) : null) || !batch.tryAdd(key.length)) {
+				return false;
+			}
+			work.trees().tree(tree).change(key, cursor.value(), null);
+		}
+		return true;
+	}
+
+	private static IndexStatus build(UnitOfWork work, MapIndex<?, ?, ?> index, IndexStatus status, Batch batch) {
+		Cursor cursor = KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(index.map().name()));
+		String position = status.position();
+		long processed = status.processed();
+		Ownership ownership = work.ownership();
+		for (; cursor.next(); processed++) {
+			byte[] key = cursor.key();
+			byte[] value = cursor.value();
+			if (batch.endsAt(ownership, index.map().partitionAt(key)) || !batch.tryAdd(key.length + value.length)) {
+				return new IndexStatus(Phase.BUILDING, position, processed, null);
+			}
+			try {
+				index.add(work, key, value);
+			}
+			catch (RuntimeException ex) {
+				String failure = (ex instanceof UniqueIndexViolationException) ? String.valueOf(ex.getMessage())
+						: describe(index.map(), key, ex);
+				return new IndexStatus(Phase.BUILDING, position, processed, truncate(failure));
+			}
+			position = KeyRange.position(key);
+		}
+		return new IndexStatus(Phase.COMPLETE, null, processed, null);
+	}
+
+	private void migrate(UnitOfWork work, Job job, Batch batch, Instant now) {
+		Migration<?, ?> migration = ifNext(work, job);
+		if (migration == null) {
+			return;
+		}
+		if (migration.awaitsTransaction(work)) {
+			batch.block();
+			return;
+		}
+		MigrationStatus status = statusOf(work, migration, now);
+		Cursor cursor = KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(job.map()));
+		Ownership ownership = work.ownership();
+		byte[] last = null;
+		boolean more = cursor.next();
+		for (; more; more = cursor.next()) {
+			Partition partition = migration.map().partitionAt(cursor.key());
+			if (batch.endsAt(ownership, partition) || !batch.tryAdd(cursor.key().length + cursor.value().length)) {
+				break;
+			}
+			last = cursor.key();
+			try {
+				// A slot moves in only from a group that has completed the migration
+				if (!ownership.isForeign(partition)) {
+					migration.apply(work, last);
+				}
+			}
+			catch (HandlerRefusal ex) {
+				throw ex;
+			}
+			catch (RuntimeException ex) {
+				throw new IllegalStateException(describe(migration.map(), last, ex), ex);
+			}
+		}
+		String position = (last != null) ? KeyRange.position(last) : status.position();
+		setStatus(work, job, new MigrationStatus(migration.level(), more ? position : null,
+				status.processed() + batch.entries(), status.startedAt(), more ? null : now, null));
+	}
+
+	@ReplicatedCommand
+	void record(RecordFailure command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		Job job = command.job();
+		TypedMap<?, ?> map = this.maps.find(job.map());
+		UnitOfWork work = this.maps.handlers().forWriting(job.map());
+		String failure = truncate(command.failure());
+		IndexStatus index = (map != null && job.kind() == Job.Kind.INDEX) ? map.status(work).indexes().get(job.name())
+				: null;
+		if (index != null && index.phase() == Phase.BUILDING) {
+			setStatus(work, job, new IndexStatus(index.phase(), index.position(), index.processed(), failure));
+		}
+		Migration<?, ?> migration = ifNext(work, job);
+		if (migration != null) {
+			MigrationStatus status = statusOf(work, migration, context.time());
+			setStatus(work, job, new MigrationStatus(status.level(), status.position(), status.processed(),
+					status.startedAt(), null, failure));
+		}
+	}
+
+	/**
+	 * Return the migration of a job, provided that it is the one to run now.
+	 */
+	private @Nullable Migration<?, ?> ifNext(UnitOfWork work, Job job) {
+		Migration<?, ?> next = PendingJob.nextMigration(work, this.maps);
+		return (next != null && job.equals(new Job(Job.Kind.MIGRATION, next.map().name(), next.name()))) ? next : null;
+	}
+
+	private static MigrationStatus statusOf(UnitOfWork work, Migration<?, ?> migration, Instant now) {
+		MigrationStatus status = migration.status(work);
+		return (status != null) ? status : new MigrationStatus(migration.level(), null, 0, now, null, null);
+	}
+
+	private static void setStatus(UnitOfWork work, Job job, @Nullable IndexStatus index) {
+		work.trees().updateStatus(job.map(), (status) -> status.withIndex(job.name(), index));
+	}
+
+	private static void setStatus(UnitOfWork work, Job job, MigrationStatus migration) {
+		work.trees().updateStatus(job.map(), (status) -> status.withMigration(job.name(), migration));
+	}
+
+	private static String describe(TypedMap<?, ?> map, byte[] key, RuntimeException ex) {
+		return "The entry with the key '%s' caused %s".formatted(map.keyCodec().decode(key), ex);
+	}
+
+	private static String truncate(String failure) {
+		return failure.codePoints()
+			.limit(MAX_FAILURE_LENGTH)
+			.collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+			.toString();
+	}
+
+	/**
+	 * Performs the next batch of a job, and returns the number of entries in it.
+	 *
+	 * @param job the job
+	 * @param maxEntries the maximum number of entries
+	 */
+	@ReplicatedName("vr.maps.batch")
+	public record RunBatch(Job job, int maxEntries) implements Command<Integer> {
+
+		/** The result of a batch that has ended at a locked partition. */
+		static final int BLOCKED = -1;
+
+	}
+
+	/**
+	 * Records why a batch failed, which the failed command itself could not do.
+	 *
+	 * @param job the job
+	 * @param failure the description for the operator
+	 */
+	@ReplicatedName("vr.maps.failure")
+	public record RecordFailure(Job job, String failure) implements Command<Void> {
+	}
+
+}

@@ -1,0 +1,218 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.GroupSettings;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.handler.CandidateBean;
+import dev.viewstamped.internal.handler.execution.ChangeFeed;
+import dev.viewstamped.internal.map.ExpiryTimes;
+import dev.viewstamped.internal.map.MapStatus;
+import dev.viewstamped.internal.map.PartitionedMaps;
+import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.map.TypedMap;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the background work on maps to a group. On the primary, a thread looks for pending
+ * jobs whenever the state may call for a new one, and pauses between batches for as long
+ * as they took, so that the application's commands retain at least half of the primary's
+ * time.
+ */
+public final class MaintenanceExtension implements GroupExtension {
+
+	private static final Log logger = LogFactory.getLog(MaintenanceExtension.class);
+
+	/**
+	 * The longest pause, which determines how quickly a new primary takes over and how
+	 * quickly a change of the clock is noticed.
+	 */
+	private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private final ReplicaGroup group;
+
+	private final List<Object> handlers;
+
+	private final JobRunner runner;
+
+	private volatile @Nullable Thread thread;
+
+	private List<PendingJob> jobs = List.of();
+
+	/** Whether the state may call for other jobs than {@link #jobs}. */
+	private volatile boolean outdated = true;
+
+	/** The earliest expiry time in {@link #jobs}. */
+	private volatile long expiryNanos = ExpiryTimes.NEVER;
+
+	public MaintenanceExtension(ReplicaGroup group) {
+		this.group = group;
+		this.runner = new JobRunner(group.operations(), group::groupTimeNanos);
+		GroupSettings.LocalReplica replica = group.settings().replica();
+		long timeoutNanos = (replica != null) ? replica.options().limits().commandTimeoutNanos() : Long.MAX_VALUE;
+		MaintenanceCommands commands = new MaintenanceCommands(group.maps(), timeoutNanos, System::nanoTime);
+		this.handlers = List.of(commands, new DropCommands(group.maps(), commands), new MapQueries(group.maps()));
+	}
+
+	@Override
+	public List<Object> handlers() {
+		return this.handlers;
+	}
+
+	@Override
+	public void register(List<CandidateBean> beans) {
+		GroupSettings.LocalReplica replica = this.group.settings().replica();
+		if (replica == null) {
+			return;
+		}
+		int level = replica.options().upgrades().build().newest().level();
+		this.group.maps()
+			.migrations()
+			.stream()
+			.filter((migration) -> migration.level() > level)
+			.forEach((migration) -> logger.warn("The %s will not run until you raise vr.application.level from %s to %s"
+				.formatted(migration, level, migration.level())));
+		ChangeFeed changes = this.group.service().changes();
+		changes.onReplaced(this::wake);
+		changes.watch(MapStatus.MAP, (key) -> wake());
+		changes.watch(PartitionedMaps.LEVEL, (key) -> wake());
+		for (TypedMap<?, ?> map : this.group.maps().all()) {
+			changes.watch(ExpiryTimes.treeName(map.name()), (key) -> {
+				if (ExpiryTimes.timeAt(key) < this.expiryNanos) {
+					wake();
+				}
+			});
+		}
+	}
+
+	private void wake() {
+		if (!this.outdated) {
+			this.outdated = true;
+			LockSupport.unpark(this.thread);
+		}
+	}
+
+	@Override
+	public void start() {
+		if (this.group.hasReplica()) {
+			Thread started = this.group.threads().newThread("maintenance", this::maintain);
+			this.thread = started;
+			started.start();
+		}
+	}
+
+	@Override
+	public void stop() {
+		Thread running = this.thread;
+		if (running != null) {
+			running.interrupt();
+		}
+	}
+
+	private void maintain() {
+		try {
+			while (true) {
+				long startNanos = System.nanoTime();
+				if (!tryRunDue()) {
+					LockSupport.parkNanos(Math.min(MAX_PAUSE_NANOS, nextAttemptNanos() - this.group.groupTimeNanos()));
+					startNanos = System.nanoTime();
+				}
+				// Also throttles this thread when expiry times change frequently
+				Thread.sleep(
+						1 + TimeUnit.NANOSECONDS.toMillis(Math.min(System.nanoTime() - startNanos, MAX_PAUSE_NANOS)));
+			}
+		}
+		catch (InterruptedException ex) {
+			logger.debug("The maintenance of maps stops with its group");
+		}
+	}
+
+	private boolean tryRunDue() {
+		try {
+			return runDue();
+		}
+		catch (VrException ex) {
+			logger.debug("The state cannot be read at the moment", ex);
+		}
+		catch (RuntimeException ex) {
+			logger.error("Failed to maintain the replicated maps. Retrying", ex);
+		}
+		this.outdated = true;
+		return false;
+	}
+
+	/**
+	 * Run one batch of each job that is due, if the local replica is the primary.
+	 * @return whether any job was due
+	 */
+	public synchronized boolean runDue() {
+		findJobs();
+		boolean ran = this.runner.runDue(this.jobs);
+		if (ran) {
+			this.outdated = true;
+		}
+		return ran;
+	}
+
+	/**
+	 * Return when the applied state calls for the next batch of a job that has not
+	 * failed.
+	 * @return the time in nanoseconds since the Unix epoch, or {@link Long#MAX_VALUE} for
+	 * never
+	 */
+	public synchronized long dueNanos() {
+		findJobs();
+		return earliest(this.jobs.stream().filter((pending) -> !pending.failed()));
+	}
+
+	/**
+	 * Forget the jobs and when they were attempted.
+	 */
+	public synchronized void reset() {
+		this.outdated = true;
+		this.jobs = List.of();
+		this.runner.reset();
+	}
+
+	private void findJobs() {
+		if (!this.group.monitor().status().isPrimary()) {
+			reset();
+			return;
+		}
+		if (this.outdated) {
+			this.expiryNanos = ExpiryTimes.NEVER;
+			this.outdated = false;
+			ReplicatedMaps maps = this.group.maps();
+			this.jobs = List.of();
+			this.jobs = this.group.operations()
+				.read(ReadOptions.stale(), () -> PendingJob.in(maps.handlers().forReading(MapStatus.MAP), maps));
+			this.expiryNanos = this.jobs.stream()
+				.filter((pending) -> pending.job().kind() == Job.Kind.EXPIRY)
+				.mapToLong(PendingJob::dueNanos)
+				.min()
+				.orElse(ExpiryTimes.NEVER);
+		}
+	}
+
+	/**
+	 * Return when the next job is due, as of the last call to {@link #runDue()}.
+	 * @return the time in nanoseconds since the Unix epoch, or {@link Long#MAX_VALUE} if
+	 * no job is pending
+	 */
+	private synchronized long nextAttemptNanos() {
+		return earliest(this.jobs.stream());
+	}
+
+	private long earliest(Stream<PendingJob> pending) {
+		return pending.mapToLong(this.runner::dueNanos).min().orElse(Long.MAX_VALUE);
+	}
+
+}

@@ -1,0 +1,83 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import dev.viewstamped.internal.map.ExpiryTimes;
+import dev.viewstamped.internal.map.MapIndex;
+import dev.viewstamped.internal.map.MapStatus.IndexStatus;
+import dev.viewstamped.internal.map.MapStatus.MigrationStatus;
+import dev.viewstamped.internal.map.MapStatus.Phase;
+import dev.viewstamped.internal.map.Migration;
+import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.protocol.model.Versions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A job that a state calls for.
+ *
+ * @param job the job
+ * @param dueNanos the replicated time from which it has work, in nanoseconds since the
+ * Unix epoch
+ * @param failed whether the state records that its last batch failed
+ */
+public record PendingJob(Job job, long dueNanos, boolean failed) {
+
+	/**
+	 * Return the jobs that this release can perform on a state.
+	 */
+	public static List<PendingJob> in(StateView state, ReplicatedMaps maps) {
+		if (state.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
+			return List.of();
+		}
+		List<PendingJob> jobs = new ArrayList<>();
+		for (TypedMap<?, ?> map : maps.all()) {
+			long expiryNanos = state.expiry(map).firstNanos();
+			if (expiryNanos != ExpiryTimes.NEVER) {
+				jobs.add(new PendingJob(new Job(Job.Kind.EXPIRY, map.name(), ""), expiryNanos, false));
+			}
+			addIndexes(map, map.status(state).indexes(), jobs);
+		}
+		Migration<?, ?> migration = nextMigration(state, maps);
+		if (migration != null) {
+			MigrationStatus status = migration.status(state);
+			jobs.add(new PendingJob(new Job(Job.Kind.MIGRATION, migration.map().name(), migration.name()), 0,
+					status != null && status.failure() != null));
+		}
+		return jobs;
+	}
+
+	private static void addIndexes(TypedMap<?, ?> map, Map<String, IndexStatus> statuses, List<PendingJob> jobs) {
+		for (MapIndex<?, ?, ?> index : map.indexes()) {
+			IndexStatus status = statuses.get(index.treeName());
+			if (status == null || status.phase() != Phase.COMPLETE) {
+				jobs.add(new PendingJob(new Job(Job.Kind.INDEX, map.name(), index.treeName()), 0,
+						status != null && status.failure() != null));
+			}
+		}
+		// A stale index is useless to any release, so it is removed even if it is not
+		// declared
+		statuses.forEach((tree, status) -> {
+			if (status.phase() == Phase.STALE && map.indexStoredIn(tree) == null) {
+				jobs.add(new PendingJob(new Job(Job.Kind.INDEX, map.name(), tree), 0, false));
+			}
+		});
+	}
+
+	/**
+	 * Return the first migration that is not complete, if the group has agreed on its
+	 * level.
+	 */
+	static @Nullable Migration<?, ?> nextMigration(StateView state, ReplicatedMaps maps) {
+		for (Migration<?, ?> migration : maps.migrations()) {
+			if (!migration.isComplete(state)) {
+				return migration.mayRun(state) ? migration : null;
+			}
+		}
+		return null;
+	}
+
+}

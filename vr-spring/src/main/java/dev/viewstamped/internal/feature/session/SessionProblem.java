@@ -1,0 +1,37 @@
+package dev.viewstamped.internal.feature.session;
+
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.web.Problem;
+
+import org.springframework.http.HttpStatus;
+
+/**
+ * Chooses the problem detail for a request whose session could not be loaded or saved.
+ */
+final class SessionProblem {
+
+	private SessionProblem() {
+	}
+
+	/**
+	 * Return the problem for a failure.
+	 * @param writeAfterServlet whether the application may have acted on the request, so
+	 * that the client must not be invited to repeat it
+	 */
+	static Problem of(VrException failure, boolean writeAfterServlet) {
+		HttpStatus status = Problem.of(failure).status();
+		boolean full = status == HttpStatus.INSUFFICIENT_STORAGE;
+		if (writeAfterServlet || status == HttpStatus.INTERNAL_SERVER_ERROR || status == HttpStatus.CONTENT_TOO_LARGE) {
+			return new Problem(HttpStatus.INTERNAL_SERVER_ERROR, full ? "session-storage-full" : "session-not-saved",
+					"The request may have taken effect, but the session may not have been saved.");
+		}
+		if (full) {
+			return new Problem(status, "session-storage-full",
+					"The session was not saved because the session storage is full.");
+		}
+		// Even if the outcome of a save is unknown, the request itself had no effect
+		return new Problem((status == HttpStatus.GATEWAY_TIMEOUT) ? HttpStatus.SERVICE_UNAVAILABLE : status,
+				"session-unavailable", "Sessions are temporarily unavailable.");
+	}
+
+}

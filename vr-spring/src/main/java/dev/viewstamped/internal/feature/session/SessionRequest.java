@@ -1,0 +1,181 @@
+package dev.viewstamped.internal.feature.session;
+
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.web.SessionFailures;
+import dev.viewstamped.session.ReplicatedSession;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repository state that spans the dispatches of one HTTP request. It caches the request's
+ * session so that it is loaded only once, and records failures so that the request waits
+ * for an unavailable group only once.
+ */
+public final class SessionRequest implements SessionFailures {
+
+	private static final ThreadLocal<SessionRequest> CURRENT = new ThreadLocal<>();
+
+	private volatile @Nullable HttpServletRequest request;
+
+	private volatile @Nullable HttpServletResponse response;
+
+	private volatile @Nullable ReplicatedSession session;
+
+	/** The thread that is resolving the request's own session. */
+	private volatile @Nullable Thread resolver;
+
+	private volatile @Nullable VrException failure;
+
+	private volatile boolean sessionUsed;
+
+	private volatile boolean writeFailed;
+
+	private volatile boolean servletReached;
+
+	/**
+	 * Return the request that is bound to this thread. Outside a request, each call
+	 * returns a new, empty instance.
+	 */
+	public static SessionRequest current() {
+		SessionRequest current = CURRENT.get();
+		return (current != null) ? current : new SessionRequest();
+	}
+
+	/**
+	 * Bind this request to the current thread.
+	 * @return a callback that restores the previous binding
+	 */
+	Runnable bind() {
+		SessionRequest previous = CURRENT.get();
+		CURRENT.set(this);
+		return (previous != null) ? () -> CURRENT.set(previous) : CURRENT::remove;
+	}
+
+	void onDispatch(HttpServletRequest request, HttpServletResponse response) {
+		this.request = request;
+		this.response = response;
+	}
+
+	/**
+	 * Run a call that may load the request's own session. May be called from any thread.
+	 */
+	<T extends @Nullable Object> T resolve(Supplier<T> call) {
+		Runnable unbind = bind();
+		this.resolver = Thread.currentThread();
+		try {
+			T result = call.get();
+			if (result instanceof HttpSession) {
+				this.sessionUsed = true;
+			}
+			return result;
+		}
+		finally {
+			this.resolver = null;
+			unbind.run();
+		}
+	}
+
+	/**
+	 * Find a session, using the cached instance for the request's own session. Spring
+	 * Session looks that session up again on each commit, and would send the old ID to
+	 * the browser if a concurrent login had replaced it.
+	 */
+	public @Nullable ReplicatedSession find(String id, Function<String, @Nullable ReplicatedSession> loader) {
+		ReplicatedSession own = this.session;
+		if (own != null && own.getId().equals(id)) {
+			return own;
+		}
+		ReplicatedSession found = loader.apply(id);
+		if (this.resolver == Thread.currentThread()) {
+			this.session = found;
+		}
+		return found;
+	}
+
+	boolean isSessionUsed() {
+		return this.sessionUsed;
+	}
+
+	/**
+	 * Drop the request's cached session if it has the given ID.
+	 * @return the session key, or {@code null} if the ID belongs to another session
+	 */
+	public @Nullable UUID forget(String id) {
+		ReplicatedSession own = this.session;
+		if (own == null || !own.getId().equals(id)) {
+			return null;
+		}
+		this.session = null;
+		return own.key();
+	}
+
+	/**
+	 * Call the group, unless an earlier call for this request timed out.
+	 */
+	public <T extends @Nullable Object> @Nullable T send(Supplier<T> call) {
+		VrException earlier = this.failure;
+		if (earlier instanceof ReplicaUnavailableException || earlier instanceof CommandOutcomeUnknownException) {
+			throw earlier;
+		}
+		try {
+			return call.get();
+		}
+		catch (VrException ex) {
+			this.failure = ex;
+			throw ex;
+		}
+	}
+
+	public void write(Runnable write) {
+		try {
+			write.run();
+		}
+		catch (RuntimeException ex) {
+			this.writeFailed = true;
+			throw ex;
+		}
+	}
+
+	/**
+	 * Return whether a write failed and the response is an error. Another attempt to save
+	 * would only break the error page.
+	 */
+	public boolean isReportingFailure() {
+		HttpServletRequest request = this.request;
+		HttpServletResponse response = this.response;
+		return this.writeFailed && request != null && response != null
+				&& (request.getDispatcherType() == DispatcherType.ERROR
+						|| response.getStatus() >= HttpServletResponse.SC_BAD_REQUEST);
+	}
+
+	@Override
+	public @Nullable VrException findGroupFailure(Throwable thrown) {
+		for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+			if (cause == this.failure) {
+				return this.failure;
+			}
+		}
+		return null;
+	}
+
+	void servletReached() {
+		this.servletReached = true;
+	}
+
+	/**
+	 * Return whether a write failed after the application may have acted on the request.
+	 */
+	boolean hasWriteFailedAfterServlet() {
+		return this.writeFailed && this.servletReached;
+	}
+
+}

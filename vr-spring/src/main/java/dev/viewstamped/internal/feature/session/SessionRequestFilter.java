@@ -1,0 +1,156 @@
+package dev.viewstamped.internal.feature.session;
+
+import java.io.IOException;
+import java.util.function.Supplier;
+
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.web.Problem;
+import dev.viewstamped.internal.web.SessionFailures;
+import jakarta.servlet.AsyncEvent;
+import jakarta.servlet.AsyncListener;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.HttpStatus;
+
+/**
+ * Servlet filter that wraps Spring Session's filter. It limits a request to one wait for
+ * an unavailable group, responds to session failures with problem details, and saves the
+ * session when an asynchronous request completes without a dispatch.
+ */
+public final class SessionRequestFilter implements Filter {
+
+	private static final Log logger = LogFactory.getLog(SessionRequestFilter.class);
+
+	private static final String STATE = SessionFailures.ATTRIBUTE;
+
+	private final Supplier<? extends Filter> sessionFilter;
+
+	private final Supplier<@Nullable String> traceId;
+
+	/**
+	 * Create a new filter, which must be registered immediately before Spring Session's.
+	 * @param sessionFilter supplies Spring Session's filter, and is not called before the
+	 * first request
+	 * @param traceId supplies the ID of the calling thread's trace, if there is one
+	 */
+	public SessionRequestFilter(Supplier<? extends Filter> sessionFilter, Supplier<@Nullable String> traceId) {
+		this.traceId = traceId;
+		this.sessionFilter = sessionFilter;
+	}
+
+	/**
+	 * Create the companion filter, which records that a request has reached its servlet.
+	 * @return a filter that must be registered after all others
+	 */
+	public static Filter lastInChain() {
+		return (request, response, chain) -> {
+			SessionRequest.current().servletReached();
+			chain.doFilter(request, response);
+		};
+	}
+
+	@Override
+	public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+			throws IOException, ServletException {
+		SessionRequest state = (request.getAttribute(STATE) instanceof SessionRequest known) ? known
+				: new SessionRequest();
+		request.setAttribute(STATE, state);
+		filter(state, (HttpServletRequest) request, (HttpServletResponse) response, chain);
+		if (request.isAsyncStarted()) {
+			request.getAsyncContext()
+				.addListener(new SaveOnCompletion(state, (HttpServletRequest) request, (HttpServletResponse) response));
+		}
+	}
+
+	private void filter(SessionRequest state, HttpServletRequest request, HttpServletResponse response,
+			FilterChain chain) throws IOException, ServletException {
+		boolean errorPage = request.getDispatcherType() == DispatcherType.ERROR;
+		HttpStatus status = HttpStatus.resolve(response.getStatus());
+		state.onDispatch(request, response);
+		Runnable unbind = state.bind();
+		try {
+			if (errorPage) {
+				// Spring Session's own registration would wrap the request a second time
+				chain.doFilter(request, response);
+			}
+			else {
+				this.sessionFilter.get()
+					.doFilter(request, response, (wrapped, wrappedResponse) -> chain.doFilter(
+							new SessionRequestWrapper((HttpServletRequest) wrapped, state),
+							new SessionResponseWrapper((HttpServletResponse) wrappedResponse, state::isSessionUsed)));
+			}
+		}
+		catch (IOException | ServletException | RuntimeException ex) {
+			VrException failure = state.findGroupFailure(ex);
+			if (failure == null || response.isCommitted()) {
+				throw ex;
+			}
+			Problem problem = (errorPage && status != null)
+					? new Problem(status, "session-unavailable",
+							"The error page requires the session, which is unavailable.")
+					: SessionProblem.of(failure, state.hasWriteFailedAfterServlet());
+			logger.warn("Responding with %s, because the HTTP session could not be loaded or saved: %s"
+				.formatted(problem.status().value(), failure.getMessage()));
+			Problem.write(problem.toResponse(failure), this.traceId.get(), response);
+		}
+		finally {
+			unbind.run();
+		}
+	}
+
+	/**
+	 * Passes the request through Spring Session's filter once more on completion. Spring
+	 * Session saves at the end of a dispatch, but no dispatch follows
+	 * {@code AsyncContext.complete()}.
+	 */
+	private final class SaveOnCompletion implements AsyncListener {
+
+		private final SessionRequest state;
+
+		private final HttpServletRequest request;
+
+		private final HttpServletResponse response;
+
+		private SaveOnCompletion(SessionRequest state, HttpServletRequest request, HttpServletResponse response) {
+			this.state = state;
+			this.request = request;
+			this.response = response;
+		}
+
+		@Override
+		public void onComplete(AsyncEvent event) throws IOException {
+			try {
+				filter(this.state, this.request, this.response, (request, response) -> {
+				});
+			}
+			catch (ServletException ex) {
+				throw new IOException("The HTTP session could not be saved", ex);
+			}
+		}
+
+		@Override
+		public void onTimeout(AsyncEvent event) {
+		}
+
+		@Override
+		public void onError(AsyncEvent event) {
+		}
+
+		@Override
+		public void onStartAsync(AsyncEvent event) {
+			// The dispatch that starts the next cycle adds a new listener
+		}
+
+	}
+
+}

@@ -1,0 +1,198 @@
+package dev.viewstamped.internal.feature.timer;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.handler.execution.TimerQueue;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fires scheduled commands on the primary. Waits until timers are due, and submits one
+ * trigger command for each. The replicated state determines which timers are due, so
+ * surplus triggers are harmless.
+ */
+public final class TimerDispatcher implements LongConsumer {
+
+	/**
+	 * Bounds each wait, because the wall clock may be adjusted, or the group's time may
+	 * come from other members' clocks.
+	 */
+	private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/**
+	 * The polling interval on a backup, which determines how quickly a new primary takes
+	 * over due timers.
+	 */
+	private static final long TAKEOVER_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+	/** The shortest pause after a trigger that came too early. */
+	private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	private static final int MAX_BATCH_SIZE = 64;
+
+	/** The typical maximum time for which overdue timers delay application commands. */
+	private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	private static final Log logger = LogFactory.getLog(TimerDispatcher.class);
+
+	private final VrClient client;
+
+	private final Duration timeout;
+
+	private final BooleanSupplier primary;
+
+	private final LongSupplier wallClockNanos;
+
+	private volatile long dueNanos = Long.MAX_VALUE;
+
+	/** Whether the timers have changed since the last batch was sent. */
+	private volatile boolean changed;
+
+	private volatile @Nullable Thread thread;
+
+	private long waitNanos;
+
+	private CompletableFuture<Void> batch = CompletableFuture.completedFuture(null);
+
+	private int size;
+
+	private long sentNanos;
+
+	/**
+	 * The shortest batch duration since the last single-timer batch, as an estimate of
+	 * the commit latency.
+	 */
+	private long commitNanos;
+
+	/**
+	 * Create a new dispatcher.
+	 * @param client the client that sends the trigger commands
+	 * @param timeout the timeout for each trigger command
+	 * @param primary returns whether the local replica is the primary
+	 * @param wallClockNanos the wall-clock time that a quorum agrees on, in nanoseconds
+	 * since the Unix epoch
+	 */
+	public TimerDispatcher(VrClient client, Duration timeout, BooleanSupplier primary, LongSupplier wallClockNanos) {
+		this.client = client;
+		this.timeout = timeout;
+		this.primary = primary;
+		this.wallClockNanos = wallClockNanos;
+	}
+
+	/**
+	 * Handle a change to the timers.
+	 * @param nextNanos when the next timer is due, in nanoseconds since the Unix epoch
+	 */
+	@Override
+	public void accept(long nextNanos) {
+		boolean sooner = nextNanos < this.dueNanos;
+		this.dueNanos = nextNanos;
+		this.changed = true;
+		if (sooner) {
+			wake();
+		}
+	}
+
+	/**
+	 * Return when a trigger command is due next, according to the applied state.
+	 * @return nanoseconds since the Unix epoch, or {@link Long#MAX_VALUE} for never
+	 */
+	public long dueNanos() {
+		return this.dueNanos;
+	}
+
+	/**
+	 * Make the dispatcher read the clock again.
+	 */
+	public void wake() {
+		LockSupport.unpark(this.thread);
+	}
+
+	/**
+	 * Wait until timers may be due, and fire them. Must be called in a loop, from a
+	 * single thread.
+	 */
+	public void run() {
+		this.thread = Thread.currentThread();
+		LockSupport.parkNanos(this, this.waitNanos);
+		this.waitNanos = send();
+	}
+
+	/**
+	 * Send trigger commands for the timers that are due. {@link #run()} calls this at the
+	 * right time, and earlier calls are harmless.
+	 * @return how long the caller may sleep unless it is woken, in nanoseconds
+	 */
+	public long send() {
+		if (!this.batch.isDone()) {
+			return MAX_WAIT_NANOS;
+		}
+		long now = this.wallClockNanos.getAsLong();
+		long untilDueNanos = this.dueNanos - now;
+		if (untilDueNanos > 0) {
+			this.size = 0;
+			return Math.min(untilDueNanos, MAX_WAIT_NANOS);
+		}
+		if (this.size > 0 && !this.changed && now - this.sentNanos >= 0 && now - this.sentNanos < backoffNanos()) {
+			// The last batch had no effect, so back off
+			return backoffNanos() - (now - this.sentNanos);
+		}
+		if (!this.primary.getAsBoolean()) {
+			this.size = 0;
+			return TAKEOVER_NANOS;
+		}
+		this.size = (this.size > 0 && this.changed) ? nextSize(Math.max(1, now - this.sentNanos)) : 1;
+		this.sentNanos = now;
+		this.changed = false;
+		this.batch = CompletableFuture
+			.allOf(Stream.generate(this::submit).limit(this.size).toArray(CompletableFuture<?>[]::new));
+		this.batch.whenComplete((done, failure) -> {
+			if (failure != null) {
+				logger.debug("Failed to execute the timers that are due; retrying", failure);
+			}
+			wake();
+		});
+		return MAX_WAIT_NANOS;
+	}
+
+	/**
+	 * Return the pause after a batch that had no effect. If the batch succeeded, the
+	 * group's time was behind its estimate, usually by milliseconds. The pause then
+	 * starts short, and doubles with the time for which the timer seems overdue.
+	 */
+	private long backoffNanos() {
+		return this.batch.isCompletedExceptionally() ? MAX_WAIT_NANOS
+				: Math.max(MIN_BACKOFF_NANOS, Math.min(this.sentNanos - this.dueNanos, MAX_WAIT_NANOS));
+	}
+
+	/**
+	 * Return the size of the next batch, such that it takes only slightly longer than two
+	 * commits. Two are allowed because the first timer may start a disk flush that the
+	 * others must wait for, which does not delay other commands.
+	 * @param elapsedNanos the duration of the last batch
+	 */
+	private int nextSize(long elapsedNanos) {
+		this.commitNanos = (this.size == 1) ? elapsedNanos : Math.min(this.commitNanos, elapsedNanos);
+		long allowedNanos = 2 * this.commitNanos + MAX_DELAY_NANOS;
+		return (elapsedNanos < allowedNanos) ? Math.min(2 * this.size, MAX_BATCH_SIZE)
+				: (int) Math.max(1, this.size * allowedNanos / elapsedNanos);
+	}
+
+	/**
+	 * Send one trigger command. May be called on any thread.
+	 * @return a future that completes when the command has been executed
+	 */
+	public CompletableFuture<?> submit() {
+		return this.client.submit(TimerQueue.runCommand(), this.timeout);
+	}
+
+}

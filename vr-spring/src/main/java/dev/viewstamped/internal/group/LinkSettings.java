@@ -1,0 +1,26 @@
+package dev.viewstamped.internal.group;
+
+import dev.viewstamped.internal.transport.MemberAddresses;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The place of this process's group among the groups of its application.
+ *
+ * @param name the name of group 0, from which the names of the others are derived
+ * @param number the number of this process's group, which is 0 for a client
+ * @param first the addresses of some members of group 0, or {@code null} if this process
+ * needs none
+ */
+public record LinkSettings(String name, int number, @Nullable MemberAddresses first) {
+
+	/**
+	 * Return the name that a group uses on its connections, on disk and in its backups.
+	 * @param name the name of group 0
+	 * @param number the number of the group
+	 * @return the name of the group
+	 */
+	public static String nameOf(String name, int number) {
+		return (number == 0) ? name : name + "-" + number;
+	}
+
+}

@@ -1,0 +1,218 @@
+package dev.viewstamped.internal.group;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+
+import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
+import dev.viewstamped.internal.runtime.NodeReport;
+import dev.viewstamped.internal.shard.BackupExport;
+import dev.viewstamped.internal.shard.Router;
+import dev.viewstamped.internal.shard.ShardAdmin;
+import dev.viewstamped.internal.shard.ShardEntry;
+import dev.viewstamped.internal.shard.ShardLink;
+import dev.viewstamped.internal.shard.ShardLinks;
+import dev.viewstamped.internal.shard.ShardMember;
+import dev.viewstamped.internal.shard.ShardStatistics;
+import dev.viewstamped.internal.shard.Topology;
+import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.transport.SharedSecret;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a {@link ReplicaGroup} to the other groups of its application. It stays idle,
+ * without a thread or a connection, unless the application declares a partitioned map or
+ * makes a call with partition keys. A witness takes no part.
+ */
+public final class Partitioning {
+
+	private static final Log logger = LogFactory.getLog(Partitioning.class);
+
+	/** A retry can complete a caller's future, and so run a continuation that blocks. */
+	private static final int RETRY_THREADS = 4;
+
+	private final ReplicaGroup group;
+
+	private final ClientLinks links;
+
+	private final Topology topology;
+
+	private final Router router;
+
+	private final ShardAdmin admin;
+
+	private final @Nullable ShardMember member;
+
+	private final ThreadPoolExecutor retries;
+
+	private final AtomicBoolean warned = new AtomicBoolean();
+
+	private volatile boolean needed;
+
+	private boolean running;
+
+	private @Nullable Future<?> polling;
+
+	/**
+	 * Create the parts.
+	 * @param group the group, which has its service and its runtime
+	 */
+	Partitioning(ReplicaGroup group, ClientLinks links) {
+		this.group = group;
+		this.links = links;
+		this.topology = new Topology(links, System::nanoTime);
+		this.retries = group.threads().fixedPool("retry", RETRY_THREADS);
+		// A retry after the stop must still run, because that fails its call
+		this.retries.setRejectedExecutionHandler((task, executor) -> task.run());
+		this.router = new Router(this.topology, links, this::retry, System::nanoTime, new Random());
+		SharedSecret secret = new SharedSecret(group.settings().transport().secret());
+		UnaryOperator<byte[]> mac = (message) -> secret.sign("group message", message);
+		this.admin = new ShardAdmin(this.topology, links, mac);
+		LocalReplica replica = group.settings().replica();
+		this.member = (replica != null && group.hasFullReplica())
+				? new ShardMember(group.service(), new ReplicaAsLocalGroup(group.settings(), group.replica()), links,
+						this.topology, mac, Duration.ofNanos(replica.options().limits().commandTimeoutNanos()),
+						System::nanoTime, new SecureRandom())
+				: null;
+		this.topology.addListener((groups) -> {
+			if (groups.size() > 1) {
+				warnOfMemoryMode();
+			}
+		});
+	}
+
+	private void retry(Duration delay, Runnable task) {
+		CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, this.retries).execute(task);
+	}
+
+	/**
+	 * Become active if the application has partitioned maps.
+	 * @throws StartupException if a further group has none
+	 */
+	void register() {
+		int number = this.group.settings().links().number();
+		if (!this.group.maps().hasPartitioned()) {
+			if (number > 0) {
+				throw StartupException.ofProperty("vr.groups.number", number,
+						"the application declares no partitioned map, so all of its state belongs to group 0",
+						"Declare the maps to spread with ReplicatedState.partitionedMap, or run only one group: "
+								+ "remove 'vr.groups.*' and 'vr.embedded.groups'.");
+			}
+			return;
+		}
+		if (number > 0) {
+			warnOfMemoryMode();
+		}
+		if (this.member != null) {
+			this.group.replica().onTick(this.member::tick);
+		}
+		this.group.template().router();
+	}
+
+	private void warnOfMemoryMode() {
+		LocalReplica replica = this.group.settings().replica();
+		if (replica != null && replica.storage() == null && !this.warned.getAndSet(true)) {
+			logger.warn("Group '" + this.group.settings().transport().group() + "' is one of several groups, but keeps "
+					+ "its state in memory only. If any one group loses its state, all of them must be restored from "
+					+ "a backup. Set 'vr.storage.mode=durable'");
+		}
+	}
+
+	/**
+	 * Return the router, and keep its topology up to date from now on.
+	 */
+	synchronized Router activate() {
+		this.needed = true;
+		poll();
+		return this.router;
+	}
+
+	/**
+	 * Start the links, once the runtime of the group has started.
+	 */
+	synchronized void start() {
+		this.running = true;
+		this.links.start();
+		poll();
+	}
+
+	private void poll() {
+		if (this.running && this.needed && this.polling == null) {
+			this.polling = this.group.threads().repeat(Topology.TICK_INTERVAL, this.topology::tick);
+		}
+	}
+
+	/**
+	 * Close the links without waiting for any group to answer. May be called repeatedly.
+	 */
+	void stop(Duration timeout) {
+		synchronized (this) {
+			this.running = false;
+			if (this.polling != null) {
+				this.polling.cancel(false);
+			}
+		}
+		this.links.close(timeout);
+		this.retries.shutdown();
+	}
+
+	/**
+	 * Return whether this process follows the groups of its application.
+	 * @return {@code false} if it has had no use for partitions
+	 */
+	public boolean isActive() {
+		return this.needed;
+	}
+
+	/**
+	 * Let other processes fetch this group's part of a backup, unless this is a witness.
+	 * @param export supplies the part
+	 */
+	public void exportBackupsWith(BackupExport export) {
+		if (this.member != null) {
+			this.member.exportBackupsWith(export);
+		}
+	}
+
+	public ShardLinks links() {
+		return this.links;
+	}
+
+	/**
+	 * Return what this process knows about the members of a group.
+	 * @param other the group, or {@code null} for the own one
+	 * @return the report, or {@code null} if the group has no primary that it can reach
+	 */
+	public @Nullable NodeReport reportWithPrimary(@Nullable ShardEntry other) {
+		ShardLink link = (other != null) ? this.links.to(other) : this.links.local();
+		if (!link.hasPrimary()) {
+			return null;
+		}
+		return (other == null || link == this.links.local()) ? this.group.node().report() : this.links.reportOf(other);
+	}
+
+	public Topology topology() {
+		return this.topology;
+	}
+
+	public ShardAdmin admin() {
+		return this.admin;
+	}
+
+	/**
+	 * Return the counters of the local replica.
+	 * @return the counters, or {@code null} for a client or a witness
+	 */
+	public @Nullable ShardStatistics statistics() {
+		return (this.member != null) ? this.member.statistics() : null;
+	}
+
+}

@@ -1,0 +1,422 @@
+package dev.viewstamped.internal.group;
+
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
+import dev.viewstamped.internal.handler.CandidateBean;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.execution.LocalSnapshots;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.runtime.ClientRuntime;
+import dev.viewstamped.internal.runtime.Departure;
+import dev.viewstamped.internal.runtime.NodeRuntime;
+import dev.viewstamped.internal.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.runtime.SystemTime;
+import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.shard.ShardEntry;
+import dev.viewstamped.internal.shard.ShardLink;
+import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.template.CommandObserver;
+import dev.viewstamped.internal.template.EnvelopeClient;
+import dev.viewstamped.internal.template.VrTemplate;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+/**
+ * This process's part in one replica group: a replica, a witness or a client, with the
+ * maps, handlers and extensions that belong to it. It needs no application context:
+ *
+ * <pre class="code">
+ * try (ReplicaGroup group = ReplicaGroup.builder(settings).extension(TimerExtension::new).build()) {
+ *     group.register(List.of(CandidateBean.of("orders", new Orders(group.maps()))));
+ *     group.start();
+ *     group.operations().execute(new PlaceOrder(...));
+ * }
+ * </pre>
+ *
+ * {@link #start(Stage)} and {@link #stop(Stage)} define the order in which the parts
+ * start and stop. One thread at a time may control the lifecycle, and a group that was
+ * stopped cannot start again.
+ */
+public final class ReplicaGroup implements AutoCloseable {
+
+	private static final Log logger = LogFactory.getLog(ReplicaGroup.class);
+
+	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+	private final GroupSettings settings;
+
+	private final Departure departure;
+
+	private final GroupThreads threads = new GroupThreads();
+
+	private final Time time = new SystemTime(Clock.systemUTC());
+
+	private final TimeShift timeShift;
+
+	private final ReplicatedMaps maps;
+
+	private final HandlerRegistry handlers;
+
+	private final ServiceStateMachine service;
+
+	private final NodeRuntime runtime;
+
+	private final VrTemplate template;
+
+	private final VrTemplate localTemplate;
+
+	private final Function<ShardLink, VrOperations> remoteOperations;
+
+	private final Partitioning partitioning;
+
+	private final List<GroupExtension> extensions = new ArrayList<>();
+
+	private final Set<Stage> running = ConcurrentHashMap.newKeySet();
+
+	private boolean registered;
+
+	private @Nullable Future<?> commandWatch;
+
+	private volatile boolean killed;
+
+	ReplicaGroup(GroupSettings settings, PayloadMapper mapper, UnaryOperator<ReplicaOptions> bootstrapPolicy,
+			CommandObserver observer, Departure departure, TimeShift timeShift, Runnable onFatalError) {
+		this.settings = settings;
+		this.departure = departure;
+		this.timeShift = timeShift;
+		LocalReplica replica = settings.replica();
+		int maxCommandBytes = settings.transport().maxCommandBytes();
+
+		this.maps = new ReplicatedMaps(mapper);
+		this.handlers = new HandlerRegistry(mapper, replica != null);
+		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, maxCommandBytes, settings.shares(),
+				settings.maxParked(), settings.idempotency(), replica != null && replica.inlineHandlers(),
+				System::nanoTime, () -> {
+					replica().transferLeadership();
+					onFatalError.run();
+				});
+		this.runtime = (replica != null)
+				? new ReplicaRuntime(bootstrapPolicy.apply(replica.options()), settings.client(), settings.transport(),
+						settings.addresses(), timeShift.applyTo(this.service), replica.storage(), this.time,
+						new SecureRandom(), replica.join(), this.threads, onFatalError)
+				: new ClientRuntime(settings.client(), settings.transport(), settings.addresses(),
+						settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(), this.threads);
+		this.service.setMemberId(() -> {
+			ReplicaReport report = node().report().replica();
+			return (report != null) ? report.memberId() : settings.transport().memberId();
+		});
+		VrClient client = settings.isWitness() ? RefusingClient.WITNESS
+				: new EnvelopeClient(this.runtime.client(), mapper, this.service::readsEnvelopes, System::nanoTime);
+		BiFunction<VrClient, @Nullable LocalSnapshots, VrTemplate> templates = (target, local) -> new VrTemplate(target,
+				mapper, this.handlers, this.service::isHandling, settings.requestTimeout(), maxCommandBytes, observer,
+				this.service.propagation(), local);
+		LocalSnapshots snapshots = (replica != null) ? this.service.snapshots() : null;
+		this.remoteOperations = (link) -> templates.apply(link.calls(), null);
+		ClientLinks links = new ClientLinks(settings,
+				new ClientLinks.Local(client, settings.isWitness() ? client : this.runtime.secondClient(),
+						() -> monitor().status().available()),
+				(remote) -> new EnvelopeClient(remote, mapper, () -> false, System::nanoTime), this.time, this.threads);
+		this.partitioning = new Partitioning(this, links);
+		this.template = templates.apply(client, snapshots);
+		this.template.routeWith(this.partitioning::activate);
+		if (links.first() != links.local()) {
+			this.template.setFirstGroup(links.first().calls());
+		}
+		this.localTemplate = (links.first() != links.local()) ? templates.apply(client, snapshots) : this.template;
+	}
+
+	/**
+	 * Create a builder.
+	 * @param settings the settings of the group
+	 * @return the builder
+	 */
+	public static ReplicaGroupBuilder builder(GroupSettings settings) {
+		return new ReplicaGroupBuilder(settings);
+	}
+
+	void add(GroupExtension.Factory factory) {
+		this.extensions.add(factory.create(this));
+	}
+
+	/**
+	 * Find and validate the handlers and event listeners of the application. This is a
+	 * separate step because their beans need the group's maps in order to be created. A
+	 * witness registers nothing, so it applies the log without calling any of the
+	 * application.
+	 * @param beans the application's beans
+	 * @throws StartupException if a handler or a listener is invalid
+	 */
+	public void register(List<CandidateBean> beans) {
+		Assert.state(!this.registered, "The beans of this group are already registered");
+		if (this.settings.isWitness()) {
+			this.registered = true;
+			return;
+		}
+		List<CandidateBean> all = new ArrayList<>(beans);
+		for (GroupExtension extension : this.extensions) {
+			extension.handlers()
+				.forEach((handler) -> all.add(CandidateBean.of("vr" + handler.getClass().getSimpleName(), handler)));
+		}
+		this.handlers.register(all);
+		if (hasReplica()) {
+			this.handlers.checkState();
+		}
+		this.extensions.forEach((extension) -> extension.register(beans));
+		this.partitioning.register();
+		this.registered = true;
+	}
+
+	/**
+	 * Start all stages.
+	 */
+	public void start() {
+		List.of(Stage.values()).forEach(this::start);
+	}
+
+	/**
+	 * Start one stage, unless it is running.
+	 * @param stage the stage, whose predecessors must be running
+	 */
+	public void start(Stage stage) {
+		Assert.state(this.registered, "Call register() before starting the group");
+		if (!this.running.add(stage)) {
+			return;
+		}
+		if (stage == Stage.SERVICE) {
+			watchCommands();
+			this.runtime.start();
+			this.partitioning.start();
+		}
+		extensionsOf(stage).forEach(GroupExtension::start);
+	}
+
+	/**
+	 * Stop all stages.
+	 */
+	public void stop() {
+		reversed(List.of(Stage.values())).forEach(this::stop);
+	}
+
+	/**
+	 * Stop one stage, if it is running.
+	 * @param stage the stage, whose successors must be stopped
+	 */
+	public void stop(Stage stage) {
+		if (!this.running.remove(stage)) {
+			return;
+		}
+		reversed(extensionsOf(stage)).forEach(ReplicaGroup::stopExtension);
+		LocalReplica replica = this.settings.replica();
+		if (stage == Stage.TRAFFIC && replica != null) {
+			replica().drain(replica.drainTimeout(), this.departure);
+		}
+		if (stage == Stage.SERVICE) {
+			this.runtime.stop(STOP_TIMEOUT);
+			this.partitioning.stop(STOP_TIMEOUT);
+			// Stop the command watchdog last, because the runtime waits for a running
+			// command
+			if (this.commandWatch != null) {
+				this.commandWatch.cancel(false);
+			}
+		}
+	}
+
+	/**
+	 * Stop abruptly, as in a crash. The group sends no further messages, so it neither
+	 * transfers leadership nor releases locks.
+	 */
+	public void kill() {
+		this.killed = true;
+		// From here on, calls fail immediately instead of waiting for the group
+		if (hasReplica()) {
+			replica().kill(this.service::interrupt, STOP_TIMEOUT);
+		}
+		else {
+			this.runtime.stop(STOP_TIMEOUT);
+		}
+		this.partitioning.stop(STOP_TIMEOUT);
+		reversed(this.extensions).forEach(GroupExtension::kill);
+		stop();
+	}
+
+	/**
+	 * Stop the group if it is running, and release its threads and its directory.
+	 */
+	@Override
+	public void close() {
+		stop();
+		this.runtime.stop(STOP_TIMEOUT);
+		this.partitioning.stop(STOP_TIMEOUT);
+		this.threads.close();
+	}
+
+	private void watchCommands() {
+		LocalReplica replica = this.settings.replica();
+		if (replica != null && hasFullReplica()) {
+			long intervalNanos = replica.options().limits().commandTimeoutNanos()
+					/ ServiceStateMachine.CHECKS_PER_TIME_LIMIT;
+			this.commandWatch = this.threads.repeat(
+					Duration.ofMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(intervalNanos))), this.service::watch);
+		}
+	}
+
+	private static void stopExtension(GroupExtension extension) {
+		try {
+			extension.stop();
+		}
+		catch (RuntimeException ex) {
+			logger.warn("Failed to stop " + extension.getClass().getSimpleName() + ". The shutdown continues", ex);
+		}
+	}
+
+	private List<GroupExtension> extensionsOf(Stage stage) {
+		return this.extensions.stream().filter((extension) -> extension.stage() == stage).toList();
+	}
+
+	private static <T> List<T> reversed(List<T> list) {
+		List<T> reversed = new ArrayList<>(list);
+		Collections.reverse(reversed);
+		return reversed;
+	}
+
+	public boolean isRunning(Stage stage) {
+		return this.running.contains(stage);
+	}
+
+	public boolean isKilled() {
+		return this.killed;
+	}
+
+	public boolean hasReplica() {
+		return this.settings.replica() != null;
+	}
+
+	/**
+	 * Return whether this process has a replica that runs the application.
+	 * @return {@code false} for a client and for a witness
+	 */
+	public boolean hasFullReplica() {
+		return hasReplica() && !this.settings.isWitness();
+	}
+
+	/**
+	 * Return the runtime of the local replica.
+	 * @return the runtime
+	 * @throws IllegalStateException in client mode
+	 */
+	public ReplicaRuntime replica() {
+		Assert.state(hasReplica(), "This process is only a client of the group");
+		return (ReplicaRuntime) this.runtime;
+	}
+
+	/**
+	 * Find an extension by its class.
+	 * @param <E> the type of the extension
+	 * @param type the class of the extension
+	 * @return the extension, if the group has it
+	 */
+	public <E extends GroupExtension> Optional<E> extension(Class<E> type) {
+		return this.extensions.stream().filter(type::isInstance).map(type::cast).findFirst();
+	}
+
+	public GroupSettings settings() {
+		return this.settings;
+	}
+
+	public ReplicatedMaps maps() {
+		return this.maps;
+	}
+
+	public HandlerRegistry handlers() {
+		return this.handlers;
+	}
+
+	public ServiceStateMachine service() {
+		return this.service;
+	}
+
+	public VrTemplate template() {
+		return this.template;
+	}
+
+	public VrOperations operations() {
+		return this.template;
+	}
+
+	/**
+	 * Return operations that use the locks of the local group instead of those of group
+	 * 0.
+	 * @return the operations, which in group 0 are the {@link #operations() usual ones}
+	 */
+	public VrOperations localOperations() {
+		return this.localTemplate;
+	}
+
+	/**
+	 * Return operations that send the library's calls to another group.
+	 * @param other the group
+	 * @return new operations, which work as long as that group is in the directory
+	 */
+	public VrOperations operationsOf(ShardEntry other) {
+		return this.remoteOperations.apply(this.partitioning.links().to(other));
+	}
+
+	public Partitioning partitioning() {
+		return this.partitioning;
+	}
+
+	public VrNode node() {
+		return this.runtime;
+	}
+
+	public GroupMonitor monitor() {
+		return this.runtime.monitor();
+	}
+
+	public GroupThreads threads() {
+		return this.threads;
+	}
+
+	public Time time() {
+		return this.time;
+	}
+
+	/**
+	 * Return the local replica's estimate of the time that the next command will see.
+	 * @return the time in nanoseconds since the Unix epoch
+	 */
+	public long groupTimeNanos() {
+		return this.timeShift.shift(this.time.wallClockNanos() + replica().report().clock().correctionNanos());
+	}
+
+	public TimeShift timeShift() {
+		return this.timeShift;
+	}
+
+}

@@ -1,0 +1,166 @@
+package dev.viewstamped.internal.group;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.runtime.BootstrapGuard;
+import dev.viewstamped.internal.runtime.Departure;
+import dev.viewstamped.internal.template.CommandObserver;
+import dev.viewstamped.internal.transport.TransportSettings;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Builds a {@link ReplicaGroup}.
+ *
+ * @see ReplicaGroup#builder(GroupSettings)
+ */
+public final class ReplicaGroupBuilder {
+
+	/** Twice the interval at which members retry a connection. */
+	private static final Duration BOOTSTRAP_DELAY = Duration.ofSeconds(1);
+
+	private final GroupSettings settings;
+
+	private final List<GroupExtension.Factory> extensions = new ArrayList<>();
+
+	private List<BootstrapGuard> guards = List.of();
+
+	private CommandObserver observer = (command, outcome, nanos) -> {
+	};
+
+	private Departure departure = () -> false;
+
+	private Runnable onFatalError = () -> {
+	};
+
+	private TimeShift timeShift = TimeShift.NONE;
+
+	private boolean listening;
+
+	private List<Consumer<JsonMapper.Builder>> jsonCustomizers = List.of();
+
+	ReplicaGroupBuilder(GroupSettings settings) {
+		this.settings = settings;
+	}
+
+	/**
+	 * Add an extension. Within a stage, extensions start in the order in which they were
+	 * added.
+	 * @param factory creates the extension
+	 * @return this builder
+	 */
+	public ReplicaGroupBuilder extension(GroupExtension.Factory factory) {
+		this.extensions.add(factory);
+		return this;
+	}
+
+	/**
+	 * Set the guards that can prevent the replica from bootstrapping a new group.
+	 * @param guards the guards, which {@link #build()} consults
+	 * @return this builder
+	 */
+	public ReplicaGroupBuilder guards(List<BootstrapGuard> guards) {
+		this.guards = List.copyOf(guards);
+		return this;
+	}
+
+	/**
+	 * Set whether other processes can connect to the replica. If they can, the replica
+	 * delays a bootstrap so that the members of an existing group can reach it first.
+	 * @param listening whether a web server accepts connections for the replica
+	 * @return this builder
+	 */
+	public ReplicaGroupBuilder listening(boolean listening) {
+		this.listening = listening;
+		return this;
+	}
+
+	/**
+	 * Set the observers that are notified of every completed call.
+	 * @param observers the observers
+	 * @return this builder
+	 */
+	public ReplicaGroupBuilder observers(List<CommandObserver> observers) {
+		this.observer = (command, outcome, nanos) -> observers
+			.forEach((each) -> each.completed(command, outcome, nanos));
+		return this;
+	}
+
+	/**
+	 * Set the customizers of the mapper for the application's objects.
+	 * @param customizers the customizers, in the order in which they are applied
+	 * @return this builder
+	 */
+	public ReplicaGroupBuilder jsonCustomizers(List<Consumer<JsonMapper.Builder>> customizers) {
+		this.jsonCustomizers = List.copyOf(customizers);
+		return this;
+	}
+
+	/**
+	 * Set how a stopping replica learns whether it leaves the group for good. By default
+	 * it expects to be restarted.
+	 * @param departure the source of that information
+	 * @return this builder
+	 */
+	public ReplicaGroupBuilder departure(Departure departure) {
+		this.departure = departure;
+		return this;
+	}
+
+	/**
+	 * Set the time that handlers see, for a test.
+	 * @param timeShift the difference from the wall clock
+	 * @return this builder
+	 */
+	public ReplicaGroupBuilder timeShift(TimeShift timeShift) {
+		this.timeShift = timeShift;
+		return this;
+	}
+
+	/**
+	 * Set the callback for errors that only a restart of the process can fix.
+	 * @param callback the callback, which may be called repeatedly and on any thread
+	 * @return this builder
+	 */
+	public ReplicaGroupBuilder onFatalError(Runnable callback) {
+		this.onFatalError = callback;
+		return this;
+	}
+
+	/**
+	 * Build the group without starting it. A durable replica locks its directory now, so
+	 * the caller must close the group.
+	 * @return the group
+	 */
+	public ReplicaGroup build() {
+		ReplicaGroup group = new ReplicaGroup(this.settings, new PayloadMapper(this.jsonCustomizers), this::guarded,
+				this.observer, this.departure, this.timeShift, this.onFatalError);
+		try {
+			this.extensions.forEach(group::add);
+			return group;
+		}
+		catch (RuntimeException | Error ex) {
+			group.close();
+			throw ex;
+		}
+	}
+
+	/**
+	 * Apply the bootstrap guards and the bootstrap delay to a member of the initial
+	 * configuration.
+	 */
+	private ReplicaOptions guarded(ReplicaOptions options) {
+		if (this.settings.transport().memberId() == TransportSettings.NO_MEMBER) {
+			return options;
+		}
+		boolean refused = options.mayBootstrap() && !this.guards.stream().allMatch(BootstrapGuard::mayBootstrap);
+		boolean delayed = this.listening && this.guards.stream().noneMatch(BootstrapGuard::isAuthoritative);
+		ReplicaOptions guarded = refused ? options.forNextIncarnation(options.processId()) : options;
+		return guarded.withBootstrapDelay(delayed ? BOOTSTRAP_DELAY.toNanos() : 0);
+	}
+
+}

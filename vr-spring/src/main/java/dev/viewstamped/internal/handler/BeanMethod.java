@@ -1,0 +1,171 @@
+package dev.viewstamped.internal.handler;
+
+import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.support.StartupException;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * An annotated handler or listener method of a bean. Also provides support for
+ * discovering such methods and binding them for invocation.
+ *
+ * @param owner the bean
+ * @param method the method
+ * @param role the role that the annotation gives the method, such as "a handler"
+ */
+public record BeanMethod(CandidateBean owner, Method method, String role) {
+
+	private static final Log logger = LogFactory.getLog(BeanMethod.class);
+
+	/** The annotations that make Spring run a method on another thread. */
+	private static final List<String> ASYNC_ANNOTATIONS = List.of("org.springframework.scheduling.annotation.Async",
+			"jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous");
+
+	/**
+	 * Find the methods that have an annotation, ordered by bean and then by signature.
+	 * @param beans the beans to search
+	 * @param annotation the annotation, which may also be on an overridden method
+	 * @param role the role that the annotation gives a method, such as "a handler"
+	 * @return the methods
+	 */
+	public static List<BeanMethod> find(List<CandidateBean> beans, Class<? extends Annotation> annotation,
+			String role) {
+		return beans.stream()
+			.filter((bean) -> AnnotationUtils.isCandidateClass(bean.type(), annotation))
+			.flatMap((bean) -> annotatedMethods(bean.type(), annotation).stream()
+				.sorted(Comparator.comparing(Method::toGenericString))
+				.map((method) -> new BeanMethod(bean, method, role)))
+			.toList();
+	}
+
+	/**
+	 * Find the methods of a class that have an annotation.
+	 */
+	public static Set<Method> annotatedMethods(Class<?> beanType, Class<? extends Annotation> annotation) {
+		try {
+			return MethodIntrospector.selectMethods(beanType,
+					(ReflectionUtils.MethodFilter) (method) -> AnnotatedElementUtils.hasAnnotation(method, annotation));
+		}
+		catch (LinkageError | IllegalStateException ex) {
+			// The bean's method signatures refer to optional classes that are absent
+			logger.debug("Cannot search the methods of " + beanType.getName() + " for " + annotation, ex);
+			return Set.of();
+		}
+	}
+
+	/**
+	 * Return the bean that declares the method.
+	 * @return the bean, which may be a proxy
+	 */
+	Object bean() {
+		return this.owner.instance().get();
+	}
+
+	/**
+	 * Bind the method to its bean, so that calls go through any proxy.
+	 * @return a handle that takes the method's parameters
+	 * @throws StartupException if the method cannot be invoked
+	 */
+	public MethodHandle bind() {
+		if (!this.owner.singleton().getAsBoolean()) {
+			throw invalid("its bean is not a singleton, but all calls must reach the same instance",
+					"Make the bean a singleton by removing its scope");
+		}
+		Object bean = bean();
+		if (AopUtils.isCglibProxy(bean) && Modifier.isFinal(this.method.getModifiers())) {
+			throw invalid("it is final, so the bean's proxy cannot delegate to it", "Remove 'final' from the method");
+		}
+		try {
+			Method invocable = AopUtils.selectInvocableMethod(this.method, bean.getClass());
+			ReflectionUtils.makeAccessible(invocable);
+			return MethodHandles.lookup().unreflect(invocable).asFixedArity().bindTo(bean);
+		}
+		catch (IllegalStateException | IllegalAccessException ex) {
+			throw invalid("the bean's proxy does not expose it (%s)".formatted(ex.getMessage()),
+					"Declare the method in an interface of the bean, or use class-based proxies");
+		}
+	}
+
+	/**
+	 * Check that the method completes its work before it returns.
+	 * @throws StartupException if the method is asynchronous
+	 */
+	public void checkSynchronous() {
+		for (String annotation : ASYNC_ANNOTATIONS) {
+			if (hasAnnotation(annotation)) {
+				String name = "@" + ClassUtils.getShortName(annotation);
+				throw invalid(
+						"it is annotated with %s, so the call would return before the work is done".formatted(name),
+						"Remove %s from the method and its class".formatted(name));
+			}
+		}
+		Class<?> returned = this.method.getReturnType();
+		if (KotlinDetector.isSuspendingFunction(this.method) || Future.class.isAssignableFrom(returned)
+				|| CompletionStage.class.isAssignableFrom(returned) || Flow.Publisher.class.isAssignableFrom(returned)
+				|| isReactiveStream(returned)) {
+			throw invalid(
+					"it is a suspending function or returns a future or publisher, so the call would return "
+							+ "before the work is done",
+					"Do the work in the method itself, and block until it is done");
+		}
+	}
+
+	/**
+	 * Return whether the method or its class has an annotation, whose class may be
+	 * absent.
+	 */
+	boolean hasAnnotation(String annotation) {
+		return Stream.of(this.method, this.owner.type())
+			.anyMatch(
+					(element) -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).isPresent(annotation));
+	}
+
+	private static boolean isReactiveStream(Class<?> type) {
+		return type.getName().equals("org.reactivestreams.Publisher")
+				|| Arrays.stream(type.getInterfaces()).anyMatch(BeanMethod::isReactiveStream);
+	}
+
+	/**
+	 * Create an exception that explains why the method is not valid for its role.
+	 * @param reason the problem, without a full stop
+	 * @param action the fix, without a full stop
+	 * @return the exception to throw
+	 */
+	public StartupException invalid(String reason, String action) {
+		return new StartupException("Method %s cannot be %s: %s".formatted(this, this.role, reason), action + ".");
+	}
+
+	@Override
+	public String toString() {
+		String parameters = Arrays.stream(this.method.getParameterTypes())
+			.map(Class::getSimpleName)
+			.collect(Collectors.joining(", "));
+		return "%s.%s(%s) of bean '%s'".formatted(this.method.getDeclaringClass().getName(), this.method.getName(),
+				parameters, this.owner.name());
+	}
+
+}

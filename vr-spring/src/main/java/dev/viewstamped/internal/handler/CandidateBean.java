@@ -1,0 +1,73 @@
+package dev.viewstamped.internal.handler;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * An object whose methods may be handlers or event listeners. It is usually a Spring
+ * bean.
+ *
+ * @param name the name that identifies the object in messages
+ * @param type its class, without a proxy
+ * @param singleton whether {@code instance} always supplies the same object
+ * @param instance supplies the object, including its proxy. A lazy bean is created only
+ * if it has an annotated method
+ */
+public record CandidateBean(String name, Class<?> type, BooleanSupplier singleton, Supplier<Object> instance) {
+
+	private static final Log logger = LogFactory.getLog(CandidateBean.class);
+
+	/**
+	 * Create a candidate for an object that no bean factory manages.
+	 * @param name the name that identifies the object in messages
+	 * @param instance the object
+	 * @return the candidate
+	 */
+	public static CandidateBean of(String name, Object instance) {
+		return new CandidateBean(name, AopUtils.getTargetClass(instance), () -> true, () -> instance);
+	}
+
+	/**
+	 * List the beans of a bean factory, except those of Spring itself. Searching their
+	 * methods would add 3 % to the startup time.
+	 * @param beanFactory the bean factory, whose singletons must exist
+	 * @return the candidates, in the order of their registration
+	 */
+	public static List<CandidateBean> allIn(ConfigurableListableBeanFactory beanFactory) {
+		List<CandidateBean> beans = new ArrayList<>();
+		for (String name : beanFactory.getBeanNamesForType(Object.class)) {
+			Class<?> type = typeOf(beanFactory, name);
+			if (type != null && !type.getName().startsWith("org.springframework.")) {
+				beans.add(new CandidateBean(name, type, () -> beanFactory.isSingleton(name),
+						() -> beanFactory.getBean(name)));
+			}
+		}
+		return beans;
+	}
+
+	private static @Nullable Class<?> typeOf(ConfigurableListableBeanFactory beanFactory, String name) {
+		// The target of a scoped proxy is listed under its own name
+		boolean scopedProxy = beanFactory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name));
+		try {
+			return scopedProxy ? null : AutoProxyUtils.determineTargetClass(beanFactory, name);
+		}
+		catch (BeansException | LinkageError ex) {
+			// The bean is lazy, and the application may never request it
+			logger.debug("Cannot determine the type of bean '" + name + "'", ex);
+			return null;
+		}
+	}
+
+}

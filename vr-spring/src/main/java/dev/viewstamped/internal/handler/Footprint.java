@@ -1,0 +1,45 @@
+package dev.viewstamped.internal.handler;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+import dev.viewstamped.internal.map.key.Partition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of the state that a call has declared.
+ *
+ * @param partitions the partitions, in the order of their declaration
+ * @param global whether the call may use the global state
+ */
+public record Footprint(Set<Partition> partitions, boolean global) {
+
+	/** The footprint of a call that uses no state of the application. */
+	public static final Footprint NONE = new Footprint(Set.of(), false);
+
+	/** The footprint of a call without partition keys. */
+	public static final Footprint GLOBAL = new Footprint(Set.of(), true);
+
+	/**
+	 * Return a footprint that also has a partition.
+	 * @param partition the partition, or {@code null} for none
+	 * @return the footprint
+	 */
+	public Footprint with(@Nullable Partition partition) {
+		if (partition == null || this.partitions.contains(partition)) {
+			return this;
+		}
+		Set<Partition> extended = new LinkedHashSet<>(this.partitions);
+		extended.add(partition);
+		return new Footprint(extended, this.global);
+	}
+
+	/**
+	 * Return the first partition.
+	 * @return the partition, or {@code null} if the call has no partition keys
+	 */
+	public @Nullable Partition first() {
+		return this.partitions.isEmpty() ? null : this.partitions.iterator().next();
+	}
+
+}

@@ -1,0 +1,70 @@
+package dev.viewstamped.internal.handler;
+
+/**
+ * Moving estimate of a handler's execution time, which determines whether the handler
+ * runs inline or on another thread. A handler is treated as slow until it has been
+ * measured. A single slow call is ignored, because the thread was probably descheduled. A
+ * second slow call raises the estimate immediately, whereas fast calls lower it only
+ * gradually. Concurrent updates may overwrite each other.
+ */
+public final class HandlerCost {
+
+	/**
+	 * A query that is faster than this gains nothing from running on another thread. On
+	 * two busy cores, the round trip to that thread was measured at 4 to 11 microseconds
+	 * per query with 64 queries in flight, and at 45 to 180 microseconds for a single
+	 * query.
+	 */
+	static final long FAST_QUERY_NANOS = 20_000;
+
+	/**
+	 * Commands run sequentially anyway, and the loop's other work can wait this long.
+	 */
+	static final long FAST_COMMAND_NANOS = 1_000_000;
+
+	private static final int INITIAL_ESTIMATE_FACTOR = 10;
+
+	private static final int WEIGHT = 8;
+
+	/** The number of fast calls required before another slow call is ignored. */
+	private static final int FAST_CALLS = 32;
+
+	private final long fastNanos;
+
+	private volatile long estimateNanos;
+
+	private volatile int fastCallsLeft;
+
+	HandlerCost(long fastNanos) {
+		this.fastNanos = fastNanos;
+		this.estimateNanos = INITIAL_ESTIMATE_FACTOR * fastNanos;
+	}
+
+	public boolean isFast() {
+		return this.estimateNanos < this.fastNanos;
+	}
+
+	/**
+	 * Mark the handler as permanently slow, because a call timed out.
+	 */
+	public void markSlow() {
+		this.estimateNanos = Long.MAX_VALUE;
+	}
+
+	public void record(long nanos) {
+		if (this.estimateNanos == Long.MAX_VALUE) {
+			return;
+		}
+		boolean fast = nanos < this.fastNanos;
+		int left = this.fastCallsLeft;
+		if (left > 0 || !fast) {
+			this.fastCallsLeft = fast ? left - 1 : FAST_CALLS;
+		}
+		if (left == 0 && isFast()) {
+			return;
+		}
+		long estimate = this.estimateNanos;
+		this.estimateNanos = Math.max(nanos, estimate - (estimate - nanos) / WEIGHT);
+	}
+
+}

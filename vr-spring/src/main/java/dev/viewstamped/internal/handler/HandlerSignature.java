@@ -1,0 +1,44 @@
+package dev.viewstamped.internal.handler;
+
+import java.lang.reflect.Method;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.Query;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedQuery;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/**
+ * What a caller needs to know about a handler method, and the handler about its calls.
+ *
+ * @param name the wire name of the command or query
+ * @param type the codecs
+ * @param method the annotated method, or the method of the bean's class that overrides it
+ * @param readOptions the consistency that a query has unless its caller chooses one
+ */
+public record HandlerSignature(String name, MessageType type, Method method, ReadOptions readOptions) {
+
+	/**
+	 * Return whether a method has one of the handler annotations, or inherits one.
+	 */
+	public static boolean isHandler(Method method) {
+		return AnnotatedElementUtils.hasAnnotation(method, ReplicatedCommand.class)
+				|| AnnotatedElementUtils.hasAnnotation(method, ReplicatedQuery.class);
+	}
+
+	/**
+	 * Return whether a handler method takes a {@link Command} or {@link Query} object, as
+	 * opposed to arguments of its own.
+	 */
+	public static boolean takesObject(Method method, Class<?> beanType) {
+		if (method.getParameterCount() == 0) {
+			return false;
+		}
+		Class<?> first = ResolvableType.forMethodParameter(method, 0, beanType).toClass();
+		return Command.class.isAssignableFrom(first) || Query.class.isAssignableFrom(first);
+	}
+
+}

@@ -1,0 +1,304 @@
+package dev.viewstamped.internal.handler;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.Consumer;
+
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.internal.handler.failure.Failure;
+import dev.viewstamped.internal.handler.failure.FailureTranslator;
+import dev.viewstamped.internal.json.ExactJson;
+import dev.viewstamped.internal.json.MessageJson;
+import dev.viewstamped.internal.json.RoundTripCheck;
+import dev.viewstamped.internal.json.UnreadableJsonException;
+import dev.viewstamped.internal.json.UnwritableJsonException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Serializes commands, queries and their results. A command or query is encoded as its
+ * name (a two-byte length, then UTF-8), followed by JSON, and possibly preceded by a
+ * {@link CallEnvelope}. A result is a zero byte followed by JSON (omitted for
+ * {@code null}) or a {@link Failure}. The JSON format is that of {@link ExactJson}.
+ */
+public final class PayloadMapper {
+
+	/** The transmitted failure code with which a replica asks for a withheld envelope. */
+	static final String ENVELOPE_WANTED = "vr.envelope-wanted";
+
+	private static final byte SUCCEEDED = 0;
+
+	private static final byte[] SUCCESS = { SUCCEEDED };
+
+	private final JsonMapper mapper = ExactJson.mapper();
+
+	private final JsonMapper applicationMapper;
+
+	private final FailureTranslator failures;
+
+	private final ConcurrentMap<Class<?>, MessageType> commandTypes = new ConcurrentHashMap<>();
+
+	private final ConcurrentMap<Class<?>, MessageType> queryTypes = new ConcurrentHashMap<>();
+
+	public PayloadMapper() {
+		this(List.of());
+	}
+
+	/**
+	 * Create a mapper.
+	 * @param customizers change how the application's objects are serialized
+	 */
+	public PayloadMapper(List<Consumer<JsonMapper.Builder>> customizers) {
+		this.applicationMapper = customizers.isEmpty() ? this.mapper : ExactJson.mapper(customizers);
+		this.failures = new FailureTranslator(this.applicationMapper);
+	}
+
+	/**
+	 * Return the translator between failures and exceptions.
+	 */
+	public FailureTranslator failures() {
+		return this.failures;
+	}
+
+	/**
+	 * Return the mapper for the library's own records, which no customizer affects.
+	 */
+	public JsonMapper json() {
+		return this.mapper;
+	}
+
+	/**
+	 * Return the mapper for the application's objects.
+	 */
+	public JsonMapper applicationJson() {
+		return this.applicationMapper;
+	}
+
+	/**
+	 * Return the mapper for the map, command or query with the given name.
+	 */
+	public JsonMapper json(String name) {
+		return name.startsWith(HandlerRegistry.OWN_PREFIX) ? this.mapper : this.applicationMapper;
+	}
+
+	/**
+	 * Return the codecs for a command or query class.
+	 * @throws IllegalArgumentException if the class does not declare its result type
+	 */
+	public MessageType typeOf(HandlerKind kind, Class<?> messageClass) {
+		return typeOf(kind, messageClass, TypeNames.of(messageClass));
+	}
+
+	/**
+	 * Return the codecs for a command or query class that has the given wire name.
+	 * @throws IllegalArgumentException if the class does not declare its result type
+	 */
+	public MessageType typeOf(HandlerKind kind, Class<?> messageClass, String name) {
+		ConcurrentMap<Class<?>, MessageType> types = (kind == HandlerKind.COMMAND) ? this.commandTypes
+				: this.queryTypes;
+		MessageType known = types.get(messageClass);
+		return (known != null) ? known
+				: types.computeIfAbsent(messageClass, (key) -> MessageType.of(json(name), kind, key));
+	}
+
+	/**
+	 * Serialize a command or query.
+	 * @throws IllegalArgumentException if it cannot be serialized as JSON, or if it is a
+	 * command that would not survive the round trip unchanged; the message gives the JSON
+	 * path and a fix
+	 */
+	public byte[] encode(String name, MessageType type, Object message) {
+		return encode(CallEnvelope.ABSENT, name, type, message);
+	}
+
+	/**
+	 * Serialize a command or query after an envelope.
+	 * @see #encode(String, MessageType, Object)
+	 */
+	public byte[] encode(CallEnvelope envelope, String name, MessageType type, Object message) {
+		try {
+			return type.write(header(envelope, name), message);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException("'%s' cannot be sent: %s".formatted(name, ex.getMessage()), ex);
+		}
+	}
+
+	/**
+	 * Reject a command or query that is too large.
+	 * @throws CommandRejectedException if the payload exceeds the maximum size
+	 */
+	public static void checkSize(HandlerKind kind, String name, byte[] payload, int maxBytes) {
+		if (payload.length > maxBytes) {
+			throw new CommandRejectedException("The %s '%s' has %s bytes, but at most %s are accepted".formatted(kind,
+					name, payload.length, maxBytes), CommandRejectedException.Reason.TOO_LARGE);
+		}
+	}
+
+	/**
+	 * Return the header that precedes the JSON of a command or query.
+	 */
+	public static byte[] header(String name) {
+		return header(CallEnvelope.ABSENT, name);
+	}
+
+	private static byte[] header(CallEnvelope envelope, String name) {
+		byte[] prefix = envelope.encode();
+		byte[] nameBytes = name.getBytes(StandardCharsets.UTF_8);
+		byte[] header = Arrays.copyOf(prefix, prefix.length + Short.BYTES + nameBytes.length);
+		header[prefix.length] = (byte) (nameBytes.length >>> 8);
+		header[prefix.length + 1] = (byte) nameBytes.length;
+		System.arraycopy(nameBytes, 0, header, prefix.length + Short.BYTES, nameBytes.length);
+		return header;
+	}
+
+	/**
+	 * Return the name of the command or query in a payload.
+	 * @return the name, or {@code null} if the payload is too short to contain one
+	 */
+	public @Nullable String nameIn(byte[] payload) {
+		int start = CallEnvelope.end(payload) + Short.BYTES;
+		int end = startOfJson(payload);
+		return (end != -1) ? new String(payload, start, end - start, StandardCharsets.UTF_8) : null;
+	}
+
+	/**
+	 * Return the JSON in a payload, which must contain a name.
+	 */
+	public static String jsonIn(byte[] payload) {
+		int start = startOfJson(payload);
+		return new String(payload, start, payload.length - start, StandardCharsets.UTF_8);
+	}
+
+	/**
+	 * Deserialize the command or query in a payload, which must contain a name.
+	 * @throws UnreadableJsonException if the JSON does not match the type
+	 */
+	public Object decode(byte[] payload, MessageType type) {
+		Object message = read(payload, startOfJson(payload), type.message());
+		if (message == null) {
+			throw new UnreadableJsonException(type.message().simpleName() + " cannot be read from null");
+		}
+		return message;
+	}
+
+	/**
+	 * Return whether a command or query can be deserialized.
+	 */
+	public boolean canDecode(byte[] payload, MessageType type) {
+		try {
+			decode(payload, type);
+			return true;
+		}
+		catch (UnreadableJsonException ex) {
+			return false;
+		}
+	}
+
+	/**
+	 * Return whether the type knows all properties and enum constants in a payload.
+	 */
+	public boolean readsAll(byte[] payload, MessageType type) {
+		try {
+			return type.message().unknownProperties(payload, startOfJson(payload)).isEmpty();
+		}
+		catch (JacksonException | UnreadableJsonException ex) {
+			return false;
+		}
+	}
+
+	private static @Nullable Object read(byte[] bytes, int start, MessageJson type) {
+		try {
+			return type.read(bytes, start);
+		}
+		catch (JacksonException ex) {
+			throw new UnreadableJsonException(type.simpleName() + " cannot be read from JSON" + describePath(ex));
+		}
+	}
+
+	/**
+	 * Serialize a handler's return value.
+	 * @throws UnwritableResultException if the value cannot be serialized as JSON
+	 */
+	public byte[] encodeResult(MessageType type, @Nullable Object value) {
+		if (value == null) {
+			return encodeVoid();
+		}
+		try {
+			return type.result().writeLossless(SUCCESS, value, RoundTripCheck.Purpose.READ);
+		}
+		catch (UnwritableJsonException ex) {
+			throw new UnwritableResultException(ex.getReason(), ex);
+		}
+		catch (RuntimeException ex) {
+			throw new UnwritableResultException(String.valueOf(ex.getMessage()), ex);
+		}
+	}
+
+	/**
+	 * Encode a successful result without a value.
+	 */
+	public byte[] encodeVoid() {
+		return SUCCESS.clone();
+	}
+
+	/**
+	 * Encode the failure of a command or query.
+	 */
+	public byte[] encodeFailure(String code, String message) {
+		return new Failure(code, message).encode();
+	}
+
+	/**
+	 * Return the failure that a result describes, or {@code null} if it is not a failure.
+	 */
+	public @Nullable CommandFailedException failureIn(byte[] result) {
+		Failure failure = Failure.in(result);
+		return (failure != null && FailureTranslator.toPlainException(failure) instanceof CommandFailedException failed)
+				? failed : null;
+	}
+
+	/**
+	 * Return whether a result asks the caller to repeat the call with its envelope.
+	 */
+	public boolean wantsEnvelope(byte[] result) {
+		return Failure.hasCode(result, ENVELOPE_WANTED);
+	}
+
+	/**
+	 * Deserialize a result.
+	 * @throws UnreadableJsonException if the result does not have the expected type
+	 */
+	public @Nullable Object decodeResult(byte[] result, MessageType type) {
+		if (result.length > 0 && result[0] == SUCCEEDED) {
+			return (result.length > 1) ? read(result, 1, type.result()) : null;
+		}
+		Failure failure = Failure.in(result);
+		if (failure == null) {
+			throw new UnreadableJsonException("The result has an unknown status");
+		}
+		throw this.failures.toException(failure);
+	}
+
+	private static int startOfJson(byte[] payload) {
+		int name = CallEnvelope.end(payload);
+		if (payload.length < name + Short.BYTES) {
+			return -1;
+		}
+		int start = name + Short.BYTES + ((payload[name] & 0xff) << 8 | (payload[name + 1] & 0xff));
+		return (start <= payload.length) ? start : -1;
+	}
+
+	private static String describePath(JacksonException ex) {
+		// Report only the path, because Jackson's own message contains class names
+		String path = (ex instanceof DatabindException) ? ExactJson.pathOf(ex) : "";
+		return path.isEmpty() ? "" : " at " + path;
+	}
+
+}

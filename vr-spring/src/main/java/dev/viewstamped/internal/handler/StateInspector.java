@@ -1,0 +1,141 @@
+package dev.viewstamped.internal.handler;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import dev.viewstamped.internal.support.StartupException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * Startup check that rejects a command handler bean with mutable state in its fields,
+ * because that state would not be replicated. It detects assignable fields that hold
+ * plain values, and fields that hold empty collections or counters. A field that is
+ * injected, or could be, is treated as a collaborator or setting. A field that refers to
+ * any other object is accepted, because it may be a collaborator too.
+ */
+public final class StateInspector {
+
+	/**
+	 * Package prefixes of framework classes, whose own fields are not inspected.
+	 */
+	private static final List<String> FRAMEWORKS = List.of("java.", "javax.", "jakarta.", "org.springframework.");
+
+	/**
+	 * Annotations that do not indicate injection.
+	 */
+	private static final Set<String> NEUTRAL = Set.of("Nullable", "NonNull", "Nonnull", "Deprecated");
+
+	/**
+	 * Name fragments that identify unmodifiable JDK collections.
+	 */
+	private static final List<String> UNMODIFIABLE = List.of("Immutable", "Unmodifiable", "$Empty", "Arrays$");
+
+	private final String beanName;
+
+	StateInspector(String beanName) {
+		this.beanName = beanName;
+	}
+
+	void inspect(Object bean) {
+		Object target = bean;
+		for (Object next = bean; next != null; next = AopProxyUtils.getSingletonTarget(next)) {
+			target = next;
+		}
+		for (Class<?> type = ClassUtils.getUserClass(target); isInspected(type); type = type.getSuperclass()) {
+			for (Field field : type.getDeclaredFields()) {
+				String reason = isCandidate(field) ? reason(field, target) : null;
+				if (reason != null) {
+					throw refused(field, reason);
+				}
+			}
+		}
+	}
+
+	private StartupException refused(Field field, String reason) {
+		return new StartupException(
+				("Bean '%s' handles commands, but its field '%s' (%s) of %s %s. "
+						+ "State in such a field is not replicated")
+					.formatted(this.beanName, field.getName(), field.getType().getSimpleName(),
+							field.getDeclaringClass().getName(), reason),
+				"Move the state into a ReplicatedMap or a ReplicatedValue. "
+						+ "If the field is not part of the replicated state (for example a cache, a metric or a setting), "
+						+ "mark it 'transient', or 'final' if only the constructor sets it.");
+	}
+
+	private static boolean isInspected(@Nullable Class<?> type) {
+		return type != null && FRAMEWORKS.stream().noneMatch(type.getName()::startsWith);
+	}
+
+	private static boolean isCandidate(Field field) {
+		return !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers())
+				&& !field.isSynthetic() && !isAnnotated(field);
+	}
+
+	private static boolean isAnnotated(Field field) {
+		for (Annotation annotation : field.getAnnotations()) {
+			if (!NEUTRAL.contains(annotation.annotationType().getSimpleName())) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private @Nullable String reason(Field field, Object target) {
+		boolean plain = isValue(field.getType()) || field.getType().isArray();
+		if (!Modifier.isFinal(field.getModifiers()) && plain && !hasSetter(field)) {
+			return "can be reassigned";
+		}
+		Object value = value(field, target);
+		if (value == null) {
+			return null;
+		}
+		Class<?> type = value.getClass();
+		if (type.isArray() && Array.getLength(value) > 0) {
+			return "is an array, whose elements can be reassigned";
+		}
+		if (type.getName().startsWith("java.util.concurrent.atomic.")) {
+			return "is mutable";
+		}
+		boolean empty = (value instanceof Collection<?> collection && collection.isEmpty())
+				|| (value instanceof Map<?, ?> map && map.isEmpty());
+		return (empty && isModifiable(type)) ? "is an empty, modifiable collection" : null;
+	}
+
+	/**
+	 * Return whether the type is an immutable plain value.
+	 */
+	private static boolean isValue(Class<?> type) {
+		return ClassUtils.isPrimitiveOrWrapper(type) || type == String.class || type.isEnum()
+				|| TemporalAccessor.class.isAssignableFrom(type) || TemporalAmount.class.isAssignableFrom(type);
+	}
+
+	/**
+	 * Return the value of a field, or {@code null} if the field is inaccessible.
+	 */
+	private static @Nullable Object value(Field field, @Nullable Object target) {
+		return field.trySetAccessible() ? ReflectionUtils.getField(field, target) : null;
+	}
+
+	private static boolean isModifiable(Class<?> type) {
+		return type.getName().startsWith("java.util.") && UNMODIFIABLE.stream().noneMatch(type.getName()::contains);
+	}
+
+	private static boolean hasSetter(Field field) {
+		String setter = "set" + StringUtils.capitalize(field.getName());
+		return ReflectionUtils.findMethod(field.getDeclaringClass(), setter, field.getType()) != null;
+	}
+
+}

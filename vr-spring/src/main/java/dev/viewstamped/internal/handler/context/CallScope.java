@@ -1,0 +1,32 @@
+package dev.viewstamped.internal.handler.context;
+
+/**
+ * The extent of a call, at its caller or around its handler.
+ */
+public interface CallScope extends AutoCloseable {
+
+	/** The scope of a call that has no context to set up and nothing to record. */
+	CallScope NONE = new CallScope() {
+
+		@Override
+		public void failed(Throwable failure) {
+		}
+
+		@Override
+		public void close() {
+		}
+
+	};
+
+	/**
+	 * Record that the call has failed.
+	 */
+	void failed(Throwable failure);
+
+	/**
+	 * End the call.
+	 */
+	@Override
+	void close();
+
+}

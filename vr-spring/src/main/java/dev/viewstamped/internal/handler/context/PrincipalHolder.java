@@ -1,0 +1,27 @@
+package dev.viewstamped.internal.handler.context;
+
+import dev.viewstamped.CallerPrincipal;
+import dev.viewstamped.internal.handler.CallEnvelope;
+
+/**
+ * The place where the application's security framework keeps the user of a thread. Keeps
+ * the service layer independent of Spring Security, which is optional.
+ */
+public interface PrincipalHolder {
+
+	/**
+	 * Return the user of this thread. May load it, and call the group to do so.
+	 */
+	CallerPrincipal get();
+
+	/**
+	 * Make the sender of an envelope the user of this thread, which has none.
+	 */
+	void set(CallEnvelope envelope);
+
+	/**
+	 * Remove the user from this thread, even if a handler has set it.
+	 */
+	void clear();
+
+}

@@ -1,0 +1,35 @@
+package dev.viewstamped.internal.handler.execution;
+
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a call can use its partitions now.
+ *
+ * @param signal what the call must wait for before it asks again, if anything
+ * @param deferral the result of a call that cannot run. A query that waits has it too,
+ * for the case that its time runs out
+ * @param transaction the locks of a command that runs with partitions of other groups
+ */
+public record Admission(@Nullable ChangeSignal signal, @Nullable Deferral deferral, @Nullable Transaction transaction) {
+
+	/** The call can run, and uses only the local state. */
+	public static final Admission LOCAL = new Admission(null, null, null);
+
+	public static Admission after(ChangeSignal signal) {
+		return new Admission(signal, null, null);
+	}
+
+	public static Admission of(Deferral deferral) {
+		return new Admission(null, deferral, null);
+	}
+
+	public static Admission of(Transaction transaction) {
+		return new Admission(null, null, transaction);
+	}
+
+	public boolean isGranted() {
+		return this.signal == null && this.deferral == null;
+	}
+
+}

@@ -1,0 +1,261 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
+import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.ChangeObserver;
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.protocol.state.WriteSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Change feed of the local replica, which notifies listeners of the changes that
+ * committed commands make. Maps without listeners incur no overhead.
+ */
+public final class ChangeFeed implements ChangeObserver {
+
+	private final Map<String, List<Subscription<?, ?>>> subscriptions = new ConcurrentHashMap<>();
+
+	private final Map<String, Consumer<byte[]>> watchers = new ConcurrentHashMap<>();
+
+	private final List<Runnable> replacementListeners = new CopyOnWriteArrayList<>();
+
+	private final StateMaps applied;
+
+	private final AwaitedChanges awaited = new AwaitedChanges();
+
+	/** The pending notifications for the entry that is being applied. */
+	private final List<Runnable> pendingNotifications = new ArrayList<>();
+
+	private volatile long opNumber;
+
+	private volatile long appliedNumber;
+
+	private volatile int group;
+
+	private boolean moving;
+
+	private long timeNanos;
+
+	private Versions versions = Versions.FIRST;
+
+	ChangeFeed(StateMaps applied) {
+		this.applied = applied;
+	}
+
+	/**
+	 * Return the number of the local replica's group. May be called from any thread.
+	 * @return the number
+	 */
+	public int group() {
+		return this.group;
+	}
+
+	void setGroup(int group) {
+		this.group = group;
+	}
+
+	/**
+	 * Return the log position up to which all changes have been applied and reported to
+	 * listeners. May be called from any thread.
+	 * @return the op-number
+	 */
+	public long appliedNumber() {
+		return this.appliedNumber;
+	}
+
+	/**
+	 * Subscribe to the changes of a map. A listener that subscribes before the replica
+	 * starts misses no changes.
+	 * @param map a map of this application
+	 * @param listener the listener, which is called on the replica's loop
+	 * @param <K> the key type
+	 * @param <V> the value type
+	 * @return the op-number of the last command that the listener may have missed
+	 */
+	public <K, V> long listen(ReplicatedMap<K, V> map, ChangeListener<K, V> listener) {
+		TypedMap<K, V> typed = typed(map);
+		this.subscriptions.computeIfAbsent(map.name(), (name) -> new CopyOnWriteArrayList<>())
+			.add(new Subscription<>(typed, listener));
+		return this.opNumber;
+	}
+
+	/**
+	 * Watch the keys of a map that the library maintains without a {@link ReplicatedMap}.
+	 * @param map the name of the map
+	 * @param watcher receives each changed key on the replica's loop, after the change is
+	 * visible
+	 */
+	public void watch(String map, Consumer<byte[]> watcher) {
+		this.watchers.merge(map, watcher, Consumer::andThen);
+	}
+
+	/**
+	 * Register a listener for the slots that move to another group.
+	 * @param listener receives the op-number of the entry that gave up a slot, on the
+	 * replica's loop
+	 */
+	public void onSlotMovedAway(LongConsumer listener) {
+		watch(Ownership.SLOTS, (key) -> {
+			if (Partition.isSlot(key) && !Ownership.in(this.applied::entries).owns(Partition.slotOf(key))) {
+				listener.accept(this.opNumber);
+			}
+		});
+	}
+
+	/**
+	 * Register a listener for when the state or the agreed versions are replaced.
+	 * @param listener the listener, which is called on the replica's loop
+	 */
+	public void onReplaced(Runnable listener) {
+		this.replacementListeners.add(listener);
+	}
+
+	/**
+	 * Return the current keys of a small map. May be called only from within a listener.
+	 * @param map a map of this application
+	 * @param <K> the key type
+	 * @return the keys, in order
+	 */
+	public <K> List<K> keys(ReplicatedMap<K, ?> map) {
+		List<K> keys = new ArrayList<>();
+		for (Cursor cursor = this.applied.map(map.name()).entries().cursor(null, null); cursor.next();) {
+			keys.add(typed(map).keyCodec().decode(cursor.key()));
+		}
+		return keys;
+	}
+
+	/**
+	 * Return whether the current change only adds or removes an entry of a slot that
+	 * moves between groups. May be called only from within a listener.
+	 * @return {@code true} if the application's data has not changed
+	 */
+	public boolean isMoving() {
+		return this.moving;
+	}
+
+	private static <K, V> TypedMap<K, V> typed(ReplicatedMap<K, V> map) {
+		if (map instanceof TypedMap<K, V> typed) {
+			return typed;
+		}
+		throw new IllegalArgumentException(map + " is not part of this replica's state");
+	}
+
+	/**
+	 * Return the pending long polls. May be used only on the replica's loop.
+	 */
+	AwaitedChanges awaited() {
+		return this.awaited;
+	}
+
+	/**
+	 * Return a signal for the changes to one key. May be used only on the replica's loop.
+	 * @param map the name of the map
+	 * @param key the encoded key
+	 * @return the signal
+	 */
+	public ChangeSignal signalFor(String map, byte[] key) {
+		return this.awaited.of(List.of(map), key);
+	}
+
+	/**
+	 * Called before an entry is applied.
+	 */
+	void beforeApply(long opNumber) {
+		this.opNumber = opNumber;
+	}
+
+	/**
+	 * Called after an entry has been applied and its changes are visible to queries.
+	 */
+	void applied(WriteSet entry) {
+		if (!this.pendingNotifications.isEmpty()) {
+			this.moving = entry.command().equals(Transactions.MOVED_ENTRIES);
+			this.pendingNotifications.forEach(Runnable::run);
+			this.pendingNotifications.clear();
+		}
+		this.appliedNumber = this.opNumber;
+	}
+
+	/**
+	 * Called after the applied state has been replaced by the state at the given log
+	 * position.
+	 */
+	void restored(long newOpNumber) {
+		this.opNumber = newOpNumber;
+		this.appliedNumber = newOpNumber;
+		this.subscriptions.values()
+			.forEach((mapSubscriptions) -> mapSubscriptions
+				.forEach((subscription) -> subscription.listener().onRestore()));
+		this.awaited.restored();
+		this.replacementListeners.forEach(Runnable::run);
+	}
+
+	/**
+	 * Called with the time and the agreed versions of the applied state.
+	 */
+	void reached(long newTimeNanos, Versions newVersions) {
+		this.timeNanos = newTimeNanos;
+		if (!newVersions.equals(this.versions)) {
+			this.versions = newVersions;
+			this.replacementListeners.forEach(Runnable::run);
+		}
+	}
+
+	/**
+	 * Return a view of a snapshot at the time of the last applied entry.
+	 */
+	StateView viewOf(Snapshot snapshot) {
+		return new StateView(snapshot, this.timeNanos, this.versions);
+	}
+
+	Versions versions() {
+		return this.versions;
+	}
+
+	@Override
+	public boolean observes(String map) {
+		return this.subscriptions.containsKey(map) || this.watchers.containsKey(map) || this.awaited.observes(map);
+	}
+
+	@Override
+	public void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+		for (Subscription<?, ?> subscription : this.subscriptions.getOrDefault(map, List.of())) {
+			this.pendingNotifications.add(subscription.changed(this.group, this.opNumber, key, before, after));
+		}
+		Consumer<byte[]> watcher = this.watchers.get(map);
+		if (watcher != null) {
+			this.pendingNotifications.add(() -> watcher.accept(key));
+		}
+		this.awaited.changed(map, key);
+	}
+
+	/**
+	 * A listener and the map that it listens to.
+	 */
+	private record Subscription<K, V>(TypedMap<K, V> map, ChangeListener<K, V> listener) {
+
+		private Runnable changed(int group, long opNumber, byte[] key, byte @Nullable [] before,
+				byte @Nullable [] after) {
+			Change<K, V> change = new Change<>(this.map, group, opNumber, key, before, after);
+			return () -> this.listener.onChange(change);
+		}
+
+	}
+
+}

@@ -1,0 +1,92 @@
+package dev.viewstamped.internal.handler.execution;
+
+import dev.viewstamped.internal.handler.CallEnvelope;
+import dev.viewstamped.internal.handler.CallRouting;
+import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.support.HandlerRefusal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command or query that has arrived, with the state that it declares. A call with
+ * partition keys is decoded on the loop, because they decide whether it can run. Any
+ * other call is decoded on the thread of its handler.
+ */
+final class DecodedCall {
+
+	private final Handler handler;
+
+	private final byte[] payload;
+
+	private final PayloadMapper mapper;
+
+	private Footprint footprint = Footprint.GLOBAL;
+
+	private @Nullable Object message;
+
+	/** Why the partition keys are unknown, which is reported as the call's failure. */
+	private @Nullable Throwable failure;
+
+	DecodedCall(Handler handler, byte[] payload, PayloadMapper mapper, int protocol) {
+		this.handler = handler;
+		this.payload = payload;
+		this.mapper = mapper;
+		if (handler.type().partitions().hasKeys()) {
+			decode(protocol);
+		}
+	}
+
+	private void decode(int protocol) {
+		try {
+			if (protocol < Versions.PARTITIONS_PROTOCOL) {
+				throw HandlerRefusal.upgradePending("A call with partition keys", Versions.PARTITIONS_PROTOCOL);
+			}
+			Object decoded = this.mapper.decode(this.payload, this.handler.type());
+			this.footprint = this.handler.type().partitions().footprintOf(this.handler.name(), decoded);
+			this.message = decoded;
+		}
+		catch (RuntimeException | Error ex) {
+			this.failure = ex;
+			this.footprint = Footprint.NONE;
+		}
+	}
+
+	Handler handler() {
+		return this.handler;
+	}
+
+	Footprint footprint() {
+		return this.footprint;
+	}
+
+	/**
+	 * Return the command, the query, or the arguments of the method.
+	 */
+	Object message() throws Throwable {
+		if (this.failure != null) {
+			throw this.failure;
+		}
+		return (this.message != null) ? this.message : this.mapper.decode(this.payload, this.handler.type());
+	}
+
+	/**
+	 * Invoke the handler, and serialize its result.
+	 */
+	byte[] invoke(@Nullable CallContext context) throws Throwable {
+		return this.mapper.encodeResult(this.handler.type(), this.handler.invoke(message(), context));
+	}
+
+	/**
+	 * Return whether the call can run without asking the {@link Transactions}. The
+	 * library's own calls use the state of the group that receives them.
+	 * @param used the footprint, with the partition of the timer that caused the call
+	 */
+	boolean isUnrestricted(Footprint used, CallEnvelope envelope, Transactions transactions) {
+		return used == Footprint.NONE || (used == Footprint.GLOBAL && envelope.routing() == CallRouting.NONE
+				&& (transactions.hasGlobalState() || this.handler.name().startsWith(HandlerRegistry.OWN_PREFIX)));
+	}
+
+}

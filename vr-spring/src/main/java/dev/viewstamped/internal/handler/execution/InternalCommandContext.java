@@ -1,0 +1,69 @@
+package dev.viewstamped.internal.handler.execution;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.internal.map.key.Partition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Extension of {@link CommandContext} for the library's own handlers. Not intended for
+ * applications.
+ */
+public interface InternalCommandContext extends CommandContext {
+
+	/**
+	 * Return the protocol version that the group has agreed on.
+	 * @return the version; a release that does not support it can no longer become the
+	 * primary
+	 */
+	int protocol();
+
+	/**
+	 * Return whether a timer triggered this command.
+	 * @return {@code false} if a client sent the command
+	 */
+	boolean isTimer();
+
+	/**
+	 * Return what to store with work that this command leaves for later, so that the
+	 * trace of that work can link to this command.
+	 * @return a reference to the current span, or {@code null} if there is none or the
+	 * group has not agreed on a protocol version that stores one
+	 */
+	@Nullable String cause();
+
+	/**
+	 * Exempt this command from the state quota. Use this only for commands whose growth
+	 * is bounded by entries that the quota has already admitted.
+	 */
+	void exemptFromQuota();
+
+	/**
+	 * Allow this command to use the reserve of the state quota.
+	 */
+	void useQuotaReserve();
+
+	/**
+	 * Return how much this command still has to remove for its changes to fit into the
+	 * state quota. This encodes all changes made so far.
+	 * @return the excess in bytes, or 0 if the changes fit
+	 */
+	long quotaExcessBytes();
+
+	/**
+	 * Let later calls wait briefly for a locked partition, so that the next command of a
+	 * background job finds it free even if it is in constant demand.
+	 * @param job identifies the job, whose earlier reservation ends
+	 * @param partition the partition, or {@code null} for none
+	 */
+	void reserve(Object job, @Nullable Partition partition);
+
+	/**
+	 * Return the internal view of a handler's context.
+	 * @param context the context that was passed to the handler
+	 * @return the same object
+	 */
+	static InternalCommandContext of(CommandContext context) {
+		return (InternalCommandContext) context;
+	}
+
+}

@@ -1,0 +1,158 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.viewstamped.ReadToken;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.map.CurrentHandler;
+import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hands snapshots of the applied state from the event loop to other threads of the same
+ * process. A thread asks for a snapshot with an ordinary query, so the protocol decides
+ * when the state is fresh enough. Answering that query captures the state. A replica to
+ * which the query was forwarded answers it as an unknown query.
+ * <p>
+ * The latest snapshot stays available until the next entry is applied. No snapshot is
+ * taken unless a thread asks for one, because each one makes later changes copy pages.
+ */
+public final class LocalSnapshots {
+
+	/** The name of the query that asks for a snapshot. */
+	public static final String QUERY = "vr.snapshot";
+
+	private static final byte[] HEADER = PayloadMapper.header(QUERY);
+
+	private final Supplier<StateView> applied;
+
+	private final CurrentHandler handlers;
+
+	/**
+	 * The open requests, by the identity of their payloads. A payload that came over the
+	 * network is a copy, and so matches none.
+	 */
+	private final Map<byte[], Request> requests = new ConcurrentHashMap<>();
+
+	/** The applied state, or {@code null} if nobody has asked for it since it changed. */
+	private volatile @Nullable Captured latest;
+
+	/**
+	 * Create an instance.
+	 * @param applied returns a view of the applied state, on the loop
+	 */
+	LocalSnapshots(Supplier<StateView> applied, CurrentHandler handlers) {
+		this.applied = applied;
+		this.handlers = handlers;
+	}
+
+	/**
+	 * Return the state that the replica has applied, if that needs no request.
+	 */
+	public @Nullable LocalSnapshot latest() {
+		Captured captured = this.latest;
+		return (captured != null) ? captured.snapshot : null;
+	}
+
+	/**
+	 * Request a snapshot.
+	 * @param send sends the given query, without copying it, and waits for the reply
+	 * @return the reply, with the snapshot if the local replica served the query
+	 */
+	public Answer request(Function<byte[], QueryReply> send) {
+		byte[] query = HEADER.clone();
+		Request request = new Request();
+		this.requests.put(query, request);
+		try {
+			QueryReply reply = send.apply(query);
+			ReadToken token = new ReadToken(reply.groupId(), reply.epoch(), reply.opNumber());
+			Captured captured = (reply.result() == request.result) ? request.captured : null;
+			return new Answer(token, (captured != null) ? captured.at(token) : null);
+		}
+		finally {
+			this.requests.remove(query);
+		}
+	}
+
+	/**
+	 * Let the calling thread read a snapshot through the replicated maps.
+	 */
+	public <T extends @Nullable Object, E extends Throwable> T read(LocalSnapshot snapshot,
+			CurrentHandler.Read<T, E> read) throws E {
+		return this.handlers.read(snapshot.view(), read);
+	}
+
+	/**
+	 * Answer a query on the loop. A request captures the state only once, so that the
+	 * reply to a retransmission cannot be mistaken for the position of that state.
+	 * @return the result, or {@code null} if the query is not an open request
+	 */
+	byte @Nullable [] answer(byte[] query) {
+		Request request = this.requests.remove(query);
+		if (request == null) {
+			return null;
+		}
+		Captured captured = this.latest;
+		if (captured == null) {
+			captured = new Captured(this.applied.get());
+			this.latest = captured;
+		}
+		request.captured = captured;
+		return request.result;
+	}
+
+	/**
+	 * Withdraw the latest snapshot. Must be called on the loop, before anybody can learn
+	 * of a change to the state.
+	 */
+	void invalidate() {
+		if (this.latest != null) {
+			this.latest = null;
+		}
+	}
+
+	/**
+	 * The answer to a request.
+	 *
+	 * @param token the position of the state at the replica that answered
+	 * @param snapshot that state, or {@code null} if the reply did not capture it
+	 */
+	public record Answer(ReadToken token, @Nullable LocalSnapshot snapshot) {
+
+	}
+
+	private static final class Request {
+
+		/** Identifies the reply that belongs to the captured state. */
+		private final byte[] result = new byte[0];
+
+		private volatile @Nullable Captured captured;
+
+	}
+
+	/**
+	 * A captured state, whose position is known once a reply has arrived.
+	 */
+	private static final class Captured {
+
+		private final StateView view;
+
+		private volatile @Nullable LocalSnapshot snapshot;
+
+		Captured(StateView view) {
+			this.view = view;
+		}
+
+		LocalSnapshot at(ReadToken token) {
+			LocalSnapshot located = new LocalSnapshot(this.view, token);
+			this.snapshot = located;
+			return located;
+		}
+
+	}
+
+}

@@ -1,0 +1,44 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.BitSet;
+
+import dev.viewstamped.internal.map.key.Partition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of one part of {@code queryAll}. It is encoded as a status byte, one bit for
+ * each slot, and the handler's result.
+ *
+ * @param slots the slots that the handler has seen
+ * @param result the encoded result or failure of the handler
+ */
+public record PartialResult(BitSet slots, byte[] result) {
+
+	/** Follows the status byte of a {@link Deferral}. */
+	private static final byte STATUS = 4;
+
+	private static final int HEADER_BYTES = 1 + Partition.SLOTS / Byte.SIZE;
+
+	/**
+	 * Decode a result.
+	 * @param result the result of a query
+	 * @return the partial result, or {@code null} if the result is something else
+	 */
+	public static @Nullable PartialResult in(byte[] result) {
+		return (result.length >= HEADER_BYTES && result[0] == STATUS)
+				? new PartialResult(BitSet.valueOf(ByteBuffer.wrap(result, 1, HEADER_BYTES - 1)),
+						Arrays.copyOfRange(result, HEADER_BYTES, result.length))
+				: null;
+	}
+
+	byte[] encode() {
+		return ByteBuffer.allocate(HEADER_BYTES + this.result.length)
+			.put(STATUS)
+			.put(this.slots.toByteArray())
+			.put(HEADER_BYTES, this.result)
+			.array();
+	}
+
+}

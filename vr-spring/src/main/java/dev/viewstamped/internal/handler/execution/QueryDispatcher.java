@@ -1,0 +1,119 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.util.BitSet;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.handler.CallEnvelope;
+import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.handler.HandlerKind;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.json.UnreadableJsonException;
+import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.map.Scope;
+import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.support.LongPoll;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides who answers a query, when, and on which thread. A query runs on another thread,
+ * unless its type is faster to run than to dispatch. A long poll also runs on the loop,
+ * so that it cannot miss a change.
+ *
+ * @param registry the handlers
+ * @param mapper decodes queries
+ * @param maps the replicated maps of the handlers
+ * @param changes signals the changes that long polls wait for
+ * @param snapshots answers the requests of local reads
+ * @param views returns a view of the applied state
+ * @param readers creates what runs a handler on a view
+ * @param mayRunInline whether a handler may run on the loop
+ */
+record QueryDispatcher(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, ChangeFeed changes,
+		LocalSnapshots snapshots, Supplier<StateView> views, BiFunction<CallEnvelope, StateView, ServiceReader> readers,
+		Predicate<Handler> mayRunInline) {
+
+	/** How long a query waits for a lock before its caller has to send it again. */
+	private static final long LOCK_WAIT_MILLIS = 1000;
+
+	boolean answers(byte[] query, Transactions transactions) {
+		String name = this.mapper.nameIn(query);
+		return this.registry.query(name) != null || CallEnvelope.PROBE.equals(name) || LocalSnapshots.QUERY.equals(name)
+				|| transactions.handles(name);
+	}
+
+	HandlerResult answer(byte[] query, long sinceOpNumber, int protocol, Transactions transactions) {
+		CallEnvelope envelope = CallEnvelope.in(query, protocol);
+		byte[] objection = envelope.objection(this.mapper, HandlerKind.QUERY);
+		if (objection != null) {
+			return HandlerResult.of(objection);
+		}
+		String name = this.mapper.nameIn(query);
+		Handler handler = this.registry.query(name);
+		if (handler == null && name != null && transactions.handles(name)) {
+			return transactions.answer(name, query, this.views.get());
+		}
+		this.maps.seal();
+		if (handler == null) {
+			byte[] captured = this.snapshots.answer(query);
+			return HandlerResult.of((captured != null) ? captured : unknown(name));
+		}
+		DecodedCall call = new DecodedCall(handler, query, this.mapper, protocol);
+		BitSet slots = envelope.routing().slots();
+		StateView view = this.views.get();
+		Admission admission = call.isUnrestricted(call.footprint(), envelope, transactions) ? Admission.LOCAL
+				: transactions.admit((slots != null) ? Footprint.NONE : call.footprint(), envelope.routing().groupId(),
+						slots, view, sinceOpNumber);
+		Deferral deferral = admission.deferral();
+		if (deferral != null) {
+			ChangeSignal signal = admission.signal();
+			return (signal != null) ? HandlerResult.provisional(deferral.encode(), signal, LOCK_WAIT_MILLIS)
+					: HandlerResult.of(deferral.encode());
+		}
+		view.restrictTo((slots != null) ? Scope.ofSlots(slots) : Scope.of(call.footprint()));
+		ServiceReader reader = this.readers.apply(envelope, view);
+		if (slots != null) {
+			return HandlerResult.deferred(() -> new PartialResult(slots, reader.runQuery(call)).encode());
+		}
+		LongPoll<Object> poll = handler.isLongPoll() ? longPoll(handler, query) : null;
+		if (poll != null) {
+			return reader.runQuery(handler, poll, () -> signalFor(poll));
+		}
+		return this.mayRunInline.test(handler) ? HandlerResult.of(reader.runQuery(call))
+				: HandlerResult.deferred(() -> reader.runQuery(call));
+	}
+
+	/**
+	 * Decode a long poll.
+	 * @return the poll, or {@code null} if it does not wait or cannot be decoded
+	 */
+	@SuppressWarnings("unchecked")
+	private @Nullable LongPoll<Object> longPoll(Handler handler, byte[] query) {
+		try {
+			LongPoll<Object> poll = (LongPoll<Object>) this.mapper.decode(query, handler.type());
+			return (poll.waitMillis() > 0) ? poll : null;
+		}
+		catch (UnreadableJsonException ex) {
+			// The query then runs as an ordinary one, which reports the error to its
+			// caller
+			return null;
+		}
+	}
+
+	private ChangeSignal signalFor(LongPoll<?> poll) {
+		Object key = poll.key();
+		return this.changes.awaited()
+			.of(poll.maps(), (key != null) ? this.maps.encodeKey(poll.maps().get(0), key) : null);
+	}
+
+	private byte[] unknown(@Nullable String name) {
+		return this.mapper.encodeFailure("unknown-query",
+				"No @ReplicatedQuery method of the replica handles the query '%s'".formatted(name));
+	}
+
+}

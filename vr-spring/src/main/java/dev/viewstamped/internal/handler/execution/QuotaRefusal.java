@@ -1,0 +1,48 @@
+package dev.viewstamped.internal.handler.execution;
+
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateGrowth;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The refusal of a command whose changes do not fit into the state quota.
+ *
+ * @param quota the quota, with the size of the state before the command
+ * @param growth the effect that the command would have had
+ * @param excess the limit that the command would have exceeded
+ * @param timer the timer that triggered the command, or {@code null} if a client sent it
+ */
+public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Excess excess, @Nullable DueTimer timer) {
+
+	/**
+	 * Describe the refusal and the remedy.
+	 * @param command the name of the command
+	 * @return the message
+	 */
+	public String message(String command) {
+		StateArea share = this.excess.share();
+		if (share == null) {
+			return ("The command '%s' was rejected because the replicated state is full: it has %s bytes, its quota "
+					+ "is %s, and the command would add %s. Nothing was changed. "
+					+ "Remove entries, or increase the heap or vr.limits.state-size on all replicas")
+				.formatted(command, this.quota.used().totalBytes(), this.quota.quotaBytes(),
+						this.growth.size().totalBytes());
+		}
+		return ("The command '%1$s' was rejected because the '%2$s' share of the replicated state is full: it has "
+				+ "%3$s bytes, its limit is %4$s, and the command would add %5$s. Nothing was changed. "
+				+ "%6$s, or increase vr.limits.state-shares.%2$s or the quota")
+			.formatted(command, share.label(), this.quota.used().bytes(share), this.quota.limitBytes(share),
+					this.growth.size().bytes(share), remedy(share));
+	}
+
+	private static String remedy(StateArea share) {
+		return switch (share) {
+			case SESSIONS -> "Store less data in sessions, shorten their timeout";
+			case OUTBOX -> "Fix the listener that is failing or falling behind, retry or discard parked events";
+			case TIMERS -> "Cancel timers, retry or discard parked ones";
+			case APPLICATION, LOCKS -> "Remove entries";
+		};
+	}
+
+}

@@ -1,0 +1,52 @@
+package dev.viewstamped.internal.handler.execution;
+
+import dev.viewstamped.internal.map.UnitOfWork;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The locks that a command holds in other groups while its handler runs. From then on,
+ * only the log decides whether the command commits.
+ */
+public interface Transaction {
+
+	/**
+	 * Return whether the handler may have to fetch entries, and so must not run on the
+	 * loop.
+	 * @return {@code true} if a participant has left entries out of its reply
+	 */
+	boolean mayFetch();
+
+	/**
+	 * Return the unit of work for a partition of another group.
+	 * @param partition a partition that the command has declared
+	 * @param local the command's own unit of work
+	 * @return the unit of work, or {@code null} if the partition is local
+	 */
+	@Nullable UnitOfWork workOf(Partition partition, UnitOfWork local);
+
+	/**
+	 * Return why the handler's outcome does not count, because a fetch has failed.
+	 * @return the deferral, or {@code null} if all fetches have succeeded
+	 */
+	@Nullable Deferral deferral();
+
+	/**
+	 * Add a decision record for each participant that has changes. The commit of the
+	 * entry is the commit point of the transaction.
+	 * @param record the command's entry
+	 * @param quota the local quota
+	 * @throws RuntimeException if a participant could not apply its changes
+	 */
+	void decide(WriteSetWriter record, StateQuota quota);
+
+	/**
+	 * Called on the loop when the command's entry has been appended, whatever its
+	 * outcome.
+	 * @param opNumber the op-number of the entry
+	 */
+	void appended(long opNumber);
+
+}

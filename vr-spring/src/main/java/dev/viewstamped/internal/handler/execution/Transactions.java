@@ -1,0 +1,153 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.util.BitSet;
+import java.util.UUID;
+
+import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the {@link ServiceStateMachine} asks of a replica whose application may have
+ * several groups. The default methods describe a single group. All methods are called on
+ * the loop, unless they say otherwise.
+ */
+public interface Transactions {
+
+	/** The application has only one group. */
+	Transactions NONE = new Transactions() {
+	};
+
+	/** The name prefix of the commands and queries that groups send each other. */
+	String PREFIX = "vr.group.";
+
+	/** The name of the entries that add or remove the entries of slots that move. */
+	String MOVED_ENTRIES = PREFIX + "move";
+
+	/**
+	 * Return the number of this group. May be called on any thread.
+	 * @return the number
+	 */
+	default int groupNumber() {
+		return 0;
+	}
+
+	/**
+	 * Return whether this group has the global state. May be called on any thread.
+	 * @return {@code true} in group 0
+	 */
+	default boolean hasGlobalState() {
+		return groupNumber() == 0;
+	}
+
+	/**
+	 * Return what to add to op-numbers, so that IDs which derive from them differ between
+	 * groups. May be called on any thread.
+	 * @return the offset
+	 */
+	default long opNumberOffset() {
+		return 0;
+	}
+
+	/**
+	 * Return whether a name is that of a command or query from another group.
+	 * @param name the name
+	 * @return {@code true} if {@link #execute} or {@link #answer} handles it
+	 */
+	default boolean handles(@Nullable String name) {
+		return false;
+	}
+
+	/**
+	 * Execute a command that this instance {@link #handles}.
+	 * @param name the name of the command
+	 * @param command the command
+	 * @param invocation the position and time of its entry
+	 * @param head the state that the whole log produces
+	 * @param quota the quota of that state
+	 * @return the payload of the entry, or the signal to wait for
+	 */
+	default HandlerResult execute(String name, byte[] command, Invocation invocation, StateMaps head,
+			StateQuota quota) {
+		throw new IllegalStateException("No handler for the command '%s'".formatted(name));
+	}
+
+	/**
+	 * Answer a query that this instance {@link #handles}.
+	 * @param name the name of the query
+	 * @param query the query
+	 * @param applied the applied state
+	 * @return the result
+	 */
+	default HandlerResult answer(String name, byte[] query, StateView applied) {
+		throw new IllegalStateException("No handler for the query '%s'".formatted(name));
+	}
+
+	/**
+	 * Decide whether a command of the application can run. If it can, its entry is the
+	 * next one.
+	 * @param claim the command
+	 * @param head the state that the whole log produces
+	 * @return the decision
+	 */
+	default Admission admit(Claim claim, StateMaps head) {
+		return Admission.LOCAL;
+	}
+
+	/**
+	 * Decide whether a query of the application can run.
+	 * @param footprint what the query declares
+	 * @param groupId the ID that the caller expects this group to have, if any
+	 * @param slots the slots that a part of {@code queryAll} asks for, or {@code null}.
+	 * Those that this group does not own are cleared
+	 * @param applied the applied state
+	 * @param sinceOpNumber the last entry whose lock the query must wait for
+	 * @return the decision, which never has a transaction
+	 */
+	default Admission admit(Footprint footprint, @Nullable UUID groupId, @Nullable BitSet slots, StateView applied,
+			long sinceOpNumber) {
+		return Admission.LOCAL;
+	}
+
+	/**
+	 * Give a background job the next turn at its partitions, in place of its last
+	 * reservation.
+	 * @param claim the job
+	 * @param head the state that the whole log produces
+	 */
+	default void reserve(Claim claim, StateMaps head) {
+	}
+
+	/**
+	 * Called after a command's entry has been applied.
+	 * @param opNumber its op-number
+	 */
+	default void applied(long opNumber) {
+	}
+
+	/**
+	 * Forget everything that is not in the log, because a view starts or the state was
+	 * replaced.
+	 */
+	default void reset() {
+	}
+
+	/**
+	 * A command's claim to the state that it declares.
+	 *
+	 * @param key identifies the request or timer each time it asks
+	 * @param command the name of the command
+	 * @param footprint what it declares
+	 * @param groupId the ID that the caller expects this group to have, if any
+	 * @param sinceNanos when the call first asked. Older calls get a lock first
+	 * @param nowNanos the group's time. Both are in nanoseconds since the Unix epoch
+	 */
+	record Claim(Object key, String command, Footprint footprint, @Nullable UUID groupId, long sinceNanos,
+			long nowNanos) {
+	}
+
+}

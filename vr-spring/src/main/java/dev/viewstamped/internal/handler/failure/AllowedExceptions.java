@@ -1,0 +1,166 @@
+package dev.viewstamped.internal.handler.failure;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ExceptionTypes;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The list of exception types that this process may rebuild. The process makes the list
+ * by itself, and does not even load a class outside the listed packages.
+ */
+public final class AllowedExceptions implements ExceptionTypes {
+
+	private static final Pattern PACKAGE_NAME = Pattern
+		.compile("\\p{javaJavaIdentifierPart}+(\\.\\p{javaJavaIdentifierPart}+)*");
+
+	private static final Set<String> WEB_ERRORS = Set.of("org.springframework.web.ErrorResponseException",
+			"org.springframework.web.server.ResponseStatusException");
+
+	private static final String SECURITY_PACKAGE = "org.springframework.security";
+
+	private static final String LIBRARY_PACKAGE = VrException.class.getPackageName();
+
+	/** Thrown by a handler, these would misreport the outcome of its own call. */
+	private static final List<Class<?>> OUTCOMES = List.of(CommandFailedException.class, CommandRejectedException.class,
+			CommandOutcomeUnknownException.class, ReplicaUnavailableException.class);
+
+	private final Set<String> packages = ConcurrentHashMap.newKeySet();
+
+	private final Set<Class<?>> added = ConcurrentHashMap.newKeySet();
+
+	private final Set<Class<?>> declared = ConcurrentHashMap.newKeySet();
+
+	private volatile @Nullable ClassLoader classLoader = ClassUtils.getDefaultClassLoader();
+
+	/**
+	 * Set where the application's exceptions are.
+	 * @param classLoader the class loader of the application
+	 * @param packages its packages, which may include the default package
+	 */
+	public void setApplication(@Nullable ClassLoader classLoader, List<String> packages) {
+		this.classLoader = classLoader;
+		this.packages.addAll(packages);
+	}
+
+	@Override
+	public ExceptionTypes add(Class<? extends Exception> type) {
+		Assert.isTrue(isSpecific(type),
+				() -> "%s is too general to be rebuilt. Add its subclasses or their package".formatted(type.getName()));
+		this.added.add(type);
+		return this;
+	}
+
+	@Override
+	public ExceptionTypes addPackage(String name) {
+		Assert.isTrue(PACKAGE_NAME.matcher(name).matches(),
+				() -> "'%s' is not a package name. Use a name such as 'com.example.shared', without wildcards"
+					.formatted(name));
+		this.packages.add(name);
+		return this;
+	}
+
+	/**
+	 * Add the exceptions that a handler method, or the interface method that it
+	 * implements, declares.
+	 */
+	public void addDeclaredBy(Method handler) {
+		declaredBy(handler).forEach(this.declared::add);
+	}
+
+	private static Stream<Class<?>> declaredBy(Method handler) {
+		return Stream.of(handler, ClassUtils.getInterfaceMethodIfPossible(handler, null))
+			.flatMap((method) -> Stream.of(method.getExceptionTypes()))
+			.filter(AllowedExceptions::isSpecific);
+	}
+
+	/**
+	 * Return whether a type is an exception other than the two that say nothing about a
+	 * failure.
+	 */
+	static boolean isSpecific(Class<?> type) {
+		return Exception.class.isAssignableFrom(type) && type != Exception.class && type != RuntimeException.class;
+	}
+
+	/**
+	 * Return whether the application has made an exception part of a handler's contract.
+	 */
+	boolean isExpected(Throwable failure, Method handler) {
+		for (Class<?> type = failure.getClass(); isSpecific(type); type = type.getSuperclass()) {
+			if (this.added.contains(type) || isInApplication(type.getPackageName()) || isLibraryRefusal(type)) {
+				return true;
+			}
+		}
+		return declaredBy(handler).anyMatch((type) -> type.isInstance(failure));
+	}
+
+	/**
+	 * Find a type on the list.
+	 * @param name the class name that another process sent
+	 * @return the type, or {@code null} if it is not on the list or does not exist here
+	 */
+	@Nullable Class<?> find(String name) {
+		String packageName = ClassUtils.getPackageName(name);
+		if (WEB_ERRORS.contains(name) || isInApplication(packageName)) {
+			return load(name, this.classLoader);
+		}
+		if (Denial.SECURITY_PRESENT && isWithin(packageName, SECURITY_PACKAGE)) {
+			Class<?> type = load(name, this.classLoader);
+			if (type != null && SecurityErrors.isDenial(type)) {
+				return type;
+			}
+		}
+		if (packageName.equals(LIBRARY_PACKAGE)) {
+			Class<?> type = load(name, VrException.class.getClassLoader());
+			return (type != null && isLibraryRefusal(type)) ? type : null;
+		}
+		for (Set<Class<?>> types : List.of(this.added, this.declared)) {
+			for (Class<?> listed : types) {
+				Class<?> type = listed.getPackageName().equals(packageName) ? load(name, listed.getClassLoader())
+						: null;
+				if (type != null && listed.isAssignableFrom(type)) {
+					return type;
+				}
+			}
+		}
+		return null;
+	}
+
+	private boolean isInApplication(String packageName) {
+		return this.packages.stream().anyMatch((listed) -> isWithin(packageName, listed));
+	}
+
+	private static boolean isWithin(String packageName, String parent) {
+		return packageName.equals(parent) || packageName.startsWith(parent + ".");
+	}
+
+	private static boolean isLibraryRefusal(Class<?> type) {
+		return type.getPackageName().equals(LIBRARY_PACKAGE) && type != VrException.class
+				&& OUTCOMES.stream().noneMatch((outcome) -> outcome.isAssignableFrom(type));
+	}
+
+	private static @Nullable Class<?> load(String name, @Nullable ClassLoader classLoader) {
+		try {
+			Class<?> type = Class.forName(name, false, classLoader);
+			return isSpecific(type) ? type : null;
+		}
+		catch (ClassNotFoundException | LinkageError ex) {
+			// The type belongs to another release, or to a library that is absent here
+			return null;
+		}
+	}
+
+}

@@ -1,0 +1,143 @@
+package dev.viewstamped.internal.handler.failure;
+
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.Assert;
+
+/**
+ * Serializes a handler's exception, and rebuilds it for the caller. The format consists
+ * of the names of its class and its superclasses, its message, and its fields as JSON. If
+ * a class cannot be written or rebuilt, the nearest superclass that can takes its place.
+ */
+final class ExceptionCodec {
+
+	static final int MAX_BYTES = 8 * 1024;
+
+	private static final Log logger = LogFactory.getLog(ExceptionCodec.class);
+
+	private final AllowedExceptions allowed;
+
+	private final JsonMapper mapper;
+
+	private final Map<Class<?>, ExceptionClass> classes = new ConcurrentHashMap<>();
+
+	private final Set<Class<?>> reported = ConcurrentHashMap.newKeySet();
+
+	ExceptionCodec(AllowedExceptions allowed, JsonMapper mapper) {
+		this.allowed = allowed;
+		this.mapper = mapper;
+	}
+
+	/**
+	 * Serialize an exception.
+	 * @param expected whether the application expects the caller to receive it, and
+	 * should be told if that is impossible
+	 * @return the bytes, or {@code null} if none of its classes can be written
+	 */
+	byte @Nullable [] write(Throwable exception, boolean expected) {
+		for (Class<?> type = exception.getClass(); AllowedExceptions.isSpecific(type); type = type.getSuperclass()) {
+			try {
+				return write(exception, type);
+			}
+			catch (RuntimeException | LinkageError ex) {
+				if (expected && this.reported.add(type)) {
+					logger.warn(("%s cannot reach the caller as itself: %s. Keep exceptions small, and mark the fields "
+							+ "that the caller does not need as transient. This is logged once")
+						.formatted(type.getName(), ex.getMessage()));
+				}
+			}
+		}
+		return null;
+	}
+
+	private byte[] write(Throwable exception, Class<?> type) {
+		List<String> names = new ArrayList<>();
+		for (Class<?> each = type; AllowedExceptions.isSpecific(each); each = each.getSuperclass()) {
+			names.add(each.getName());
+		}
+		ByteWriter out = new ByteWriter(256);
+		out.writeList(names, ByteWriter::writeString);
+		out.writeBoolean(type == exception.getClass());
+		out.writeOptional(ExceptionClass.storedMessage(exception), ByteWriter::writeString);
+		out.writeList(List.copyOf(classOf(type).writeFields(exception).entrySet()), (writer, field) -> {
+			writer.writeString(field.getKey());
+			writer.writeBytes(field.getValue());
+		});
+		Assert.isTrue(out.position() <= MAX_BYTES,
+				() -> "it takes %s bytes, but the limit is %s".formatted(out.position(), MAX_BYTES));
+		return out.toByteArray();
+	}
+
+	/**
+	 * Rebuild an exception.
+	 * @param description the message for a superclass, in case the original class
+	 * computed its message
+	 * @return the exception, or {@code null} if none of its classes is allowed and can be
+	 * built
+	 */
+	@Nullable Exception read(byte[] bytes, String description) throws MalformedDataException {
+		ByteReader in = new ByteReader(bytes);
+		List<String> names = in.readList(MAX_BYTES, ExceptionCodec::readString);
+		boolean original = in.readBoolean();
+		String message = in.readOptional(ExceptionCodec::readString);
+		Map<String, byte[]> fields = new HashMap<>();
+		in.readList(MAX_BYTES, (reader) -> Map.entry(readString(reader), reader.readBytes()))
+			.forEach((field) -> fields.put(field.getKey(), field.getValue()));
+		for (String name : names) {
+			Class<?> type = this.allowed.find(name);
+			Exception exception = (type != null && !Modifier.isAbstract(type.getModifiers()))
+					? build(type, message, (original || description.isEmpty()) ? null : description, fields) : null;
+			if (exception != null) {
+				return exception;
+			}
+			original = false;
+		}
+		return null;
+	}
+
+	private @Nullable Exception build(Class<?> type, @Nullable String message, @Nullable String fallbackMessage,
+			Map<String, byte[]> fields) {
+		try {
+			ExceptionClass exceptionClass = classOf(type);
+			Exception exception = exceptionClass
+				.build((message != null || exceptionClass.computesMessage()) ? message : fallbackMessage, fields);
+			// These calls fail if they depend on a field that was not sent
+			exception.getMessage();
+			if (HttpError.WEB_PRESENT) {
+				WebErrors.checkComplete(exception);
+			}
+			return exception;
+		}
+		catch (ReflectiveOperationException | RuntimeException | LinkageError ex) {
+			if (this.reported.add(type)) {
+				logger.warn(("%s was thrown by a handler, but cannot be rebuilt here. It may depend on a field that is "
+						+ "not sent, or that has another type in the handler's release. This is logged once")
+					.formatted(type.getName()), ex);
+			}
+			return null;
+		}
+	}
+
+	private ExceptionClass classOf(Class<?> type) {
+		return this.classes.computeIfAbsent(type, (key) -> new ExceptionClass(key, this.mapper));
+	}
+
+	private static String readString(ByteReader in) throws MalformedDataException {
+		return in.readString(MAX_BYTES);
+	}
+
+}

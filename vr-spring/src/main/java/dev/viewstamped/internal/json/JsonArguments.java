@@ -1,0 +1,229 @@
+package dev.viewstamped.internal.json;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.Assert;
+
+/**
+ * JSON codec for the arguments of a method, which are passed as an {@code Object[]}. They
+ * are written as an object with one property for each parameter, exactly as a record with
+ * the same components would be. Unlike a component, an argument must not be absent unless
+ * its parameter is optional. Otherwise the callers of an older release would pass zero
+ * for a parameter that was renamed.
+ */
+public final class JsonArguments implements MessageJson {
+
+	private static final int EXPECTED_BYTES = 256;
+
+	/** The empty value of each optional type. */
+	static final Map<Class<?>, Object> EMPTY = Map.of(Optional.class, Optional.empty(), OptionalInt.class,
+			OptionalInt.empty(), OptionalLong.class, OptionalLong.empty(), OptionalDouble.class,
+			OptionalDouble.empty());
+
+	private final JsonMapper mapper;
+
+	private final List<Argument> arguments = new ArrayList<>();
+
+	private final Map<String, Integer> indexes = new HashMap<>();
+
+	/**
+	 * Create a codec.
+	 * @throws IllegalArgumentException if a name needs escaping or is used twice
+	 */
+	public JsonArguments(JsonMapper mapper, List<Parameter> parameters) {
+		this.mapper = mapper;
+
+		for (Parameter parameter : parameters) {
+			int index = this.arguments.size();
+			String name = parameter.name();
+			Assert.isTrue(JsonStrings.unescapedBytes(name) != null,
+					() -> "the parameter name '%s' contains a quote, a backslash or a control character"
+						.formatted(name));
+			addName(name, index);
+			parameter.aliases().forEach((alias) -> addName(alias, index));
+			JsonType type = JsonType.boxing(mapper, parameter.type());
+			this.arguments.add(new Argument(parameter, ('"' + name + "\":").getBytes(StandardCharsets.UTF_8), type,
+					type.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)));
+		}
+	}
+
+	private void addName(String name, int index) {
+		Assert.isTrue(this.indexes.computeIfAbsent(name, (key) -> index) == index,
+				() -> "two parameters have the name or alias '%s'".formatted(name));
+	}
+
+	List<Parameter> parameters() {
+		return this.arguments.stream().map(Argument::parameter).toList();
+	}
+
+	@Override
+	public Class<?> rawClass() {
+		return Object[].class;
+	}
+
+	@Override
+	public String simpleName() {
+		return "The argument list";
+	}
+
+	@Override
+	public byte[] writeLossless(byte[] prefix, Object value, RoundTripCheck.Purpose purpose) {
+		@Nullable Object[] values = (@Nullable Object[]) value;
+		ByteWriter out = new ByteWriter(EXPECTED_BYTES);
+		out.writeRaw(prefix);
+		out.writeByte('{');
+		for (int i = 0; i < values.length; i++) {
+			if (i > 0) {
+				out.writeByte(',');
+			}
+			this.arguments.get(i).write(values[i], purpose, out);
+		}
+		out.writeByte('}');
+		return out.toByteArray();
+	}
+
+	/**
+	 * {@inheritDoc}
+	 * @throws UnreadableJsonException if a required argument is missing
+	 */
+	@Override
+	public Object read(byte[] bytes, int start) {
+		try {
+			return readDirect(new JsonInput(bytes, start, bytes.length));
+		}
+		catch (Exception | StackOverflowError ex) {
+			return readWithJackson(bytes, start, null);
+		}
+	}
+
+	private @Nullable Object[] readDirect(JsonInput in) throws Exception {
+		@Nullable Object[] values = new @Nullable Object[this.arguments.size()];
+		in.open('{');
+		for (int i = 0; i < values.length; i++) {
+			Argument argument = this.arguments.get(i);
+			DirectCodec codec = argument.type.direct();
+			if (codec == null || !in.separate() || !in.take(argument.label)) {
+				throw new NotDirectException();
+			}
+			values[i] = argument.parameter.type().isPrimitive() ? codec.read(in) : codec.readNullable(in);
+		}
+		in.close('}');
+		in.expectEnd();
+		return values;
+	}
+
+	/**
+	 * {@inheritDoc}
+	 * @throws UnreadableJsonException if a required argument is missing
+	 */
+	@Override
+	public Set<String> unknownProperties(byte[] bytes, int start) {
+		Set<String> names = new HashSet<>();
+		readWithJackson(bytes, start, names);
+		return names;
+	}
+
+	private @Nullable Object[] readWithJackson(byte[] bytes, int start, @Nullable Set<String> unknown) {
+		@Nullable Object[] values = new @Nullable Object[this.arguments.size()];
+		boolean[] present = new boolean[values.length];
+		try (JsonParser parser = this.mapper.createParser(bytes, start, bytes.length - start)) {
+			if (parser.nextToken() != JsonToken.START_OBJECT) {
+				throw new UnreadableJsonException("The arguments are not a JSON object");
+			}
+			for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+				parser.nextToken();
+				Integer index = this.indexes.get(name);
+				if (index != null) {
+					values[index] = this.arguments.get(index).read(parser, unknown);
+					present[index] = true;
+				}
+				else {
+					parser.skipChildren();
+					if (unknown != null) {
+						unknown.add(name);
+					}
+				}
+			}
+		}
+		for (int i = 0; i < values.length; i++) {
+			if (!present[i]) {
+				values[i] = this.arguments.get(i).whenAbsent();
+			}
+		}
+		return values;
+	}
+
+	/**
+	 * A parameter of the method.
+	 *
+	 * @param name the name under which the argument is written
+	 * @param aliases further names under which it is read
+	 * @param type the declared type
+	 * @param nullable whether the parameter is declared to accept {@code null}
+	 */
+	public record Parameter(String name, List<String> aliases, JavaType type, boolean nullable) {
+	}
+
+	private record Argument(Parameter parameter, byte[] label, JsonType type, ObjectReader reader) {
+
+		private static final byte[] NO_PREFIX = {};
+
+		void write(@Nullable Object value, RoundTripCheck.Purpose purpose, ByteWriter out) {
+			out.writeRaw(this.label);
+			try {
+				out.writeRaw((value != null) ? this.type.writeLossless(NO_PREFIX, value, purpose) : JsonOutput.NULL);
+			}
+			catch (UnwritableJsonException ex) {
+				throw new IllegalArgumentException("The argument '%s' cannot be written as JSON: %s"
+					.formatted(this.parameter.name(), ex.getReason()), ex);
+			}
+		}
+
+		@Nullable Object read(JsonParser parser, @Nullable Set<String> unknown) {
+			if (parser.hasToken(JsonToken.VALUE_NULL) && this.parameter.type().isPrimitive()) {
+				throw new UnreadableJsonException(
+						"The argument '%s' is null, but its parameter is primitive".formatted(this.parameter.name()));
+			}
+			try {
+				return ((unknown != null) ? JsonType.collectingUnknown(this.reader, unknown) : this.reader)
+					.readValue(parser);
+			}
+			catch (JacksonException ex) {
+				throw ex.prependPath(Object[].class, this.parameter.name());
+			}
+		}
+
+		@Nullable Object whenAbsent() {
+			Object empty = EMPTY.get(this.type.rawClass());
+			if (empty == null && !this.parameter.nullable()) {
+				throw new UnreadableJsonException(
+						("The argument '%s' is missing. If the parameter was renamed, keep its old "
+								+ "name with @JsonAlias. If it is new, declare it as @Nullable or Optional")
+							.formatted(this.parameter.name()));
+			}
+			return empty;
+		}
+
+	}
+
+}

@@ -1,0 +1,239 @@
+package dev.viewstamped.internal.json;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.json.RoundTripCheck.Purpose;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * JSON codec for one Java type. Its {@link DirectCodec} does the work. Jackson takes over
+ * for what that does not handle: JSON in another form than this release writes, types
+ * with custom serialization, and all errors.
+ */
+public final class JsonType implements MessageJson {
+
+	private final JavaType type;
+
+	private final ObjectWriter writer;
+
+	private final ObjectReader reader;
+
+	private final @Nullable DirectCodec direct;
+
+	private final Supplier<Boolean> untyped;
+
+	public JsonType(JsonMapper mapper, JavaType type) {
+		this.type = type;
+		this.writer = mapper.writerFor(type);
+		this.reader = mapper.readerFor(type);
+		this.direct = DirectCodecs.find(mapper, type);
+		this.untyped = SingletonSupplier.of(() -> new JsonCheck(mapper).findsObjectIn(type))::obtain;
+	}
+
+	/**
+	 * Create the codec for the type of a parameter or a result, which may be primitive.
+	 */
+	public static JsonType boxing(JsonMapper mapper, JavaType type) {
+		Class<?> wrapper = type.hasRawClass(void.class) ? Void.class
+				: ClassUtils.resolvePrimitiveIfNecessary(type.getRawClass());
+		return new JsonType(mapper, type.hasRawClass(wrapper) ? type : mapper.constructType(wrapper));
+	}
+
+	public JavaType type() {
+		return this.type;
+	}
+
+	@Override
+	public Class<?> rawClass() {
+		return this.type.getRawClass();
+	}
+
+	/**
+	 * Return the direct codec, or {@code null} if the type requires Jackson.
+	 */
+	@Nullable DirectCodec direct() {
+		return this.direct;
+	}
+
+	ObjectReader reader() {
+		return this.reader;
+	}
+
+	@Override
+	public String simpleName() {
+		return this.type.getRawClass().getSimpleName();
+	}
+
+	/**
+	 * Serialize a value without verifying the result.
+	 * @param prefix the bytes that precede the JSON
+	 * @return those bytes, followed by the JSON
+	 */
+	byte[] write(byte[] prefix, Object value) {
+		byte[] json = this.writer.writeValueAsBytes(value);
+		if (prefix.length == 0) {
+			return json;
+		}
+		byte[] bytes = new byte[prefix.length + json.length];
+		System.arraycopy(prefix, 0, bytes, 0, prefix.length);
+		System.arraycopy(json, 0, bytes, prefix.length, json.length);
+		return bytes;
+	}
+
+	@Override
+	public byte[] writeLossless(byte[] prefix, Object value, Purpose purpose) {
+		byte[] json = writeDirect(prefix, value, purpose);
+		return (json != null) ? json : translatingFailures(() -> {
+			byte[] bytes = write(prefix, value);
+			check(value, bytes, prefix.length, purpose);
+			return bytes;
+		});
+	}
+
+	/**
+	 * Verify that the JSON deserializes to the given value.
+	 * @throws IllegalArgumentException if it deserializes to a different value
+	 */
+	void check(Object value, byte[] bytes, int start, Purpose purpose) {
+		Difference difference = compare(value, read(bytes, start), purpose);
+		if (difference != null) {
+			throw new UnwritableJsonException(this, difference.toString(), null);
+		}
+	}
+
+	private @Nullable Difference compare(Object value, @Nullable Object read, Purpose purpose) {
+		return (value == read) ? null : RoundTripCheck.compare(value, read,
+				(purpose == Purpose.READ && this.untyped.get()) ? Purpose.READ_UNTYPED : purpose);
+	}
+
+	/**
+	 * Run a serialization step, and translate any Jackson failure into an explanation.
+	 * @throws IllegalArgumentException if the value cannot be serialized, or cannot be
+	 * deserialized for verification
+	 */
+	byte[] translatingFailures(Supplier<byte[]> step) {
+		try {
+			return step.get();
+		}
+		catch (JacksonException | StackOverflowError ex) {
+			throw new UnwritableJsonException(this, ExactJson.explain(ex), ex);
+		}
+	}
+
+	/**
+	 * Serialize a value with the direct codec, and verify that it survives the round
+	 * trip.
+	 * @param prefix the bytes that precede the JSON
+	 * @return those bytes followed by the JSON, or {@code null} if Jackson must serialize
+	 * the value or explain what is wrong with it
+	 */
+	byte @Nullable [] writeDirect(byte[] prefix, Object value, Purpose purpose) {
+		if (this.direct == null) {
+			return null;
+		}
+		JsonOutput out = new JsonOutput(prefix);
+		try {
+			return (compare(value, this.direct.write(value, out), purpose) == null) ? out.finish() : null;
+		}
+		catch (Exception | StackOverflowError ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * Read and write JSON with the direct codec.
+	 * @return the JSON of an untouched value, or {@code null} if that requires Jackson
+	 */
+	byte @Nullable [] normalizeDirect(byte[] json) {
+		Object value = readDirect(json, 0, json.length);
+		if (value == null || this.direct == null) {
+			return null;
+		}
+		JsonOutput out = new JsonOutput(new byte[0]);
+		try {
+			this.direct.write(value, out);
+			return out.finish();
+		}
+		catch (Exception | StackOverflowError ex) {
+			return null;
+		}
+	}
+
+	@Override
+	public @Nullable Object read(byte[] bytes, int start) {
+		return read(bytes, start, bytes.length);
+	}
+
+	@Nullable Object read(byte[] bytes, int start, int end) {
+		Object value = readDirect(bytes, start, end);
+		return (value != null) ? value : readWithJackson(bytes, start, end);
+	}
+
+	@Nullable Object readWithJackson(byte[] bytes, int start, int end) {
+		return this.reader.readValue(bytes, start, end - start);
+	}
+
+	/**
+	 * Deserialize a value with the direct codec.
+	 * @return the value, or {@code null} if Jackson must read the JSON, for example
+	 * because it has additional properties
+	 */
+	@Nullable Object readDirect(byte[] bytes, int start, int end) {
+		if (this.direct == null) {
+			return null;
+		}
+		JsonInput in = new JsonInput(bytes, start, end);
+		try {
+			Object value = this.direct.readNullable(in);
+			in.expectEnd();
+			return value;
+		}
+		catch (Exception | StackOverflowError ex) {
+			return null;
+		}
+	}
+
+	@Override
+	public Set<String> unknownProperties(byte[] bytes, int start) {
+		Set<String> names = new HashSet<>();
+		collectingUnknown(this.reader, names).readValue(bytes, start, bytes.length - start);
+		return names;
+	}
+
+	/**
+	 * Return a reader that adds the names of unknown properties to a set.
+	 */
+	static ObjectReader collectingUnknown(ObjectReader reader, Set<String> names) {
+		return reader.withHandler(new DeserializationProblemHandler() {
+
+			@Override
+			public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
+					ValueDeserializer<?> deserializer, Object object, String name) {
+				names.add(name);
+				parser.skipChildren();
+				return true;
+			}
+
+		});
+	}
+
+	@Override
+	public String toString() {
+		return this.type.toCanonical();
+	}
+
+}

@@ -1,0 +1,42 @@
+package dev.viewstamped.internal.json;
+
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * JSON codec for what a command or query carries: an object, or the arguments of a
+ * method.
+ */
+public sealed interface MessageJson permits JsonType, JsonArguments {
+
+	/**
+	 * Return the class of the messages, which is {@code Object[]} for arguments.
+	 */
+	Class<?> rawClass();
+
+	/**
+	 * Return what error messages call a message.
+	 */
+	String simpleName();
+
+	/**
+	 * Serialize a message that must survive the round trip unchanged.
+	 * @param prefix the bytes that precede the JSON
+	 * @return those bytes, followed by the JSON
+	 * @throws IllegalArgumentException if the message would change; the exception gives
+	 * the JSON path, the problem and a fix
+	 */
+	byte[] writeLossless(byte[] prefix, Object value, RoundTripCheck.Purpose purpose);
+
+	/**
+	 * Deserialize the JSON that extends from an offset to the end of the array.
+	 */
+	@Nullable Object read(byte[] bytes, int start);
+
+	/**
+	 * Return the names of the JSON properties that this release does not know.
+	 */
+	Set<String> unknownProperties(byte[] bytes, int start);
+
+}

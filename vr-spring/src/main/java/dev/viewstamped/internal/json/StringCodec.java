@@ -1,0 +1,26 @@
+package dev.viewstamped.internal.json;
+
+/**
+ * {@link DirectCodec} for strings.
+ *
+ * @param escaped handles the strings that have escape sequences
+ */
+record StringCodec(DelegatingCodec escaped) implements DirectCodec {
+
+	@Override
+	public Object write(Object value, JsonOutput out) throws NotDirectException {
+		byte[] bytes = JsonStrings.unescapedBytes((String) value);
+		if (bytes == null) {
+			return this.escaped.write(value, out);
+		}
+		out.writeQuoted(bytes);
+		return value;
+	}
+
+	@Override
+	public Object read(JsonInput in) throws NotDirectException {
+		String string = in.takeUnescaped();
+		return (string != null) ? string : this.escaped.read(in);
+	}
+
+}

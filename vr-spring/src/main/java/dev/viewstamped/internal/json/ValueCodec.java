@@ -1,0 +1,260 @@
+package dev.viewstamped.internal.json;
+
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.Set;
+
+import dev.viewstamped.internal.json.RoundTripCheck.Purpose;
+import dev.viewstamped.internal.protocol.state.RangeDecoder;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.Assert;
+
+/**
+ * Encodes the values of a replicated map as JSON that every replica, including those that
+ * run other releases, can decode to equal values. Encoding fails for a value that would
+ * not survive the round trip, with a message that gives the JSON path and a fix.
+ * Otherwise the value might turn out to be unreadable only weeks later, after a failover.
+ */
+public final class ValueCodec<V> implements RangeDecoder<V> {
+
+	private static final byte[] NO_PREFIX = {};
+
+	private final JsonMapper mapper;
+
+	private final JsonType type;
+
+	private ValueCodec(JsonMapper mapper, JavaType type) {
+		this.mapper = mapper;
+		this.type = new JsonType(mapper, type);
+	}
+
+	/**
+	 * Create the codec for a value type.
+	 * @param type the type, including any type arguments
+	 * @throws IllegalArgumentException if values of the type cannot be stored; the
+	 * message suggests a fix
+	 */
+	public static <V> ValueCodec<V> of(Type type, JsonMapper mapper) {
+		JavaType javaType = mapper.constructType(type);
+		String problem = javaType.hasRawClass(Object.class) ? null : new JsonCheck(mapper).problemWith(javaType);
+		Assert.isTrue(problem == null, () -> problem + ". " + JsonCheck.REMEDY);
+		return new ValueCodec<>(mapper, javaType);
+	}
+
+	public boolean hasTypeOf(ValueCodec<?> other) {
+		return this.type.type().equals(other.type.type());
+	}
+
+	/**
+	 * Encode a value.
+	 * @return JSON that decodes to an equal value with the same classes
+	 * @throws IllegalArgumentException if the value would not survive the round trip; the
+	 * message gives the JSON path, the problem and a fix
+	 */
+	public byte[] encode(V value) {
+		return encode(value, Purpose.STORE);
+	}
+
+	public byte[] encode(V value, Purpose purpose) {
+		return this.type.writeLossless(NO_PREFIX, value, purpose);
+	}
+
+	/**
+	 * Decode a value, ignoring any properties that its class does not know.
+	 * @throws IllegalArgumentException if the JSON cannot be deserialized into this
+	 * release's class
+	 */
+	public V decode(byte[] bytes) {
+		return decode(bytes, 0, bytes.length);
+	}
+
+	/**
+	 * Variant of {@link #decode(byte[])} for a range of an array.
+	 */
+	@Override
+	@SuppressWarnings("unchecked")
+	public V decode(byte[] bytes, int start, int end) {
+
+		try {
+			Object value = this.type.read(bytes, start, end);
+			Assert.notNull(value, () -> "null is not a valid " + this.type);
+			return (V) value;
+		}
+		catch (JacksonException | StackOverflowError ex) {
+			String reason = (ex instanceof JacksonException jackson) ? ExactJson.describe(jackson)
+					: "reading it requires a larger thread stack (-Xss)";
+			throw new IllegalArgumentException(("A stored %s cannot be read: %s. Make sure that the class can read "
+					+ "the JSON that earlier and later releases write")
+				.formatted(this.type, reason), ex);
+		}
+	}
+
+	/**
+	 * Decode a value if its JSON has exactly the properties that this release writes.
+	 * @return a new value, or {@code null} if {@link #decode} is required
+	 */
+	@SuppressWarnings("unchecked")
+	public @Nullable V decodeExact(byte[] bytes) {
+		return (V) this.type.readDirect(bytes, 0, bytes.length);
+	}
+
+	/**
+	 * Return whether a value is immutable, in which case it can be shared and needs no
+	 * dirty check.
+	 * @return {@code false} if the value is or may be mutable
+	 */
+	public boolean isImmutable(V value) {
+		return ImmutableTypes.isImmutableType(value.getClass());
+	}
+
+	/**
+	 * Encode a value that replaces a stored one.
+	 * @param value the new value, which may be the old one after a command has modified
+	 * it
+	 * @return {@code before} itself if it still decodes to the value; otherwise the new
+	 * encoding, with the old value's unknown properties merged in by
+	 * {@link UnknownProperties}
+	 * @throws IllegalArgumentException in the same cases as {@link #encode}
+	 */
+	public byte[] update(byte[] before, V value) {
+		return update(before, value, false);
+	}
+
+	/**
+	 * Variant of {@link #update} for a value that a command has set explicitly. The
+	 * application's modules decide its form even if it equals the old value, which may
+	 * have been stored before they existed.
+	 */
+	public byte[] replace(byte[] before, V value) {
+		byte[] after = update(before, value, ExactJson.isCustomized(this.mapper));
+		return Arrays.equals(after, before) ? before : after;
+	}
+
+	/**
+	 * Variant of {@link #replace} for a migration. The result can be read without the
+	 * aliases and defaults that were needed to read the old bytes.
+	 */
+	public byte[] rewrite(byte[] before, V value) {
+		V original = decode(before);
+		return this.type.translatingFailures(() -> {
+			byte[] known = this.type.write(NO_PREFIX, original);
+			if (isPermutation(known, before) || original.getClass() != value.getClass()) {
+				return replace(before, value);
+			}
+			byte[] json = encode(value);
+			Set<String> unknown = this.type.unknownProperties(before, 0);
+			if (unknown.isEmpty()) {
+				return json;
+			}
+			byte[] merged = merge(new UnknownProperties(unknown, false), before, known, json);
+			this.type.check(value, merged, 0, Purpose.STORE);
+			return merged;
+		});
+	}
+
+	private byte[] update(byte[] before, V value, boolean rewrite) {
+
+		V original = decode(before);
+		return this.type.translatingFailures(() -> {
+			byte[] known = this.type.write(NO_PREFIX, original);
+			byte[] json = this.type.write(NO_PREFIX, value);
+			if (!rewrite && ((Arrays.equals(known, json) && !hasUnserializedChange(before, original, value))
+					|| differsOnlyInForm(original, known, value, json))) {
+				return before;
+			}
+			this.type.check(value, json, 0, Purpose.STORE);
+			// The properties of a different class have a different meaning
+			boolean sameClass = original.getClass() == value.getClass();
+			return sameClass ? withUnknownProperties(before, known, value, json) : json;
+		});
+	}
+
+	/**
+	 * Return whether a value is unchanged although its JSON differs, because an unordered
+	 * collection iterates in another order, or because a module writes other bytes each
+	 * time, as encryption with a random initialization vector does.
+	 */
+	private boolean differsOnlyInForm(V original, byte[] known, V value, byte[] json) {
+		boolean unstable = isPermutation(known, json)
+				|| (ExactJson.isCustomized(this.mapper) && !Arrays.equals(known, this.type.write(NO_PREFIX, original)));
+		return unstable && RoundTripCheck.compare(value, original, Purpose.DIRTY_CHECK) == null;
+	}
+
+	/**
+	 * Return whether a value has a modification that its JSON does not reflect. Data that
+	 * the class generates on each deserialization, such as a timestamp, does not count.
+	 */
+	private boolean hasUnserializedChange(byte[] before, V original, V value) {
+		return RoundTripCheck.compare(value, original) != null
+				&& RoundTripCheck.compare(decode(before), original) == null;
+	}
+
+	/**
+	 * Variant of {@link #update} and {@link #replace} for an old value that
+	 * {@link #decodeExact} could decode. There are no unknown properties to preserve, so
+	 * one serialization usually suffices.
+	 * @param set whether the command has set the value explicitly
+	 */
+	public byte[] updateExact(byte[] before, V value, boolean set) {
+		byte[] json = this.type.writeDirect(NO_PREFIX, value, Purpose.STORE);
+		if (json == null) {
+			return update(before, value);
+		}
+		if (Arrays.equals(json, before)) {
+			return before;
+		}
+		// A constructor or getter may normalize the value, which is not a change by the
+		// command
+		byte[] known = set ? before : this.type.normalizeDirect(before);
+		boolean mayBeUnchanged = known == null || (!isImmutable(value) && isPermutation(known, json));
+		return mayBeUnchanged ? update(before, value) : json;
+	}
+
+	private byte[] withUnknownProperties(byte[] before, byte[] known, V value, byte[] json) {
+		if (Arrays.equals(known, before)) {
+			return json;
+		}
+		Set<String> unknown = this.type.unknownProperties(before, 0);
+		if (unknown.isEmpty() && isPermutation(known, before)) {
+			return json;
+		}
+		byte[] merged = merge(new UnknownProperties(unknown, true), before, known, json);
+		if (RoundTripCheck.compare(value, decode(merged)) != null) {
+			// An omitted property would not be restored, for example because its default
+			// varies
+			merged = merge(new UnknownProperties(unknown, false), before, known, json);
+			this.type.check(value, merged, 0, Purpose.STORE);
+		}
+		return merged;
+	}
+
+	private byte[] merge(UnknownProperties properties, byte[] before, byte[] known, byte[] json) {
+		return this.mapper.writeValueAsBytes(properties.merge(this.mapper.readTree(before), this.mapper.readTree(known),
+				this.mapper.readTree(json)));
+	}
+
+	private static boolean isPermutation(byte[] first, byte[] second) {
+		if (first.length != second.length) {
+			return false;
+		}
+		// Most changes alter the sum, which is cheaper than counting
+		int sum = 0;
+		for (int i = 0; i < first.length; i++) {
+			sum += first[i] - second[i];
+		}
+		if (sum != 0) {
+			return false;
+		}
+		int[] counts = new int[1 << Byte.SIZE];
+		for (int i = 0; i < first.length; i++) {
+			counts[first[i] & 0xff]++;
+			counts[second[i] & 0xff]--;
+		}
+		return Arrays.stream(counts).allMatch((count) -> count == 0);
+	}
+
+}

@@ -1,0 +1,172 @@
+package dev.viewstamped.internal.map;
+
+import dev.viewstamped.CallerContext;
+import dev.viewstamped.CommandContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thread-local holder for the view of the replicated state that the running handler or
+ * read uses. Access from any other thread is rejected, because it would not belong to any
+ * command, query or read.
+ */
+public final class CurrentHandler {
+
+	private static final String HOW_TO_CALL = "If the method is a handler, call it from another bean, because "
+			+ "a call on 'this' bypasses the proxy. If it takes a record, send the record with VrOperations";
+
+	private final ThreadLocal<@Nullable StateView> current = new ThreadLocal<>();
+
+	/**
+	 * Run a handler on the calling thread.
+	 */
+	public <T extends @Nullable Object> T run(StateView view, Call<T> handler) throws Throwable {
+		if (isRunning()) {
+			throw new IllegalStateException(
+					"A handler is already running on thread '%s'. Call the other handler's method directly"
+						.formatted(Thread.currentThread().getName()));
+		}
+		this.current.set(view);
+		try {
+			return handler.call();
+		}
+		finally {
+			// ThreadLocal.remove() would take longer than a fast query
+			this.current.set(null);
+		}
+	}
+
+	/**
+	 * Return whether this thread is running a command, as opposed to a query or nothing.
+	 */
+	public boolean isRunningCommand() {
+		return this.current.get() instanceof UnitOfWork work && !work.isReadOnly();
+	}
+
+	/**
+	 * Run a read on the calling thread. A read that is already running gets its view back
+	 * afterwards.
+	 */
+	public <T extends @Nullable Object, E extends Throwable> T read(StateView view, Read<T, E> read) throws E {
+		StateView outer = this.current.get();
+		this.current.set(view);
+		try {
+			return read.call();
+		}
+		finally {
+			this.current.set(outer);
+		}
+	}
+
+	/**
+	 * Return whether this thread is executing the command or query with the given name.
+	 * Handlers that have joined it do not count.
+	 */
+	public boolean isExecuting(String name) {
+		StateView view = this.current.get();
+		return view != null && name.equals(view.callName());
+	}
+
+	/**
+	 * Return whether the calling thread is inside a handler or a read.
+	 */
+	public boolean isRunning() {
+		return this.current.get() != null;
+	}
+
+	/**
+	 * Return who has sent the call that this thread's handler is executing.
+	 * @return the caller, or {@code null} if this is the caller's own thread
+	 * @throws IllegalStateException if no handler is running on this thread
+	 */
+	public @Nullable CallerContext caller() {
+		StateView view = this.current.get();
+		if (view == null) {
+			throw new IllegalStateException(("The CallerContext can only be used inside a command or query, but "
+					+ "thread '%s' is not running one. Use it on the handler's own thread")
+				.formatted(Thread.currentThread().getName()));
+		}
+		return view.caller();
+	}
+
+	/**
+	 * Return the context of this thread's command.
+	 * @throws IllegalStateException if no command is running on this thread
+	 */
+	public CommandContext command() {
+		StateView view = this.current.get();
+		if (view != null && view.caller() instanceof CommandContext command) {
+			return command;
+		}
+		throw new IllegalStateException(("The CommandContext can only be used inside a command, but thread '%s' is %s. "
+				+ "Use it in a @ReplicatedCommand method, on that method's own thread")
+			.formatted(Thread.currentThread().getName(), (view != null) ? "only reading" : "not running one"));
+	}
+
+	/**
+	 * Return the view from which this thread's handler reads.
+	 * @throws IllegalStateException if no handler is running on this thread
+	 */
+	public StateView forReading(String map) {
+		StateView view = this.current.get();
+		if (view == null) {
+			throw new IllegalStateException(
+					("'%s' can only be read inside a command, query or read, but thread '%s' is "
+							+ "not running one. Read it in VrOperations.read or in a @ReplicatedQuery method, without passing "
+							+ "the work to another thread. " + HOW_TO_CALL)
+						.formatted(map, Thread.currentThread().getName()));
+		}
+		return view;
+	}
+
+	/**
+	 * Return the unit of work of this thread's command.
+	 * @throws IllegalStateException if no command is running on this thread
+	 */
+	public UnitOfWork forWriting(String map) {
+		StateView view = this.current.get();
+		if (view == null) {
+			throw new IllegalStateException(("'%s' can only be changed inside a command, but thread '%s' is not "
+					+ "running one. Change it in a @ReplicatedCommand method, on that method's own thread. "
+					+ HOW_TO_CALL)
+				.formatted(map, Thread.currentThread().getName()));
+		}
+		if (!(view instanceof UnitOfWork work) || work.isReadOnly()) {
+			throw new IllegalStateException(("'%s' cannot be changed inside a query or read, which runs on one "
+					+ "replica only. Change it in a @ReplicatedCommand method, and call that method from outside the query or read")
+				.formatted(map));
+		}
+		return work;
+	}
+
+	/**
+	 * Check that a stream of entries is consumed by the handler that created it.
+	 */
+	void requireSame(StateView view, String map) {
+		if (this.current.get() != view) {
+			throw new IllegalStateException(("The entries of '%s' can only be read by the handler or read that "
+					+ "requested them, on its own thread and before it returns. Collect them there, for example with toList()")
+				.formatted(map));
+		}
+	}
+
+	/**
+	 * Callback that invokes a handler.
+	 */
+	@FunctionalInterface
+	public interface Call<T extends @Nullable Object> {
+
+		T call() throws Throwable;
+
+	}
+
+	/**
+	 * Callback that reads the state.
+	 */
+	@FunctionalInterface
+	public interface Read<T extends @Nullable Object, E extends Throwable> {
+
+		T call() throws E;
+
+	}
+
+}

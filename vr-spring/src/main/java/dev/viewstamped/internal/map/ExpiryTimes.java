@@ -1,0 +1,95 @@
+package dev.viewstamped.internal.map;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.Tree;
+
+/**
+ * The stored expiry times of a map's entries, as seen at a given time. They are an
+ * {@link IndexTree} whose index key is the expiry time.
+ *
+ * @param tree the stored tree
+ * @param nowNanos the replicated time, in nanoseconds since the Unix epoch
+ */
+public record ExpiryTimes(Tree tree, long nowNanos) {
+
+	/** The expiry time of an entry that does not expire. */
+	public static final long NEVER = Long.MAX_VALUE;
+
+	private static final KeyRange POSITIONS = IndexTree.between(KeyRange.MIN_KEY, null);
+
+	/**
+	 * Return the name of the tree that holds the expiry times of a map.
+	 */
+	public static String treeName(String map) {
+		return "vr.expiry." + map;
+	}
+
+	/**
+	 * Return the expiry time for a time to live, which is {@link #NEVER} beyond the year
+	 * 2262.
+	 */
+	static long after(long nowNanos, Duration timeToLive) {
+		return (timeToLive.compareTo(Duration.ofNanos(NEVER - nowNanos)) < 0) ? nowNanos + timeToLive.toNanos() : NEVER;
+	}
+
+	static List<byte[]> indexKeys(long expiryNanos) {
+		return (expiryNanos != NEVER) ? List.of(ByteBuffer.allocate(Long.BYTES).putLong(expiryNanos).array())
+				: List.of();
+	}
+
+	/**
+	 * Return the expiry time of the entry that a changed key of the tree refers to, or
+	 * {@link #NEVER} if that key is not a position.
+	 */
+	public static long timeAt(byte[] treeKey) {
+		return (Arrays.compareUnsigned(treeKey, POSITIONS.to()) < 0) ? ByteBuffer.wrap(treeKey).getLong(1) : NEVER;
+	}
+
+	/**
+	 * Return the expiry time of an entry.
+	 */
+	public long timeOf(byte[] key) {
+		List<byte[]> times = (this.tree.size() > 0) ? IndexTree.indexKeys(this.tree, key) : List.of();
+		return times.isEmpty() ? NEVER : ByteBuffer.wrap(times.get(0)).getLong();
+	}
+
+	/**
+	 * Return the number of entries that have an expiry time. Each takes two entries of
+	 * the tree.
+	 */
+	public long count() {
+		return this.tree.size() / 2;
+	}
+
+	public boolean isExpired(byte[] key) {
+		return timeOf(key) <= this.nowNanos;
+	}
+
+	/**
+	 * Return the earliest expiry time.
+	 */
+	public long firstNanos() {
+		Cursor cursor = POSITIONS.cursor(this.tree);
+		return cursor.next() ? timeAt(cursor.key()) : NEVER;
+	}
+
+	/**
+	 * Pass the keys of the expired entries to an action, oldest first, while it returns
+	 * {@code true}.
+	 */
+	public void forEachExpired(Predicate<byte[]> action) {
+		Cursor cursor = POSITIONS.cursor(this.tree);
+		boolean more = true;
+		while (more && cursor.next() && timeAt(cursor.key()) <= this.nowNanos) {
+			more = action.test(IndexTree.keyAt(cursor.key(), cursor.value()));
+		}
+	}
+
+}

@@ -1,0 +1,253 @@
+package dev.viewstamped.internal.map;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.json.LossyValueException;
+import dev.viewstamped.internal.map.EntryScan.PendingEntry;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command's read and write set for one map: the entries that it has accessed, layered
+ * over the stored entries.
+ */
+final class ManagedMap<V> {
+
+	private final TypedMap<?, V> map;
+
+	private final StateView view;
+
+	private final Tree stored;
+
+	private final ExpiryTimes expiry;
+
+	/** The indexes that the command has read. */
+	private final Map<String, IndexOverlay<V>> overlays = new HashMap<>(0);
+
+	private final TreeMap<byte[], ManagedValue<V>> values = new TreeMap<>(Arrays::compareUnsigned);
+
+	private long size;
+
+	/**
+	 * The inclusive start of a key range in which the command has removed all entries.
+	 */
+	private byte[] emptyFrom = KeyRange.MIN_KEY;
+
+	/** The exclusive end of that range. */
+	private byte[] emptyTo = KeyRange.MIN_KEY;
+
+	ManagedMap(TypedMap<?, V> map, StateView view) {
+		this.map = map;
+		this.view = view;
+		this.stored = view.tree(map.name());
+		this.expiry = view.expiry(map);
+		this.size = this.stored.size();
+	}
+
+	boolean isOf(TypedMap<?, ?> other) {
+		return this.map == other;
+	}
+
+	/**
+	 * Return the stored value of a key, unless it has expired.
+	 */
+	byte @Nullable [] stored(byte[] key) {
+		return this.expiry.isExpired(key) ? null : this.stored.get(key);
+	}
+
+	long size() {
+		return this.size;
+	}
+
+	@Nullable ManagedValue<V> touched(byte[] key) {
+		return this.values.get(key);
+	}
+
+	/**
+	 * Track a value that the command has read for the first time.
+	 */
+	void read(byte[] key, ManagedValue<V> value) {
+		this.values.put(key, value);
+		accessed(key, value);
+	}
+
+	private void accessed(byte[] key, ManagedValue<V> value) {
+		if (!this.overlays.isEmpty()) {
+			this.overlays.values().forEach((overlay) -> overlay.accessed(key, value));
+		}
+	}
+
+	/**
+	 * Set a value.
+	 * @param origin the bytes from which the value was decoded, if the command read it
+	 * from another entry
+	 * @return the entry
+	 */
+	ManagedValue<V> put(byte[] key, V value, byte @Nullable [] origin) {
+		// Only an index needs the old value, which may have to be fetched from another
+		// group
+		ManagedValue<V> entry = detach(key, !this.map.indexes().isEmpty());
+		entry.set(value, origin);
+		this.size++;
+		if (isInEmptyRange(key)) {
+			this.emptyTo = key;
+		}
+		return entry;
+	}
+
+	void remove(byte[] key) {
+		detach(key, true).remove();
+	}
+
+	/**
+	 * Remove all entries, including the expired ones.
+	 */
+	void removeAll() {
+		List.copyOf(this.values.keySet()).forEach(this::remove);
+		for (Cursor cursor = KeyRange.ALL.cursor(this.stored); cursor.next();) {
+			remove(cursor.key());
+		}
+	}
+
+	/**
+	 * Return the entry that is about to be replaced or removed, and subtract it from the
+	 * size.
+	 */
+	private ManagedValue<V> detach(byte[] key, boolean exact) {
+		ManagedValue<V> value = this.values.computeIfAbsent(key,
+				(absent) -> ManagedValue.unread(exact ? this.stored.get(absent) : this.stored.peek(absent)));
+		if (value.isSet() ? value.value() != null : value.stored() != null) {
+			this.size--;
+		}
+		accessed(key, value);
+		return value;
+	}
+
+	/**
+	 * Start a scan over a snapshot of a range of keys.
+	 */
+	EntryScan<V> scan(KeyRange keys) {
+		KeyRange range = keys.descending() ? keys : new KeyRange(skipRemoved(keys.from(), keys.to()), keys.to(), false);
+		TreeMap<byte[], @Nullable PendingEntry<V>> touched = new TreeMap<>(Arrays::compareUnsigned);
+		range.select(this.values).forEach((key, entry) -> {
+			V value = entry.value();
+			touched.put(key, (value != null) ? new PendingEntry<>(key, value) : null);
+		});
+		return new EntryScan<>(this.view, this.map, new MergedCursor<>(range, this.stored, touched), false);
+	}
+
+	/**
+	 * Start a scan over a snapshot of a range of positions in a complete index.
+	 */
+	EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
+		Tree positions = this.view.tree(index.treeName());
+		IndexOverlay<V> overlay = this.overlays.computeIfAbsent(index.treeName(), (key) -> {
+			IndexOverlay<V> created = new IndexOverlay<>(index, positions);
+			this.values.forEach(created::accessed);
+			return created;
+		});
+		return new EntryScan<>(this.view, this.map, new MergedCursor<>(range, positions, overlay.snapshot(range)),
+				true);
+	}
+
+	/**
+	 * Skip the removed entries at the start of a range. The skipped range is cached, so
+	 * that a command that drains a queue from its head does not rescan them each time.
+	 * @return a start key that yields the same entries
+	 */
+	byte[] skipRemoved(byte[] from, byte @Nullable [] to) {
+		byte[] start = isInEmptyRange(from) ? this.emptyTo : from;
+		for (Map.Entry<byte[], ManagedValue<V>> next : new KeyRange(start, to, false).select(this.values).entrySet()) {
+			if (next.getValue().value() != null || this.stored.cursor(start, next.getKey()).next()) {
+				break;
+			}
+			start = KeyRange.successor(next.getKey());
+			this.emptyFrom = from;
+			this.emptyTo = start;
+		}
+		return start;
+	}
+
+	private boolean isInEmptyRange(byte[] key) {
+		return Arrays.compareUnsigned(key, this.emptyTo) < 0 && Arrays.compareUnsigned(key, this.emptyFrom) >= 0;
+	}
+
+	/**
+	 * Add this map's changes to the write set, and derive the changes to its indexes,
+	 * expiry times and status.
+	 * @param trees supplies the place for the derived changes, which most commands do not
+	 * have
+	 * @throws LossyValueException if a value would not survive a JSON round trip
+	 */
+	void addTo(WriteSetWriter record, Supplier<PendingTrees> trees) {
+		boolean indexed = !this.map.indexes().isEmpty() || !this.map.status(this.view).indexes().isEmpty();
+		List<IndexUpdate.Change<V>> changes = new ArrayList<>(0);
+		int changesBefore = record.changes();
+		this.values.forEach((key, value) -> {
+			boolean changed = record.change(this.map.name(), key, value.stored(), encode(key, value));
+			long expiryNanos = value.expiryNanos();
+			if (expiryNanos != ManagedValue.SAME_EXPIRY && expiryNanos != this.expiry.timeOf(key)) {
+				new IndexTree(trees.get().tree(this.map.expiryTreeName())).set(key, ExpiryTimes.indexKeys(expiryNanos));
+			}
+			if (indexed) {
+				boolean expired = this.expiry.isExpired(key);
+				if (changed || expired) {
+					changes.add(new IndexUpdate.Change<>(key, expired ? null : value.stored(), value.value()));
+				}
+			}
+		});
+		if (!changes.isEmpty()) {
+			new IndexUpdate<>(this.view, this.map, trees.get(), changes,
+					(key) -> this.values.containsKey(key) || !this.expiry.isExpired(key))
+				.run();
+		}
+		if (this.stored.size() == 0 && record.changes() > changesBefore) {
+			skipMigrations(trees);
+			if (this.map.isPartitioned() != PartitionedMaps.contains(this.view.tree(PartitionedMaps.TREE),
+					this.map.name())) {
+				PartitionedMaps.update(trees.get(), this.map.name(), this.map.partitionOffset());
+			}
+		}
+	}
+
+	/**
+	 * Record that the migrations of this map are complete, because it was empty. That
+	 * must wait for earlier migrations that have work to do, because they may write the
+	 * old form to this map.
+	 */
+	private void skipMigrations(Supplier<PendingTrees> trees) {
+		Instant now = Instant.ofEpochSecond(0, this.view.timeNanos());
+		for (Migration<?, ?> migration : this.map.allMigrations()) {
+			if (!migration.isComplete(this.view) && this.view.tree(migration.map().name()).size() > 0) {
+				return;
+			}
+			if (migration.map() == this.map && migration.mayRun(this.view) && migration.status(this.view) == null
+					&& !migration.awaitsTransaction(this.view)) {
+				trees.get()
+					.updateStatus(this.map.name(), (status) -> status.withMigration(migration.name(),
+							new MapStatus.MigrationStatus(migration.level(), null, 0, now, now, null)));
+			}
+		}
+	}
+
+	private byte @Nullable [] encode(byte[] key, ManagedValue<V> value) {
+		try {
+			return value.encode(this.map.valueCodec());
+		}
+		catch (IllegalArgumentException ex) {
+			throw new LossyValueException("The value of key '%s' in '%s' cannot be stored: %s"
+				.formatted(this.map.keyCodec().decode(key), this.map.name(), ex.getMessage()), ex);
+		}
+	}
+
+}

@@ -1,0 +1,122 @@
+package dev.viewstamped.internal.map;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+import dev.viewstamped.internal.protocol.state.Tree;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The replicated status of a map's indexes and migrations. It is part of the state, so
+ * every reader finds the status that belongs to its snapshot.
+ *
+ * @param indexes the status of each index, by the name of its tree
+ * @param migrations the status of each migration that has started, by name
+ */
+public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationStatus> migrations) {
+
+	/** The name of the map that holds the status of all other maps. */
+	public static final String MAP = "vr.maps";
+
+	public static final MapStatus NONE = new MapStatus(Map.of(), Map.of());
+
+	public static byte[] keyOf(String map) {
+		return map.getBytes(StandardCharsets.UTF_8);
+	}
+
+	public static MapStatus decode(byte @Nullable [] bytes) {
+		return (bytes != null) ? JsonMapper.shared().readValue(bytes, MapStatus.class) : NONE;
+	}
+
+	/**
+	 * Read the status of a map that this release need not declare.
+	 * @param state returns a tree by its name
+	 * @param map the name of the map
+	 * @return the status
+	 */
+	public static MapStatus in(Function<String, Tree> state, String map) {
+		return decode(state.apply(MAP).get(keyOf(map)));
+	}
+
+	/**
+	 * Return whether an index or a migration has work left.
+	 * @return {@code true} if one has
+	 */
+	public boolean hasUnfinishedJob() {
+		return this.indexes.values().stream().anyMatch((index) -> index.phase() != Phase.COMPLETE)
+				|| this.migrations.values().stream().anyMatch((migration) -> migration.completedAt() == null);
+	}
+
+	byte[] encode() {
+		return JsonMapper.shared().writeValueAsBytes(this);
+	}
+
+	/**
+	 * Return a copy in which an index has another status, or none.
+	 */
+	public MapStatus withIndex(String tree, @Nullable IndexStatus status) {
+		Map<String, IndexStatus> changed = new TreeMap<>(this.indexes);
+		changed.compute(tree, (name, before) -> status);
+		return new MapStatus(changed, this.migrations);
+	}
+
+	public MapStatus withMigration(String name, MigrationStatus status) {
+		Map<String, MigrationStatus> changed = new TreeMap<>(this.migrations);
+		changed.put(name, status);
+		return new MapStatus(this.indexes, changed);
+	}
+
+	/**
+	 * The phases of an index.
+	 */
+	public enum Phase {
+
+		/**
+		 * The index has missed changes. Commands ignore it, and its tree is being
+		 * emptied.
+		 */
+		STALE,
+
+		/** Commands maintain the index while the existing entries are being added. */
+		BUILDING,
+
+		/** The index contains all entries. */
+		COMPLETE
+
+	}
+
+	/**
+	 * The status of an index.
+	 *
+	 * @param phase the phase
+	 * @param position the position of the last entry that the build has added
+	 * @param processed the number of entries that the build has added
+	 * @param failure why the build cannot continue
+	 */
+	public record IndexStatus(Phase phase, @Nullable String position, long processed, @Nullable String failure) {
+
+		public static IndexStatus of(Phase phase) {
+			return new IndexStatus(phase, null, 0, null);
+		}
+
+	}
+
+	/**
+	 * The status of a migration.
+	 *
+	 * @param level the application level of the migration
+	 * @param position the position of the last entry that was migrated
+	 * @param processed the number of entries that were migrated
+	 * @param startedAt the time of the first batch
+	 * @param completedAt the time of the last batch, or {@code null} if entries remain
+	 * @param failure why the migration has stopped
+	 */
+	public record MigrationStatus(int level, @Nullable String position, long processed, Instant startedAt,
+			@Nullable Instant completedAt, @Nullable String failure) {
+	}
+
+}

@@ -1,0 +1,80 @@
+package dev.viewstamped.internal.map;
+
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.model.Versions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A migration that the application has declared.
+ *
+ * @param map the map whose entries are migrated
+ * @param name the name, which is unique within the map
+ * @param level the application level from which the migration may run
+ * @param function returns the new form of a value
+ * @param <K> the key type
+ * @param <V> the value type
+ */
+public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
+		BiFunction<? super K, ? super V, ? extends V> function) {
+
+	/**
+	 * Migrate one entry as part of a command, unless the entry has expired.
+	 */
+	public void apply(UnitOfWork work, byte[] key) {
+		V value = work.get(this.map, key);
+		if (value != null) {
+			Partition partition = this.map.partitionAt(key);
+			if (partition != null) {
+				work.restrictTo(Scope.of(new Footprint(Set.of(partition), false)));
+			}
+			V migrated = this.function.apply(this.map.keyCodec().decode(key), value);
+			// The function may have removed the entry, for example to change its key
+			if (work.contains(this.map, key)) {
+				Objects.requireNonNull(migrated, "The migration returned null instead of a value");
+				work.replace(this.map, key, migrated).markMigrated();
+			}
+		}
+	}
+
+	/**
+	 * Return the stored status, or {@code null} if this migration has not started.
+	 */
+	public MapStatus.@Nullable MigrationStatus status(StateView view) {
+		return this.map.status(view).migrations().get(this.name);
+	}
+
+	public boolean isComplete(StateView view) {
+		MapStatus.MigrationStatus status = status(view);
+		return status != null && status.completedAt() != null;
+	}
+
+	/**
+	 * Return whether all groups that write the map have agreed on the versions that this
+	 * migration needs.
+	 */
+	public boolean mayRun(StateView view) {
+		return view.versions().cover(new Versions(Versions.PROGRAMMING_MODEL_PROTOCOL, this.level))
+				&& (!this.map.isPartitioned() || PartitionedMaps.commonLevel(view) >= this.level);
+	}
+
+	/**
+	 * Return whether this migration must wait for a transaction that an earlier release
+	 * may have decided, although it {@linkplain #mayRun may run}.
+	 * @param view the state
+	 * @return {@code true} if an entry of the old form may yet arrive
+	 */
+	public boolean awaitsTransaction(StateView view) {
+		return this.map.isPartitioned() && PartitionedMaps.hasLockOfEarlierLevel(view);
+	}
+
+	@Override
+	public String toString() {
+		return "migration '%s' of '%s'".formatted(this.name, this.map.name());
+	}
+
+}

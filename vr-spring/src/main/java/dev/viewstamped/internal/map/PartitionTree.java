@@ -1,0 +1,100 @@
+package dev.viewstamped.internal.map;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.Tree;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A tree whose entries belong to partitions: a partitioned map, its expiry times, or one
+ * of its indexes. Working with it needs no class of the application.
+ *
+ * @param name the name of the tree
+ * @param map the name of the map that the tree belongs to
+ * @param offset the position of the partition in the keys of that map
+ */
+public record PartitionTree(String name, String map, int offset) {
+
+	/**
+	 * List the trees of a state that have entries. The maps come first, because an index
+	 * that is rebuilt during a move then covers all entries whose records it has dropped.
+	 * @param state returns a tree by its name
+	 * @return the trees
+	 */
+	public static List<PartitionTree> in(Function<String, Tree> state) {
+		Map<String, Integer> maps = PartitionedMaps.in(state.apply(PartitionedMaps.TREE));
+		List<PartitionTree> trees = new ArrayList<>();
+		maps.forEach((map, offset) -> trees.add(new PartitionTree(map, map, offset)));
+		maps.forEach((map, offset) -> {
+			trees.add(new PartitionTree(ExpiryTimes.treeName(map), map, offset));
+			MapStatus.in(state, map)
+				.indexes()
+				.keySet()
+				.forEach((index) -> trees.add(new PartitionTree(index, map, offset)));
+		});
+		trees.removeIf((tree) -> state.apply(tree.name).size() == 0);
+		return trees;
+	}
+
+	/**
+	 * Return whether this tree is an {@link IndexTree}.
+	 * @return {@code false} for the map itself
+	 */
+	public boolean derived() {
+		return !this.name.equals(this.map);
+	}
+
+	/**
+	 * Return the position of the partition in the keys of this tree.
+	 * @return the number of bytes before it
+	 */
+	public int partitionOffset() {
+		return this.offset + (derived() ? 1 : 0);
+	}
+
+	/**
+	 * Return the key at which the entries of a partition or a slot begin. In an index,
+	 * these are the records, from which the positions follow.
+	 * @param prefix the prefix of the partition or slot
+	 * @return the bytes with which all of their keys begin
+	 */
+	public byte[] start(byte[] prefix) {
+		byte[] presence = new byte[this.offset];
+		Arrays.fill(presence, (byte) 1);
+		byte[] key = KeyRange.concat(presence, prefix);
+		return derived() ? IndexTree.recordKey(key) : key;
+	}
+
+	/**
+	 * Return all ranges that a handler may read within a partition.
+	 * @param prefix the prefix of the partition
+	 * @return the ranges
+	 */
+	public List<KeyRange> readableRanges(byte[] prefix) {
+		KeyRange entries = KeyRange.startingWith(start(prefix));
+		return (derived() && !this.name.equals(ExpiryTimes.treeName(this.map)))
+				? List.of(IndexTree.startingWith(prefix), entries) : List.of(entries);
+	}
+
+	/**
+	 * Set or remove an entry of a slot that moves.
+	 * @param trees the changes of the command
+	 * @param key a key that begins as {@link #start} says
+	 * @param value the value, or {@code null} to remove the entry
+	 */
+	public void set(PendingTrees trees, byte[] key, byte @Nullable [] value) {
+		PendingTree tree = trees.tree(this.name);
+		if (derived()) {
+			new IndexTree(tree).setRecord(key, value);
+		}
+		else {
+			tree.set(key, value);
+		}
+	}
+
+}

@@ -1,0 +1,96 @@
+package dev.viewstamped.internal.map;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.Tree;
+
+/**
+ * The replicated list of the maps whose entries belong to partitions, with the position
+ * of the partition in their keys. A replica can therefore lock and move the entries of a
+ * map that its release does not declare.
+ */
+public final class PartitionedMaps {
+
+	/** The name of the tree that holds the list. */
+	public static final String TREE = "vr.partitioned";
+
+	/**
+	 * The name of the tree that holds the lowest application level of all groups, under
+	 * an empty key. It is empty while there is only one group.
+	 */
+	public static final String LEVEL = "vr.group.level";
+
+	private PartitionedMaps() {
+	}
+
+	/**
+	 * Read the list.
+	 * @param list the tree that holds it
+	 * @return the position of the partition in the keys, by the name of the map
+	 */
+	public static Map<String, Integer> in(Tree list) {
+		Map<String, Integer> offsets = new TreeMap<>();
+		for (Cursor cursor = list.cursor(null, null); cursor.next();) {
+			offsets.put(new String(cursor.key(), StandardCharsets.UTF_8), (int) cursor.value()[0]);
+		}
+		return offsets;
+	}
+
+	/**
+	 * Return the level that all writers of partitioned maps have reached.
+	 */
+	static int commonLevel(StateView view) {
+		byte[] level = view.tree(LEVEL).get(KeyRange.MIN_KEY);
+		return (level != null) ? ByteBuffer.wrap(level).getInt() : Integer.MAX_VALUE;
+	}
+
+	/**
+	 * Record the lowest application level of all groups, if it has changed.
+	 * @param trees the changes of the command
+	 * @param level the level
+	 * @param opNumber the op-number of the command
+	 */
+	public static void updateLevel(PendingTrees trees, int level, long opNumber) {
+		byte[] stored = trees.tree(LEVEL).get(KeyRange.MIN_KEY);
+		if (stored == null || ByteBuffer.wrap(stored).getInt() != level) {
+			trees.tree(LEVEL)
+				.set(KeyRange.MIN_KEY,
+						ByteBuffer.allocate(Integer.BYTES + Long.BYTES).putInt(level).putLong(opNumber).array());
+		}
+	}
+
+	/**
+	 * Return whether a transaction from before the common level may yet write an old
+	 * form.
+	 */
+	static boolean hasLockOfEarlierLevel(StateView view) {
+		byte[] level = view.tree(LEVEL).get(KeyRange.MIN_KEY);
+		long sinceOpNumber = (level != null) ? ByteBuffer.wrap(level).getLong(Integer.BYTES) : 0;
+		for (Cursor cursor = view.ownership().locked().cursor(null, null); cursor.next();) {
+			if (Ownership.Holder.decode(cursor.value()).opNumber() < sinceOpNumber) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	static boolean contains(Tree list, String map) {
+		return list.size() > 0 && list.contains(MapStatus.keyOf(map));
+	}
+
+	/**
+	 * Record the form of a map that has no entries.
+	 * @param trees the changes of the command
+	 * @param map the name of the map
+	 * @param offset the position of the partition in the keys, or -1 if there is none
+	 */
+	public static void update(PendingTrees trees, String map, int offset) {
+		trees.tree(TREE).set(MapStatus.keyOf(map), (offset >= 0) ? new byte[] { (byte) offset } : null);
+	}
+
+}

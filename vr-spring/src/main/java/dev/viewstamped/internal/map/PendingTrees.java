@@ -1,0 +1,90 @@
+package dev.viewstamped.internal.map;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+import dev.viewstamped.internal.map.MapStatus.IndexStatus;
+import dev.viewstamped.internal.map.MapStatus.Phase;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+
+/**
+ * A command's changes to the maps that the library maintains for the application's maps:
+ * indexes, expiry times and the {@link MapStatus}.
+ */
+public final class PendingTrees {
+
+	private final StateView view;
+
+	private final Map<String, PendingTree> trees = new TreeMap<>();
+
+	PendingTrees(StateView view) {
+		this.view = view;
+	}
+
+	PendingTrees copy() {
+		PendingTrees copy = new PendingTrees(this.view);
+		this.trees.forEach((name, tree) -> copy.trees.put(name, tree.copy()));
+		return copy;
+	}
+
+	public PendingTree tree(String name) {
+		return this.trees.computeIfAbsent(name, (key) -> new PendingTree(name, this.view.tree(name)));
+	}
+
+	/**
+	 * Change the status of a map.
+	 */
+	public void updateStatus(String map, UnaryOperator<MapStatus> update) {
+		if (this.view.isRemote()) {
+			// No lock covers the status, so the owner updates it with
+			// acceptForeignChanges
+			return;
+		}
+		PendingTree statuses = tree(MapStatus.MAP);
+		byte[] key = MapStatus.keyOf(map);
+		byte[] before = statuses.get(key);
+		MapStatus updated = update.apply(MapStatus.decode(before));
+		statuses.change(key, before, updated.equals(MapStatus.NONE) ? null : updated.encode());
+	}
+
+	/**
+	 * Remove an entry and its expiry time from a map that this release does not declare.
+	 * The indexes of the map must be stale.
+	 */
+	public void removeEntry(String map, byte[] key) {
+		tree(map).change(key, tree(map).get(key), null);
+		new IndexTree(tree(ExpiryTimes.treeName(map))).set(key, List.of());
+	}
+
+	/**
+	 * Update the status of a map's indexes for entries that another group has written. An
+	 * index that this writer has not maintained has missed changes.
+	 * @param map the name of the map
+	 * @param maintained the trees of the indexes that the writer has maintained
+	 */
+	public void acceptForeignChanges(String map, Collection<String> maintained) {
+		Phase initial = (this.view.tree(map).size() == 0) ? Phase.COMPLETE : Phase.STALE;
+		updateStatus(map, (before) -> {
+			MapStatus status = before;
+			for (Map.Entry<String, IndexStatus> index : before.indexes().entrySet()) {
+				if (!maintained.contains(index.getKey())) {
+					status = status.withIndex(index.getKey(), IndexStatus.of(Phase.STALE));
+				}
+			}
+			for (String index : maintained) {
+				if (!before.indexes().containsKey(index)) {
+					status = status.withIndex(index, IndexStatus.of(initial));
+				}
+			}
+			return status;
+		});
+	}
+
+	void addTo(WriteSetWriter record) {
+		this.trees.values().forEach((tree) -> tree.addTo(record));
+	}
+
+}

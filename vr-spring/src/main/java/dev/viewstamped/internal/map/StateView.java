@@ -1,0 +1,236 @@
+package dev.viewstamped.internal.map;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+import dev.viewstamped.CallerContext;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.Tree;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+/**
+ * Read-only view of the replicated state, on which a query runs. Values are decoded on
+ * every access, so the query may freely modify them.
+ */
+public class StateView {
+
+	private final Function<String, Tree> state;
+
+	private @Nullable CallerContext caller;
+
+	private @Nullable String callName;
+
+	private final long timeNanos;
+
+	private final Versions versions;
+
+	private final @Nullable Snapshot snapshot;
+
+	private Scope scope = Scope.GLOBAL;
+
+	/** The view of the running call, of which this one may show a part. */
+	private StateView root = this;
+
+	/**
+	 * Create a new view.
+	 * @param state returns the entries of the map with a given name
+	 * @param timeNanos the replicated time by which expiry is judged, in nanoseconds
+	 * since the Unix epoch
+	 * @param versions the versions that the group has agreed on
+	 */
+	public StateView(Function<String, Tree> state, long timeNanos, Versions versions) {
+		this(state, null, timeNanos, versions);
+	}
+
+	/**
+	 * Create a view of a snapshot, which can also list its maps.
+	 */
+	public StateView(Snapshot snapshot, long timeNanos, Versions versions) {
+		this(snapshot::map, snapshot, timeNanos, versions);
+	}
+
+	private StateView(Function<String, Tree> state, @Nullable Snapshot snapshot, long timeNanos, Versions versions) {
+		this.snapshot = snapshot;
+		this.state = state;
+		this.timeNanos = timeNanos;
+		this.versions = versions;
+	}
+
+	/**
+	 * Set the parts of the application's state that the call may use.
+	 * @param newScope the scope
+	 */
+	public final void restrictTo(Scope newScope) {
+		this.scope = newScope;
+	}
+
+	public final Scope scope() {
+		return this.scope;
+	}
+
+	/**
+	 * Return a view without entries that belongs to the same call.
+	 */
+	final StateView empty() {
+		StateView empty = new StateView((name) -> PageTree.EMPTY, this.timeNanos, this.versions);
+		empty.joinCallOf(this);
+		return empty;
+	}
+
+	final void joinCallOf(StateView view) {
+		this.root = view;
+	}
+
+	/**
+	 * Return whether this view shows locked partitions of another group.
+	 */
+	final boolean isRemote() {
+		return this.root != this;
+	}
+
+	public final Ownership ownership() {
+		return Ownership.in(this.state);
+	}
+
+	final StateView root() {
+		return this.root;
+	}
+
+	public final long timeNanos() {
+		return this.timeNanos;
+	}
+
+	public final Versions versions() {
+		return this.versions;
+	}
+
+	/**
+	 * Return the stored entries of a map, without any changes of the current command.
+	 */
+	public final Tree tree(String name) {
+		return this.state.apply(name);
+	}
+
+	/**
+	 * Return the names of all trees that have entries, whether or not this release
+	 * declares them.
+	 * @throws IllegalStateException if this is the view of a command
+	 */
+	public final List<String> treeNames() {
+		Assert.state(this.snapshot != null, "Only a query or read can list the maps");
+		return this.snapshot.mapNames();
+	}
+
+	/**
+	 * Return the stored expiry times of a map.
+	 */
+	public final ExpiryTimes expiry(TypedMap<?, ?> map) {
+		return new ExpiryTimes(tree(map.expiryTreeName()), this.timeNanos);
+	}
+
+	/**
+	 * Return the stored expiry times of a map that this release need not declare.
+	 */
+	public final ExpiryTimes expiry(String map) {
+		return new ExpiryTimes(tree(ExpiryTimes.treeName(map)), this.timeNanos);
+	}
+
+	<V> @Nullable V get(TypedMap<?, V> map, byte[] key) {
+		byte[] value = tree(map.name()).get(key);
+		return (value != null && !expiry(map).isExpired(key)) ? decode(map, key, value) : null;
+	}
+
+	/**
+	 * Look up a value that has a default.
+	 * @param initial the encoded value to use if none has been set
+	 */
+	<V> V get(TypedMap<?, V> map, byte[] key, byte[] initial) {
+		return Objects.requireNonNullElseGet(get(map, key), () -> decode(map, key, initial));
+	}
+
+	boolean contains(TypedMap<?, ?> map, byte[] key) {
+		return tree(map.name()).contains(key) && !expiry(map).isExpired(key);
+	}
+
+	long size(TypedMap<?, ?> map) {
+		return tree(map.name()).size();
+	}
+
+	/**
+	 * Start a scan over a snapshot of a range of keys.
+	 */
+	<V> EntryScan<V> scan(TypedMap<?, V> map, KeyRange range) {
+		return new EntryScan<>(this, map, new MergedCursor<>(range, tree(map.name()), Collections.emptyNavigableMap()),
+				false);
+	}
+
+	/**
+	 * Start a scan over a snapshot of a range of positions in a complete index.
+	 */
+	<V> EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
+		return new EntryScan<>(this, index.map(),
+				new MergedCursor<>(range, tree(index.treeName()), Collections.emptyNavigableMap()), true);
+	}
+
+	/**
+	 * Return the value of an entry that a stream has reached.
+	 */
+	<V> V valueOf(TypedMap<?, V> map, byte[] key, byte[] value) {
+		return decode(map, key, value);
+	}
+
+	/**
+	 * Variant of {@link #valueOf} for the stored entry at a cursor.
+	 */
+	<V> V valueAt(TypedMap<?, V> map, MergedCursor<?> cursor) {
+		try {
+			return cursor.stored(map.valueCodec());
+		}
+		catch (IllegalArgumentException ex) {
+			throw unreadable(map, cursor.key(), ex);
+		}
+	}
+
+	public static <V> V decode(TypedMap<?, V> map, byte[] key, byte[] value) {
+		try {
+			return map.valueCodec().decode(value);
+		}
+		catch (IllegalArgumentException ex) {
+			throw unreadable(map, key, ex);
+		}
+	}
+
+	static IllegalStateException unreadable(TypedMap<?, ?> map, byte[] key, IllegalArgumentException cause) {
+		return new IllegalStateException(("The value of key '%s' in '%s' cannot be read: %s. "
+				+ "The value is still stored, and a release with compatible classes can read it")
+			.formatted(map.keyCodec().decode(key), map.name(), cause.getMessage()), cause);
+	}
+
+	/**
+	 * Record the call whose handler uses this view, and who has sent it.
+	 */
+	public void calledBy(CallerContext sender, String name) {
+		this.caller = sender;
+		this.callName = name;
+	}
+
+	@Nullable String callName() {
+		return this.callName;
+	}
+
+	/**
+	 * Return who has sent the call.
+	 * @return the caller, or {@code null} if the view is used on the caller's own thread
+	 */
+	@Nullable CallerContext caller() {
+		return this.caller;
+	}
+
+}

@@ -1,0 +1,380 @@
+package dev.viewstamped.internal.map;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import dev.viewstamped.EntryRange;
+import dev.viewstamped.ReplicatedIndex;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.json.ValueCodec;
+import dev.viewstamped.internal.map.key.KeyCodec;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.map.key.Partition;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+/**
+ * {@link ReplicatedMap} implementation: a typed facade that holds no entries and
+ * delegates to the state of the command or query that is running on the calling thread.
+ *
+ * @param <K> the key type
+ * @param <V> the value type
+ */
+public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedPartitionedMap {
+
+	private final String name;
+
+	private final KeyCodec<K> keyCodec;
+
+	private final ValueCodec<V> valueCodec;
+
+	private final CurrentHandler handlers;
+
+	private final Declarations declarations;
+
+	private final String expiryTreeName;
+
+	private final byte[] statusKey;
+
+	/** The library's maps belong to each group, and are outside of any {@link Scope}. */
+	private final boolean library;
+
+	private final int partitionOffset;
+
+	/** Whether the applied state has this map among its {@link PartitionedMaps}. */
+	private volatile boolean listed;
+
+	private final List<MapIndex<?, K, V>> indexes = new CopyOnWriteArrayList<>();
+
+	private volatile @Nullable Duration defaultTimeToLive;
+
+	private volatile DecodedStatus lastStatus = new DecodedStatus(null, MapStatus.NONE);
+
+	TypedMap(String name, KeyCodec<K> keyCodec, ValueCodec<V> valueCodec, CurrentHandler handlers,
+			Declarations declarations) {
+		this.name = name;
+		this.keyCodec = keyCodec;
+		this.valueCodec = valueCodec;
+		this.handlers = handlers;
+		this.declarations = declarations;
+		this.expiryTreeName = ExpiryTimes.treeName(name);
+		this.statusKey = MapStatus.keyOf(name);
+		this.library = name.startsWith(HandlerRegistry.OWN_PREFIX);
+		this.partitionOffset = keyCodec.partitionOffset();
+	}
+
+	@Override
+	public String name() {
+		return this.name;
+	}
+
+	public KeyCodec<K> keyCodec() {
+		return this.keyCodec;
+	}
+
+	public ValueCodec<V> valueCodec() {
+		return this.valueCodec;
+	}
+
+	public CurrentHandler handlers() {
+		return this.handlers;
+	}
+
+	public List<MapIndex<?, K, V>> indexes() {
+		return this.indexes;
+	}
+
+	/**
+	 * Return the declared index that a tree belongs to, if any.
+	 */
+	public @Nullable MapIndex<?, K, V> indexStoredIn(String treeName) {
+		for (MapIndex<?, K, V> index : this.indexes) {
+			if (index.treeName().equals(treeName)) {
+				return index;
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Return the migrations of all maps, in the order in which they run.
+	 */
+	List<Migration<?, ?>> allMigrations() {
+		return this.declarations.migrations();
+	}
+
+	String expiryTreeName() {
+		return this.expiryTreeName;
+	}
+
+	/**
+	 * Return the stored status of this map. It rarely changes, so the last one is cached.
+	 */
+	public MapStatus status(StateView view) {
+		byte[] bytes = view.tree(MapStatus.MAP).get(this.statusKey);
+		DecodedStatus last = this.lastStatus;
+		if (!Arrays.equals(bytes, last.bytes())) {
+			last = new DecodedStatus(bytes, MapStatus.decode(bytes));
+			this.lastStatus = last;
+		}
+		return last.status();
+	}
+
+	/**
+	 * Return the partition that an entry belongs to.
+	 * @param key the encoded key
+	 * @return the partition, or {@code null} if this map is not partitioned
+	 */
+	public @Nullable Partition partitionAt(byte[] key) {
+		return isPartitioned() ? Partition.at(key, this.partitionOffset) : null;
+	}
+
+	public boolean isPartitioned() {
+		return this.partitionOffset >= 0;
+	}
+
+	int partitionOffset() {
+		return this.partitionOffset;
+	}
+
+	void setListed(boolean listed) {
+		this.listed = listed;
+	}
+
+	/**
+	 * Return the view of the running call, provided that it may use this map.
+	 */
+	StateView forReading() {
+		return checked(this.handlers.forReading(this.name));
+	}
+
+	UnitOfWork forWriting() {
+		return (UnitOfWork) checked(this.handlers.forWriting(this.name));
+	}
+
+	StateView checked(StateView view) {
+		if (!this.library) {
+			view.scope().checkGlobal(this, view);
+			checkStoredForm(view);
+		}
+		return view;
+	}
+
+	/**
+	 * Return the view through which the running call uses a key.
+	 */
+	StateView viewOf(StateView view, Object key, byte[] encoded) {
+		return checked(view);
+	}
+
+	/**
+	 * Check that the stored keys have the form that this release declares.
+	 * @param view the state
+	 * @throws IllegalStateException if they do not
+	 */
+	public final void checkStoredForm(StateView view) {
+		if (this.listed != isPartitioned() && view.tree(this.name).size() > 0
+				&& PartitionedMaps.contains(view.tree(PartitionedMaps.TREE), this.name) != isPartitioned()) {
+			throw new IllegalStateException(
+					("The map '%s' is declared with %s, but has entries that were stored by %s. "
+							+ "Restore that declaration, add a map with a new name, and move the entries in batches with a "
+							+ "@UsesGlobalState command")
+						.formatted(this.name, isPartitioned() ? "partitionedMap()" : "map()",
+								isPartitioned() ? "map()" : "partitionedMap()"));
+		}
+	}
+
+	private StateView forReading(K key, byte[] encoded) {
+		return viewOf(this.handlers.forReading(this.name), key, encoded);
+	}
+
+	private UnitOfWork forWriting(K key, byte[] encoded) {
+		return (UnitOfWork) viewOf(this.handlers.forWriting(this.name), key, encoded);
+	}
+
+	@Override
+	public @Nullable V get(K key) {
+		byte[] encoded = encode("key", key);
+		return forReading(key, encoded).get(this, encoded);
+	}
+
+	@Override
+	public boolean containsKey(K key) {
+		byte[] encoded = encode("key", key);
+		return forReading(key, encoded).contains(this, encoded);
+	}
+
+	@Override
+	public void put(K key, V value) {
+		byte[] encoded = encode("key", key);
+		forWriting(key, encoded).put(this, encoded, requireValue(value), this.defaultTimeToLive);
+	}
+
+	@Override
+	public void put(K key, V value, Duration timeToLive) {
+		byte[] encoded = encode("key", key);
+		forWriting(key, encoded).put(this, encoded, requireValue(value), requirePositive(timeToLive));
+	}
+
+	@Override
+	public @Nullable V putIfAbsent(K key, V value) {
+		requireValue(value);
+		byte[] encoded = encode("key", key);
+		V current = forWriting(key, encoded).get(this, encoded);
+		if (current == null) {
+			put(key, value);
+		}
+		return current;
+	}
+
+	@Override
+	public @Nullable V compute(K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
+		byte[] encoded = encode("key", key);
+		UnitOfWork work = forWriting(key, encoded);
+		V value = function.apply(key, work.get(this, encoded));
+		if (value == null) {
+			work.remove(this, encoded);
+		}
+		else if (work.contains(this, encoded)) {
+			work.replace(this, encoded, value);
+		}
+		else {
+			work.put(this, encoded, value, this.defaultTimeToLive);
+		}
+		return value;
+	}
+
+	@Override
+	public void remove(K key) {
+		byte[] encoded = encode("key", key);
+		forWriting(key, encoded).remove(this, encoded);
+	}
+
+	@Override
+	public void clear() {
+		forWriting().removeAll(this);
+	}
+
+	@Override
+	public long size() {
+		return forReading().size(this);
+	}
+
+	@Override
+	public Stream<Map.Entry<K, V>> entriesFrom(K fromInclusive) {
+		return range(requireKey("fromInclusive", fromInclusive), null).entries();
+	}
+
+	@Override
+	public Stream<Map.Entry<K, V>> entries(K fromInclusive, K toExclusive) {
+		return range(requireKey("fromInclusive", fromInclusive), requireKey("toExclusive", toExclusive)).entries();
+	}
+
+	@Override
+	public EntryRange<K, V> range(@Nullable K fromInclusive, @Nullable K toExclusive) {
+		return select(new KeyRange((fromInclusive != null) ? encode("fromInclusive", fromInclusive) : KeyRange.MIN_KEY,
+				(toExclusive != null) ? encode("toExclusive", toExclusive) : null, false));
+	}
+
+	@Override
+	public EntryRange<K, V> startingWith(@Nullable Object... components) {
+		return select(KeyRange.startingWith(this.keyCodec.encodePrefix(components, false)));
+	}
+
+	private EntryRange<K, V> select(KeyRange keys) {
+		return new SelectedRange<>(this, keys, (view, range) -> view.scan(this, range));
+	}
+
+	@Override
+	public <I> ReplicatedIndex<I, K, V> index(String indexName, Class<I> type,
+			Function<? super V, ? extends @Nullable I> function) {
+		return addIndex(indexName, type, false, function.andThen(Collections::singletonList));
+	}
+
+	@Override
+	public <I> ReplicatedIndex<I, K, V> uniqueIndex(String indexName, Class<I> type,
+			Function<? super V, ? extends @Nullable I> function) {
+		return addIndex(indexName, type, true, function.andThen(Collections::singletonList));
+	}
+
+	@Override
+	public <I> ReplicatedIndex<I, K, V> multiIndex(String indexName, Class<I> type,
+			Function<? super V, ? extends @Nullable Collection<? extends I>> function) {
+		return addIndex(indexName, type, false, function);
+	}
+
+	@Override
+	public <I> ReplicatedIndex<I, K, V> uniqueMultiIndex(String indexName, Class<I> type,
+			Function<? super V, ? extends @Nullable Collection<? extends I>> function) {
+		return addIndex(indexName, type, true, function);
+	}
+
+	private <I> ReplicatedIndex<I, K, V> addIndex(String indexName, Class<I> type, boolean unique,
+			Function<? super V, ? extends @Nullable Collection<? extends @Nullable I>> function) {
+		Objects.requireNonNull(function, "'function' must not be null");
+		MapIndex<I, K, V> index = new MapIndex<>(this, indexName,
+				this.declarations.addIndex(this.name, indexName, type), unique, function);
+		this.indexes.add(index);
+		return index;
+	}
+
+	@Override
+	public ReplicatedMap<K, V> expireAfter(Duration timeToLive) {
+		this.declarations.checkOpen("The time to live of '%s'".formatted(this.name));
+		this.defaultTimeToLive = requirePositive(timeToLive);
+		return this;
+	}
+
+	@Override
+	public ReplicatedMap<K, V> migrate(String migrationName, int level,
+			BiFunction<? super K, ? super V, ? extends V> function) {
+		Objects.requireNonNull(function, "'function' must not be null");
+		this.declarations.addMigration(new Migration<>(this, migrationName, level, function));
+		return this;
+	}
+
+	private V requireValue(V value) {
+		return Objects.requireNonNull(value, () -> "'value' must not be null in map '%s'".formatted(this.name));
+	}
+
+	private Duration requirePositive(Duration timeToLive) {
+		Assert.isTrue(timeToLive.compareTo(Duration.ZERO) > 0,
+				() -> "'timeToLive' must be positive in map '%s', but is %s".formatted(this.name, timeToLive));
+		return timeToLive;
+	}
+
+	private K requireKey(String parameter, K key) {
+		return Objects.requireNonNull(key, () -> "'%s' must not be null in map '%s'".formatted(parameter, this.name));
+	}
+
+	final byte[] encode(String parameter, K key) {
+		requireKey(parameter, key);
+		try {
+			return this.keyCodec.encode(key);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException(
+					"'%s' cannot be a key of map '%s': %s".formatted(parameter, this.name, ex.getMessage()), ex);
+		}
+	}
+
+	@Override
+	public String toString() {
+		return "replicated map '" + this.name + "'";
+	}
+
+	private record DecodedStatus(byte @Nullable [] bytes, MapStatus status) {
+	}
+
+}

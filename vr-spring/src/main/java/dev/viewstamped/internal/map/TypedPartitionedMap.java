@@ -1,0 +1,156 @@
+package dev.viewstamped.internal.map;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+import dev.viewstamped.EntryRange;
+import dev.viewstamped.PartitionedMap;
+import dev.viewstamped.internal.json.ValueCodec;
+import dev.viewstamped.internal.map.key.KeyCodec;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.Tree;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@link PartitionedMap} implementation. It checks each access against the call's
+ * {@link Scope}, and delegates to the view of the group that owns the partition.
+ *
+ * @param <K> the type of the keys
+ * @param <V> the type of the values
+ */
+final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements PartitionedMap<K, V> {
+
+	TypedPartitionedMap(String name, KeyCodec<K> keyCodec, ValueCodec<V> valueCodec, CurrentHandler handlers,
+			Declarations declarations) {
+		super(name, keyCodec, valueCodec, handlers, declarations);
+	}
+
+	@Override
+	StateView checked(StateView view) {
+		checkStoredForm(view);
+		return view;
+	}
+
+	@Override
+	StateView viewOf(StateView view, Object key, byte[] encoded) {
+		return checked(view).scope().viewOf(Partition.at(encoded, 0), new Use(key, name()), view);
+	}
+
+	@Override
+	public void clear() {
+		throw new IllegalStateException(("clear() spans several partitions of the partitioned map '%s'. "
+				+ "Remove the entries of the declared partitions instead")
+			.formatted(name()));
+	}
+
+	/**
+	 * Subtract the entries in other slots, of which there are normally none.
+	 */
+	@Override
+	public long size() {
+		StateView view = forReading();
+		BitSet slots = view.scope().slots("size()", this);
+		Tree entries = view.tree(name());
+		long size = entries.size();
+		Cursor cursor = entries.cursor(Partition.slotPrefix(slots.nextClearBit(0)), null);
+		while (cursor.next()) {
+			int slot = Partition.slotOf(cursor.key());
+			if (slots.get(slot)) {
+				cursor = entries.cursor(Partition.slotPrefix(slots.nextClearBit(slot)), null);
+			}
+			else {
+				size--;
+			}
+		}
+		return size;
+	}
+
+	@Override
+	public Stream<Map.Entry<K, V>> partition(Object key) {
+		return within(key, KeyRange.startingWith(partitionOf(key).prefix())).entries();
+	}
+
+	@Override
+	public EntryRange<K, V> range(@Nullable K fromInclusive, @Nullable K toExclusive) {
+		if (fromInclusive != null && toExclusive != null) {
+			KeyRange keys = new KeyRange(encode("fromInclusive", fromInclusive), encode("toExclusive", toExclusive),
+					false);
+			if (Partition.of(fromInclusive).equals(Partition.of(toExclusive))) {
+				return within(fromInclusive, keys);
+			}
+		}
+		return across(
+				(fromInclusive == null && toExclusive == null) ? "A scan of all entries"
+						: "The range from '%s' to '%s'".formatted(fromInclusive, toExclusive),
+				new KeyRange((fromInclusive != null) ? keyCodec().encodeOrdered(fromInclusive) : KeyRange.MIN_KEY,
+						(toExclusive != null) ? keyCodec().encodeOrdered(toExclusive) : null, false));
+	}
+
+	@Override
+	public EntryRange<K, V> startingWith(@Nullable Object... components) {
+		byte[] prefix = keyCodec().encodePrefix(components, false);
+		Object first = (components.length > 0) ? components[0] : null;
+		if (first == null || !keyCodec().isRecord()) {
+			return across("The prefix " + Arrays.toString(components), KeyRange.startingWith(prefix));
+		}
+		return within(first, KeyRange.startingWith(keyCodec().storedPrefix(first, prefix)));
+	}
+
+	private EntryRange<K, V> within(Object key, KeyRange keys) {
+		return new SelectedRange<>(this, keys, (view, range) -> viewOf(view, key, keys.from()).scan(this, range));
+	}
+
+	private EntryRange<K, V> across(String operation, KeyRange ordered) {
+		boolean bounded = ordered.from().length > 0 || ordered.to() != null;
+		return new SelectedRange<>(this, KeyRange.ALL, (view, range) -> {
+			BitSet slots = view.scope().slots(operation, this);
+			return view.scan(this, range)
+				.filter((key) -> slots.get(Partition.slotOf(key))
+						&& (!bounded || ordered.contains(keyCodec().ordered(key))));
+		});
+	}
+
+	Partition partitionOf(Object key) {
+		Objects.requireNonNull(key, () -> "The partition key must not be null in map '%s'".formatted(name()));
+		try {
+			return keyCodec().partitionOf(key);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException(
+					"Invalid partition key for map '%s': %s".formatted(name(), ex.getMessage()), ex);
+		}
+	}
+
+	@Override
+	public PartitionedMap<K, V> expireAfter(Duration timeToLive) {
+		super.expireAfter(timeToLive);
+		return this;
+	}
+
+	@Override
+	public PartitionedMap<K, V> migrate(String migrationName, int level,
+			BiFunction<? super K, ? super V, ? extends V> function) {
+		super.migrate(migrationName, level, function);
+		return this;
+	}
+
+	/**
+	 * Describes an access, which is formatted only if it is refused.
+	 */
+	private record Use(Object key, String map) {
+
+		@Override
+		public String toString() {
+			return "key '%s' of the partitioned map '%s'".formatted(this.key, this.map);
+		}
+
+	}
+
+}

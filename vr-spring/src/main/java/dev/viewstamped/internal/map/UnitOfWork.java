@@ -1,0 +1,280 @@
+package dev.viewstamped.internal.map;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+import dev.viewstamped.internal.json.LossyValueException;
+import dev.viewstamped.internal.json.ValueCodec;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.support.HandlerRefusal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the reads and buffers the writes of one command, as a JPA persistence context
+ * does for a transaction. It never modifies the state itself. It produces a write set, or
+ * nothing if the command fails. An aborted command is therefore harmless, however long it
+ * keeps running.
+ */
+public final class UnitOfWork extends StateView {
+
+	/** A command uses few maps, so a linear search is fast. */
+	private final List<ManagedMap<?>> maps = new ArrayList<>(2);
+
+	/**
+	 * The source bytes of values that may have unknown properties. If such a value is put
+	 * under another key, its unknown properties move with it.
+	 */
+	private @Nullable Map<Object, Origin> origins;
+
+	private @Nullable PendingTrees trees;
+
+	private @Nullable Runnable onWritten;
+
+	private volatile boolean aborted;
+
+	private boolean readOnly;
+
+	/**
+	 * Create the unit of work for a command.
+	 * @param state returns the entries of the map with a given name, which must not
+	 * change while the command runs
+	 * @param timeNanos the command's timestamp
+	 * @param versions the versions that the group has agreed on
+	 */
+	public UnitOfWork(Function<String, Tree> state, long timeNanos, Versions versions) {
+		super(state, timeNanos, versions);
+	}
+
+	/**
+	 * Revoke the command's access to the state. Called from another thread.
+	 */
+	public void abort() {
+		this.aborted = true;
+	}
+
+	/**
+	 * Forbid changes, because the call is a query that runs as a command.
+	 */
+	public void makeReadOnly() {
+		this.readOnly = true;
+	}
+
+	public boolean isReadOnly() {
+		return this.readOnly;
+	}
+
+	/**
+	 * Create the unit of work for the partitions that this command has locked in another
+	 * group.
+	 * @param state returns that group's tree by its name
+	 * @return a unit of work whose changes are for that group
+	 */
+	public UnitOfWork remote(Function<String, Tree> state) {
+		UnitOfWork remote = new UnitOfWork(state, timeNanos(), versions());
+		remote.joinCallOf(this);
+		remote.readOnly = this.readOnly;
+		return remote;
+	}
+
+	private UnitOfWork call() {
+		return (UnitOfWork) root();
+	}
+
+	/**
+	 * Discard everything that the command has read and changed, because it failed.
+	 */
+	public void clear() {
+		this.maps.clear();
+		this.origins = null;
+		this.trees = null;
+	}
+
+	/**
+	 * Return the command's direct changes to the maps that the library maintains.
+	 */
+	public PendingTrees trees() {
+		PendingTrees current = this.trees;
+		if (current == null) {
+			current = new PendingTrees(this);
+			this.trees = current;
+		}
+		return current;
+	}
+
+	/**
+	 * Register a callback for when the values have been serialized and the indexes have
+	 * been updated, which happens after the handler has returned.
+	 */
+	public void onWritten(Runnable callback) {
+		this.onWritten = callback;
+	}
+
+	/**
+	 * Add the command's changes to the write set. May be called more than once.
+	 * @throws LossyValueException if a value would not survive a JSON round trip
+	 * @throws UniqueIndexViolationException if the changes violate a unique index
+	 */
+	public void addTo(WriteSetWriter record) {
+		if (this.readOnly) {
+			return;
+		}
+		PendingTrees direct = this.trees;
+		this.trees = (direct != null) ? direct.copy() : null;
+		try {
+			for (ManagedMap<?> map : this.maps) {
+				map.addTo(record, this::trees);
+			}
+			if (this.trees != null) {
+				this.trees.addTo(record);
+			}
+			if (this.onWritten != null) {
+				this.onWritten.run();
+			}
+		}
+		finally {
+			this.trees = direct;
+		}
+	}
+
+	@Override
+	<V> @Nullable V get(TypedMap<?, V> map, byte[] key) {
+		ManagedMap<V> managed = managed(map);
+		ManagedValue<V> known = managed.touched(key);
+		if (known != null) {
+			return known.value();
+		}
+		byte[] stored = managed.stored(key);
+		return (stored != null) ? manage(map, key, stored, stored) : null;
+	}
+
+	@Override
+	<V> V get(TypedMap<?, V> map, byte[] key, byte[] initial) {
+		V current = get(map, key);
+		return (current != null) ? current : manage(map, key, null, initial);
+	}
+
+	@Override
+	boolean contains(TypedMap<?, ?> map, byte[] key) {
+		ManagedValue<?> known = managed(map).touched(key);
+		return (known != null) ? known.value() != null : super.contains(map, key);
+	}
+
+	@Override
+	long size(TypedMap<?, ?> map) {
+		return managed(map).size();
+	}
+
+	@Override
+	<V> EntryScan<V> scan(TypedMap<?, V> map, KeyRange range) {
+		return managed(map).scan(range);
+	}
+
+	@Override
+	<V> EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
+		return managed(index.map()).scan(index, range);
+	}
+
+	/**
+	 * Return the value of an entry that the command had not accessed when it created the
+	 * stream. If the command has since replaced the value, the stream shows the old one.
+	 */
+	@Override
+	<V> V valueOf(TypedMap<?, V> map, byte[] key, byte[] stored) {
+		ManagedValue<V> known = managed(map).touched(key);
+		if (known == null) {
+			// A command may scan a whole map, so track only values that are mutable or
+			// have unknown properties
+			V exact = map.valueCodec().decodeExact(stored);
+			return (exact != null && map.valueCodec().isImmutable(exact)) ? exact : manage(map, key, stored, stored);
+		}
+		V current = known.value();
+		return (current != null && !known.isSet()) ? current : decode(map, key, stored);
+	}
+
+	@Override
+	<V> V valueAt(TypedMap<?, V> map, MergedCursor<?> cursor) {
+		return valueOf(map, cursor.key(), cursor.stored());
+	}
+
+	/**
+	 * Set a value and its expiry time.
+	 * @param timeToLive the time to live, or {@code null} if the entry does not expire
+	 */
+	<V> void put(TypedMap<?, V> map, byte[] key, V value, @Nullable Duration timeToLive) {
+		if (timeToLive != null && versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
+			throw HandlerRefusal.upgradePending("A time to live in '%s'".formatted(map.name()));
+		}
+		replace(map, key, value)
+			.expireAt((timeToLive != null) ? ExpiryTimes.after(timeNanos(), timeToLive) : ExpiryTimes.NEVER);
+	}
+
+	/**
+	 * Set a value without changing the expiry time.
+	 */
+	<V> ManagedValue<V> replace(TypedMap<?, V> map, byte[] key, V value) {
+		Map<Object, Origin> known = call().origins;
+		Origin origin = (known != null) ? known.get(value) : null;
+		return managed(map).put(key, value,
+				(origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null);
+	}
+
+	public void remove(TypedMap<?, ?> map, byte[] key) {
+		managed(map).remove(key);
+	}
+
+	void removeAll(TypedMap<?, ?> map) {
+		managed(map).removeAll();
+	}
+
+	private <V> V manage(TypedMap<?, V> map, byte[] key, byte @Nullable [] stored, byte[] readFrom) {
+		ManagedValue<V> managed;
+		try {
+			managed = ManagedValue.read(stored, readFrom, map.valueCodec());
+		}
+		catch (IllegalArgumentException ex) {
+			throw unreadable(map, key, ex);
+		}
+		managed(map).read(key, managed);
+		V value = Objects.requireNonNull(managed.value());
+		byte[] origin = managed.unknownOrigin();
+		if (origin != null) {
+			UnitOfWork call = call();
+			call.origins = (call.origins != null) ? call.origins : new IdentityHashMap<>();
+			call.origins.put(value, new Origin(origin, map.valueCodec()));
+		}
+		return value;
+	}
+
+	@SuppressWarnings("unchecked")
+	private <V> ManagedMap<V> managed(TypedMap<?, V> map) {
+		if (call().aborted) {
+			throw new IllegalStateException(("The command was aborted because it took too long. "
+					+ "Its further changes to '%s' have no effect")
+				.formatted(map.name()));
+		}
+		for (ManagedMap<?> known : this.maps) {
+			if (known.isOf(map)) {
+				return (ManagedMap<V>) known;
+			}
+		}
+		ManagedMap<V> created = new ManagedMap<>(map, this);
+		this.maps.add(created);
+		return created;
+	}
+
+	/**
+	 * The bytes and codec from which a value was decoded.
+	 */
+	private record Origin(byte[] bytes, ValueCodec<?> codec) {
+
+	}
+
+}

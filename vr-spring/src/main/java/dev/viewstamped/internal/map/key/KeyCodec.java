@@ -1,0 +1,215 @@
+package dev.viewstamped.internal.map.key;
+
+import java.lang.reflect.RecordComponent;
+import java.nio.BufferUnderflowException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.state.RangeDecoder;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Order-preserving binary encoding of a map's keys, in which the unsigned byte order
+ * equals the key order. Replicas can therefore sort, find and compare keys without any
+ * application class. Strings are ordered by code point, numbers and times by value, enums
+ * by constant name, a {@link java.util.UUID} by its digits, and records component by
+ * component, with {@code null} first. All integral types share one format, so that a
+ * later release can widen an {@code int} to a {@code long}.
+ */
+public final class KeyCodec<K> implements RangeDecoder<K> {
+
+	private final Class<K> type;
+
+	private final KeyFormat<K> format;
+
+	/** The stored form of a partitioned map's keys, or {@code null} for any other map. */
+	private final @Nullable PartitionedKeys partitioned;
+
+	/**
+	 * Create a new codec.
+	 * @throws IllegalArgumentException if keys of the type have no defined order; the
+	 * message names the component and suggests a fix
+	 */
+	public KeyCodec(Class<K> type) {
+		this(type, null);
+	}
+
+	@SuppressWarnings("unchecked")
+	private KeyCodec(Class<K> type, @Nullable PartitionedKeys partitioned) {
+		this.partitioned = partitioned;
+		this.type = (Class<K>) ClassUtils.resolvePrimitiveIfNecessary(type);
+		this.format = (KeyFormat<K>) KeyFormat.of(type, List.of());
+	}
+
+	/**
+	 * Create the codec for a partitioned map. Its keys are ordered within each partition.
+	 * @param <K> the type of the keys
+	 * @param type the class of the keys
+	 * @return the codec
+	 * @throws IllegalArgumentException if the type is not supported
+	 */
+	public static <K> KeyCodec<K> partitioned(Class<K> type) {
+		return new KeyCodec<>(type, PartitionedKeys.of(type));
+	}
+
+	/**
+	 * Return the position of the {@link Partition} in the encoded keys. The library's own
+	 * maps have a partition as the first component of a record, after its presence byte.
+	 * @return the position, or -1 if the entries do not belong to partitions
+	 */
+	public int partitionOffset() {
+		if (this.partitioned != null) {
+			return 0;
+		}
+		RecordComponent[] components = this.type.getRecordComponents();
+		return (components != null && components.length > 0 && components[0].getType() == Partition.class) ? 1 : -1;
+	}
+
+	/**
+	 * Return the partition that a partition key of this partitioned map selects.
+	 * @param key the partition key, or a record that starts with it
+	 * @return the partition
+	 * @throws IllegalArgumentException if the key has the wrong type
+	 */
+	public Partition partitionOf(Object key) {
+		return partitionedKeys().partitionOf(key);
+	}
+
+	public boolean isRecord() {
+		return this.type.isRecord();
+	}
+
+	private PartitionedKeys partitionedKeys() {
+		Assert.state(this.partitioned != null, "The map is not partitioned");
+		return this.partitioned;
+	}
+
+	/**
+	 * Encode a key of a partitioned map so that it is ordered across partitions.
+	 * @param key the key
+	 * @return bytes that can be compared with those of {@link #ordered(byte[])}
+	 */
+	public byte[] encodeOrdered(K key) {
+		return write(key, new KeyOutput(true));
+	}
+
+	/**
+	 * Convert a stored key of a partitioned map so that it is ordered across partitions.
+	 * @param stored the result of {@link #encode}
+	 * @return the result of {@link #encodeOrdered}
+	 */
+	public byte[] ordered(byte[] stored) {
+		return partitionedKeys().toOrdered(stored, 0, stored.length);
+	}
+
+	/**
+	 * Convert the encoded leading components of a partitioned map's record key.
+	 * @param first the first component
+	 * @param prefix the result of {@link #encodePrefix}
+	 * @return the bytes with which the stored keys begin
+	 */
+	public byte[] storedPrefix(Object first, byte[] prefix) {
+		return partitionedKeys().toStored(Partition.of(first), prefix);
+	}
+
+	/**
+	 * Encode a key. Only equal keys have equal encodings.
+	 * @return the encoded key, which for a string is its UTF-8 form
+	 * @throws IllegalArgumentException if a string in the key cannot be encoded as UTF-8,
+	 * or if the key has the wrong type because of an unchecked cast
+	 */
+	public byte[] encode(K key) {
+		if (this.partitioned != null) {
+			// A key that is not a record is its own partition key
+			return (this.partitioned.depth() == 0 && this.type.isInstance(key)) ? Partition.of(key).prefix()
+					: storedForm(key, this.partitioned);
+		}
+		return (key instanceof String string && this.type == String.class) ? KeyOutput.utf8(string)
+				: write(key, new KeyOutput(true));
+	}
+
+	private byte[] storedForm(K key, PartitionedKeys keys) {
+		byte[] ordered = encodeOrdered(key);
+		return keys.toStored(Partition.of(key), ordered);
+	}
+
+	/**
+	 * Encode a value for an index, so that no encoding is a prefix of another, and more
+	 * bytes can follow. It is never decoded, so 1.0 and 1.00 have the same encoding.
+	 * @throws IllegalArgumentException in the same cases as {@link #encode}
+	 */
+	public byte[] encodeIndexed(K value) {
+		return write(value, new KeyOutput(false));
+	}
+
+	private byte[] write(K key, KeyOutput out) {
+		if (!this.type.isInstance(key)) {
+			throw new IllegalArgumentException("'%s' is a %s, not a %s. Use the key type that the map was declared with"
+				.formatted(key, key.getClass().getName(), this.type.getName()));
+		}
+		this.format.write(key, out);
+		return out.toByteArray();
+	}
+
+	/**
+	 * Encode the leading components of a record key, or the start of a string key.
+	 * @param indexed whether the prefix is for values from {@link #encodeIndexed}
+	 * @return the bytes with which all matching keys start, and no others
+	 * @throws IllegalArgumentException if the components do not match the key type
+	 */
+	public byte[] encodePrefix(@Nullable Object[] components, boolean indexed) {
+		KeyOutput out = new KeyOutput(!indexed);
+		if (this.format instanceof KeyRecord record) {
+			record.writePrefix(this.type.getRecordComponents(), components, out);
+			return out.toByteArray();
+		}
+		if (this.type != String.class || components.length != 1 || !(components[0] instanceof String string)) {
+			throw new IllegalArgumentException(("%s is not a prefix of a %s. Pass the leading components of a record, "
+					+ "or the start of a string")
+				.formatted(Arrays.toString(components), this.type.getName()));
+		}
+		if (!indexed && this.partitioned == null) {
+			return KeyOutput.utf8(string);
+		}
+		out.writeString(string);
+		byte[] terminated = out.toByteArray();
+		return Arrays.copyOf(terminated, terminated.length - 1);
+	}
+
+	/**
+	 * Decode a key.
+	 * @return a key equal to the one that was encoded
+	 * @throws IllegalArgumentException if this release cannot read the key, for example
+	 * because an enum constant was removed
+	 */
+	public K decode(byte[] bytes) {
+		return decode(bytes, 0, bytes.length);
+	}
+
+	@Override
+	public K decode(byte[] bytes, int start, int end) {
+		if (this.type == String.class && this.partitioned == null) {
+			return this.type.cast(new String(bytes, start, end - start, StandardCharsets.UTF_8));
+		}
+		try {
+			byte[] ordered = (this.partitioned != null) ? this.partitioned.toOrdered(bytes, start, end) : null;
+			KeyInput in = (ordered != null) ? new KeyInput(ordered, 0, ordered.length)
+					: new KeyInput(bytes, start, end);
+			K key = this.format.read(in);
+			Assert.isTrue(in.isAtEnd(), "it had more components");
+			return key;
+		}
+		catch (RuntimeException ex) {
+			String reason = (ex instanceof BufferUnderflowException) ? "it had fewer components" : ex.getMessage();
+			throw new IllegalArgumentException(("A key cannot be read because it was written by a release with a "
+					+ "different %s: %s. Do not change the enum constants or record components of a key type, or "
+					+ "migrate the entries to a new map")
+				.formatted(this.type.getName(), reason), ex);
+		}
+	}
+
+}

@@ -1,0 +1,46 @@
+package dev.viewstamped.internal.map.key;
+
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Order-preserving encoding of one key type, used as a building block of
+ * {@link KeyCodec}. The encoding is self-delimiting, and its bytes sort in the same order
+ * as the values.
+ */
+interface KeyFormat<T> {
+
+	void write(T value, KeyOutput out);
+
+	T read(KeyInput in);
+
+	/**
+	 * Return the format for a type.
+	 * @param path the record components that lead from the key type to this type
+	 * @throws IllegalArgumentException if the type is not supported; the message names
+	 * the component and suggests a fix
+	 */
+	static KeyFormat<?> of(Class<?> type, List<RecordComponent> path) {
+		KeyScalar<?> scalar = KeyScalar.of(ClassUtils.resolvePrimitiveIfNecessary(type));
+		if (scalar != null) {
+			return scalar;
+		}
+		boolean recursive = path.stream().anyMatch((component) -> component.getDeclaringRecord() == type);
+		if (type.isRecord() && !recursive) {
+			return KeyRecord.of(type, path);
+		}
+		String reason = recursive ? "which contains itself" : "which has no deterministic order across replicas";
+		String keys = "keys of " + type.getTypeName();
+		if (!path.isEmpty()) {
+			keys = "keys of %s: '%s' has the type %s".formatted(path.get(0).getDeclaringRecord().getName(),
+					path.stream().map(RecordComponent::getName).collect(Collectors.joining(".")), type.getTypeName());
+		}
+		throw new IllegalArgumentException(("A replicated map cannot have %s, %s. Use strings, numbers, booleans, "
+				+ "UUID, Instant, LocalDate, enums, or records of these")
+			.formatted(keys, reason));
+	}
+
+}

@@ -1,0 +1,92 @@
+package dev.viewstamped.internal.map.key;
+
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Order-preserving encoding of composite map keys that are Java records. The components
+ * are written in order, each preceded by a presence byte so that {@code null} sorts
+ * first.
+ *
+ * @param access reads and creates the records
+ * @param components the formats of the components
+ */
+record KeyRecord(RecordAccess access, List<KeyFormat<Object>> components) implements KeyFormat<Object> {
+
+	/**
+	 * Return the format for a record type.
+	 * @param path the record components that lead from the key type to this type
+	 */
+	@SuppressWarnings("unchecked")
+	static KeyRecord of(Class<?> type, List<RecordComponent> path) {
+		List<KeyFormat<Object>> components = new ArrayList<>();
+		try {
+			for (RecordComponent component : type.getRecordComponents()) {
+				components.add((KeyFormat<Object>) KeyFormat.of(component.getType(),
+						Stream.concat(path.stream(), Stream.of(component)).toList()));
+			}
+			return new KeyRecord(new RecordAccess(type), components);
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalArgumentException("%s cannot be used in keys: %s".formatted(type.getName(), ex), ex);
+		}
+	}
+
+	@Override
+	public void write(Object value, KeyOutput out) {
+		for (int i = 0; i < this.components.size(); i++) {
+			writeComponent(i, this.access.get(value, i), out);
+		}
+	}
+
+	/**
+	 * Write the leading components of a record.
+	 * @param declared the components of the record type
+	 * @throws IllegalArgumentException if the parts do not match the components
+	 */
+	void writePrefix(RecordComponent[] declared, @Nullable Object[] parts, KeyOutput out) {
+		Assert.isTrue(parts.length <= declared.length,
+				() -> "%s has more components than %s".formatted(Arrays.toString(parts), Arrays.toString(declared)));
+		for (int i = 0; i < parts.length; i++) {
+			Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(declared[i].getType());
+			Object part = (type == Long.class && parts[i] instanceof Integer number) ? (Object) number.longValue()
+					: parts[i];
+			if (part != null && !type.isInstance(part)) {
+				throw new IllegalArgumentException(
+						"'%s' is a %s, but the component '%s' of %s is a %s".formatted(part, part.getClass().getName(),
+								declared[i].getName(), declared[i].getDeclaringRecord().getName(), type.getName()));
+			}
+			writeComponent(i, part, out);
+		}
+	}
+
+	private void writeComponent(int index, @Nullable Object part, KeyOutput out) {
+		out.writeByte((part != null) ? 1 : 0);
+		if (part != null) {
+			this.components.get(index).write(part, out);
+		}
+	}
+
+	@Override
+	public Object read(KeyInput in) {
+		@Nullable Object[] parts = new @Nullable Object[this.components.size()];
+		for (int i = 0; i < parts.length; i++) {
+			parts[i] = (in.readByte() == 1) ? this.components.get(i).read(in) : null;
+		}
+		try {
+			return this.access.create(parts);
+		}
+		catch (Exception ex) {
+			throw new IllegalArgumentException("its constructor threw " + ex, ex);
+		}
+	}
+
+}

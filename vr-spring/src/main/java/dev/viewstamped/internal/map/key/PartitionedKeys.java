@@ -1,0 +1,59 @@
+package dev.viewstamped.internal.map.key;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Converts the keys of a partitioned map between their <em>ordered</em> encoding, which
+ * is the one that any record component has, and their stored form. The ordered encoding
+ * begins with one presence byte for each record around the partition key. The stored form
+ * has the header of the {@link Partition} instead.
+ *
+ * @param depth the number of records around the partition key
+ * @param partitionKeyType the type of the partition key
+ */
+record PartitionedKeys(int depth, Class<?> partitionKeyType) {
+
+	static PartitionedKeys of(Class<?> keyType) {
+		Partition.checkType(keyType);
+		if (!keyType.isRecord()) {
+			return new PartitionedKeys(0, ClassUtils.resolvePrimitiveIfNecessary(keyType));
+		}
+		PartitionedKeys first = of(keyType.getRecordComponents()[0].getType());
+		return new PartitionedKeys(first.depth + 1, first.partitionKeyType);
+	}
+
+	/**
+	 * Return the partition of a partition key, or of a record that starts with one. A key
+	 * of another type would silently select an empty partition.
+	 */
+	Partition partitionOf(Object key) {
+		Partition partition = Partition.of(key);
+		Class<?> type = key.getClass().isRecord() ? of(key.getClass()).partitionKeyType : key.getClass();
+		Assert.isTrue(
+				this.partitionKeyType.isAssignableFrom(type)
+						|| (this.partitionKeyType == Long.class && type == Integer.class),
+				() -> "'%s' is a %s, but the partition keys have the type %s".formatted(partition, type.getName(),
+						this.partitionKeyType.getName()));
+		return partition;
+	}
+
+	byte[] toStored(Partition partition, byte[] ordered) {
+		return ByteBuffer.allocate(Partition.HEADER_BYTES + ordered.length - this.depth)
+			.put(partition.prefix(), 0, Partition.HEADER_BYTES)
+			.put(ordered, this.depth, ordered.length - this.depth)
+			.array();
+	}
+
+	byte[] toOrdered(byte[] stored, int start, int end) {
+		int length = end - start - Partition.HEADER_BYTES;
+		byte[] ordered = new byte[this.depth + length];
+		Arrays.fill(ordered, 0, this.depth, (byte) 1);
+		System.arraycopy(stored, end - length, ordered, this.depth, length);
+		return ordered;
+	}
+
+}

@@ -1,0 +1,123 @@
+package dev.viewstamped.internal.runtime;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
+import dev.viewstamped.internal.transport.ClientTransport;
+import dev.viewstamped.internal.transport.ConnectionReport;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Event loop handler for a client-only application. Feeds calls, replies and timer ticks
+ * to the client session, and publishes its status.
+ */
+final class ClientLoop implements EventLoop.Handler {
+
+	private static final Log logger = LogFactory.getLog(ClientRuntime.class);
+
+	private static final int TICKS_PER_REPORT = 2;
+
+	private final String group;
+
+	private final ClientSessions sessions;
+
+	private final ClientTransport transport;
+
+	private final CompletionThreads completions;
+
+	private final NodeWatch watch;
+
+	private final Consumer<NodeReport> publisher;
+
+	private final LongSupplier nanoTime;
+
+	private int ticks;
+
+	ClientLoop(String group, ClientSessions sessions, ClientTransport transport, CompletionThreads completions,
+			LongSupplier nanoTime, long graceNanos, Consumer<NodeReport> publisher) {
+		this.group = group;
+		this.sessions = sessions;
+		this.transport = transport;
+		this.completions = completions;
+		this.nanoTime = nanoTime;
+		this.watch = new NodeWatch(logger, graceNanos);
+		this.publisher = publisher;
+	}
+
+	@Override
+	public void start() {
+		publish(null);
+	}
+
+	@Override
+	public void handle(LoopEvent event) {
+		if (event instanceof LoopEvent.FromMember member) {
+			this.sessions.onMessage(member.target(), member.message());
+		}
+		else if (event instanceof LoopEvent.Call call) {
+			this.sessions.dispatch(call);
+		}
+		else if (event instanceof LoopEvent.Members members) {
+			this.transport.updateTargets(members.members());
+		}
+	}
+
+	@Override
+	public void tick() {
+		this.sessions.tick();
+		this.completions.tick();
+		this.ticks++;
+		if (this.ticks % TICKS_PER_REPORT == 0) {
+			publish(null);
+		}
+	}
+
+	@Override
+	public boolean flush() {
+		this.transport.flush();
+		this.completions.flush();
+		return false;
+	}
+
+	@Override
+	public void onGap(Mailbox mailbox, long nanos) {
+		this.transport.reset();
+		mailbox.dropOutdated();
+	}
+
+	@Override
+	public void onStop(Mailbox mailbox, @Nullable Throwable failure) {
+		try {
+			if (failure != null) {
+				logger.error("The client of group '" + this.group + "' is stopping because its event loop failed",
+						failure);
+				publish(new Condition.Failed(Activity.EVENT_LOOP, 0, failure));
+			}
+			this.sessions.close();
+		}
+		finally {
+			mailbox.drain((event) -> event.reject("This instance has stopped"));
+			this.completions.close();
+			this.transport.close();
+		}
+	}
+
+	private void publish(@Nullable Condition failure) {
+		int primary = (failure == null) ? this.sessions.primary() : -1;
+		List<ConnectionReport> connections = this.transport.connections();
+		Diagnosis diagnosis = (failure != null) ? new Diagnosis(failure) : null;
+		if (failure == null && primary < 0) {
+			diagnosis = Diagnosis.ofClient(new Condition.NoPrimary(-1), connections, this.transport.condition());
+		}
+		NodeReport report = new NodeReport(this.group, null, primary, diagnosis, connections, this.transport.counters(),
+				null);
+		this.publisher.accept(report);
+		this.watch.accept(report, this.nanoTime.getAsLong());
+	}
+
+}

@@ -1,0 +1,159 @@
+package dev.viewstamped.internal.runtime;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.transport.ClientTransport;
+import dev.viewstamped.internal.transport.ConnectionReport;
+import dev.viewstamped.internal.transport.MemberAddresses;
+import dev.viewstamped.internal.transport.TransportCounters;
+import dev.viewstamped.internal.transport.TransportSettings;
+
+/**
+ * Runtime of a client, with its connections and event loop. It serves an application
+ * without a replica, or connects an application to a further group. Thread-safe.
+ */
+public final class ClientRuntime implements NodeRuntime {
+
+	private static final OperatorReply REFUSAL = new OperatorReply(new UUID(0, 0), 0, Outcome.INVALID,
+			"This application is only a client of the group. Send the request to the endpoint of a member", 0,
+			new GroupChange(0, Phase.NONE, List.of(), null));
+
+	private final ClientTransport transport;
+
+	private final Mailbox mailbox;
+
+	private final EventLoop loop;
+
+	private final LoopClient client;
+
+	private final LoopClient secondClient;
+
+	private final StatusPublisher status;
+
+	private boolean started;
+
+	/**
+	 * Create a runtime that has not been started.
+	 * @param clientOptions the client options
+	 * @param transportSettings the connection settings
+	 * @param addresses the member addresses
+	 * @param gapNanos how long the loop may pause before the connections are
+	 * re-established
+	 * @param time the clocks
+	 * @param random the source of IDs and challenges, which must be unpredictable and
+	 * thread-safe
+	 * @param threads creates the threads
+	 */
+	public ClientRuntime(ClientOptions clientOptions, TransportSettings transportSettings, MemberAddresses addresses,
+			long gapNanos, Time time, RandomGenerator random, GroupThreads threads) {
+		Mailbox mailbox = new Mailbox(transportSettings.maxQueueBytes());
+		this.mailbox = mailbox;
+		CompletionThreads completions = new CompletionThreads(threads, mailbox::wakeIfNotEmpty, time::monotonicNanos);
+		this.transport = new ClientTransport(transportSettings, addresses, mailbox, random, time::monotonicNanos,
+				threads);
+		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
+		ClientSessions sessions = new ClientSessions(clientOptions, this.transport, loopTime, random);
+		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), null, -1, null, List.of(),
+				new TransportCounters(0, 0, 0, 0), null), (task) -> threads.newThread("status", task).start());
+		ClientLoop handler = new ClientLoop(transportSettings.group(), sessions, this.transport, completions,
+				time::monotonicNanos, gapNanos, this.status::publish);
+		this.loop = new EventLoop("client-loop", mailbox, handler, loopTime, gapNanos, threads);
+		this.client = new LoopClient(this.loop, completions, loopTime, mailbox::onCall);
+		this.secondClient = this.client.withSecondSession();
+	}
+
+	@Override
+	public synchronized void start() {
+		if (this.started) {
+			throw new IllegalStateException(
+					"A stopped client cannot be restarted. Close this application context and start a new one");
+		}
+		this.started = true;
+		this.transport.start();
+		this.loop.start();
+	}
+
+	@Override
+	public synchronized void stop(Duration timeout) {
+		if (!this.loop.stop(timeout) || !this.started) {
+			this.transport.close();
+		}
+		this.status.stop(timeout);
+	}
+
+	/**
+	 * Fail the pending calls and close the connections, without waiting for either.
+	 */
+	public void requestStop() {
+		this.loop.requestStop();
+	}
+
+	/**
+	 * Connect to the given members too, as if the group had named them. Never blocks.
+	 * @param addresses the addresses of all current members, each as host:port
+	 */
+	public void connectTo(List<String> addresses) {
+		this.mailbox.put(new LoopEvent.Members(
+				addresses.stream().map((address) -> new Member(TransportSettings.NO_MEMBER, address)).toList()));
+	}
+
+	/**
+	 * Return whether a primary has been confirmed recently, and a member is connected
+	 * that can take calls for it. Never blocks.
+	 * @return {@code false} if calls would have to wait for the group
+	 */
+	public boolean hasPrimary() {
+		NodeReport report = report();
+		return isRunning() && report.primary() >= 0
+				&& report.connections().stream().anyMatch(ConnectionReport::connected);
+	}
+
+	public boolean isRunning() {
+		return this.loop.isRunning();
+	}
+
+	@Override
+	public NodeReport report() {
+		return this.status.report();
+	}
+
+	@Override
+	public GroupMonitor monitor() {
+		return this.status;
+	}
+
+	@Override
+	public VrClient client() {
+		return this.client;
+	}
+
+	@Override
+	public VrClient secondClient() {
+		return this.secondClient;
+	}
+
+	/**
+	 * Reject all operator requests, because members do not accept them from a client.
+	 */
+	@Override
+	public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
+			int replicationQuorumMax, Duration timeout) {
+		return CompletableFuture.completedFuture(REFUSAL);
+	}
+
+}

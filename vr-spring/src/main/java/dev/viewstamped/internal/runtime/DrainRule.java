@@ -1,0 +1,192 @@
+package dev.viewstamped.internal.runtime;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
+
+/**
+ * Graceful shutdown policy. Decides whether a stopping replica must transfer leadership,
+ * must wait for other members, or may exit. It waits for a view-change quorum, because
+ * the others must be able to replace their primary without it.
+ */
+final class DrainRule {
+
+	private final long viewChangeTimeoutNanos;
+
+	private final Departure departure;
+
+	private boolean othersSuffice;
+
+	/**
+	 * Create a rule.
+	 * @param viewChangeTimeoutNanos the time without a message after which a member
+	 * counts as out of contact
+	 * @param departure whether this member is leaving the group permanently
+	 */
+	DrainRule(long viewChangeTimeoutNanos, Departure departure) {
+		this.viewChangeTimeoutNanos = viewChangeTimeoutNanos;
+		this.departure = departure;
+	}
+
+	/**
+	 * Decide the next step.
+	 * @param report the node's current report
+	 * @return the step
+	 */
+	Step next(NodeReport report) {
+		ReplicaReport replica = report.replica();
+		if (replica == null || replica.configuration().size() == 1) {
+			return Step.done("no other member depends on it");
+		}
+		if (!isNeeded(replica)) {
+			return Step.done("its status is " + replica.status().label());
+		}
+		if (replica.status() == Status.TRANSITIONING || this.departure.isExpected()) {
+			return replacement(replica);
+		}
+		return restart(report, replica);
+	}
+
+	private Step restart(NodeReport report, ReplicaReport replica) {
+		List<String> missing = new ArrayList<>();
+		List<Integer> others = others(report, replica, missing);
+		// Members that are in contact but have no state do not count
+		int normal = Math.min(others.size(), replica.quorum().reachable() - 1);
+		int needed = Math.min(replica.quorum().viewChange(), replica.configuration().size() - 1);
+		boolean allStopping = areAllStopping(replica);
+		// Latch the result, so that members that stop together do not wait for each other
+		WitnessReport witness = replica.membership().witness();
+		this.othersSuffice |= (normal >= needed && !witness.underReplicated()) || allStopping;
+		if (!this.othersSuffice && witness.underReplicated() && replica.quorum().hasQuorum()) {
+			return new Step(Kind.WAIT, "until the group is no longer under-replicated");
+		}
+		if (!this.othersSuffice && !canBeReplaced(replica, others.size(), needed)) {
+			return Step.done("the members needed for a quorum without it are not expected to return");
+		}
+		boolean hasSuccessor = others.stream().anyMatch((memberId) -> !witness.isWitness(memberId));
+		boolean canTransfer = hasSuccessor && (this.othersSuffice || replica.quorum().canChangeView());
+		if (replica.role() == Role.PRIMARY && canTransfer && !allStopping) {
+			return new Step(Kind.TRANSFER_LEADERSHIP, "until another member is the primary");
+		}
+		if (this.othersSuffice) {
+			return Step.done("the other members no longer need it");
+		}
+		return new Step(Kind.WAIT, "until " + needed + " other members are in normal status (currently " + normal
+				+ ", missing: " + String.join(", ", missing) + ")");
+	}
+
+	/**
+	 * Return whether all members in recent contact are stopping, including any that have
+	 * already sent their last message.
+	 */
+	private boolean areAllStopping(ReplicaReport replica) {
+		List<PeerReport> inContact = replica.peers()
+			.stream()
+			.filter((peer) -> replica.configuration().contains(peer.memberId()) && isInContact(peer))
+			.toList();
+		return !inContact.isEmpty() && inContact.stream().allMatch(PeerReport::stopping);
+	}
+
+	/**
+	 * Return whether absent members can be expected to return and recover from the
+	 * remaining ones. They cannot recover if too few members remain. If all members are
+	 * on one machine, absent ones are assumed to be started manually, by a person who is
+	 * waiting for this member to stop.
+	 */
+	private static boolean canBeReplaced(ReplicaReport replica, int others, int needed) {
+		boolean enoughRemain = replica.quorum().hasQuorum() || replica.quorum().reachable() >= needed;
+		return enoughRemain && (others >= needed || !isOnOneMachine(replica.configuration()));
+	}
+
+	private static boolean isOnOneMachine(Configuration configuration) {
+		return configuration.members()
+			.stream()
+			.map((member) -> member.address().substring(0, member.address().lastIndexOf(':')))
+			.distinct()
+			.count() == 1;
+	}
+
+	/**
+	 * Return whether the other members depend on this replica in any way.
+	 */
+	private static boolean isNeeded(ReplicaReport replica) {
+		boolean member = replica.configuration().contains(replica.memberId())
+				|| replica.status() == Status.TRANSITIONING;
+		return member && replica.status() != Status.RETIRED && replica.status() != Status.STOPPED
+				&& replica.status() != Status.RECOVERING;
+	}
+
+	private static Step replacement(ReplicaReport replica) {
+		if (replica.role() == Role.PRIMARY) {
+			return new Step(Kind.TRANSFER_LEADERSHIP, "until another member is the primary");
+		}
+		return new Step(Kind.WAIT, "until the group has removed it");
+	}
+
+	private List<Integer> others(NodeReport report, ReplicaReport replica, List<String> missing) {
+		List<Integer> others = new ArrayList<>();
+		for (Member member : replica.configuration().members()) {
+			if (member.memberId() == replica.memberId()) {
+				continue;
+			}
+			boolean inContact = replica.peers()
+				.stream()
+				.anyMatch((peer) -> peer.memberId() == member.memberId() && isInContact(peer));
+			if (inContact && isConnected(report, member.memberId())) {
+				others.add(member.memberId());
+			}
+			else {
+				missing.add(member.address());
+			}
+		}
+		return others;
+	}
+
+	private boolean isInContact(PeerReport peer) {
+		return peer.silentNanos() >= 0 && peer.silentNanos() <= this.viewChangeTimeoutNanos;
+	}
+
+	private static boolean isConnected(NodeReport report, int memberId) {
+		return report.connections()
+			.stream()
+			.anyMatch((connection) -> connection.memberId() == memberId && connection.connected());
+	}
+
+	/**
+	 * The kind of a step.
+	 */
+	enum Kind {
+
+		/** Transfer leadership to another member. */
+		TRANSFER_LEADERSHIP,
+
+		/** Keep running as a member. */
+		WAIT,
+
+		/** Stop now. */
+		DONE
+
+	}
+
+	/**
+	 * A step of the drain.
+	 *
+	 * @param kind the kind of step
+	 * @param reason what the replica is waiting for, or why it does not need to wait
+	 */
+	record Step(Kind kind, String reason) {
+
+		private static Step done(String reason) {
+			return new Step(Kind.DONE, reason);
+		}
+
+	}
+
+}

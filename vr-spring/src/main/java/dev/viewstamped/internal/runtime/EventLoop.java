@@ -1,0 +1,264 @@
+package dev.viewstamped.internal.runtime;
+
+import java.time.Duration;
+import java.util.Objects;
+
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The thread that owns a replica or a client session. In each round it handles a batch of
+ * events in order, ticks if a tick is due, and flushes the output. If the loop has not
+ * run for a long time, it reports a gap before the next event, because queued messages
+ * are then too old to be trusted.
+ */
+final class EventLoop {
+
+	static final long TICK_NANOS = 5_000_000;
+
+	/**
+	 * The number of events after which to flush, so that other processes can work on the
+	 * output while this loop continues. Without this limit, all in-flight work ends up
+	 * moving through the group as a single batch, and CPU cores wait for each other.
+	 */
+	static final int BATCH_SIZE = 128;
+
+	/**
+	 * The batch size when the loop has a backlog. It is bounded so that messages from
+	 * other members do not wait for the entire backlog.
+	 */
+	static final int MAX_BATCH_SIZE = 1024;
+
+	private final Mailbox mailbox;
+
+	private final Handler handler;
+
+	private final CachedTime time;
+
+	private final long gapNanos;
+
+	private final Thread thread;
+
+	private volatile boolean running = true;
+
+	private long lastTickNanos;
+
+	/** Whether the last round left work that does not depend on further events. */
+	private boolean unfinished;
+
+	/**
+	 * Create a loop that has not been started.
+	 * @param name the name of its thread
+	 * @param mailbox the source of events
+	 * @param handler handles the events
+	 * @param time the clock
+	 * @param gapNanos the shortest pause of the loop that counts as a gap
+	 * @param threads creates the thread
+	 */
+	EventLoop(String name, Mailbox mailbox, Handler handler, CachedTime time, long gapNanos, GroupThreads threads) {
+		this.mailbox = mailbox;
+		this.handler = handler;
+		this.time = time;
+		this.gapNanos = gapNanos;
+		this.thread = threads.newThread(name, this::run);
+	}
+
+	void start() {
+		this.thread.start();
+	}
+
+	/**
+	 * Return whether the loop is processing events.
+	 * @return {@code true} if the loop has been started and has not stopped
+	 */
+	boolean isRunning() {
+		return this.running && this.thread.getState() != Thread.State.NEW;
+	}
+
+	/**
+	 * Wake the loop after events were added to the mailbox.
+	 */
+	void wake() {
+		this.mailbox.wake();
+	}
+
+	/**
+	 * Stop the loop after the current round, without waiting.
+	 */
+	void requestStop() {
+		this.running = false;
+		this.mailbox.wake();
+	}
+
+	/**
+	 * Stop the loop after the current round and wait for its thread to exit.
+	 * @param timeout the maximum time to wait
+	 * @return whether the thread has exited
+	 */
+	boolean stop(Duration timeout) {
+		requestStop();
+		if (this.thread.getState() == Thread.State.NEW) {
+			return true;
+		}
+		try {
+			this.thread.join(Math.max(1, timeout.toMillis()));
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		return !this.thread.isAlive();
+	}
+
+	private void run() {
+		Throwable failure = null;
+		try {
+			this.time.readClock();
+			this.handler.start();
+			// Count the first flush as part of startup, not as a gap. It performs the
+			// work of a round for the first time, on whatever state was loaded from disk
+			boolean more = this.handler.flush();
+			this.lastTickNanos = this.time.readClock();
+			while (this.running) {
+				if (!more) {
+					this.mailbox.await(TICK_NANOS);
+				}
+				if (this.running) {
+					more = round();
+				}
+			}
+		}
+		catch (Throwable ex) {
+			this.running = false;
+			failure = ex;
+		}
+		this.handler.onStop(this.mailbox, failure);
+	}
+
+	/**
+	 * Dispatch a batch of events, and tick if a tick is due.
+	 * @return whether more work is ready
+	 */
+	boolean round() {
+		boolean behind = this.unfinished || this.mailbox.size() > MAX_BATCH_SIZE;
+		int limit = behind ? MAX_BATCH_SIZE : BATCH_SIZE;
+		int events = 0;
+		while (events < limit && !this.mailbox.isEmpty()) {
+			if (readClock()) {
+				this.handler.handle(Objects.requireNonNull(this.mailbox.poll()));
+				events++;
+			}
+		}
+		readClock();
+		if (this.time.inputNanos() - this.lastTickNanos >= TICK_NANOS) {
+			this.lastTickNanos = this.time.inputNanos();
+
+			this.handler.tick();
+		}
+		this.unfinished = this.handler.flush();
+		return this.unfinished || !this.mailbox.isEmpty();
+	}
+
+	/**
+	 * Read the clock for the next event, and report a gap if there was one.
+	 * @return {@code false} after a gap, since the next event may then have been dropped
+	 */
+	private boolean readClock() {
+		long lastNanos = this.time.inputNanos();
+		long sinceNanos = this.time.readClock() - lastNanos;
+		if (sinceNanos <= this.gapNanos) {
+			return true;
+		}
+		this.handler.onGap(this.mailbox, sinceNanos);
+		this.time.readClock();
+		return false;
+	}
+
+	/**
+	 * The callbacks of a loop, all of which run on its thread.
+	 */
+	interface Handler {
+
+		/**
+		 * Called once, before any other method.
+		 */
+		void start();
+
+		/**
+		 * Handle an event.
+		 * @param event the event
+		 */
+		void handle(LoopEvent event);
+
+		/**
+		 * Called every few milliseconds.
+		 */
+		void tick();
+
+		/**
+		 * Called after each batch of events.
+		 * @return whether there is remaining work that does not depend on further events
+		 */
+		boolean flush();
+
+		/**
+		 * Called when the loop has not run for a long time.
+		 * @param mailbox the events that were queued in the meantime
+		 * @param nanos the length of the gap
+		 */
+		void onGap(Mailbox mailbox, long nanos);
+
+		/**
+		 * Called once, when the loop stops.
+		 * @param mailbox the unprocessed events
+		 * @param failure the failure that stopped the loop, or {@code null} if the stop
+		 * was requested
+		 */
+		void onStop(Mailbox mailbox, @Nullable Throwable failure);
+
+	}
+
+	/**
+	 * The loop's clock, which the loop reads once per event to save clock reads. If the
+	 * loop pauses after a read, its peers see the same effect as if its messages were
+	 * delayed.
+	 */
+	static final class CachedTime implements Time {
+
+		private final Time clocks;
+
+		/** Confined to the loop's thread. */
+		private long inputNanos;
+
+		CachedTime(Time clocks) {
+			this.clocks = clocks;
+			this.inputNanos = clocks.monotonicNanos();
+		}
+
+		/**
+		 * Read the clock for the next event. The event must already be queued, so that a
+		 * lease that this replica grants never starts before the request for it arrived.
+		 */
+		private long readClock() {
+			this.inputNanos = this.clocks.monotonicNanos();
+			return this.inputNanos;
+		}
+
+		@Override
+		public long inputNanos() {
+			return this.inputNanos;
+		}
+
+		@Override
+		public long monotonicNanos() {
+			return this.clocks.monotonicNanos();
+		}
+
+		@Override
+		public long wallClockNanos() {
+			return this.clocks.wallClockNanos();
+		}
+
+	}
+
+}

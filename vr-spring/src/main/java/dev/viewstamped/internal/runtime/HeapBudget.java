@@ -1,0 +1,82 @@
+package dev.viewstamped.internal.runtime;
+
+/**
+ * The share of the JVM heap that one replica may use, and how that share is divided. All
+ * replicas hold the same state and log, so limits that are too large for the heap would
+ * make them all run out of memory together.
+ * <p>
+ * The individual limits add up to much less than the budget. Pages that changed since a
+ * checkpoint are on the heap twice, G1 can need up to twice the size of a large array,
+ * and the application needs memory too.
+ *
+ * @param bytes the size of the replica's share
+ */
+public record HeapBudget(long bytes) {
+
+	private static final int HEAP_PER_STATE = 5;
+
+	private static final int HEAP_PER_RETAINED_LOG_IF_SMALL = 12;
+
+	/**
+	 * The limit for the whole log is a multiple of this, and must cover two checkpoint
+	 * intervals.
+	 */
+	private static final long MIN_RETAINED_LOG_BYTES = 8L << 20;
+
+	private static final int HEAP_PER_BUFFER = 32;
+
+	private static final int MAX_SEND_QUEUE_BYTES = 32 << 20;
+
+	private static final long MAX_CHANGE_BUFFER_BYTES = 16L << 20;
+
+	/**
+	 * Divide the maximum heap size evenly among the given number of replicas.
+	 * @param replicas the number of replicas in this JVM
+	 * @return the budget of each replica
+	 */
+	public static HeapBudget sharedBy(int replicas) {
+		return new HeapBudget(Runtime.getRuntime().maxMemory() / replicas);
+	}
+
+	/**
+	 * Return the default quota for the replicated state.
+	 * @return the quota in bytes
+	 */
+	public long stateBytes() {
+		return this.bytes / HEAP_PER_STATE;
+	}
+
+	/**
+	 * Return the limit for log entries that are retained for lagging replicas.
+	 * @return the limit in bytes
+	 */
+	public long retainedLogBytes() {
+		return Math.max(this.bytes / HEAP_PER_BUFFER,
+				Math.min(MIN_RETAINED_LOG_BYTES, this.bytes / HEAP_PER_RETAINED_LOG_IF_SMALL));
+	}
+
+	/**
+	 * Return the limit for the log of a witness that keeps no state.
+	 * @return the limit in bytes, which is three eighths of the budget
+	 */
+	public long witnessLogBytes() {
+		return this.bytes / 8 * 3;
+	}
+
+	/**
+	 * Return the limit for messages that are queued on one connection.
+	 * @return the limit in bytes
+	 */
+	public int sendQueueBytes() {
+		return (int) Math.min(MAX_SEND_QUEUE_BYTES, this.bytes / HEAP_PER_BUFFER);
+	}
+
+	/**
+	 * Return the limit for changes and events that are buffered for listeners.
+	 * @return the limit in bytes
+	 */
+	public long changeBufferBytes() {
+		return Math.min(MAX_CHANGE_BUFFER_BYTES, this.bytes / HEAP_PER_BUFFER);
+	}
+
+}

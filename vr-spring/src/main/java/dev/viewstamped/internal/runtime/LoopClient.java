@@ -1,0 +1,234 @@
+package dev.viewstamped.internal.runtime;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.client.Completion;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thread-safe client that passes calls to the session on the event loop, and completes
+ * the callers' futures with the results.
+ */
+final class LoopClient implements VrClient {
+
+	private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
+
+	/**
+	 * The maximum time by which a call times out early, so that the caller receives the
+	 * outcome within its timeout even on a busy machine.
+	 */
+	private static final long MAX_LEAD_NANOS = Duration.ofMillis(250).toNanos();
+
+	private static final int LEAD_DIVISOR = 20;
+
+	private final EventLoop loop;
+
+	private final @Nullable CompletionThreads completions;
+
+	private final LoopClient waiting;
+
+	private final Time time;
+
+	private final Predicate<LoopEvent.Call> mailbox;
+
+	private final boolean secondSession;
+
+	/**
+	 * Create a client.
+	 * @param loop the loop that owns the session
+	 * @param completions completes the futures that may have continuations
+	 * @param time the clock
+	 * @param mailbox queues a call for the loop, or returns {@code false} if it is full
+	 */
+	LoopClient(EventLoop loop, CompletionThreads completions, Time time, Predicate<LoopEvent.Call> mailbox) {
+		this(loop, completions, time, mailbox, false);
+	}
+
+	private LoopClient(EventLoop loop, @Nullable CompletionThreads completions, Time time,
+			Predicate<LoopEvent.Call> mailbox, boolean secondSession) {
+		this.loop = loop;
+		this.completions = completions;
+		this.time = time;
+		this.mailbox = mailbox;
+
+		this.secondSession = secondSession;
+		// The loop can directly complete futures that have no continuations
+		this.waiting = (completions != null) ? new LoopClient(loop, null, time, mailbox, secondSession) : this;
+	}
+
+	/**
+	 * Create a client that uses the second of the loop's {@link ClientSessions}.
+	 */
+	LoopClient withSecondSession() {
+		return new LoopClient(this.loop, this.completions, this.time, this.mailbox, true);
+	}
+
+	@Override
+	public LoopClient waiting() {
+		return this.waiting;
+	}
+
+	@Override
+	public CompletableFuture<Reply> submit(byte[] command, Duration timeout) {
+		return put(command.length, timeout, (session, nanos, call) -> session.submit(command, nanos, call));
+	}
+
+	@Override
+	public CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber,
+			Duration timeout) {
+		return put(query.length, timeout,
+				(session, nanos, call) -> session.query(query, consistency, afterOpNumber, nanos, call));
+	}
+
+	/**
+	 * Send an operator command to the primary.
+	 * @param command the command
+	 * @param expectedEpoch the epoch that a reconfiguration is expected to end
+	 * @param members the member addresses of the new configuration
+	 * @param replicationQuorumMax see {@link OperatorRequest#replicationQuorumMax()}
+	 * @param timeout the maximum time to wait
+	 * @return a future for the reply
+	 */
+	CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
+			int replicationQuorumMax, Duration timeout) {
+		List<String> copy = List.copyOf(members);
+		return put(0, timeout, (session, nanos, call) -> session.operate(command, expectedEpoch, copy,
+				replicationQuorumMax, nanos, call));
+	}
+
+	private void complete(Runnable completion) {
+		if (this.completions != null) {
+			this.completions.add(completion);
+		}
+		else {
+			completion.run();
+		}
+	}
+
+	private long deadline(Duration timeout) {
+		Duration bounded = (timeout.compareTo(MAX_TIMEOUT) < 0) ? timeout : MAX_TIMEOUT;
+		long nanos = bounded.toNanos();
+		return this.time.monotonicNanos() + nanos - Math.min(nanos / LEAD_DIVISOR, MAX_LEAD_NANOS);
+	}
+
+	private <T> CompletableFuture<T> put(int bytes, Duration timeout, Start<T> start) {
+		PendingCall<T> call = new PendingCall<>(bytes, deadline(timeout), start);
+		if (!this.mailbox.test(call)) {
+			call.future.completeExceptionally(new CommandRejectedException(
+					"Too many calls are queued, so this call was not executed. Try again later", true));
+		}
+		else if (!this.loop.isRunning() && call.claim()) {
+			call.future.completeExceptionally(new ReplicaUnavailableException(
+					"This instance has stopped or has not started yet; the call was not executed"));
+		}
+		else if (this.completions == null || !this.completions.wakesLoopLater()) {
+			this.loop.wake();
+		}
+		return call.future;
+	}
+
+	/**
+	 * Passes a call to the session.
+	 *
+	 * @param <T> the type of the reply
+	 */
+	private interface Start<T> {
+
+		void start(ClientSession session, long timeoutNanos, Completion<T> call);
+
+	}
+
+	/**
+	 * A call from its submission until its future completes.
+	 *
+	 * @param <T> the type of the reply
+	 */
+	private final class PendingCall<T> implements LoopEvent.Call, Completion<T> {
+
+		private final int bytes;
+
+		private final long deadlineNanos;
+
+		private final CompletableFuture<T> future = new CompletableFuture<>();
+
+		private final Start<T> start;
+
+		private final AtomicBoolean claimed = new AtomicBoolean();
+
+		PendingCall(int bytes, long deadlineNanos, Start<T> start) {
+			this.bytes = bytes;
+			this.deadlineNanos = deadlineNanos;
+
+			this.start = start;
+		}
+
+		@Override
+		public long bytes() {
+			return this.bytes;
+		}
+
+		@Override
+		public boolean usesSecondSession() {
+			return LoopClient.this.secondSession;
+		}
+
+		/**
+		 * Take responsibility for completing this call. Once the session has the call,
+		 * only the session may complete it, because the call may have been sent.
+		 * Otherwise the thread that finds it undeliverable fails it.
+		 * @return {@code true} for the first caller only
+		 */
+		boolean claim() {
+			return this.claimed.compareAndSet(false, true);
+		}
+
+		@Override
+		public void dispatch(ClientSession session) {
+			if (!claim()) {
+				return;
+			}
+			long remainingNanos = this.deadlineNanos - LoopClient.this.time.inputNanos();
+			if (remainingNanos > 0) {
+				this.start.start(session, remainingNanos, this);
+			}
+			else {
+				failed(new ReplicaUnavailableException("The call timed out in the local queue and was not executed"));
+			}
+		}
+
+		@Override
+		public void reject(String reason) {
+			if (claim()) {
+				failed(new ReplicaUnavailableException(reason + "; the call was not executed"));
+			}
+		}
+
+		@Override
+		public void succeeded(T reply) {
+			complete(() -> this.future.complete(reply));
+		}
+
+		@Override
+		public void failed(VrException ex) {
+			complete(() -> this.future.completeExceptionally(ex));
+		}
+
+	}
+
+}

@@ -1,0 +1,313 @@
+package dev.viewstamped.internal.runtime;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Forward;
+import dev.viewstamped.internal.protocol.message.Message;
+import dev.viewstamped.internal.protocol.message.NewPages;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.HeapSize;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.CapturedState;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+
+/**
+ * An input to the event loop of a replica or client, such as a received message, an
+ * application call or a completed disk write.
+ */
+sealed interface LoopEvent {
+
+	/** The estimated heap size of a log entry without its payload. */
+	int BYTES_PER_ENTRY = 128;
+
+	/**
+	 * Return the memory that this event retains, excluding the overhead common to all
+	 * events.
+	 * @return the size in bytes
+	 */
+	default long bytes() {
+		return 0;
+	}
+
+	/**
+	 * Return whether this event is still valid after the loop has stalled. That is the
+	 * case if it originated in this process and carries no information about other
+	 * processes.
+	 * @return {@code true} if the event is still valid
+	 */
+	default boolean survivesGap() {
+		return true;
+	}
+
+	/**
+	 * Reject this event, which will never be handled.
+	 * @param reason the reason to report to the caller
+	 */
+	default void reject(String reason) {
+	}
+
+	/**
+	 * Estimate the heap that a message retains. Only commands, queries, results and log
+	 * entries count, because the rest of a message is small.
+	 */
+	private static long bytesOf(Message message) {
+		if (message instanceof Prepare prepare) {
+			return bytesOf(prepare.entries());
+		}
+		if (message instanceof NewState state) {
+			return bytesOf(state.entries());
+		}
+		if (message instanceof NewPages pages) {
+			return pages.bytes();
+		}
+		if (message instanceof Forward forward) {
+			return bytesOf(forward.message());
+		}
+		if (message instanceof Request request) {
+			return HeapSize.ofArray(request.payload().length);
+		}
+		if (message instanceof Reply reply) {
+			return HeapSize.ofArray(reply.result().length);
+		}
+		if (message instanceof QueryRequest request) {
+			return HeapSize.ofArray(request.payload().length);
+		}
+		return (message instanceof QueryReply reply) ? HeapSize.ofArray(reply.result().length) : 0;
+	}
+
+	private static long bytesOf(List<Entry> entries) {
+		long bytes = 0;
+		for (Entry entry : entries) {
+			bytes += BYTES_PER_ENTRY + HeapSize.ofArray(entry.payload().length);
+		}
+		return bytes;
+	}
+
+	/**
+	 * An event for the replica. It is dropped if the process has no replica.
+	 */
+	@FunctionalInterface
+	non-sealed interface ForReplica extends LoopEvent {
+
+		/**
+		 * Deliver this event to the replica.
+		 * @param replica the replica
+		 */
+		void handle(Replica replica);
+
+	}
+
+	/**
+	 * A message from another member.
+	 *
+	 * @param message the message
+	 */
+	record FromPeer(PeerMessage message) implements ForReplica {
+
+		@Override
+		public void handle(Replica replica) {
+			replica.onMessage(this.message);
+		}
+
+		@Override
+		public long bytes() {
+			return bytesOf(this.message);
+		}
+
+		@Override
+		public boolean survivesGap() {
+			return false;
+		}
+
+	}
+
+	/**
+	 * A message from a client.
+	 *
+	 * @param connection the ID of the client's connection
+	 * @param message the message
+	 */
+	record FromClient(long connection, ClientMessage message) implements ForReplica {
+
+		@Override
+		public void handle(Replica replica) {
+			replica.onClientMessage(this.connection, this.message);
+		}
+
+		@Override
+		public long bytes() {
+			return bytesOf(this.message);
+		}
+
+		@Override
+		public boolean survivesGap() {
+			return false;
+		}
+
+	}
+
+	/**
+	 * A notification from the transport about another member.
+	 *
+	 * @param notification the callback that notifies the replica
+	 */
+	record AboutPeer(Consumer<Replica> notification) implements ForReplica {
+
+		@Override
+		public void handle(Replica replica) {
+			this.notification.accept(replica);
+		}
+
+		@Override
+		public boolean survivesGap() {
+			return false;
+		}
+
+	}
+
+	/**
+	 * Notification that submitted writes are durable.
+	 *
+	 * @param sequence the sequence number of the flush
+	 */
+	record Stored(long sequence) implements ForReplica {
+
+		@Override
+		public void handle(Replica replica) {
+			replica.onStored(this.sequence);
+		}
+
+	}
+
+	/**
+	 * Notification that the storage has failed.
+	 *
+	 * @param message a description of the failure and its remedy
+	 */
+	record StorageFailed(String message) implements LoopEvent {
+
+	}
+
+	/**
+	 * Notification that a newer process has taken over this member ID.
+	 *
+	 * @param reason a description of what was detected
+	 */
+	record Superseded(String reason) implements LoopEvent {
+
+	}
+
+	/**
+	 * A request for the applied state.
+	 *
+	 * @param minOpNumber the op-number that the state must include
+	 * @param result receives the state, or nothing if the replica cannot supply it
+	 */
+	record Capture(long minOpNumber, CompletableFuture<Optional<CapturedState>> result) implements ForReplica {
+
+		@Override
+		public void handle(Replica replica) {
+			if (!this.result.isDone()) {
+				this.result.complete(Optional.ofNullable(replica.captureState(this.minOpNumber)));
+			}
+		}
+
+		@Override
+		public void reject(String reason) {
+			this.result.complete(Optional.empty());
+		}
+
+	}
+
+	/**
+	 * An operator's request that a stopped replica discard its state and recover.
+	 */
+	record Repair() implements LoopEvent {
+
+	}
+
+	/**
+	 * A task that must run on the loop of a running replica.
+	 *
+	 * @param task the task
+	 */
+	record Task(Runnable task) implements LoopEvent {
+	}
+
+	/**
+	 * A request that the replica stop for good.
+	 *
+	 * @param condition the reason
+	 */
+	record Stop(Condition condition) implements LoopEvent {
+	}
+
+	/**
+	 * The members that a client is to connect to, in addition to its initial addresses.
+	 *
+	 * @param members the members
+	 */
+	record Members(List<Member> members) implements LoopEvent {
+	}
+
+	/**
+	 * A message from a member to this client.
+	 *
+	 * @param target the member that sent the message
+	 * @param message the message
+	 */
+	record FromMember(int target, ClientMessage message) implements LoopEvent {
+
+		@Override
+		public long bytes() {
+			return bytesOf(this.message);
+		}
+
+		@Override
+		public boolean survivesGap() {
+			return false;
+		}
+
+	}
+
+	/**
+	 * A call from this application.
+	 */
+	non-sealed interface Call extends LoopEvent {
+
+		/**
+		 * Pass the call to the session.
+		 * @param session the session
+		 */
+		void dispatch(ClientSession session);
+
+		/**
+		 * Return whether the call belongs to the second of the {@link ClientSessions}.
+		 * @return {@code false} for the first session
+		 */
+		default boolean usesSecondSession() {
+			return false;
+		}
+
+		/**
+		 * Fail this call, which never reached the client session.
+		 */
+		@Override
+		void reject(String reason);
+
+	}
+
+}

@@ -1,0 +1,224 @@
+package dev.viewstamped.internal.runtime;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.transport.ClientTransportListener;
+import dev.viewstamped.internal.transport.TransportListener;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue in front of an event loop, which receives messages from the transport, calls
+ * from the application and the results of background work. It is bounded in events and in
+ * bytes. Requests get less capacity than messages from members, so that new requests
+ * cannot prevent the group from committing earlier ones.
+ * <p>
+ * The loop is woken only if it is asleep, and only once for all the messages that a
+ * reader delivers together.
+ */
+final class Mailbox implements TransportListener, ClientTransportListener {
+
+	private static final int MAX_EVENTS = 1 << 16;
+
+	/** The capacity in bytes, as a multiple of one connection's send queue. */
+	private static final long SEND_QUEUES = 4;
+
+	private static final int SMALL_CALL_BYTES = 64 * 1024;
+
+	private final Queue<LoopEvent> events = new ConcurrentLinkedQueue<>();
+
+	private final AtomicInteger size = new AtomicInteger();
+
+	private final AtomicLong bytes = new AtomicLong();
+
+	private final long maxBytes;
+
+	private volatile @Nullable Thread sleeper;
+
+	/**
+	 * Create an empty mailbox.
+	 * @param sendQueueBytes the capacity of one connection's send queue
+	 */
+	Mailbox(int sendQueueBytes) {
+		this.maxBytes = SEND_QUEUES * sendQueueBytes;
+	}
+
+	/**
+	 * Queue an event that must not be lost, regardless of the bounds, and wake the loop.
+	 * @param event the event
+	 */
+	void put(LoopEvent event) {
+		add(event, Integer.MAX_VALUE, Long.MAX_VALUE);
+		wake();
+	}
+
+	/**
+	 * Queue a call from this application. The caller must then {@link #wake() wake} the
+	 * loop.
+	 * @param call the call
+	 * @return {@code false} if the mailbox is full
+	 */
+	boolean onCall(LoopEvent.Call call) {
+		// Large commands must not crowd out the reads and logins of this application
+		boolean small = call.bytes() < SMALL_CALL_BYTES;
+		return add(call, MAX_EVENTS / 2, small ? this.maxBytes + this.maxBytes / 4 : this.maxBytes / 2);
+	}
+
+	@Override
+	public boolean onPeerMessage(PeerMessage message) {
+		return add(new LoopEvent.FromPeer(message), MAX_EVENTS, this.maxBytes);
+	}
+
+	@Override
+	public boolean onClientMessage(long connection, ClientMessage message) {
+		return add(new LoopEvent.FromClient(connection, message), MAX_EVENTS / 2, this.maxBytes / 2);
+	}
+
+	@Override
+	public void onClientClosed(long connection) {
+		put((LoopEvent.ForReplica) (replica) -> replica.onClientClosed(connection));
+	}
+
+	@Override
+	public void onPeerGone(int memberId) {
+		put(new LoopEvent.AboutPeer((replica) -> replica.onPeerGone(memberId)));
+	}
+
+	@Override
+	public void onUnknownPeer(Member unknownPeer) {
+		put(new LoopEvent.AboutPeer((replica) -> replica.onUnknownPeer(unknownPeer)));
+	}
+
+	@Override
+	public void onSuperseded(String why) {
+		put(new LoopEvent.Superseded(why));
+	}
+
+	@Override
+	public boolean onMessage(int target, ClientMessage message) {
+		return add(new LoopEvent.FromMember(target, message), MAX_EVENTS, this.maxBytes);
+	}
+
+	@Override
+	public void onReadIdle() {
+		wakeIfNotEmpty();
+	}
+
+	void wakeIfNotEmpty() {
+		// The loop may already have taken all events and gone back to sleep
+		if (!isEmpty()) {
+			wake();
+		}
+	}
+
+	private boolean add(LoopEvent event, int limit, long byteLimit) {
+		if (this.size.incrementAndGet() > limit) {
+			this.size.decrementAndGet();
+			return false;
+		}
+		long weight = event.bytes();
+		if (weight > 0 && this.bytes.addAndGet(weight) > byteLimit) {
+			this.bytes.addAndGet(-weight);
+			this.size.decrementAndGet();
+			return false;
+		}
+		this.events.add(event);
+		return true;
+	}
+
+	/**
+	 * Wake the loop if it is parked.
+	 */
+	void wake() {
+		Thread thread = this.sleeper;
+		if (thread != null) {
+			this.sleeper = null;
+			LockSupport.unpark(thread);
+		}
+	}
+
+	/**
+	 * Park until an event arrives, the loop is woken, or the timeout elapses.
+	 * @param nanos the timeout
+	 */
+	void await(long nanos) {
+		this.sleeper = Thread.currentThread();
+		if (this.events.isEmpty()) {
+			LockSupport.parkNanos(this, nanos);
+		}
+		this.sleeper = null;
+	}
+
+	/**
+	 * Remove and return the next event.
+	 * @return the event, or {@code null} if the mailbox is empty
+	 */
+	@Nullable LoopEvent poll() {
+		LoopEvent event = this.events.poll();
+		if (event != null) {
+			onRemoved(event);
+		}
+		return event;
+	}
+
+	private void onRemoved(LoopEvent event) {
+		this.size.decrementAndGet();
+		long weight = event.bytes();
+		if (weight > 0) {
+			this.bytes.addAndGet(-weight);
+		}
+	}
+
+	/**
+	 * Drop the events that can no longer be trusted after a gap or in a new incarnation.
+	 * The others keep their order.
+	 */
+	void dropOutdated() {
+		removeIf((event) -> !event.survivesGap());
+	}
+
+	/**
+	 * Drop the events that match a filter. The others keep their order.
+	 * @param filter selects the events to drop
+	 */
+	void removeIf(Predicate<LoopEvent> filter) {
+		this.events.removeIf((event) -> {
+			boolean dropped = filter.test(event);
+			if (dropped) {
+				onRemoved(event);
+			}
+			return dropped;
+		});
+	}
+
+	/**
+	 * Remove all events that are currently queued.
+	 * @param consumer the consumer of the removed events
+	 */
+	void drain(Consumer<LoopEvent> consumer) {
+		for (int left = this.size.get(); left > 0; left--) {
+			LoopEvent event = poll();
+			if (event == null) {
+				return;
+			}
+			consumer.accept(event);
+		}
+	}
+
+	boolean isEmpty() {
+		return this.events.isEmpty();
+	}
+
+	int size() {
+		return this.size.get();
+	}
+
+}

@@ -1,0 +1,157 @@
+package dev.viewstamped.internal.runtime;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.transport.ClientTransport;
+import dev.viewstamped.internal.transport.ConnectionReport;
+import dev.viewstamped.internal.transport.ReplicaTransport;
+import dev.viewstamped.internal.transport.TransportCounters;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the local replica's status report, publishes it to other threads, and logs
+ * changes. Confined to the event loop.
+ */
+final class NodePublisher {
+
+	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
+
+	private static final long PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+
+	/**
+	 * The interval while nothing is wrong, because a report takes as long as many
+	 * commands.
+	 */
+	private static final long HEALTHY_PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private final String group;
+
+	private final ReplicaTransport transport;
+
+	private final NodeStorage storage;
+
+	private final Time time;
+
+	private final long viewChangeTimeoutNanos;
+
+	private final NodeWatch watch;
+
+	private final Consumer<NodeReport> publisher;
+
+	private ReplicaReport last;
+
+	private long publishedNanos;
+
+	private boolean healthy;
+
+	/**
+	 * Create a publisher.
+	 * @param group the name of the group
+	 * @param transport the replica's connections
+	 * @param storage the replica's on-disk storage
+	 * @param time the clock
+	 * @param viewChangeTimeoutNanos the time without a message after which a member
+	 * counts as out of contact
+	 * @param initial the replica's report before it has started
+	 * @param publisher the consumer of the reports
+	 */
+	NodePublisher(String group, ReplicaTransport transport, NodeStorage storage, Time time, long viewChangeTimeoutNanos,
+			ReplicaReport initial, Consumer<NodeReport> publisher) {
+		this.group = group;
+		this.transport = transport;
+		this.storage = storage;
+		this.time = time;
+		this.viewChangeTimeoutNanos = viewChangeTimeoutNanos;
+		this.watch = new NodeWatch(logger, viewChangeTimeoutNanos);
+		this.last = initial;
+		this.publisher = publisher;
+	}
+
+	String group() {
+		return this.group;
+	}
+
+	/**
+	 * Return the name of this process for use in messages.
+	 * @return the name
+	 */
+	String name() {
+		return NodeWatch.name(this.group, this.last);
+	}
+
+	/**
+	 * Return the most recently published report.
+	 * @return the report
+	 */
+	ReplicaReport last() {
+		return this.last;
+	}
+
+	/**
+	 * Return whether the last report is too old.
+	 */
+	boolean isDue() {
+		return this.time.monotonicNanos()
+				- this.publishedNanos >= (this.healthy ? HEALTHY_PUBLISH_NANOS : PUBLISH_NANOS);
+	}
+
+	/**
+	 * Record that the replica is starting a new incarnation.
+	 */
+	void newIncarnation() {
+		this.watch.newIncarnation();
+	}
+
+	/**
+	 * Publish the status of the replica.
+	 * @param report the replica's report
+	 */
+	void publish(ReplicaReport report) {
+		List<ConnectionReport> connections = this.transport.connections();
+		publish(report,
+				Diagnosis.ofReplica(report, connections, this.transport.condition(), this.viewChangeTimeoutNanos),
+				connections, this.transport.counters());
+	}
+
+	/**
+	 * Publish that the replica has stopped for a reason that it cannot report itself.
+	 * @param condition the reason
+	 */
+	void publishStopped(Condition condition) {
+		publish(this.last.outOfGroup(Status.STOPPED, 1, condition));
+	}
+
+	/**
+	 * Publish the status of a node that is still locating its group.
+	 * @param report a placeholder report for the future replica
+	 * @param connections the connections that are used to locate the group
+	 */
+	void publish(ReplicaReport report, ClientTransport connections) {
+		List<ConnectionReport> reports = connections.connections();
+		publish(report,
+				Diagnosis.ofClient(Objects.requireNonNull(report.condition()), reports, connections.condition()),
+				reports, connections.counters());
+	}
+
+	private void publish(ReplicaReport report, @Nullable Diagnosis diagnosis, List<ConnectionReport> connections,
+			TransportCounters counters) {
+		long now = this.time.monotonicNanos();
+		this.publishedNanos = now;
+		this.last = report;
+		NodeReport node = new NodeReport(this.group, report, report.primary(), diagnosis, connections, counters,
+				this.storage.report());
+		this.healthy = diagnosis == null && node.isAvailable();
+		this.publisher.accept(node);
+		this.watch.accept(node, now);
+	}
+
+}

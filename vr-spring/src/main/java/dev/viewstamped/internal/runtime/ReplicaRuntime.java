@@ -1,0 +1,369 @@
+package dev.viewstamped.internal.runtime;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.CapturedState;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.transport.ClientTransport;
+import dev.viewstamped.internal.transport.ClientTransportListener;
+import dev.viewstamped.internal.transport.MemberAddresses;
+import dev.viewstamped.internal.transport.ReplicaTransport;
+import dev.viewstamped.internal.transport.TransportCounters;
+import dev.viewstamped.internal.transport.TransportSettings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runtime of a replica, consisting of its connections, its event loop, its storage and a
+ * client of its group. This class is thread-safe. It can be started only once, because
+ * its state represents a single process.
+ */
+public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
+
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+	private final ReplicaTransport transport;
+
+	private final Mailbox mailbox;
+
+	private final NodeStorage storage;
+
+	private final EventLoop loop;
+
+	private final LoopClient client;
+
+	private final LoopClient secondClient;
+
+	private final long viewChangeTimeoutNanos;
+
+	private final LongSupplier nanoTime;
+
+	private final StatusPublisher status;
+
+	private final Timeline timeline;
+
+	private final Runnable onFatalError;
+
+	private volatile Runnable tickListener = () -> {
+	};
+
+	private boolean started;
+
+	private boolean killed;
+
+	/**
+	 * Create a runtime that has not been started.
+	 * @param options the replica options. If the transport settings have no member ID,
+	 * the runtime locates the group, and the configuration in these options represents
+	 * only this process
+	 * @param clientOptions the client options
+	 * @param transportSettings the connection settings, with the member ID, or with
+	 * {@link TransportSettings#NO_MEMBER} to request one from the group
+	 * @param addresses the member addresses of the initial configuration
+	 * @param stateMachine the service
+	 * @param storageSettings the storage settings, or {@code null} in memory mode
+	 * @param time the clocks
+	 * @param random the source of IDs and challenges, which must be unpredictable and
+	 * thread-safe
+	 * @param join how to join a running group, or {@code null} if this process never does
+	 * @param threads creates the threads
+	 * @param onFatalError called on the loop, possibly more than once, when the replica
+	 * has stopped for a reason that only a restart of the process fixes
+	 * @throws dev.viewstamped.internal.storage.StorageException if the data on disk
+	 * cannot be used
+	 */
+	public ReplicaRuntime(ReplicaOptions options, ClientOptions clientOptions, TransportSettings transportSettings,
+			MemberAddresses addresses, StateMachine stateMachine, @Nullable StorageSettings storageSettings, Time time,
+			RandomGenerator random, @Nullable JoinSettings join, GroupThreads threads, Runnable onFatalError) {
+		this.onFatalError = onFatalError;
+		this.timeline = new Timeline(time);
+		int memberId = transportSettings.memberId();
+		this.viewChangeTimeoutNanos = options.timing().viewChangeTimeoutNanos();
+		this.nanoTime = time::monotonicNanos;
+		Mailbox events = new Mailbox(transportSettings.maxQueueBytes());
+		this.mailbox = events;
+		CompletionThreads completions = new CompletionThreads(threads, this.mailbox::wakeIfNotEmpty,
+				time::monotonicNanos);
+		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
+		if (memberId == TransportSettings.NO_MEMBER && join == null) {
+			throw new IllegalArgumentException("A replica without a member ID requires settings for joining a group");
+		}
+		this.storage = new NodeStorage(storageSettings, memberId, events, threads);
+		// The transport schedules a task, so nothing that can fail may follow it
+		this.transport = new ReplicaTransport(transportSettings, addresses, events, random, time::monotonicNanos,
+				threads);
+		ReplicaReport initial = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
+				: ReplicaReports.notJoined(address(options), ReplicaReports.NOT_STARTED, options);
+		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), initial, initial.primary(),
+				new Diagnosis(ReplicaReports.NOT_STARTED), List.of(), new TransportCounters(0, 0, 0, 0),
+				this.storage.report()), (task) -> threads.newThread("status", task).start());
+		NodePublisher publisher = new NodePublisher(transportSettings.group(), this.transport, this.storage, time,
+				options.timing().viewChangeTimeoutNanos(), initial, this::publish);
+		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
+
+		ReplicaLoop.Context context = new ReplicaLoop.Context(this.transport, events, this.storage, publisher, loopTime,
+				random, this::requestStop, () -> this.tickListener.run(), threads);
+		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, completions,
+				address, (join != null)
+						? () -> joinTransport(transportSettings, join.seeds(), events, random, time, threads) : null);
+		this.loop = new EventLoop("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
+				threads);
+		this.client = new LoopClient(this.loop, completions, loopTime, events::onCall);
+		this.secondClient = this.client.withSecondSession();
+	}
+
+	/**
+	 * Create the transport that a process uses to locate the group before it has joined.
+	 */
+	private static ClientTransport joinTransport(TransportSettings settings, MemberAddresses seeds,
+			ClientTransportListener listener, RandomGenerator random, Time time, GroupThreads threads) {
+		TransportSettings client = new TransportSettings(settings.group(), TransportSettings.NO_MEMBER,
+				settings.processId(), seeds.peers().size(), settings.secret(), settings.secret(), settings.sslContext(),
+				settings.maxCommandBytes(), settings.maxQueueBytes(), settings.ioTimeout());
+		return ClientTransport.ofJoiningReplica(client, seeds, listener, random, time::monotonicNanos, threads);
+	}
+
+	private static String ownAddress(ReplicaOptions options, MemberAddresses addresses) {
+		List<URI> peers = addresses.peers();
+		return (options.memberId() < peers.size()) ? MemberAddresses.hostAndPort(peers.get(options.memberId()))
+				: address(options);
+	}
+
+	private static String address(ReplicaOptions options) {
+		Member own = options.configuration().member(options.memberId());
+		return Objects.requireNonNull(own, "This replica is not a member").address();
+	}
+
+	private void publish(NodeReport report) {
+		this.timeline.accept(report);
+		this.status.publish(report);
+		ReplicaReport replica = report.replica();
+		if (replica != null && ReplicaReports.needsRestart(replica)) {
+			this.onFatalError.run();
+		}
+	}
+
+	private void requestStop() {
+		this.loop.requestStop();
+	}
+
+	@Override
+	public RepairResult repair() {
+		ReplicaReport replica = report().replica();
+		if (replica == null || !ReplicaReports.isRepairable(replica) || !this.loop.isRunning()) {
+			return new RepairResult(false, refusal(report()));
+		}
+		this.mailbox.put(new LoopEvent.Repair());
+		return new RepairResult(true, "Member " + replica.memberId() + " is discarding its state up to op "
+				+ replica.appliedNumber() + " and will recover from the other members");
+	}
+
+	private static String refusal(NodeReport report) {
+		ReplicaReport replica = report.replica();
+		String node = (replica != null && replica.memberId() >= 0) ? "Member " + replica.memberId() : "This replica";
+		GroupCondition condition = report.condition();
+		if (replica == null || replica.status() != Status.STOPPED || condition == null) {
+			return node + " has not stopped, so there is nothing to repair";
+		}
+		return node + " stopped with condition '" + condition.code().label() + "', which a repair cannot fix. "
+				+ condition.message();
+	}
+
+	/**
+	 * Capture the applied state for a backup. Never blocks.
+	 * @param minOpNumber the op-number that the state must include
+	 * @return a future that the loop completes, with nothing if the replica does not have
+	 * such a state. It never completes if the loop has ended
+	 * @see Replica#captureState(long)
+	 */
+	public CompletableFuture<Optional<CapturedState>> captureState(long minOpNumber) {
+		CompletableFuture<Optional<CapturedState>> result = new CompletableFuture<>();
+		this.mailbox.put(new LoopEvent.Capture(minOpNumber, result));
+		return result;
+	}
+
+	/**
+	 * Run a task on the loop. It is dropped unless the replica is in its group and
+	 * running. Never blocks.
+	 * @param task the task, which must not block; an exception stops the replica
+	 */
+	public void execute(Runnable task) {
+		if (this.loop.isRunning()) {
+			this.mailbox.put(new LoopEvent.Task(task));
+		}
+	}
+
+	/**
+	 * Set the task that the loop runs every few milliseconds, under the same conditions
+	 * as those of {@link #execute}.
+	 * @param listener the task
+	 */
+	public void onTick(Runnable listener) {
+		this.tickListener = listener;
+	}
+
+	/**
+	 * Stop the replica for good. Does not wait for it.
+	 * @param condition the reason, which the replica reports from then on
+	 */
+	public void fail(Condition condition) {
+		this.mailbox.put(new LoopEvent.Stop(condition));
+	}
+
+	/**
+	 * Return the transport, for the endpoints that accept connections.
+	 * @return the transport
+	 */
+	public ReplicaTransport transport() {
+		return this.transport;
+	}
+
+	@Override
+	public synchronized void start() {
+		if (this.started) {
+			throw new IllegalStateException("A stopped replica cannot be restarted because its connections and "
+					+ "storage are closed. Close this application context and start a new one");
+		}
+		this.started = true;
+		this.transport.start();
+		this.loop.start();
+	}
+
+	/**
+	 * Block until the other members can continue without this replica. Another member
+	 * must be the primary. For a restart, the other members must also have a quorum in
+	 * normal status. For a replacement, the group must have removed this member. The
+	 * replica keeps running in the meantime. Does nothing if the replica is not running.
+	 * @param timeout the maximum time to wait
+	 * @param departure whether the member is being replaced
+	 * @return whether the other members can continue without this replica
+	 */
+	public boolean drain(Duration timeout, Departure departure) {
+		if (!isRunning() || timeout.isZero() || timeout.isNegative()) {
+			return true;
+		}
+		this.mailbox.put((LoopEvent.ForReplica) Replica::stopping);
+		DrainRule rule = new DrainRule(this.viewChangeTimeoutNanos, departure);
+		Drain drain = new Drain(this::report, this::transferLeadership, rule, this.loop::isRunning, this.nanoTime);
+		return drain.await(timeout);
+	}
+
+	/**
+	 * Transfer leadership permanently, if this replica is the primary and another member
+	 * can take over. Call this when the application is about to stop or needs to. Does
+	 * not wait for the transfer.
+	 */
+	public void transferLeadership() {
+		this.mailbox.put((LoopEvent.ForReplica) Replica::stopping);
+		this.mailbox.put((LoopEvent.ForReplica) Replica::transferLeadership);
+	}
+
+	/**
+	 * Stop the replica, fail pending calls, close the connections and release the
+	 * storage.
+	 * @param timeout the maximum time to wait for the loop, and then again for a final
+	 * checkpoint that speeds up the next start
+	 */
+	@Override
+	public synchronized void stop(Duration timeout) {
+		if (this.killed) {
+			return;
+		}
+		boolean stopped = this.loop.stop(timeout);
+		if (!stopped || !this.started) {
+			this.transport.close();
+		}
+		ReplicaReport replica = report().replica();
+		if (stopped && replica != null && replica.status() != Status.STOPPED) {
+			this.storage.finish(timeout);
+		}
+		this.storage.close();
+		this.status.stop(timeout);
+	}
+
+	/**
+	 * Stop the replica as a crash would: without a further message or a final checkpoint,
+	 * and without waiting for status listeners.
+	 * @param interruptHandler interrupts the handler that the loop may be running
+	 * @param timeout the maximum time to wait for the loop
+	 */
+	public synchronized void kill(Runnable interruptHandler, Duration timeout) {
+		this.killed = true;
+		this.transport.close();
+		this.loop.requestStop();
+		interruptHandler.run();
+		this.loop.stop(timeout);
+		this.storage.close();
+		this.status.stop(Duration.ZERO);
+	}
+
+	/**
+	 * Stop the replica. This is required even if it was never started, because it holds
+	 * the lock on its directory.
+	 */
+	@Override
+	public void close() {
+		stop(CLOSE_TIMEOUT);
+	}
+
+	/**
+	 * Return whether the loop is running.
+	 * @return {@code true} if the replica has been started and has not stopped
+	 */
+	public synchronized boolean isRunning() {
+		return this.started && this.loop.isRunning();
+	}
+
+	@Override
+	public NodeReport report() {
+		return this.status.report();
+	}
+
+	@Override
+	public List<TimelineEvent> timeline() {
+		return this.timeline.events();
+	}
+
+	@Override
+	public GroupMonitor monitor() {
+		return this.status;
+	}
+
+	@Override
+	public VrClient client() {
+		return this.client;
+	}
+
+	@Override
+	public VrClient secondClient() {
+		return this.secondClient;
+	}
+
+	@Override
+	public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
+			int replicationQuorumMax, Duration timeout) {
+		return this.client.operate(command, expectedEpoch, members, replicationQuorumMax, timeout);
+	}
+
+}

@@ -1,0 +1,70 @@
+package dev.viewstamped.internal.runtime;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
+import dev.viewstamped.internal.protocol.message.OperatorRequest;
+
+/**
+ * Management interface of this application's replica or client, which provides its status
+ * and accepts operator commands. Implementations must be thread-safe.
+ */
+public interface VrNode {
+
+	/**
+	 * Return a recent status snapshot of this node. Never blocks.
+	 * @return the report
+	 */
+	NodeReport report();
+
+	/**
+	 * Return the latest events in the life of the local replica. Never blocks.
+	 * @return the events, newest first; none in client mode
+	 */
+	default List<TimelineEvent> timeline() {
+		return List.of();
+	}
+
+	/**
+	 * Repair a replica whose state cannot be trusted. It discards its state and recovers
+	 * from the other members as a new incarnation. Never blocks.
+	 * @return the result, which indicates whether the repair has started
+	 */
+	default RepairResult repair() {
+		return new RepairResult(false, "This application has no replica to repair");
+	}
+
+	/**
+	 * Send an operator command to the primary. Can be called on any node, and never
+	 * blocks.
+	 * @param command the command
+	 * @param expectedEpoch the epoch that a reconfiguration is expected to end; ignored
+	 * by other commands
+	 * @param members the member addresses of the new configuration; empty for other
+	 * commands
+	 * @param replicationQuorumMax see {@link OperatorRequest#replicationQuorumMax()}
+	 * @param timeout the maximum time to wait for a reply
+	 * @return a future for the reply. It fails with
+	 * {@link dev.viewstamped.ReplicaUnavailableException} if no primary responds in time.
+	 * The change may still be in progress in that case, which
+	 * {@link OperatorCommand#REPORT} reveals
+	 */
+	default CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
+			int replicationQuorumMax, Duration timeout) {
+		return CompletableFuture.failedFuture(new ReplicaUnavailableException("This application has no replica"));
+	}
+
+	/**
+	 * Send an operator command that leaves the limit of the replication quorum as it is.
+	 * @see #operate(OperatorCommand, long, List, int, Duration)
+	 */
+	default CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
+			Duration timeout) {
+		return operate(command, expectedEpoch, members, OperatorRequest.INHERIT, timeout);
+	}
+
+}

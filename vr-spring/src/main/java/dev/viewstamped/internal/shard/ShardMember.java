@@ -1,0 +1,365 @@
+package dev.viewstamped.internal.shard;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.handler.execution.Admission;
+import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.handler.execution.Transactions;
+import dev.viewstamped.internal.handler.execution.Transactions.Claim;
+import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.shard.ShardCodec.Addressed;
+import dev.viewstamped.internal.shard.ShardMessage.Advance;
+import dev.viewstamped.internal.shard.ShardMessage.Commit;
+import dev.viewstamped.internal.shard.ShardMessage.Describe;
+import dev.viewstamped.internal.shard.ShardMessage.Fetch;
+import dev.viewstamped.internal.shard.ShardMessage.Forget;
+import dev.viewstamped.internal.shard.ShardMessage.Lock;
+import dev.viewstamped.internal.shard.ShardMessage.Measure;
+import dev.viewstamped.internal.shard.ShardMessage.Register;
+import dev.viewstamped.internal.shard.ShardMessage.Release;
+import dev.viewstamped.internal.shard.ShardMessage.Resolve;
+import dev.viewstamped.internal.shard.ShardMessage.Sweep;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
+
+/**
+ * A replica's part in an application that may have several groups. It creates the parts
+ * that coordinate, participate, move slots and register, and passes each message to the
+ * right one. Everything runs on the replica's loop.
+ */
+public final class ShardMember implements Transactions {
+
+	/** The interval at which {@link #tick()} should be called. */
+	public static final Duration TICK_INTERVAL = Duration.ofMillis(10);
+
+	/** The number of bits that timer IDs have for an op-number. */
+	private static final int OP_NUMBER_BITS = 48;
+
+	private static final Log logger = LogFactory.getLog(ShardMember.class);
+
+	private final ShardContext context;
+
+	private final ShardCodec codec;
+
+	private final LockQueue queue;
+
+	private final CommitSender commits;
+
+	private final Coordinator coordinator;
+
+	private final Participant participant;
+
+	private final LockResolver resolver;
+
+	private final QueryGate queries;
+
+	private final Sweeper sweeper;
+
+	private final Mover mover;
+
+	private final DirectoryCommands directory;
+
+	private final Registrar registrar;
+
+	/** Whether the slots or the directory have changed since the last tick. */
+	private boolean changed = true;
+
+	private volatile @Nullable BackupQueries backups;
+
+	private byte @Nullable [] cachedBytes;
+
+	private @Nullable Directory cachedDirectory;
+
+	/**
+	 * Create the parts, and connect them to a service that has not started.
+	 * @param service the service of the local replica
+	 * @param local the group of the local replica
+	 * @param links the links to all groups
+	 * @param topology where the slots probably are
+	 * @param mac computes a MAC with the members' secret, on any thread
+	 * @param commandTimeout the value of {@code vr.limits.command-time}
+	 * @param nanoTime the monotonic clock
+	 * @param random the source of the IDs of attempts
+	 */
+	public ShardMember(ServiceStateMachine service, LocalGroup local, ShardLinks links, Topology topology,
+			UnaryOperator<byte[]> mac, Duration commandTimeout, LongSupplier nanoTime, RandomGenerator random) {
+		this.codec = new ShardCodec(mac);
+		this.context = new ShardContext(service, local, links, topology, new Messenger(local, links, this.codec),
+				new ShardStatistics(), commandTimeout, nanoTime, random);
+		this.queue = new LockQueue(this.context);
+		this.commits = new CommitSender(this.context);
+		this.coordinator = new Coordinator(this.context, this.queue, this.commits);
+		this.participant = new Participant(this.context, this.queue);
+		this.resolver = new LockResolver(this.context);
+		this.queries = new QueryGate(service.changes(), local.number());
+		this.sweeper = new Sweeper(this.context);
+		this.mover = new Mover(this.context, this.sweeper);
+		this.directory = new DirectoryCommands(this.context);
+		this.registrar = new Registrar(this.context, this.directory);
+		service.changes().watch(Ownership.SLOTS, (key) -> this.changed = true);
+		service.changes().watch(Directory.TREE, (key) -> this.changed = true);
+		service.setTransactions(this);
+	}
+
+	public void exportBackupsWith(BackupExport export) {
+		this.backups = new BackupQueries(export, this.context.local().number());
+	}
+
+	public ShardStatistics statistics() {
+		return this.context.statistics();
+	}
+
+	/**
+	 * Enforce the time limits, and continue the background work.
+	 */
+	public void tick() {
+		ShardState applied = applied();
+		if (applied.isAlone()) {
+			return;
+		}
+		if (this.changed) {
+			this.changed = false;
+			statistics().ownedSlots = (applied.directory() != null) ? applied.ownership().owned().cardinality() : 0;
+			this.context.topology().refresh();
+			this.mover.schedule();
+			this.sweeper.schedule();
+		}
+		boolean primary = this.context.local().isPrimary();
+		this.queue.tick();
+		this.coordinator.tick();
+		this.registrar.tick(applied, primary);
+		this.resolver.tick(applied, primary && applied.isListed());
+		if (primary && applied.isListed()) {
+			this.commits.tick(applied);
+			this.mover.tick(applied);
+			this.sweeper.tick();
+		}
+	}
+
+	private ShardState applied() {
+		return stateOf(this.context.service()::appliedTree);
+	}
+
+	private ShardState stateOf(Function<String, Tree> trees) {
+		byte[] bytes = trees.apply(Directory.TREE).get(KeyRange.MIN_KEY);
+		if (!Arrays.equals(bytes, this.cachedBytes)) {
+			this.cachedDirectory = Directory.in(trees);
+			this.cachedBytes = bytes;
+		}
+		return new ShardState(trees, this.context.local().number(), this.context.local().id(), this.cachedDirectory);
+	}
+
+	@Override
+	public int groupNumber() {
+		return this.context.local().number();
+	}
+
+	@Override
+	public long opNumberOffset() {
+		UUID id = hasGlobalState() ? null : this.context.local().id();
+		return (id != null) ? id.getLeastSignificantBits() & ((1L << (OP_NUMBER_BITS - 1)) - 1) : 0;
+	}
+
+	@Override
+	public Admission admit(Claim claim, StateMaps head) {
+		Deferral misdirected = checkRouting(claim.footprint(), claim.groupId());
+		if (misdirected != null || claim.footprint().partitions().isEmpty()) {
+			return (misdirected != null) ? Admission.of(misdirected) : Admission.LOCAL;
+		}
+		ShardState state = stateOf(head::entries);
+		return state.isAlone() ? Admission.LOCAL : this.coordinator.admit(claim, state);
+	}
+
+	@Override
+	public Admission admit(Footprint footprint, @Nullable UUID groupId, @Nullable BitSet slots, StateView applied,
+			long sinceOpNumber) {
+		Deferral obstacle = checkRouting(footprint, groupId);
+		ShardState state = stateOf(applied::tree);
+		if (obstacle == null && (slots != null || !footprint.partitions().isEmpty())) {
+			obstacle = state.obstacle();
+		}
+		if (obstacle != null || state.isAlone()) {
+			return (obstacle != null) ? Admission.of(obstacle) : Admission.LOCAL;
+		}
+		return (slots != null) ? this.queries.admit(slots, state, sinceOpNumber)
+				: this.queries.admit(footprint, state, sinceOpNumber);
+	}
+
+	@Override
+	public void reserve(Claim claim, StateMaps head) {
+		this.queue.leave(claim.key());
+		this.queue.admit(claim.key(), claim.footprint().partitions().stream().map(Partition::prefix).toList(),
+				claim.sinceNanos(), claim.nowNanos(), Ownership.in(head::entries));
+	}
+
+	private @Nullable Deferral checkRouting(Footprint footprint, @Nullable UUID groupId) {
+		return (footprint.global() && !hasGlobalState())
+				? new Deferral(Deferral.Kind.NEEDS_GROUP_ZERO, "only group 0 has the global state", null)
+				: checkId(groupId);
+	}
+
+	private @Nullable Deferral checkId(@Nullable UUID expected) {
+		UUID id = (expected != null) ? this.context.local().id() : null;
+		if (Objects.equals(expected, id)) {
+			return null;
+		}
+		int number = this.context.local().number();
+		return (id == null) ? Deferral.busy("group %s is starting".formatted(number))
+				: new Deferral(Deferral.Kind.REPLACED,
+						("group %s has been formed again and has lost its state. "
+								+ "Restore all groups from one backup, and restart the clients")
+							.formatted(number),
+						null);
+	}
+
+	@Override
+	public boolean handles(@Nullable String name) {
+		return name != null && name.startsWith(PREFIX) && ShardCodec.isName(name);
+	}
+
+	@Override
+	public HandlerResult execute(String name, byte[] payload, Invocation invocation, StateMaps head, StateQuota quota) {
+		ShardCommand command = new ShardCommand(name, invocation, stateOf(head::entries), quota);
+		try {
+			Addressed addressed = this.codec.decode(name, payload);
+			Deferral misdirected = checkId(addressed.to());
+			if (misdirected == null) {
+				return execute(addressed.message(), command);
+			}
+			if (misdirected.kind() == Deferral.Kind.REPLACED && command.head().isAlone()
+					&& addressed.message() instanceof Register) {
+				this.context.local()
+					.execute(() -> this.context.local().stop(StringUtils.capitalize(misdirected.reason())));
+			}
+			return command.defer(misdirected);
+		}
+		catch (MalformedDataException | RuntimeException ex) {
+			return command.defer(unserved(name, ex));
+		}
+	}
+
+	private HandlerResult execute(ShardMessage<?> message, ShardCommand command) {
+		if (message instanceof Lock lock) {
+			return this.participant.lock(lock, command);
+		}
+		if (message instanceof Commit commit) {
+			return this.participant.commit(commit, command);
+		}
+		if (message instanceof Release release) {
+			return this.participant.release(release.attempt(), command);
+		}
+		if (message instanceof Resolve resolve) {
+			return command.reply(mayRelease(resolve, command.head()));
+		}
+		if (message instanceof Forget forget) {
+			return CommitSender.forget(forget, command);
+		}
+		if (message instanceof Advance advance) {
+			return this.mover.advance(advance, command);
+		}
+		if (message instanceof Sweep) {
+			return this.sweeper.sweep(this.mover.importing(), command);
+		}
+		return this.directory.execute(message, command);
+	}
+
+	/**
+	 * The answer comes from the head, and leaves only after its own entry is committed.
+	 * It therefore follows the entry of any attempt that is no longer alive.
+	 */
+	private boolean mayRelease(Resolve resolve, ShardState head) {
+		return !this.coordinator.isAlive(resolve.attempt()) && !this.mover.isAlive(resolve.attempt())
+				&& !head.tree(ShardState.DECISIONS)
+					.contains(ShardState.decisionKey(resolve.attempt(), resolve.participant()));
+	}
+
+	@Override
+	public HandlerResult answer(String name, byte[] payload, StateView applied) {
+		ShardState state = stateOf(applied::tree);
+		return HandlerResult.deferred(() -> ShardCodec.encodeReply(answer(name, payload, state)));
+	}
+
+	private Object answer(String name, byte[] payload, ShardState state) {
+		try {
+			Addressed addressed = this.codec.decode(name, payload);
+			Deferral misdirected = checkId(addressed.to());
+			if (misdirected != null) {
+				return misdirected;
+			}
+			LockedEntries entries = new LockedEntries(state, this.context.service());
+			if (addressed.message() instanceof Fetch fetch) {
+				return entries.fetch(fetch);
+			}
+			if (addressed.message() instanceof Measure measure) {
+				return entries.measure(measure.slots());
+			}
+			if (addressed.message() instanceof Describe) {
+				return ShardDescription.of(state, this.context.local().number());
+			}
+			BackupQueries backupQueries = this.backups;
+			return (backupQueries != null) ? backupQueries.answer(addressed.message(), state)
+					: Deferral.busy("group %s takes no backups".formatted(this.context.local().number()));
+		}
+		catch (MalformedDataException | RuntimeException ex) {
+			return unserved(name, ex);
+		}
+	}
+
+	/**
+	 * No request may stop the replicas one after the other, whatever it contains.
+	 */
+	private Deferral unserved(String name, Exception ex) {
+		String reason = "group %s cannot serve '%s': %s".formatted(this.context.local().number(), name,
+				ex.getMessage());
+		if (ex instanceof MalformedDataException) {
+			logger.debug(StringUtils.capitalize(reason));
+		}
+		else {
+			logger.error(StringUtils.capitalize(reason), ex);
+		}
+		return Deferral.busy(reason);
+	}
+
+	@Override
+	public void applied(long opNumber) {
+		while (this.coordinator.hasApplied(opNumber)) {
+			this.coordinator.settleNext(applied());
+		}
+	}
+
+	@Override
+	public void reset() {
+		this.context.messenger().reset();
+		this.queue.reset();
+		this.coordinator.reset();
+		this.commits.reset();
+		this.resolver.reset();
+		this.sweeper.reset();
+		this.mover.reset();
+		this.registrar.reset();
+		this.changed = true;
+	}
+
+}

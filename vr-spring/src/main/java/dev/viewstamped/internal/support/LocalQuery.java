@@ -1,0 +1,15 @@
+package dev.viewstamped.internal.support;
+
+import dev.viewstamped.Query;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A query of the library that a process with a replica runs as a read: a blocking caller
+ * invokes the handler on its own thread, against a snapshot, without JSON. The handler
+ * must therefore use nothing but the replicated maps.
+ *
+ * @param <R> the result type
+ */
+public interface LocalQuery<R extends @Nullable Object> extends Query<R> {
+
+}

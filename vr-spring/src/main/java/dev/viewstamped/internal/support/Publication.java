@@ -1,0 +1,30 @@
+package dev.viewstamped.internal.support;
+
+import java.util.List;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events that one command published, stored in the replicated state until the next
+ * publishing command overwrites them.
+ *
+ * @param opNumber the log position of the command
+ * @param command the ID of the command's call
+ * @param events the events, in publication order
+ */
+public record Publication(long opNumber, UUID command, List<Event> events) {
+
+	/**
+	 * A serialized event.
+	 *
+	 * @param type the explicit or simple name of the event's class
+	 * @param json the event as JSON
+	 * @param className the qualified name of the event's class, or {@code null} if an
+	 * older version wrote the event
+	 */
+	public record Event(String type, String json, @Nullable String className) {
+
+	}
+
+}

@@ -1,0 +1,74 @@
+package dev.viewstamped.internal.template;
+
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReadToken;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.shard.Topology;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Client side of causal reads (VR Revisited §6.3.2). Sends a query with the op-number
+ * from the caller's token, so that the result is at least that recent. Op-numbers from
+ * another group are meaningless, so the group's ID is checked first, unless it is already
+ * known to match the token. If the application has several groups, its reads with another
+ * group's token are linearizable.
+ */
+final class CausalReads {
+
+	private final VrClient client;
+
+	private final Duration timeout;
+
+	private volatile @Nullable UUID knownGroup;
+
+	CausalReads(VrClient client, Duration timeout) {
+		this.client = client;
+		this.timeout = timeout;
+	}
+
+	/**
+	 * Send a query.
+	 * @param name the name of the query. The library's own queries follow one group, and
+	 * must learn if it is replaced
+	 */
+	CompletableFuture<QueryReply> read(String name, byte[] query, ReadToken token) {
+		return read(name, query, token, token.groupId().equals(this.knownGroup) ? token.opNumber() : 0);
+	}
+
+	private CompletableFuture<QueryReply> read(String name, byte[] query, ReadToken token, long afterOpNumber) {
+		return send(query, afterOpNumber).thenCompose((response) -> {
+			if (!isComparable(response, token)) {
+				boolean own = name.startsWith(HandlerRegistry.OWN_PREFIX) && !name.equals(LocalReads.NAME);
+				return (own ? CompletableFuture.completedFuture(false) : Topology.isOneOfSeveral(this.client))
+					.thenCompose(
+							(several) -> several ? this.client.query(query, Consistency.LINEARIZABLE, 0, this.timeout)
+									: CompletableFuture.failedFuture(otherGroup(response, token)));
+			}
+			return (Math.max(afterOpNumber, response.opNumber()) >= token.opNumber())
+					? CompletableFuture.completedFuture(response) : read(name, query, token, token.opNumber());
+		});
+	}
+
+	private CompletableFuture<QueryReply> send(byte[] query, long afterOpNumber) {
+		return this.client.query(query, Consistency.CAUSAL, afterOpNumber, this.timeout)
+			.whenComplete((response, failure) -> this.knownGroup = (response != null) ? response.groupId() : null);
+	}
+
+	private static boolean isComparable(QueryReply response, ReadToken token) {
+		return token.equals(ReadToken.NOTHING_SEEN) || response.groupId().equals(token.groupId());
+	}
+
+	private static IllegalArgumentException otherGroup(QueryReply response, ReadToken token) {
+		return new IllegalArgumentException(("The read token belongs to group %s, but group %s responded. "
+				+ "The group was recreated after the token was issued. Read without the token")
+			.formatted(Header.format(token.groupId()), Header.format(response.groupId())));
+	}
+
+}

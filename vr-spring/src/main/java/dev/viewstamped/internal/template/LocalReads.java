@@ -1,0 +1,154 @@
+package dev.viewstamped.internal.template;
+
+import java.time.Duration;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.Query;
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReadToken;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.handler.execution.LocalSnapshot;
+import dev.viewstamped.internal.handler.execution.LocalSnapshots;
+import dev.viewstamped.internal.handler.execution.LocalSnapshots.Answer;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs code on the caller's thread against a snapshot of the local replica's state. The
+ * snapshot is requested with a query, so a read has the same guarantees as a query.
+ * <p>
+ * A replica that lags, or has no vote, forwards that query to the primary. The reply then
+ * tells how far the log must be applied, and a second query waits for that locally.
+ */
+final class LocalReads {
+
+	static final String NAME = "vr.read";
+
+	private final LocalSnapshots snapshots;
+
+	private final Queries queries;
+
+	private final Duration timeout;
+
+	/** The snapshot of the application's read that is running on this thread. */
+	private final ThreadLocal<@Nullable LocalSnapshot> open = new ThreadLocal<>();
+
+	LocalReads(LocalSnapshots snapshots, Queries queries, Duration timeout) {
+		this.snapshots = snapshots;
+		this.queries = queries;
+		this.timeout = timeout;
+	}
+
+	/**
+	 * Return whether the calling thread is inside a read of the application.
+	 */
+	boolean isReading() {
+		return this.open.get() != null;
+	}
+
+	/**
+	 * Run a read of the application, or join the one that is running on this thread.
+	 * @param after the token of a causal read
+	 * @param result combines the value with the position of the snapshot
+	 */
+	<T extends @Nullable Object, R extends @Nullable Object> R read(Consistency consistency, @Nullable ReadToken after,
+			Supplier<T> read, BiFunction<T, ReadToken, R> result) {
+		LocalSnapshot outer = this.open.get();
+		if (outer != null) {
+			return result.apply(read.get(), outer.token());
+		}
+		LocalSnapshot snapshot = awaitSnapshot(consistency, after);
+		this.open.set(snapshot);
+		try {
+			return result.apply(this.snapshots.read(snapshot, read::get), snapshot.token());
+		}
+		finally {
+			this.open.set(null);
+		}
+	}
+
+	/**
+	 * Run a query of the library. It never joins a read of the application, which may
+	 * have a weaker consistency.
+	 * @return the result, or {@code null} if the local replica is behind, in which case
+	 * sending the query is faster than waiting
+	 */
+	@SuppressWarnings({ "unchecked", "NullAway" })
+	<R extends @Nullable Object> @Nullable QueryResult<R> query(Handler handler, Query<R> query,
+			Consistency consistency, @Nullable ReadToken after) {
+		LocalSnapshot snapshot = latest(consistency, after);
+		snapshot = (snapshot != null) ? snapshot : request(handler.name(), consistency, after, this.timeout).snapshot();
+		if (snapshot == null) {
+			return null;
+		}
+		try {
+			return withToken((R) this.snapshots.read(snapshot, () -> handler.invoke(query, null)), snapshot.token());
+		}
+		catch (Error ex) {
+			throw ex;
+		}
+		catch (Throwable ex) {
+			throw new CommandFailedException("failure", "The query '%s' failed".formatted(handler.name()), ex);
+		}
+	}
+
+	static <T extends @Nullable Object> QueryResult<T> withToken(T value, ReadToken token) {
+		return new QueryResult<>(value, token.opNumber(), token.encode());
+	}
+
+	private LocalSnapshot awaitSnapshot(Consistency consistency, @Nullable ReadToken after) {
+		LocalSnapshot snapshot = latest(consistency, after);
+		if (snapshot != null) {
+			return snapshot;
+		}
+		long startNanos = System.nanoTime();
+		Answer answer = request(NAME, consistency, after, this.timeout);
+		ReadToken required = answer.token();
+		while ((snapshot = answer.snapshot()) == null) {
+			// Only stale queries are never forwarded
+			answer = request(NAME, Consistency.STALE, required,
+					this.timeout.minusNanos(System.nanoTime() - startNanos));
+		}
+		if (!snapshot.token().groupId().equals(required.groupId())) {
+			throw new ReplicaUnavailableException("The replica moved to another group during the read");
+		}
+		return snapshot;
+	}
+
+	/**
+	 * Return the snapshot that is at hand, if it is good enough.
+	 */
+	private @Nullable LocalSnapshot latest(Consistency consistency, @Nullable ReadToken after) {
+		LocalSnapshot latest = this.snapshots.latest();
+		if (latest == null || after == null) {
+			return (consistency == Consistency.STALE) ? latest : null;
+		}
+		boolean comparable = after.groupId().equals(latest.token().groupId()) || after.equals(ReadToken.NOTHING_SEEN);
+		return (comparable && !after.isAfter(latest.token())) ? latest : null;
+	}
+
+	private Answer request(String name, Consistency consistency, @Nullable ReadToken after, Duration remaining) {
+		return this.snapshots.request((query) -> this.queries.send(name, query, consistency, after, remaining));
+	}
+
+	/**
+	 * Sends a query and waits for its reply.
+	 */
+	@FunctionalInterface
+	interface Queries {
+
+		/**
+		 * Send a query.
+		 * @param name the name under which the call is measured
+		 * @param after the position that the replica must have reached
+		 */
+		QueryReply send(String name, byte[] query, Consistency consistency, @Nullable ReadToken after,
+				Duration timeout);
+
+	}
+
+}

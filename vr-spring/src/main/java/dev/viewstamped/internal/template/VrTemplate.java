@@ -1,0 +1,476 @@
+package dev.viewstamped.internal.template;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.CommandResult;
+import dev.viewstamped.Query;
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReadToken;
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.handler.HandlerKind;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.handler.HandlerSignature;
+import dev.viewstamped.internal.handler.KeyDeclaration;
+import dev.viewstamped.internal.handler.MessageType;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.context.CallScope;
+import dev.viewstamped.internal.handler.context.ContextPropagation;
+import dev.viewstamped.internal.handler.context.OutgoingCall;
+import dev.viewstamped.internal.handler.execution.LocalSnapshots;
+import dev.viewstamped.internal.handler.failure.FailureTranslator;
+import dev.viewstamped.internal.json.UnreadableJsonException;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.shard.Router;
+import dev.viewstamped.internal.support.LocalQuery;
+import org.jspecify.annotations.NullUnmarked;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+/**
+ * Default {@link VrOperations} implementation, which sends commands and queries to the
+ * replica group.
+ */
+public class VrTemplate implements VrOperations {
+
+	/**
+	 * The client enforces each call's timeout itself, so a blocked caller waits slightly
+	 * longer.
+	 */
+	private static final Duration MARGIN = Duration.ofSeconds(1);
+
+	/** The library's calls that use global state. */
+	private static final List<String> GLOBAL_PREFIXES = List.of("vr.lock.", "vr.session.");
+
+	private final VrClient client;
+
+	private final PayloadMapper mapper;
+
+	private final HandlerRegistry registry;
+
+	private final BooleanSupplier insideHandler;
+
+	private final Duration requestTimeout;
+
+	private final int maxCommandBytes;
+
+	private final CommandObserver observer;
+
+	private final ContextPropagation propagation;
+
+	private final CausalReads causalReads;
+
+	private final @Nullable LocalReads reads;
+
+	private final WaitingThreads threads = new WaitingThreads();
+
+	private volatile @Nullable CallValidator validator;
+
+	private volatile @Nullable VrClient firstGroup;
+
+	private volatile @Nullable Supplier<Router> routers;
+
+	/** The router, once this process has needed one. */
+	private volatile @Nullable Router router;
+
+	/**
+	 * Create a template.
+	 * @param client the client of the group, normally an {@link EnvelopeClient}
+	 * @param mapper encodes commands and queries, and decodes results
+	 * @param registry provides the names of commands and queries
+	 * @param insideHandler whether the calling thread is running a handler or a read
+	 * @param requestTimeout how long a call waits
+	 * @param maxCommandBytes the maximum size of a command or query
+	 * @param observer notified when a call completes
+	 * @param propagation provides the context of each call
+	 * @param snapshots the snapshots of the local replica, or {@code null} in client mode
+	 */
+	public VrTemplate(VrClient client, PayloadMapper mapper, HandlerRegistry registry, BooleanSupplier insideHandler,
+			Duration requestTimeout, int maxCommandBytes, CommandObserver observer, ContextPropagation propagation,
+			@Nullable LocalSnapshots snapshots) {
+		this.client = client;
+		this.mapper = mapper;
+		this.registry = registry;
+		this.insideHandler = insideHandler;
+		this.requestTimeout = requestTimeout;
+		this.maxCommandBytes = maxCommandBytes;
+		this.observer = observer;
+		this.propagation = propagation;
+		this.causalReads = new CausalReads(this.client, requestTimeout);
+		this.reads = (snapshots != null) ? new LocalReads(snapshots, this::awaitReply, requestTimeout) : null;
+	}
+
+	/**
+	 * Set the validator. This is a separate step because its beans may depend on the
+	 * group.
+	 */
+	public void setValidator(CallValidator validator) {
+		this.validator = validator;
+	}
+
+	/**
+	 * Set the source of the router, which is asked at the first call with partition keys.
+	 * @param routers returns the same router each time
+	 */
+	public void routeWith(Supplier<Router> routers) {
+		this.routers = routers;
+	}
+
+	/**
+	 * Return the router. From now on, it also gets the application's calls without
+	 * partition keys if there are several groups.
+	 * @return the router
+	 */
+	public Router router() {
+		Router current = this.router;
+		if (current == null) {
+			current = Objects.requireNonNull(this.routers, "This template has no router").get();
+			this.router = current;
+		}
+		return current;
+	}
+
+	/**
+	 * Return whether a call needs the router. The library's calls do not.
+	 */
+	private boolean isRouted(Call call) {
+		Router current = this.router;
+		return (call.type().partitions().hasKeys() && this.routers != null) || (current != null
+				&& current.hasSeveralGroups() && !call.name().startsWith(HandlerRegistry.OWN_PREFIX));
+	}
+
+	/**
+	 * Make locks and HTTP sessions use group 0, which is not the group of the local
+	 * replica.
+	 * @param firstGroup the client of group 0
+	 */
+	public void setFirstGroup(VrClient firstGroup) {
+		this.firstGroup = firstGroup;
+	}
+
+	/**
+	 * Return the client for a call that does not need the router.
+	 */
+	private VrClient clientFor(String name) {
+		VrClient first = this.firstGroup;
+		return (first != null && GLOBAL_PREFIXES.stream().anyMatch(name::startsWith)) ? first : this.client;
+	}
+
+	public boolean validates() {
+		return this.validator != null;
+	}
+
+	@Override
+	public <R extends @Nullable Object> CommandResult<R> executeForResult(Command<R> command) {
+		return awaitCommand(callOf(HandlerKind.COMMAND, command));
+	}
+
+	@Override
+	public <R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command) {
+		return submit(command, this.requestTimeout);
+	}
+
+	@Override
+	public <R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command,
+			Duration timeout) {
+		Assert.isTrue(timeout.compareTo(Duration.ZERO) > 0,
+				() -> "'timeout' must be positive, but is " + timeout.toMillis() + " ms");
+		return this.<R>send(false, callOf(HandlerKind.COMMAND, command), timeout).future();
+	}
+
+	@Override
+	@NullUnmarked
+	public <R extends @Nullable Object> R query(Query<R> query) {
+		Assert.notNull(query, "'query' must not be null");
+		Handler handler = this.registry.queryOf(query.getClass());
+		return query(query, (handler != null) ? handler.signature().readOptions() : ReadOptions.linearizable());
+	}
+
+	@Override
+	public <R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options) {
+		QueryResult<R> local = (query instanceof LocalQuery) ? runLocally(query, options) : null;
+		return (local != null) ? local : awaitQuery(callOf(HandlerKind.QUERY, query), options);
+	}
+
+	@Override
+	public <R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query,
+			ReadOptions options) {
+		return this.<R>send(false, callOf(HandlerKind.QUERY, query), options).future();
+	}
+
+	@Override
+	public <R extends @Nullable Object> List<R> queryAll(Query<R> query) {
+		Call call = callOf(HandlerKind.QUERY, query);
+		Assert.isTrue(!call.type().partitions().hasKeys(),
+				() -> "'%s' has partition keys, so it cannot run on all partitions. Send it with query()"
+					.formatted(call.name()));
+		return this.<List<byte[]>, List<R>>start(call,
+				(payload, footprint) -> router().queryAll(payload, this.requestTimeout),
+				(results) -> results.stream().<R>map((result) -> queryValue(call.name(), call.type(), result)).toList())
+			.await(this.threads, this.requestTimeout.plus(MARGIN));
+	}
+
+	@Override
+	public <T extends @Nullable Object> T read(ReadOptions options, Supplier<T> read) {
+		ReadToken after = tokenOf(options);
+		return this.insideHandler.getAsBoolean() ? read.get()
+				: reads().read(options.consistency(), after, read, (value, token) -> value);
+	}
+
+	@Override
+	public <T extends @Nullable Object> QueryResult<T> readForResult(ReadOptions options, Supplier<T> read) {
+		Assert.state(!this.insideHandler.getAsBoolean() || reads().isReading(),
+				"The state that a handler sees has no token. Use read instead of readForResult inside a handler");
+		return reads().read(options.consistency(), tokenOf(options), read, LocalReads::withToken);
+	}
+
+	private LocalReads reads() {
+		Assert.state(this.reads != null, "A read needs a replica in this process, but vr.mode is 'client'. "
+				+ "Put the code into a @ReplicatedQuery method of the replicas, and send that query");
+		return this.reads;
+	}
+
+	private <R extends @Nullable Object> @Nullable QueryResult<R> runLocally(Query<R> query, ReadOptions options) {
+		String name = this.registry.nameOf(query.getClass());
+		checkMaySend(name);
+		Handler handler = this.registry.query(name);
+		return (this.reads != null && handler != null && clientFor(name) == this.client)
+				? this.reads.query(handler, query, options.consistency(), tokenOf(options)) : null;
+	}
+
+	private QueryReply awaitReply(String name, byte[] query, Consistency consistency, @Nullable ReadToken after,
+			Duration timeout) {
+		return new PendingCall<QueryReply, QueryReply>(HandlerKind.QUERY, name, this.observer, CallScope.NONE,
+				() -> (consistency == Consistency.CAUSAL && after != null) ? this.causalReads.read(name, query, after)
+						: this.client.waiting()
+							.query(query, consistency, (after != null) ? after.opNumber() : 0, timeout),
+				Function.identity())
+			.await(this.threads, timeout.plus(MARGIN));
+	}
+
+	/**
+	 * Send the call of a handler method, and wait for its result.
+	 * @param signature the method
+	 * @param target the bean on which the method was called
+	 * @param arguments the arguments of the method
+	 * @return the handler's return value
+	 * @throws Throwable what the caller of the method is to catch
+	 */
+	public @Nullable Object invoke(HandlerSignature signature, Object target, @Nullable Object[] arguments)
+			throws Throwable {
+		Call call = callOf(signature, target, arguments);
+		try {
+			return (call.kind() == HandlerKind.COMMAND) ? awaitCommand(call).value()
+					: awaitQuery(call, signature.readOptions()).value();
+		}
+		catch (CommandFailedException ex) {
+			throw FailureTranslator.thrownBy(signature.method(), ex);
+		}
+	}
+
+	/**
+	 * Validate a call that joins the running handler or read, and so is not sent.
+	 */
+	public void validate(HandlerSignature signature, Object target, @Nullable Object[] arguments) {
+		CallValidator constraints = this.validator;
+		RuntimeException invalid = (constraints != null)
+				? constraints.findViolations(callOf(signature, target, arguments)) : null;
+		if (invalid != null) {
+			throw invalid;
+		}
+	}
+
+	private static Call callOf(HandlerSignature signature, Object target, @Nullable Object[] arguments) {
+		MessageType type = signature.type();
+		return type.isArguments() ? new Call(signature.name(), type, arguments, signature.method(), target)
+				: new Call(signature.name(), type, checkNotNull(type.kind(), arguments[0]), null, null);
+	}
+
+	private Call callOf(HandlerKind kind, Object message) {
+		Class<?> messageClass = checkNotNull(kind, message).getClass();
+		String name = this.registry.nameOf(messageClass);
+		MessageType type = this.mapper.typeOf(kind, messageClass, name);
+		if (type.partitions().hasKeys()) {
+			// The handler's method may declare that it uses the global state
+			Handler handler = (kind == HandlerKind.COMMAND) ? this.registry.commandOf(messageClass)
+					: this.registry.queryOf(messageClass);
+			type = (handler != null) ? handler.type() : type;
+		}
+		return new Call(name, type, message, null, null);
+	}
+
+	private static Object checkNotNull(HandlerKind kind, @Nullable Object message) {
+		if (message == null) {
+			throw new IllegalArgumentException("'%s' must not be null".formatted(kind));
+		}
+		return message;
+	}
+
+	private <R extends @Nullable Object> CommandResult<R> awaitCommand(Call call) {
+		return this.<R>send(true, call, this.requestTimeout).await(this.threads, this.requestTimeout.plus(MARGIN));
+	}
+
+	private <R extends @Nullable Object> QueryResult<R> awaitQuery(Call call, ReadOptions options) {
+		return this.<R>send(true, call, options).await(this.threads, this.requestTimeout.plus(MARGIN));
+	}
+
+	private <R extends @Nullable Object> PendingCall<Reply, CommandResult<R>> send(boolean blocking, Call call,
+			Duration timeout) {
+		return start(call,
+				(payload, footprint) -> isRouted(call) ? router().submit(footprint, payload, timeout, blocking)
+						: client(call, blocking).submit(payload, timeout),
+				(reply) -> result(call.name(), call.type(), reply));
+	}
+
+	private <R extends @Nullable Object> PendingCall<QueryReply, QueryResult<R>> send(boolean blocking, Call call,
+			ReadOptions options) {
+		ReadToken token = tokenOf(options);
+		return start(call, (payload, footprint) -> {
+			if (isRouted(call)) {
+				return router().query(footprint, payload, options.consistency(), token, this.requestTimeout, blocking);
+			}
+			return (token != null) ? this.causalReads.read(call.name(), payload, token)
+					: client(call, blocking).query(payload, options.consistency(), 0, this.requestTimeout);
+		}, (reply) -> result(call.name(), call.type(), reply));
+	}
+
+	private VrClient client(Call call, boolean blocking) {
+		VrClient target = clientFor(call.name());
+		return blocking ? target.waiting() : target;
+	}
+
+	/**
+	 * Start a call. Every command and query passes through this method, on the thread of
+	 * its caller.
+	 * @param transmit hands the payload to the client
+	 * @param result converts the reply
+	 */
+	private <A, T> PendingCall<A, T> start(Call call, BiFunction<byte[], Footprint, CompletableFuture<A>> transmit,
+			Function<A, T> result) {
+		checkMaySend(call.name());
+		CallValidator constraints = this.validator;
+		RuntimeException invalid = (constraints != null) ? constraints.findViolations(call) : null;
+		if (invalid != null) {
+			return new PendingCall<>(call.kind(), call.name(), this.observer, CallScope.NONE,
+					() -> CompletableFuture.<A>failedFuture(invalid), result);
+		}
+		Footprint footprint = call.type().partitions().footprintOf(call.name(), call.message());
+		OutgoingCall outgoing = this.propagation.send(call.kind(), call.name());
+		byte[] payload = encode(outgoing, call.name(), call.type(), call.message());
+		return new PendingCall<>(call.kind(), call.name(), this.observer, outgoing.scope(), () -> {
+			if (call.method() == null) {
+				this.registry.checkName(call.kind(), call.message().getClass(), call.name());
+			}
+			PayloadMapper.checkSize(call.kind(), call.name(), payload, this.maxCommandBytes);
+			return transmit.apply(payload, footprint);
+		}, result);
+	}
+
+	private <R extends @Nullable Object> CommandResult<R> result(String name, MessageType type, Reply reply) {
+		Viewstamp viewstamp = reply.viewstamp();
+		try {
+			R value = value(type, reply.result());
+			ReadToken token = new ReadToken(reply.groupId(), viewstamp.epoch(), viewstamp.opNumber());
+			return new CommandResult<>(value, viewstamp, token.encode());
+		}
+		catch (UnreadableJsonException ex) {
+			throw new CommandOutcomeUnknownException(
+					"The command '%s' was applied at %s, but its result cannot be read: %s".formatted(name, viewstamp,
+							ex.getMessage()));
+		}
+	}
+
+	private <R extends @Nullable Object> QueryResult<R> result(String name, MessageType type, QueryReply reply) {
+		R value = queryValue(name, type, reply.result());
+		ReadToken token = new ReadToken(reply.groupId(), reply.epoch(), reply.opNumber());
+		return new QueryResult<>(value, reply.opNumber(), token.encode());
+	}
+
+	private <R extends @Nullable Object> R queryValue(String name, MessageType type, byte[] result) {
+		try {
+			return value(type, result);
+		}
+		catch (UnreadableJsonException ex) {
+			throw new CommandFailedException("unreadable-result",
+					"The result of query '%s' cannot be read: %s".formatted(name, ex.getMessage()));
+		}
+	}
+
+	/**
+	 * The cast is safe because the message class declares the result type.
+	 */
+	@SuppressWarnings({ "unchecked", "NullAway" })
+	private <R extends @Nullable Object> R value(MessageType type, byte[] result) {
+		return (R) this.mapper.decodeResult(result, type);
+	}
+
+	private byte[] encode(OutgoingCall call, String name, MessageType type, Object message) {
+		try {
+
+			KeyDeclaration key = type.key();
+			boolean hasKey = key != null && key.keyIn(name, message) != null;
+			return this.mapper.encode(hasKey ? call.envelope().withKey() : call.envelope(), name, type, message);
+		}
+		catch (RuntimeException | Error ex) {
+			call.scope().failed(ex);
+			call.scope().close();
+			throw ex;
+		}
+	}
+
+	/**
+	 * Reject a call from inside a handler or a read. The library's own calls may happen
+	 * inside a read, for example when it touches a lazily loaded HTTP session.
+	 */
+	private void checkMaySend(String name) {
+		if (!this.insideHandler.getAsBoolean()) {
+			return;
+		}
+		CallValidator constraints = this.validator;
+		if (constraints != null && constraints.isValidating()) {
+			// A validator may cause the HTTP session to be loaded, to find the locale
+			Assert.state(name.startsWith(HandlerRegistry.OWN_PREFIX),
+					() -> "A validator cannot send '%s'. Check the state in the handler instead".formatted(name));
+			return;
+		}
+		if (this.reads == null || !this.reads.isReading()) {
+			throw new IllegalStateException("A handler cannot send commands or queries or acquire locks, because "
+					+ "its replica would deadlock. Call the other handler's method directly, or send the command "
+					+ "from outside the handler");
+		}
+		if (!name.startsWith(HandlerRegistry.OWN_PREFIX)) {
+			throw new IllegalStateException(("'%s' cannot be sent inside VrOperations.read, because it would not "
+					+ "run on the snapshot of that read. Send it before or after the read")
+				.formatted(name));
+		}
+	}
+
+	private static @Nullable ReadToken tokenOf(ReadOptions options) {
+		if (options.consistency() != Consistency.CAUSAL) {
+			return null;
+		}
+		String token = options.token();
+		if (token == null) {
+			throw new IllegalArgumentException("A causal read requires a token. Use ReadOptions.causalAfter(token)");
+		}
+		return ReadToken.parse(token);
+	}
+
+}

@@ -1,0 +1,82 @@
+package dev.viewstamped.internal.template;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Blocks calling threads on futures, and enforces their timeouts with one shared periodic
+ * timer. A coarse timer is sufficient, because the futures normally time out by
+ * themselves. A timer per future would reduce the throughput with virtual threads by one
+ * sixth.
+ */
+final class WaitingThreads {
+
+	private static final Executor TIMER = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
+
+	/** The deadline of each awaited future. */
+	private final Map<CompletableFuture<?>, Long> deadlines = new ConcurrentHashMap<>();
+
+	private final AtomicBoolean checkScheduled = new AtomicBoolean();
+
+	WaitingThreads() {
+		// Start the timer thread now, because the process may be unable to create threads
+		// later
+		scheduleCheck();
+	}
+
+	/**
+	 * Wait for a future that has no other dependents.
+	 * @param future the future, which is completed exceptionally on timeout
+	 * @param timeout the minimum time to wait for completion
+	 * @throws TimeoutException if the timeout elapsed, which is detected within a
+	 * fraction of a second
+	 */
+	<T> T await(CompletableFuture<T> future, Duration timeout)
+			throws InterruptedException, ExecutionException, TimeoutException {
+		if (future.isDone()) {
+			return future.get();
+		}
+		this.deadlines.put(future, System.nanoTime() + timeout.toNanos());
+		scheduleCheck();
+		try {
+			return future.get();
+		}
+		catch (ExecutionException ex) {
+			if (ex.getCause() instanceof TimeoutException timedOut) {
+				throw timedOut;
+			}
+			throw ex;
+		}
+		finally {
+			this.deadlines.remove(future);
+		}
+	}
+
+	private void scheduleCheck() {
+		if (!this.checkScheduled.get() && this.checkScheduled.compareAndSet(false, true)) {
+			TIMER.execute(this::checkDeadlines);
+		}
+	}
+
+	private void checkDeadlines() {
+		// From here on, a new waiter schedules the next check itself
+		this.checkScheduled.set(false);
+		long now = System.nanoTime();
+		this.deadlines.forEach((future, deadline) -> {
+			if (now - deadline >= 0) {
+				future.completeExceptionally(new TimeoutException());
+			}
+		});
+		if (!this.deadlines.isEmpty()) {
+			scheduleCheck();
+		}
+	}
+
+}

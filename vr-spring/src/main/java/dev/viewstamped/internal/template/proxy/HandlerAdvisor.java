@@ -1,0 +1,91 @@
+package dev.viewstamped.internal.template.proxy;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.function.Supplier;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.handler.BeanMethod;
+import dev.viewstamped.internal.handler.CandidateBean;
+import dev.viewstamped.internal.handler.HandlerSignature;
+
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Advisor that makes the call of a handler method send its command or query. It precedes
+ * all other advice, which therefore runs where the handler runs.
+ */
+@SuppressWarnings("serial")
+public final class HandlerAdvisor extends StaticMethodMatcherPointcutAdvisor implements PriorityOrdered {
+
+	/**
+	 * Create an advisor.
+	 * @param group supplies the group at the first call, because advisors are created
+	 * before ordinary beans can be
+	 */
+	public HandlerAdvisor(Supplier<ReplicaGroup> group) {
+		super(new SendingInterceptor(SingletonSupplier.of(group)::obtain));
+		setClassFilter((type) -> !HandlerMethods.toProxy(type).isEmpty());
+		setOrder(HIGHEST_PRECEDENCE);
+	}
+
+	@Override
+	public boolean matches(Method method, Class<?> targetClass) {
+		Method specific = HandlerMethods.mostSpecific(method, targetClass);
+		// Only another handler can call a method that takes a CommandContext
+		return HandlerSignature.isHandler(specific)
+				&& !List.of(method.getParameterTypes()).contains(CommandContext.class);
+	}
+
+	/**
+	 * Make sure that this advisor is the first to see the calls of a bean.
+	 * Post-processors, such as the one for {@code @ConcurrencyLimit}, put their advice in
+	 * front regardless of any order. It would run twice, for the caller and for the
+	 * handler.
+	 * @param bean a bean, which is created only if it needs a proxy
+	 * @throws StartupException if the bean needs a proxy and has none
+	 */
+	public void takeFirstPlace(CandidateBean bean) {
+		List<Method> methods = HandlerMethods.toProxy(bean.type());
+		if (methods.isEmpty()) {
+			return;
+		}
+		Object instance = bean.instance().get();
+		if (instance instanceof Advised proxy && !proxy.isFrozen()) {
+			if (proxy.indexOf((Advisor) this) != 0) {
+				proxy.removeAdvisor(this);
+				proxy.addAdvisor(0, this);
+			}
+		}
+		else if (!AopUtils.isAopProxy(instance) && !isMock(instance)) {
+			throw new BeanMethod(bean, methods.get(0), "a handler").invalid(
+					"its bean has no proxy, so a call would not be sent to the group",
+					"Let Spring create the bean, and do not inject it into a BeanPostProcessor or an advisor, "
+							+ "except through an ObjectProvider");
+		}
+	}
+
+	/**
+	 * A test that replaces the bean with a mock wants its calls to reach the mock.
+	 */
+	private static boolean isMock(Object instance) {
+		String name = "org.mockito.Mockito";
+		ClassLoader loader = instance.getClass().getClassLoader();
+		if (!ClassUtils.isPresent(name, loader)) {
+			return false;
+		}
+		Method inspect = ClassUtils.getMethod(ClassUtils.resolveClassName(name, loader), "mockingDetails",
+				Object.class);
+		return Boolean.TRUE.equals(ReflectionUtils.invokeMethod(ClassUtils.getMethod(inspect.getReturnType(), "isMock"),
+				ReflectionUtils.invokeMethod(inspect, null, instance)));
+	}
+
+}

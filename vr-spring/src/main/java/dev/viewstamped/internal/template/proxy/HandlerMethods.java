@@ -1,0 +1,57 @@
+package dev.viewstamped.internal.template.proxy;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.internal.handler.BeanMethod;
+import dev.viewstamped.internal.handler.HandlerSignature;
+
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.ConcurrentReferenceHashMap;
+
+/**
+ * Finds the handler methods of the classes that need a proxy.
+ */
+final class HandlerMethods {
+
+	private static final Map<Class<?>, List<Method>> CACHE = new ConcurrentReferenceHashMap<>();
+
+	private HandlerMethods() {
+	}
+
+	/**
+	 * Return the handler methods of a class.
+	 * @return all of them, or none if they all take a command or query object, because
+	 * the class then needs no proxy
+	 */
+	static List<Method> toProxy(Class<?> type) {
+		return type.getName().startsWith("org.springframework.") ? List.of()
+				: CACHE.computeIfAbsent(type, HandlerMethods::find);
+	}
+
+	private static List<Method> find(Class<?> type) {
+		List<Method> methods = Stream.of(ReplicatedCommand.class, ReplicatedQuery.class)
+			.filter((annotation) -> AnnotationUtils.isCandidateClass(type, annotation))
+			.flatMap((annotation) -> BeanMethod.annotatedMethods(type, annotation).stream())
+			.sorted(Comparator.comparing(Method::toGenericString))
+			.toList();
+		return methods.stream().allMatch((method) -> HandlerSignature.takesObject(method, type)) ? List.of() : methods;
+	}
+
+	/**
+	 * Return the method that a call reaches in the given class. The methods of a JDK
+	 * proxy have neither generic types nor parameter names, so those of its interfaces
+	 * count.
+	 */
+	static Method mostSpecific(Method method, Class<?> type) {
+		return Proxy.isProxyClass(type) ? method : AopUtils.getMostSpecificMethod(method, type);
+	}
+
+}

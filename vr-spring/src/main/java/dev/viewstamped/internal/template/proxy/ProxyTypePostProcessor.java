@@ -1,0 +1,94 @@
+package dev.viewstamped.internal.template.proxy;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.handler.BeanMethod;
+import dev.viewstamped.internal.handler.CandidateBean;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.core.KotlinDetector;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Chooses the type of proxy for a bean whose handlers only one type can intercept, and
+ * explains the problem if none can. All other beans get the application's default type.
+ */
+public final class ProxyTypePostProcessor implements MergedBeanDefinitionPostProcessor {
+
+	private final ConfigurableListableBeanFactory beanFactory;
+
+	public ProxyTypePostProcessor(ConfigurableListableBeanFactory beanFactory) {
+		this.beanFactory = beanFactory;
+	}
+
+	@Override
+	public void postProcessMergedBeanDefinition(RootBeanDefinition merged, Class<?> beanType, String beanName) {
+		Class<?> type = ClassUtils.getUserClass(beanType);
+		List<Method> methods = HandlerMethods.toProxy(type);
+		if (methods.isEmpty() || !this.beanFactory.containsBeanDefinition(beanName)) {
+			return;
+		}
+		BeanDefinition definition = this.beanFactory.getBeanDefinition(beanName);
+		boolean inInterfaces = methods.stream().allMatch((method) -> isInInterface(method, type));
+		Method blocked = methods.stream().filter((method) -> obstacle(method, type) != null).findFirst().orElse(null);
+		if (blocked == null) {
+			if (!inInterfaces) {
+				definition.setAttribute(AutoProxyUtils.PRESERVE_TARGET_CLASS_ATTRIBUTE, Boolean.TRUE);
+			}
+		}
+		else if (inInterfaces) {
+			definition.setAttribute(AutoProxyUtils.EXPOSED_INTERFACES_ATTRIBUTE,
+					AutoProxyUtils.ALL_INTERFACES_ATTRIBUTE_VALUE);
+		}
+		else {
+			Obstacle obstacle = Objects.requireNonNull(obstacle(blocked, type));
+			CandidateBean bean = new CandidateBean(beanName, type, merged::isSingleton,
+					() -> this.beanFactory.getBean(beanName));
+			throw new BeanMethod(bean, blocked, "a handler")
+				.invalid("its calls are sent by a proxy, but " + obstacle.reason(), obstacle.action());
+		}
+	}
+
+	private static boolean isInInterface(Method method, Class<?> type) {
+		return ClassUtils.getAllInterfacesForClassAsSet(type)
+			.stream()
+			.flatMap((declaring) -> Stream.of(declaring.getMethods()))
+			.anyMatch((declared) -> HandlerMethods.mostSpecific(declared, type).equals(method));
+	}
+
+	/**
+	 * Return why a subclass cannot override the method, or {@code null} if it can.
+	 */
+	private static @Nullable Obstacle obstacle(Method method, Class<?> type) {
+		int modifiers = method.getModifiers();
+		String open = KotlinDetector.isKotlinType(type)
+				? "Declare the class and its handlers 'open', or use the kotlin-spring compiler plugin" : null;
+		if (Modifier.isFinal(type.getModifiers()) || type.isSealed()) {
+			return new Obstacle("its class is final or sealed", Objects.requireNonNullElse(open,
+					"Remove 'final' or 'sealed' from the class, or declare its handlers in an interface"));
+		}
+		if (Stream.of(type.getDeclaredConstructors()).allMatch((each) -> Modifier.isPrivate(each.getModifiers()))) {
+			return new Obstacle("its class has only private constructors", "Remove 'private' from a constructor");
+		}
+		if (Modifier.isFinal(modifiers)) {
+			return new Obstacle("it is final", Objects.requireNonNullElse(open, "Remove 'final' from the method"));
+		}
+		boolean visible = Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers)
+				|| method.getDeclaringClass().getPackageName().equals(type.getPackageName());
+		return visible ? null
+				: new Obstacle("it is not visible in the package of " + type.getName(), "Make the method public");
+	}
+
+	private record Obstacle(String reason, String action) {
+	}
+
+}

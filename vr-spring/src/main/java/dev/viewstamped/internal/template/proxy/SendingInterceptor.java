@@ -1,0 +1,71 @@
+package dev.viewstamped.internal.template.proxy;
+
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.handler.CandidateBean;
+import dev.viewstamped.internal.handler.HandlerKind;
+import dev.viewstamped.internal.handler.HandlerSignature;
+import dev.viewstamped.internal.map.CurrentHandler;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.MethodClassKey;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Sends the call of a handler method to the group. Inside a handler it proceeds instead.
+ * That is how one handler joins another, and also how the execution of the handler itself
+ * reaches the remaining advice and the bean.
+ */
+final class SendingInterceptor implements MethodInterceptor {
+
+	private final Supplier<ReplicaGroup> group;
+
+	private final Map<MethodClassKey, HandlerSignature> signatures = new ConcurrentHashMap<>();
+
+	SendingInterceptor(Supplier<ReplicaGroup> group) {
+		this.group = group;
+	}
+
+	@Override
+	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+		ReplicaGroup group = this.group.get();
+		CurrentHandler current = group.maps().handlers();
+		if (current.isRunningCommand() && !group.template().validates()) {
+			return invocation.proceed();
+		}
+		Object target = Objects.requireNonNull(invocation.getThis());
+		HandlerSignature signature = signatureOf(invocation.getMethod(), target);
+		if (!current.isRunning()) {
+			return group.template().invoke(signature, target, invocation.getArguments());
+		}
+		if (signature.type().kind() == HandlerKind.COMMAND && !current.isRunningCommand()) {
+			throw new IllegalStateException(("The command '%s' cannot be called inside a query or a read, which cannot "
+					+ "change the state. Call it afterwards, or make the caller a @ReplicatedCommand")
+				.formatted(signature.name()));
+		}
+		// The handler's own call has been validated by its caller
+		if (!current.isExecuting(signature.name())) {
+			group.template().validate(signature, target, invocation.getArguments());
+		}
+		return invocation.proceed();
+	}
+
+	private HandlerSignature signatureOf(Method method, Object target) {
+		MethodClassKey key = new MethodClassKey(method, target.getClass());
+		HandlerSignature known = this.signatures.get(key);
+		return (known != null) ? known : this.signatures.computeIfAbsent(key, (absent) -> inspect(method, target));
+	}
+
+	private HandlerSignature inspect(Method method, Object target) {
+		CandidateBean bean = CandidateBean.of(ClassUtils.getShortNameAsProperty(method.getDeclaringClass()), target);
+		return this.group.get().handlers().signatureOf(bean, HandlerMethods.mostSpecific(method, bean.type()));
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Bean Validation of commands and queries.
+ */
+@NullMarked
+package dev.viewstamped.internal.template.validation;
+
+import org.jspecify.annotations.NullMarked;

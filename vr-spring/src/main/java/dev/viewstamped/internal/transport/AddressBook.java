@@ -1,0 +1,164 @@
+package dev.viewstamped.internal.transport;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.internal.protocol.model.Member;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Address book of a transport: the identity of this process, and the IDs and addresses of
+ * the replicas that it connects to. A client accepts any member at an address, so it
+ * numbers the replicas by their index in its address list.
+ */
+final class AddressBook {
+
+	private static final Log logger = LogFactory.getLog(AddressBook.class);
+
+	private final TransportSettings settings;
+
+	private final MemberAddresses addresses;
+
+	private volatile Self self;
+
+	private volatile Others others;
+
+	AddressBook(TransportSettings settings, MemberAddresses addresses) {
+		this.settings = settings;
+		this.addresses = addresses;
+		this.self = new Self(settings.memberId(), settings.processId(), null);
+		Set<Integer> initial = new TreeSet<>();
+		IntStream.range(0, settings.memberCount()).filter((id) -> id != settings.memberId()).forEach(initial::add);
+		this.others = new Others(initial, Map.of(), Set.of());
+	}
+
+	int memberId() {
+		return this.self.memberId();
+	}
+
+	UUID processId() {
+		return this.self.processId();
+	}
+
+	Identity identity() {
+		Self current = this.self;
+		return Identity.of(this.settings, this.addresses, current.memberId(), current.processId(), ownAddress(current));
+	}
+
+	void assumeIdentity(int memberId, String address, UUID processId) {
+		this.self = new Self(memberId, processId, address);
+		Others current = this.others;
+		Set<Integer> ids = new TreeSet<>(current.ids());
+		if (ids.remove(memberId)) {
+			this.others = new Others(ids, current.announced(), current.former());
+		}
+	}
+
+	Set<Integer> others() {
+		return this.others.ids();
+	}
+
+	/**
+	 * Set the members to connect to.
+	 * @param members the other members; an address is used only if the member is not in
+	 * the initial configuration
+	 * @param former the IDs of members that have left the group
+	 */
+	void others(List<Member> members, Set<Integer> former) {
+		Set<Integer> ids = new TreeSet<>();
+		Map<Integer, String> announced = new TreeMap<>();
+		Map<Integer, String> before = this.others.announced();
+		for (Member member : members) {
+			int id = member.memberId();
+			if (id != memberId()) {
+				ids.add(id);
+				if (id >= this.settings.memberCount()
+						&& (member.address().equals(before.get(id)) || isAddress(id, member.address()))) {
+					announced.put(id, member.address());
+				}
+			}
+		}
+		this.others = new Others(ids, announced, Set.copyOf(former));
+	}
+
+	boolean contains(int memberId) {
+		return this.others.ids().contains(memberId);
+	}
+
+	boolean isFormer(int memberId) {
+		return this.others.former().contains(memberId);
+	}
+
+	/**
+	 * Return the current address of a member.
+	 * @return the base URI, or {@code null} if it is not known yet
+	 */
+	@Nullable URI address(int memberId) {
+		URI address = find(memberId);
+		return (address == null || address.getPort() == 0) ? null : address;
+	}
+
+	String describeAddress(int memberId) {
+		try {
+			URI address = find(memberId);
+			return (address != null) ? MemberAddresses.hostAndPort(address) : "unknown";
+		}
+		catch (RuntimeException ex) {
+			logger.debug("Failed to resolve the address of member " + memberId, ex);
+			return "unknown";
+		}
+	}
+
+	/**
+	 * Return this process's address. For an initial member, the address may become known
+	 * late or change.
+	 */
+	private String ownAddress(Self current) {
+		String announced = current.address();
+		if (announced != null) {
+			return announced;
+		}
+		URI own = address(current.memberId());
+		return (own != null) ? own.toString() : "";
+	}
+
+	private @Nullable URI find(int memberId) {
+		if (memberId < 0) {
+			return null;
+		}
+		if (memberId < this.settings.memberCount()) {
+			List<URI> peers = this.addresses.peers();
+			return (memberId < peers.size()) ? peers.get(memberId) : null;
+		}
+		String announced = this.others.announced().get(memberId);
+		return (announced != null) ? this.addresses.base(announced) : null;
+	}
+
+	private boolean isAddress(int memberId, String address) {
+		try {
+			return !this.addresses.base(address).toString().isEmpty();
+		}
+		catch (RuntimeException ex) {
+			logger.warn("The group lists member " + memberId + " at '" + address + "', which is not a usable address: "
+					+ ex.getMessage());
+			return false;
+		}
+	}
+
+	private record Self(int memberId, UUID processId, @Nullable String address) {
+
+	}
+
+	private record Others(Set<Integer> ids, Map<Integer, String> announced, Set<Integer> former) {
+
+	}
+
+}

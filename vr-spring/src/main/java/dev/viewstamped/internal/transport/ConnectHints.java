@@ -1,0 +1,63 @@
+package dev.viewstamped.internal.transport;
+
+import java.net.URI;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Troubleshooting hints for the error message of an outbound connection whose WebSocket
+ * upgrade or TLS handshake failed.
+ */
+final class ConnectHints {
+
+	private static final String EXPECTS_TLS = ". If that port expects TLS, set 'vr.transport.ssl-bundle' in this application";
+
+	private ConnectHints() {
+	}
+
+	/**
+	 * Return a hint for the HTTP status of a failed WebSocket upgrade.
+	 * @param location the redirect target, or {@code null} if the response is not a
+	 * redirect
+	 * @return the hint to append to the error message, or an empty string if there is
+	 * none
+	 */
+	static String ofStatus(URI endpoint, String status, @Nullable String location) {
+		boolean secure = "wss".equals(endpoint.getScheme());
+		String path = endpoint.getRawPath();
+		return switch (status) {
+			case "400" -> secure ? "" : EXPECTS_TLS;
+			case "301", "302", "303", "307", "308" ->
+				(!secure && location != null && location.startsWith("https:")) ? EXPECTS_TLS : permit(path);
+			case "401" -> permit(path);
+			case "403" -> permit(path) + ". Without 'vr.transport.secret', that application only accepts "
+					+ "connections from its own machine";
+			case "404" -> ". That server has no endpoint at '" + path
+					+ "'. Check that it runs a replica with the same 'vr.transport.path' and context path";
+			default -> "";
+		};
+	}
+
+	private static String permit(String path) {
+		return ". Permit '" + path.substring(0, path.lastIndexOf('/'))
+				+ "/**' in the security configuration of that application";
+	}
+
+	/**
+	 * Return a hint for a failed TLS handshake.
+	 * @return the hint to append to the error message, or an empty string if there is
+	 * none
+	 */
+	static String ofTls(@Nullable String problem) {
+		if (problem == null) {
+			return "";
+		}
+		if (problem.contains("unrecognized SSL message")) {
+			return ". That port does not use TLS. Set 'server.ssl.bundle' in that application, or "
+					+ "disable TLS in this one";
+		}
+		return problem.contains("PKIX path")
+				? ". The SSL bundle used for outbound connections must trust that certificate" : "";
+	}
+
+}

@@ -1,0 +1,135 @@
+package dev.viewstamped.internal.transport;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.transport.websocket.ByteSocket;
+import dev.viewstamped.internal.transport.websocket.SessionFrameSocket;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.socket.BinaryMessage;
+import org.springframework.web.socket.CloseStatus;
+import org.springframework.web.socket.PongMessage;
+import org.springframework.web.socket.SubProtocolCapable;
+import org.springframework.web.socket.WebSocketHandler;
+import org.springframework.web.socket.WebSocketMessage;
+import org.springframework.web.socket.WebSocketSession;
+
+/**
+ * Spring {@link WebSocketHandler} for a replica's inbound connections. Creates the state
+ * for each connection, and forwards frames and close events to it. Accepts partial
+ * messages, so that no full-size message buffer is allocated for an unauthenticated
+ * connection.
+ */
+final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
+
+	private static final String ATTRIBUTE = Connection.class.getName();
+
+	private final TransportContext context;
+
+	private final Supplier<@Nullable Connection> connectionFactory;
+
+	ConnectionHandler(TransportContext context, Supplier<@Nullable Connection> connectionFactory) {
+		this.context = context;
+		this.connectionFactory = connectionFactory;
+
+	}
+
+	/**
+	 * Return the supported protocol versions. The web server selects the one that the
+	 * remote end prefers.
+	 */
+	@Override
+	public List<String> getSubProtocols() {
+		return this.context.protocols(ConnectionRole.CLIENT).subprotocols();
+	}
+
+	/**
+	 * Create the state for an incoming connection.
+	 * @param attributes the attributes of the WebSocket session, if one will be created
+	 * @return the connection, or {@code null} if the connection limit has been reached
+	 */
+	@Nullable Connection accept(Map<String, Object> attributes) {
+		Connection connection = this.context.isFull() ? null : this.connectionFactory.get();
+		if (connection != null) {
+			attributes.put(ATTRIBUTE, connection);
+		}
+		return connection;
+	}
+
+	/**
+	 * Run a connection directly on its socket, bypassing the web server.
+	 */
+	void open(Connection connection, ByteSocket socket) {
+		DirectFrameSocket frameSocket = new DirectFrameSocket(this.context, connection, socket,
+				DirectFrameSocket.input(this.context, socket, true), null, "an inbound connection");
+		try {
+			this.context.thread("reader-inbound", frameSocket::run).start();
+		}
+		catch (OutOfMemoryError ex) {
+			socket.close();
+			connection.cut(CloseStatus.SERVER_ERROR, "no thread available");
+			throw ex;
+		}
+	}
+
+	@Override
+	public void afterConnectionEstablished(WebSocketSession session) {
+		connection(session).opened(new SessionFrameSocket(session, this.context.settings().ioTimeout()));
+	}
+
+	@Override
+	public void handleMessage(WebSocketSession session, WebSocketMessage<?> message) {
+		if (message instanceof BinaryMessage binary) {
+			connection(session).received(binary.getPayload(), binary.isLast());
+			this.context.onReadIdle();
+		}
+		else if (!(message instanceof PongMessage)) {
+			connection(session).malformed("expected a binary message");
+		}
+	}
+
+	@Override
+	public void handleTransportError(WebSocketSession session, Throwable exception) {
+		connection(session).cut(CloseStatus.SERVER_ERROR, "connection lost");
+	}
+
+	@Override
+	public void afterConnectionClosed(WebSocketSession session, CloseStatus status) {
+		if (isViolation(status)) {
+			connection(session).malformed("invalid WebSocket frame (code " + status.getCode() + ")");
+		}
+		else {
+			connection(session).cut(CloseStatus.NORMAL, describe(status));
+		}
+		this.context.remove(connection(session));
+	}
+
+	private static boolean isViolation(CloseStatus status) {
+		// Excludes 1007, which the remote end sends about data that it received
+		return status.equalsCode(CloseStatus.PROTOCOL_ERROR) || status.equalsCode(CloseStatus.TOO_BIG_TO_PROCESS);
+	}
+
+	static String describe(CloseStatus status) {
+		if (status.equalsCode(CloseStatus.NORMAL)) {
+			return "closed normally by the remote side";
+		}
+		if (status.equalsCode(CloseStatus.GOING_AWAY)) {
+			return "closed because the remote side is shutting down";
+		}
+		return status.equalsCode(CloseStatus.NO_CLOSE_FRAME) ? "connection closed unexpectedly"
+				: "closed by the remote side with code " + status.getCode();
+	}
+
+	@Override
+	public boolean supportsPartialMessages() {
+		return true;
+	}
+
+	private static Connection connection(WebSocketSession session) {
+		return (Connection) Objects.requireNonNull(session.getAttributes().get(ATTRIBUTE));
+	}
+
+}

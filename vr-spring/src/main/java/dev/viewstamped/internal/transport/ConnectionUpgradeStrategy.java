@@ -1,0 +1,81 @@
+package dev.viewstamped.internal.transport;
+
+import java.security.Principal;
+import java.util.List;
+import java.util.Map;
+
+import dev.viewstamped.internal.transport.websocket.SocketTakeover;
+import jakarta.servlet.http.HttpServletRequest;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.server.ServerHttpRequest;
+import org.springframework.http.server.ServerHttpResponse;
+import org.springframework.http.server.ServletServerHttpRequest;
+import org.springframework.web.socket.CloseStatus;
+import org.springframework.web.socket.WebSocketExtension;
+import org.springframework.web.socket.WebSocketHandler;
+import org.springframework.web.socket.handler.WebSocketHandlerDecorator;
+import org.springframework.web.socket.server.HandshakeFailureException;
+import org.springframework.web.socket.server.RequestUpgradeStrategy;
+import org.springframework.web.socket.server.standard.StandardWebSocketUpgradeStrategy;
+
+/**
+ * Spring WebSocket upgrade strategy that admits an inbound connection. The connection
+ * uses this library's WebSocket implementation if its socket can be taken over, and the
+ * web server's implementation otherwise.
+ */
+public final class ConnectionUpgradeStrategy implements RequestUpgradeStrategy {
+
+	private final SocketTakeover takeover;
+
+	private final RequestUpgradeStrategy others = new StandardWebSocketUpgradeStrategy();
+
+	public ConnectionUpgradeStrategy(SocketTakeover takeover) {
+		this.takeover = takeover;
+	}
+
+	@Override
+	public String[] getSupportedVersions() {
+		return this.others.getSupportedVersions();
+	}
+
+	@Override
+	public List<WebSocketExtension> getSupportedExtensions(ServerHttpRequest request) {
+		return List.of();
+	}
+
+	@Override
+	public void upgrade(ServerHttpRequest request, ServerHttpResponse response, @Nullable String selectedProtocol,
+			List<WebSocketExtension> selectedExtensions, @Nullable Principal user, WebSocketHandler handler,
+			Map<String, Object> attributes) throws HandshakeFailureException {
+		// Browsers send an Origin header with every WebSocket handshake, but replicas and
+		// clients do not
+		if (request.getHeaders().getOrigin() != null) {
+			response.setStatusCode(HttpStatus.FORBIDDEN);
+			return;
+		}
+		ConnectionHandler connectionHandler = (ConnectionHandler) WebSocketHandlerDecorator.unwrap(handler);
+		Connection connection = connectionHandler.accept(attributes);
+		if (connection == null) {
+			response.setStatusCode(HttpStatus.SERVICE_UNAVAILABLE);
+			return;
+		}
+		HttpServletRequest servletRequest = ((ServletServerHttpRequest) request).getServletRequest();
+		if (this.takeover.takeOver(servletRequest, (socket) -> connectionHandler.open(connection, socket),
+				() -> connection.cut(CloseStatus.SERVER_ERROR, "socket takeover failed"))) {
+			String key = String.valueOf(request.getHeaders().getFirst("Sec-WebSocket-Key"));
+			response.getHeaders().set(HttpHeaders.UPGRADE, "websocket");
+			response.getHeaders().set(HttpHeaders.CONNECTION, "upgrade");
+			response.getHeaders().set("Sec-WebSocket-Accept", WebSocketUpgrade.accept(key));
+			if (selectedProtocol != null) {
+				response.getHeaders().set("Sec-WebSocket-Protocol", selectedProtocol);
+			}
+		}
+		else {
+			this.others.upgrade(request, response, selectedProtocol, selectedExtensions, user, handler, attributes);
+		}
+	}
+
+}

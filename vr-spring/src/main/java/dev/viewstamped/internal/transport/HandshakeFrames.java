@@ -1,0 +1,253 @@
+package dev.viewstamped.internal.transport;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.EnumFormat;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Versions;
+
+/**
+ * Encodes and decodes the frames of the challenge-response handshake that authenticates a
+ * connection. The initiator sends a hello and receives a challenge. It responds with its
+ * identity and a proof that it knows the secret. The acceptor then replies with its own
+ * identity and proof, or with a refusal.
+ */
+final class HandshakeFrames {
+
+	/** Signature label of the initiator's proof. */
+	static final String CONNECT = "vr dial";
+
+	/** Signature label of an acceptance. */
+	static final String ACCEPT = "vr accept";
+
+	/** Signature label of a refusal. */
+	static final String REFUSE = "vr refuse";
+
+	/**
+	 * Maximum frame size until both ends are authenticated.
+	 */
+	static final int MAX_BYTES = 1 << 14;
+
+	static final int NONCE_BYTES = 32;
+
+	private static final int INITIAL_BYTES = 256;
+
+	private static final int MAX_PROOF_BYTES = 64;
+
+	private static final int MAX_TEXT_BYTES = 1 << 13;
+
+	private static final int HELLO = 'H';
+
+	private static final int CHALLENGE = 'C';
+
+	static final int PROOF = 'P';
+
+	static final int ACCEPTED = 'A';
+
+	static final int REFUSED = 'R';
+
+	/**
+	 * Downgrade marker, as in TLS 1.3 (RFC 8446 §4.1.3). If the negotiated subprotocol is
+	 * older than the sender's newest version, the nonce ends with these bytes, followed
+	 * by that version.
+	 */
+	private static final byte[] DOWNGRADE = "DOWNGRD".getBytes(StandardCharsets.US_ASCII);
+
+	private static final EnumFormat<ConnectionRole> ROLES = EnumFormat.of(ConnectionRole.class);
+
+	private static final EnumFormat<Refusal.Reason> REASONS = EnumFormat.of(Refusal.Reason.class);
+
+	private HandshakeFrames() {
+	}
+
+	static byte[] hello(Hello hello) {
+		ByteWriter out = startFrame(HELLO);
+		out.writeByte(hello.version());
+		ROLES.write(out, hello.role());
+		out.writeBoolean(hello.secured());
+		out.writeBytes(hello.nonce());
+		return out.toByteArray();
+	}
+
+	static Hello readHello(ByteBuffer frame) throws MalformedDataException {
+		return read(frame, HELLO,
+				(in) -> new Hello(in.readByte(), ROLES.read(in), in.readBoolean(), in.readBytes(NONCE_BYTES)));
+	}
+
+	static byte[] challenge(Challenge challenge) {
+		ByteWriter out = startFrame(CHALLENGE);
+		out.writeByte(challenge.version());
+		out.writeBoolean(challenge.secured());
+		out.writeBytes(challenge.nonce());
+		return out.toByteArray();
+	}
+
+	static Challenge readChallenge(ByteBuffer frame) throws MalformedDataException {
+		return read(frame, CHALLENGE,
+				(in) -> new Challenge(in.readByte(), in.readBoolean(), in.readBytes(NONCE_BYTES)));
+	}
+
+	static byte[] payload(Introduction introduction) {
+		ByteWriter out = new ByteWriter(INITIAL_BYTES);
+		introduction.identity().write(out);
+		out.writeNumber(introduction.expectedMemberId());
+		out.writeString(introduction.targetAddress());
+		return out.toByteArray();
+	}
+
+	static Signed<Introduction> readProof(ByteBuffer frame) throws MalformedDataException {
+		return readSigned(frame, PROOF, (in) -> new Introduction(Identity.read(in), in.readNumber(Member.MAX_ID),
+				in.readString(MAX_TEXT_BYTES)));
+	}
+
+	static byte[] payload(Identity identity) {
+		ByteWriter out = new ByteWriter(INITIAL_BYTES);
+		identity.write(out);
+		return out.toByteArray();
+	}
+
+	static Signed<Identity> readAccepted(ByteBuffer frame) throws MalformedDataException {
+		return readSigned(frame, ACCEPTED, Identity::read);
+	}
+
+	static byte[] payload(Refusal refusal) {
+		ByteWriter out = new ByteWriter(INITIAL_BYTES);
+		REASONS.write(out, refusal.reason());
+		String text = refusal.message();
+		out.writeString(text.substring(0, Math.min(text.length(), MAX_TEXT_BYTES / 4)));
+		return out.toByteArray();
+	}
+
+	static boolean isRefusal(ByteBuffer frame) {
+		return frame.hasRemaining() && frame.get(frame.position()) == REFUSED;
+	}
+
+	static Signed<Refusal> readRefused(ByteBuffer frame) throws MalformedDataException {
+		return readSigned(frame, REFUSED, (in) -> new Refusal(REASONS.read(in), in.readString(MAX_TEXT_BYTES)));
+	}
+
+	static byte[] copy(ByteBuffer frame) {
+		byte[] bytes = new byte[frame.remaining()];
+		frame.duplicate().get(bytes);
+		return bytes;
+	}
+
+	private static ByteWriter startFrame(int kind) {
+		ByteWriter out = new ByteWriter(INITIAL_BYTES);
+		out.writeByte(kind);
+		return out;
+	}
+
+	static byte[] signed(int kind, byte[] payload, byte[] signature) {
+		ByteWriter out = startFrame(kind);
+		out.writeBytes(payload);
+		out.writeBytes(signature);
+		return out.toByteArray();
+	}
+
+	private static <T> Signed<T> readSigned(ByteBuffer frame, int kind, ByteReader.Decoder<T> content)
+			throws MalformedDataException {
+		return read(frame, kind, (in) -> {
+			byte[] payload = in.readBytes(MAX_BYTES);
+			return new Signed<>(readAll(ByteBuffer.wrap(payload), content), payload, in.readBytes(MAX_PROOF_BYTES));
+		});
+	}
+
+	private static <T> T read(ByteBuffer frame, int kind, ByteReader.Decoder<T> content) throws MalformedDataException {
+		return readAll(frame, (in) -> {
+			int actual = in.readByte();
+			if (actual != kind) {
+				throw new MalformedDataException("Unexpected frame type " + actual + " in the handshake");
+			}
+			return content.read(in);
+		});
+	}
+
+	private static <T> T readAll(ByteBuffer bytes, ByteReader.Decoder<T> content) throws MalformedDataException {
+		ByteReader in = ByteReader.of(bytes, Versions.OLDEST_PROTOCOL);
+		T value = content.read(in);
+		in.expectEnd();
+		return value;
+	}
+
+	/**
+	 * The initiator's first frame.
+	 * <p>
+	 * An attacker, or a proxy following its policy, may drop or change the header that
+	 * negotiates the version. An initiator that supports a newer version than the
+	 * negotiated one therefore signals this in the last bytes of its nonce, as in TLS 1.3
+	 * (RFC 8446 §4.1.3). These bytes are signed, and an older build treats them as
+	 * random.
+	 * <p>
+	 * TLS aborts the connection when it detects a downgrade. Here, that would halt a
+	 * group behind such a proxy as soon as its last member is replaced, so the connection
+	 * instead continues with the version that both ends would have negotiated. Without a
+	 * secret nothing is signed, so this protects only against accidents.
+	 *
+	 * @param version the version of the subprotocol
+	 */
+	record Hello(int version, ConnectionRole role, boolean secured, byte[] nonce) {
+
+		/**
+		 * Create a hello.
+		 * @param newest the newest version that this end supports
+		 * @param random the random bytes for the nonce
+		 */
+		static Hello of(int version, int newest, ConnectionRole role, boolean secured, byte[] random) {
+			byte[] nonce = random.clone();
+			if (version < newest) {
+				System.arraycopy(DOWNGRADE, 0, nonce, nonce.length - DOWNGRADE.length - 1, DOWNGRADE.length);
+				nonce[nonce.length - 1] = (byte) newest;
+			}
+			return new Hello(version, role, secured, nonce);
+		}
+
+		/**
+		 * Return the newest version that the initiator claims to support.
+		 */
+		int newest() {
+			int end = this.nonce.length - 1;
+			boolean marked = Arrays.equals(this.nonce, end - DOWNGRADE.length, end, DOWNGRADE, 0, DOWNGRADE.length);
+			return marked ? Math.max(this.version, this.nonce[end] & 0xFF) : this.version;
+		}
+
+	}
+
+	/**
+	 * The acceptor's response to a hello.
+	 *
+	 * @param version the protocol version that the connection uses from now on
+	 */
+	record Challenge(int version, boolean secured, byte[] nonce) {
+
+	}
+
+	/**
+	 * The initiator's identity and the member that it intends to reach.
+	 *
+	 * @param identity the identity of the initiator
+	 * @param expectedMemberId the ID of the member that it expects; meaningless if the
+	 * initiator is a client
+	 * @param targetAddress the address that it connected to
+	 */
+	record Introduction(Identity identity, int expectedMemberId, String targetAddress) {
+
+	}
+
+	/**
+	 * The content of a handshake frame, with proof that its sender knows the secret.
+	 *
+	 * @param content the decoded content
+	 * @param payload the encoded content, exactly as it was signed
+	 * @param signature the proof
+	 */
+	record Signed<T>(T content, byte[] payload, byte[] signature) {
+
+	}
+
+}

@@ -1,0 +1,135 @@
+package dev.viewstamped.internal.transport;
+
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.model.Member;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
+
+/**
+ * Identity of a process in the handshake: its group, member ID and address.
+ *
+ * @param group the name of the group
+ * @param memberId the member ID, or {@link TransportSettings#NO_MEMBER} for a client or a
+ * process that has not joined yet
+ * @param processId the unique ID of the process
+ * @param memberCount the number of members in the initial configuration, or 0 for a
+ * process that joined a running group and was not given that list
+ * @param members the member list as a string
+ * @param address the address of the process as known to the group; empty if the process
+ * accepts no connections or its address is not known yet
+ */
+record Identity(String group, int memberId, UUID processId, int memberCount, String members, String address) {
+
+	private static final String UNKNOWN_PORT = ":0";
+
+	/** The suffix of the name of any group but the first of an application. */
+	private static final Pattern GROUP_NUMBER = Pattern.compile("-\\d{1,2}$");
+
+	private static final int MAX_GROUP_BYTES = 1 << 10;
+
+	private static final int MAX_MEMBERS_BYTES = 1 << 13;
+
+	static Identity of(TransportSettings settings, MemberAddresses addresses, int memberId, UUID processId,
+			String address) {
+		String members = (settings.memberCount() > 0) ? addresses.describe() : "";
+		return new Identity(settings.group(), memberId, processId, settings.memberCount(),
+				members.substring(0, Math.min(members.length(), MAX_MEMBERS_BYTES / 4)),
+				(address.length() <= ModelCodec.MAX_ADDRESS_BYTES / 4) ? address : "");
+	}
+
+	static Identity read(ByteReader in) throws MalformedDataException {
+		return new Identity(in.readString(MAX_GROUP_BYTES), in.readNumber(Member.MAX_ID) - 1, in.readUuid(),
+				in.readNumber(Member.MAX_ID), in.readString(MAX_MEMBERS_BYTES), ModelCodec.readAddress(in));
+	}
+
+	void write(ByteWriter out) {
+		out.writeString(this.group);
+		out.writeNumberOrNone(this.memberId);
+		out.writeUuid(this.processId);
+		out.writeNumber(this.memberCount);
+		out.writeString(this.members);
+		out.writeString(this.address);
+	}
+
+	/**
+	 * Describe the process for use in a message.
+	 * @return for example {@code member 1} or {@code a client}
+	 */
+	String describe() {
+		return (this.memberId == TransportSettings.NO_MEMBER) ? "a client" : "member " + this.memberId;
+	}
+
+	/**
+	 * Check that the two ends of a connection are compatible.
+	 * @return the reason to refuse the connection, or {@code null} if there is none
+	 */
+	static @Nullable Refusal compare(Identity own, Identity other) {
+		if (!own.group().equals(other.group())) {
+			return new Refusal(Refusal.Reason.GROUP_MISMATCH,
+					StringUtils.capitalize(own.describe()) + " belongs to group '" + own.group() + "', but "
+							+ other.describe() + " belongs to group '" + other.group() + "'. "
+							+ remedy(own.group(), other.group()));
+		}
+		boolean members = hasList(own) && hasList(other);
+		if (members && (own.memberCount() != other.memberCount() || listsDiffer(own.members(), other.members()))) {
+			return new Refusal(Refusal.Reason.MEMBER_MISMATCH,
+					StringUtils.capitalize(own.describe()) + " has vr.members=" + own.members() + ", but "
+							+ other.describe() + " has vr.members=" + other.members()
+							+ ". Set vr.members to the same list on all replicas");
+		}
+		return null;
+	}
+
+	/**
+	 * Check that the member that responded is the expected one. IDs that the group
+	 * assigns are never reused, so a later ID at the address means that the expected
+	 * member is gone.
+	 * @param initialMemberCount the number of members in the initial configuration
+	 * @return the reason to refuse the connection, or {@code null} if there is none
+	 */
+	static @Nullable Refusal compare(String targetAddress, int expected, int actual, int initialMemberCount) {
+		if (expected == actual) {
+			return null;
+		}
+		if (actual == TransportSettings.NO_MEMBER) {
+			return new Refusal(Refusal.Reason.NOT_THERE, "Expected member " + expected + " at " + targetAddress
+					+ ", but the process there has no member ID yet");
+		}
+		if (actual > expected && actual >= initialMemberCount) {
+			return new Refusal(Refusal.Reason.NOT_THERE, "Expected member " + expected + " at " + targetAddress
+					+ ", but the process there is now member " + actual);
+		}
+		return new Refusal(Refusal.Reason.MEMBER_MISMATCH,
+				"Expected member " + expected + " at " + targetAddress + ", but found member " + actual
+						+ ". Correct vr.member-id of that process, or the order of vr.members");
+	}
+
+	private static String remedy(String ownGroup, String otherGroup) {
+		boolean sameApplication = GROUP_NUMBER.matcher(ownGroup)
+			.replaceFirst("")
+			.equals(GROUP_NUMBER.matcher(otherGroup).replaceFirst(""));
+		return "Set vr.group to the same name on all instances"
+				+ (sameApplication ? ", and vr.groups.number to the same number on all members of a group. "
+						+ "The vr.members of a client and vr.groups.first must list members of group 0" : "");
+	}
+
+	private static boolean hasList(Identity identity) {
+		return identity.memberId() >= 0 && identity.memberCount() > 0;
+	}
+
+	private static boolean listsDiffer(String own, String other) {
+		return !own.equals(other) && !hasUnknownPort(own) && !hasUnknownPort(other);
+	}
+
+	private static boolean hasUnknownPort(String members) {
+		return (members + ",").contains(UNKNOWN_PORT + ",");
+	}
+
+}

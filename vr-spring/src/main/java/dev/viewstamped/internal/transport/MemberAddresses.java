@@ -1,0 +1,62 @@
+package dev.viewstamped.internal.transport;
+
+import java.net.URI;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Provides the addresses of the members. It is consulted on every connect attempt, so
+ * addresses may become known or change after startup. Thread-safe.
+ */
+public interface MemberAddresses {
+
+	/**
+	 * Return the base URI of each member's endpoints, for example
+	 * {@code ws://localhost:8081/vr}, indexed by member ID and including the local
+	 * member. Port 0 marks an address that is not known yet, to which no connection is
+	 * attempted. The list covers only the initial configuration, and is empty in a
+	 * process that joins a running group.
+	 * @return the addresses
+	 */
+	List<URI> peers();
+
+	/**
+	 * Return the member list as a string, which must be identical on all replicas of a
+	 * group.
+	 * @return for example {@code localhost:9001,localhost:9002}
+	 */
+	default String describe() {
+		return peers().stream().map(MemberAddresses::hostAndPort).collect(Collectors.joining(","));
+	}
+
+	/**
+	 * Return the base URI of a member that joined the group later and is therefore not
+	 * among {@link #peers()}. By default, the scheme and path are those of the first
+	 * peer, unless the address has its own.
+	 * @param address the member's address as known to the group, for example
+	 * {@code localhost:9004}
+	 * @return for example {@code ws://localhost:9004/vr}
+	 * @throws IllegalArgumentException if the address is invalid
+	 */
+	default URI base(String address) {
+		if (address.contains("://")) {
+			return URI.create(address);
+		}
+		List<URI> peers = peers();
+		URI template = peers.isEmpty() ? URI.create("ws://localhost/vr") : peers.get(0);
+		return URI.create(template.getScheme() + "://" + address + template.getRawPath());
+	}
+
+	/**
+	 * Format the host and port of an address as users write them.
+	 * @param address the address
+	 * @return for example {@code localhost:9001}
+	 */
+	static String hostAndPort(URI address) {
+		if (address.getHost() == null) {
+			return String.valueOf(address.getAuthority());
+		}
+		return (address.getPort() < 0) ? address.getHost() : address.getHost() + ":" + address.getPort();
+	}
+
+}

@@ -1,0 +1,239 @@
+package dev.viewstamped.internal.transport;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+import dev.viewstamped.internal.transport.HandshakeFrames.Challenge;
+import dev.viewstamped.internal.transport.HandshakeFrames.Hello;
+import dev.viewstamped.internal.transport.HandshakeFrames.Introduction;
+import dev.viewstamped.internal.transport.HandshakeFrames.Signed;
+import dev.viewstamped.internal.transport.websocket.FrameSocket;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.socket.CloseStatus;
+
+/**
+ * Initiating side of a connection to a replica: performs the mutual authentication
+ * handshake, then receives frames.
+ */
+final class OutboundConnection extends Connection {
+
+	private final ConnectionRole role;
+
+	private final int memberId;
+
+	private final String targetAddress;
+
+	private final BiConsumer<OutboundConnection, Identity> onEstablished;
+
+	private final SharedSecret secret;
+
+	private final CompletableFuture<Identity> outcome = new CompletableFuture<>();
+
+	/** The negotiated version of the subprotocol. */
+	private int selected;
+
+	private byte[] helloFrame = new byte[0];
+
+	private byte[] challengeFrame = new byte[0];
+
+	private byte[] payload = new byte[0];
+
+	private volatile @Nullable ConnectAttempt connectAttempt;
+
+	private volatile long lastReceivedNanos;
+
+	private volatile String closeReason = "closed";
+
+	/**
+	 * Create a connection that is not connected yet.
+	 * @param memberId the ID of the member that must respond. A client accepts any
+	 * member, and passes the index in its address list instead
+	 * @param onEstablished called when both ends are authenticated
+	 */
+	OutboundConnection(TransportContext context, ConnectionRole role, int memberId, String targetAddress,
+			BiConsumer<OutboundConnection, Identity> onEstablished) {
+		super(context, context.settings().maxFrameBytes());
+		this.role = role;
+		this.memberId = memberId;
+		this.targetAddress = targetAddress;
+		this.onEstablished = onEstablished;
+		this.secret = context.secret(role);
+		this.lastReceivedNanos = context.nanoTime();
+	}
+
+	/**
+	 * Connect to the remote end and read until the connection closes.
+	 * @param timeout the time allowed for connecting and completing the handshake
+	 */
+	void connect(URI base, Duration timeout) {
+		context().add(this);
+		context().after(timeout, () -> fail(ConnectFailedException.timedOut()));
+		try {
+			ConnectAttempt attempt = new ConnectAttempt(context(), this, base);
+			this.connectAttempt = attempt;
+			if (isCut()) {
+				attempt.abandon();
+			}
+			attempt.run((int) timeout.toMillis());
+		}
+		catch (IllegalArgumentException | IOException ex) {
+			fail(ConnectFailedException.of("cannot connect: " + ex.getMessage()));
+		}
+	}
+
+	/**
+	 * Record the protocol version that the remote end selected.
+	 */
+	void selected(int version) {
+		this.selected = version;
+	}
+
+	ConnectionRole role() {
+		return this.role;
+	}
+
+	/**
+	 * Return a future that completes with the identity of the remote process, or fails
+	 * with a {@link ConnectFailedException}.
+	 */
+	CompletableFuture<Identity> outcome() {
+		return this.outcome;
+	}
+
+	String closeReason() {
+		return this.closeReason;
+	}
+
+	long lastReceivedNanos() {
+		return this.lastReceivedNanos;
+	}
+
+	/**
+	 * Abort the connection unless the handshake has completed.
+	 */
+	void fail(ConnectFailedException failure) {
+		if (this.outcome.completeExceptionally(failure)) {
+			cut(CloseStatus.POLICY_VIOLATION, String.valueOf(failure.getMessage()));
+		}
+	}
+
+	/**
+	 * Close the connection if the peer is silent. Nothing is ever sent on a connection
+	 * that receives from a peer, so silence may be the only sign of the peer's failure. A
+	 * live peer sends continually.
+	 */
+	@Override
+	void cutIfStuck() {
+		long silence = context().nanoTime() - this.lastReceivedNanos;
+		if (this.role == ConnectionRole.PEER && isEstablished()
+				&& silence > context().settings().silenceTimeout().toNanos()) {
+			cut(CloseStatus.GOING_AWAY, "nothing received for " + TimeUnit.NANOSECONDS.toSeconds(silence) + " s");
+		}
+	}
+
+	@Override
+	void onOpen() throws IOException {
+		int newest = context().protocols(this.role).newest();
+		this.helloFrame = HandshakeFrames
+			.hello(Hello.of(this.selected, newest, this.role, this.secret.isSet(), context().nonce()));
+		frameSocket().send(this.helloFrame);
+	}
+
+	@Override
+	void onFrameReceived() {
+		this.lastReceivedNanos = context().nanoTime();
+	}
+
+	@Override
+	void onHandshake(ByteBuffer frame) throws IOException {
+		if (HandshakeFrames.isRefusal(frame)) {
+			onRefused(HandshakeFrames.readRefused(frame));
+		}
+		else if (this.challengeFrame.length == 0) {
+			onChallenge(frame);
+		}
+		else {
+			onAccepted(HandshakeFrames.readAccepted(frame));
+		}
+	}
+
+	@Override
+	void onCut(String reason) {
+		this.closeReason = reason;
+		ConnectAttempt attempt = this.connectAttempt;
+		if (attempt != null) {
+			attempt.abandon();
+		}
+		this.outcome.completeExceptionally(ConnectFailedException.of(reason));
+	}
+
+	/**
+	 * Abort without a close frame, since the remote end does not need the reason.
+	 */
+	@Override
+	void close(FrameSocket socket, CloseStatus reason) {
+		socket.abandon();
+	}
+
+	private void onChallenge(ByteBuffer frame) throws IOException {
+		Challenge challenge = HandshakeFrames.readChallenge(frame);
+		Refusal refusal = selectVersion(challenge.version(), this.role);
+		if (refusal != null) {
+			// The remote end's protocol version is too old for this process
+			fail(ConnectFailedException.of("handshake refused: ", refusal.message()));
+			return;
+		}
+		if (challenge.secured() != this.secret.isSet() || challenge.nonce().length != HandshakeFrames.NONCE_BYTES) {
+			fail(unauthorized());
+			return;
+		}
+		this.challengeFrame = HandshakeFrames.copy(frame);
+		this.payload = HandshakeFrames
+			.payload(new Introduction(context().addressBook().identity(), this.memberId, this.targetAddress));
+		frameSocket().send(HandshakeFrames.signed(HandshakeFrames.PROOF, this.payload,
+				this.secret.sign(HandshakeFrames.CONNECT, this.helloFrame, this.challengeFrame, this.payload)));
+	}
+
+	private void onAccepted(Signed<Identity> accepted) {
+		if (!isAuthentic(accepted, HandshakeFrames.ACCEPT)) {
+			fail(unauthorized());
+			return;
+		}
+		Identity other = accepted.content();
+		Refusal refusal = Identity.compare(context().addressBook().identity(), other);
+		if (refusal == null && this.role.isMember()) {
+			refusal = Identity.compare(this.targetAddress, this.memberId, other.memberId(),
+					context().settings().memberCount());
+		}
+		if (refusal != null) {
+			fail(ConnectFailedException.refused(refusal));
+		}
+		else if (this.outcome.complete(other)) {
+			this.onEstablished.accept(this, other);
+		}
+	}
+
+	private void onRefused(Signed<Refusal> refused) {
+		Refusal refusal = refused.content();
+		boolean unauthenticated = refusal.reason().needsProof() && !isAuthentic(refused, HandshakeFrames.REFUSE);
+		fail((unauthenticated || refusal.reason() == Refusal.Reason.UNAUTHORIZED) ? unauthorized()
+				: ConnectFailedException.refused(refusal));
+	}
+
+	private boolean isAuthentic(Signed<?> signed, String purpose) {
+		return this.secret.verify(signed.signature(), purpose, this.helloFrame, this.challengeFrame, this.payload,
+				signed.payload());
+	}
+
+	private ConnectFailedException unauthorized() {
+		return ConnectFailedException.refused(Refusal.unauthorized(this.role, "The process at " + this.targetAddress
+				+ (this.role.isMember() ? " (member " + this.memberId + ")" : "")));
+	}
+
+}

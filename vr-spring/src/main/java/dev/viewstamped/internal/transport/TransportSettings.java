@@ -1,0 +1,127 @@
+package dev.viewstamped.internal.transport;
+
+import java.time.Duration;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import javax.net.ssl.SSLContext;
+
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.model.Member;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Settings of a transport: the identity of this process, its secrets and its limits.
+ *
+ * @param group the name of the group; peers from another group are refused
+ * @param memberId the initial member ID, or {@link #NO_MEMBER} for a client or a process
+ * that joins a running group
+ * @param processId a random, unique ID of this process
+ * @param memberCount the number of members in the initial configuration, or 0 for a
+ * process that joins a running group and was not given that list
+ * @param secret the shared secret that authenticates connections between members, or
+ * {@code null} for no authentication
+ * @param clientSecret the shared secret for client connections, which do not need the
+ * members' secret
+ * @param sslContext the context for outbound {@code wss} connections, or {@code null} for
+ * the JVM's default. Consulted on every connect attempt, since certificates may be
+ * rotated at runtime
+ * @param maxCommandBytes the maximum size of a command, in bytes
+ * @param maxQueueBytes the maximum size of a connection's send queue, in bytes
+ * @param ioTimeout how long a send may block before the connection is aborted
+ */
+public record TransportSettings(String group, int memberId, UUID processId, int memberCount, @Nullable String secret,
+		@Nullable String clientSecret, @Nullable Supplier<SSLContext> sslContext, int maxCommandBytes,
+		int maxQueueBytes, Duration ioTimeout) {
+
+	/**
+	 * The member ID of a process that is not a member.
+	 */
+	public static final int NO_MEMBER = -1;
+
+	private static final int SMALLEST_MAX_FRAME_BYTES = QueryReply.MAX_RESULT_BYTES + (1 << 20);
+
+	private static final int LARGEST_MAX_FRAME_BYTES = 1 << 30;
+
+	private static final int SMALLEST_MAX_REQUEST_FRAME_BYTES = 1 << 20;
+
+	private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+	public TransportSettings {
+		if (memberCount < 0 || memberId < NO_MEMBER || memberId >= Member.MAX_ID) {
+			throw new IllegalArgumentException(
+					"Member ID " + memberId + " is invalid for a group of " + memberCount + " members");
+		}
+		if (maxCommandBytes < 1) {
+			throw new IllegalArgumentException("'maxCommandBytes' must be positive, was " + maxCommandBytes);
+		}
+		if (ioTimeout.toMillis() < 1) {
+			throw new IllegalArgumentException("'ioTimeout' must be at least 1 ms, was " + ioTimeout);
+		}
+	}
+
+	/**
+	 * Return the settings with which this process is a client of another group.
+	 * @param otherGroup the name of that group
+	 * @param addressCount the number of its members whose addresses are known
+	 * @return the settings
+	 */
+	public TransportSettings forClientOf(String otherGroup, int addressCount) {
+		return new TransportSettings(otherGroup, NO_MEMBER, this.processId, addressCount, this.secret,
+				this.clientSecret, this.sslContext, this.maxCommandBytes, this.maxQueueBytes, this.ioTimeout);
+	}
+
+	/**
+	 * Return the maximum size of a frame, and therefore of a message. Larger messages are
+	 * dropped.
+	 * @return the size in bytes
+	 */
+	public int maxFrameBytes() {
+		long twice = Math.min(2L * this.maxCommandBytes, LARGEST_MAX_FRAME_BYTES);
+		return (int) Math.max(twice, SMALLEST_MAX_FRAME_BYTES);
+	}
+
+	/**
+	 * Return the maximum size of a frame from a client. It fits a command of twice the
+	 * allowed size, so that the client can receive a proper rejection for an oversized
+	 * command.
+	 * @return the size in bytes
+	 */
+	int maxRequestFrameBytes() {
+		return (int) Math.min(maxFrameBytes(), Math.max(2L * this.maxCommandBytes, SMALLEST_MAX_REQUEST_FRAME_BYTES));
+	}
+
+	/**
+	 * Return the maximum total size of all partially received client frames.
+	 * @return the size in bytes
+	 */
+	int maxUnfinishedBytes() {
+		return (int) Math.min(Integer.MAX_VALUE, Math.max(2L * maxRequestFrameBytes(), this.maxQueueBytes));
+	}
+
+	/**
+	 * Return the timeout for a connect attempt, from name resolution to the end of the
+	 * handshake.
+	 * @return the timeout
+	 */
+	Duration connectTimeout() {
+		return (this.ioTimeout.compareTo(MIN_CONNECT_TIMEOUT) > 0) ? this.ioTimeout : MIN_CONNECT_TIMEOUT;
+	}
+
+	/**
+	 * Return how long a peer may be silent before its connection is closed. Peers send
+	 * heartbeats more often than this. The same timeout limits how long a client's frame
+	 * may take to arrive.
+	 * @return the timeout
+	 */
+	Duration silenceTimeout() {
+		return connectTimeout().multipliedBy(2);
+	}
+
+	@Override
+	public String toString() {
+		return "TransportSettings[group=" + this.group + ", memberId=" + this.memberId + ", boot=" + this.processId
+				+ ", memberCount=" + this.memberCount + "]";
+	}
+
+}

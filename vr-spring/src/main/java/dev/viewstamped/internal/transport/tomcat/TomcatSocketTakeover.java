@@ -1,0 +1,56 @@
+package dev.viewstamped.internal.transport.tomcat;
+
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+import dev.viewstamped.internal.transport.websocket.ByteSocket;
+import dev.viewstamped.internal.transport.websocket.SocketTakeover;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+/**
+ * Takes over sockets from Tomcat. It declines with any other web server. If the Tomcat
+ * version turns out to be incompatible, it declines all later requests.
+ */
+public final class TomcatSocketTakeover implements SocketTakeover {
+
+	private static final Log logger = LogFactory.getLog(TomcatSocketTakeover.class);
+
+	private static final String TOMCAT = "Apache Tomcat";
+
+	private final AtomicBoolean plainCompatible = new AtomicBoolean(true);
+
+	/** Separate, because the TLS engine alone may be incompatible. */
+	private final AtomicBoolean tlsCompatible = new AtomicBoolean(true);
+
+	@Override
+	public boolean takeOver(HttpServletRequest request, Consumer<ByteSocket> onSocket, Runnable onFailure) {
+		AtomicBoolean compatible = request.isSecure() ? this.tlsCompatible : this.plainCompatible;
+		if (!compatible.get() || !request.getServletContext().getServerInfo().startsWith(TOMCAT)) {
+			return false;
+		}
+		try {
+			request.upgrade(TomcatUpgrade.class).onTakeover(onSocket, (reason) -> {
+				failed(compatible, reason);
+				onFailure.run();
+			});
+			return true;
+		}
+		catch (IOException | ServletException | RuntimeException | LinkageError ex) {
+			failed(compatible, ex);
+			return false;
+		}
+	}
+
+	private static void failed(AtomicBoolean compatible, Throwable reason) {
+		// An IOException means that the remote side disconnected, not that Tomcat changed
+		if (!(reason instanceof IOException) && compatible.getAndSet(false)) {
+			logger.info("Cannot take over sockets from this Tomcat; falling back to its WebSocket implementation: "
+					+ reason);
+		}
+	}
+
+}

@@ -1,0 +1,233 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReplicatedIndex;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.map.MapStatus;
+import dev.viewstamped.internal.support.HandlerRefusal;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ReplicatedMap#migrate}. The group of {@link ServiceReplica} has agreed
+ * on level 3.
+ */
+class MigrationTests {
+
+	private final MaintainedService service = new MaintainedService();
+
+	private static ReplicatedMap<Integer, String> declare(ReplicatedState state) {
+		return state.map("m", Integer.class, String.class);
+	}
+
+	private void fill(int entries) {
+		ReplicatedMap<Integer, String> map = this.service.deploy(MigrationTests::declare);
+		this.service.command(() -> IntStream.range(0, entries).forEach((key) -> map.put(key, "")));
+	}
+
+	private MapStatus.MigrationStatus status() {
+		return Objects.requireNonNull(this.service.status("m").migrations().get("a"));
+	}
+
+	private List<String> distinctValues(ReplicatedMap<Integer, String> map) {
+		return this.service.query(() -> map.values().distinct().toList());
+	}
+
+	@Test
+	void migrationsRunOnceAndInOrderAcrossFailovers() {
+		fill(100);
+		Function<ReplicatedState, ReplicatedMap<Integer, String>> release = (state) -> declare(state)
+			.migrate("third", 3, (key, value) -> value + "c")
+			.migrate("first", 1, (key, value) -> value + "a")
+			.migrate("second", 1, (key, value) -> value + "b")
+			.migrate("later", 4, (key, value) -> value + "d");
+		ReplicatedMap<Integer, String> map;
+		do {
+			map = this.service.deploy(release);
+		}
+		while (this.service.runBatch());
+		assertThat(distinctValues(map)).containsExactly("abc");
+		assertThat(this.service.status("m").migrations()).containsOnlyKeys("first", "second", "third")
+			.allSatisfy((name, status) -> assertThat(status.processed()).isEqualTo(100));
+	}
+
+	@Test
+	void migrationOfEmptyMapIsCompleteImmediately() {
+		ReplicatedMap<Integer, String> map = this.service
+			.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> "migrated"));
+		this.service.command(() -> map.put(1, "new"));
+		assertThat(this.service.jobs()).isEmpty();
+		assertThat(distinctValues(map)).containsExactly("new");
+	}
+
+	@Test
+	void failureChangesNothingOfItsBatchAndStopsUntilTheNextPrimary() {
+		fill(40);
+		ReplicatedMap<Integer, String> broken = this.service
+			.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> value + "a".repeat(1 + 0 / (key - 20)))
+				.migrate("b", 2, (key, value) -> value + "b"));
+		this.service.settle();
+		this.service.advance(Duration.ofHours(1));
+		assertThat(this.service.settle()).isZero();
+		assertThat(status().failure()).contains("'20'", "by zero");
+		assertThat(this.service.query(() -> broken.values().filter("a"::equals).count())).isEqualTo(16);
+		ReplicatedMap<Integer, String> fixed = this.service
+			.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> value + "a"));
+		this.service.settle();
+		assertThat(distinctValues(fixed)).containsExactly("a");
+		assertThat(status().failure()).isNull();
+	}
+
+	@Test
+	void nextPrimaryResumesEvenIfItsFirstAttemptIsRejected() {
+		fill(3);
+		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> value.substring(1)));
+		this.service.settle();
+		assertThat(status().failure()).isNotNull();
+		AtomicBoolean busy = new AtomicBoolean(true);
+		ReplicatedMap<Integer, String> fixed = this.service
+			.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> {
+				if (busy.getAndSet(false)) {
+					throw new HandlerRefusal("Busy", CommandRejectedException.Reason.BUSY);
+				}
+				return "a";
+			}));
+		this.service.settle();
+		this.service.advance(Duration.ofSeconds(2));
+		this.service.settle();
+		assertThat(distinctValues(fixed)).containsExactly("a");
+	}
+
+	@Test
+	void emptyMapIsMigratedIfAnEarlierMigrationFillsIt() {
+		fill(40);
+		ReplicatedMap<Integer, String> copies = this.service.deploy((state) -> {
+			ReplicatedMap<Integer, String> target = state.map("copies", Integer.class, String.class)
+				.migrate("rewrite", 2, (key, value) -> "new");
+			declare(state).migrate("a", 1, (key, value) -> {
+				target.put(key, "old");
+				return value;
+			});
+			return target;
+		});
+		this.service.settle();
+		assertThat(distinctValues(copies)).containsExactly("new");
+	}
+
+	@Test
+	void entryThatTheFunctionRemovesStaysRemoved() {
+		fill(3);
+		ReplicatedMap<Integer, String> map = this.service.deploy((state) -> {
+			ReplicatedMap<Integer, String> created = declare(state);
+			return created.migrate("a", 1, (key, value) -> {
+				created.remove(key);
+				created.put(-1 - key, value);
+				return value;
+			});
+		});
+		this.service.settle();
+		assertThat(this.service.query(() -> map.keys().toList())).containsExactly(-3, -2, -1);
+	}
+
+	@Test
+	void aliasesAndDefaultsAreNotNeededAfterTheMigration() {
+		ReplicatedMap<Integer, Original> old = this.service
+			.deploy((state) -> state.map("m", Integer.class, Original.class));
+		this.service.command(() -> old.put(1, new Original("ann@example.com", "unknown to the migration")));
+		this.service
+			.deploy((state) -> state.map("m", Integer.class, Tolerant.class).migrate("a", 1, (key, value) -> value));
+		this.service.settle();
+		ReplicatedMap<Integer, Strict> strict = this.service
+			.deploy((state) -> state.map("m", Integer.class, Strict.class));
+		assertThat(this.service.query(() -> strict.values().toList()))
+			.containsExactly(new Strict("ann@example.com", "en", "unknown to the migration"));
+	}
+
+	@Test
+	void fullQuotaIsReportedUntilTheMigrationContinues() {
+		fill(40);
+		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> "x".repeat(100)));
+		this.service.replica().quotaBytes = 1;
+		this.service.settle();
+		assertThat(this.service.jobs()).singleElement().matches(PendingJob::failed);
+		assertThat(status().failure()).contains("state is full");
+		this.service.replica().quotaBytes = Long.MAX_VALUE;
+		this.service.advance(Duration.ofSeconds(2));
+		this.service.settle();
+		assertThat(status().completedAt()).isNotNull();
+	}
+
+	@Test
+	void slowEntriesMakeSmallBatches() {
+		fill(40);
+		this.service.nanosPerEntry = TimeUnit.MILLISECONDS.toNanos(5);
+		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> "a"));
+		assertThat(this.service.settle()).isEqualTo(20);
+	}
+
+	@Test
+	void slowIndexFunctionMakesSmallBatches() {
+		ReplicatedMap<Integer, String> old = this.service.deploy(this::slowlyIndexed);
+		this.service.command(() -> IntStream.range(0, 116).forEach((key) -> old.put(key, "")));
+		this.service.deploy((state) -> slowlyIndexed(state).migrate("a", 1, (key, value) -> "a"));
+		// The first batch has 16 entries, and each further one has 10
+		assertThat(this.service.settle()).isEqualTo(11);
+	}
+
+	private ReplicatedMap<Integer, String> slowlyIndexed(ReplicatedState state) {
+		ReplicatedMap<Integer, String> map = declare(state);
+		map.index("slow", Long.class, (value) -> this.service.nanoTime.addAndGet(TimeUnit.MILLISECONDS.toNanos(5)));
+		return map;
+	}
+
+	@Test
+	void batchThatIsTooLargeIsSplit() {
+		fill(16);
+		String large = "x".repeat(1_100_000);
+		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> large));
+		this.service.settle();
+		assertThat(status().completedAt()).isNotNull();
+	}
+
+	@Test
+	void migrationMaintainsIndexesAndRetainsExpiry() {
+		ReplicatedMap<Integer, String> old = this.service.deploy(MigrationTests::declare);
+		this.service.command(() -> IntStream.range(0, 100).forEach((key) -> old.put(key, "old", Duration.ofHours(1))));
+		ReplicatedIndex<String, Integer, String> index = this.service
+			.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> "new")
+				.index("value", String.class, (value) -> value));
+		this.service.settle();
+		assertThat(this.service.query(() -> List.of(index.values("new").count(), index.all().keys().count())))
+			.containsExactly(100L, 100L);
+		this.service.advance(Duration.ofHours(1));
+		this.service.settle();
+		assertThat(this.service.storedMaps()).containsExactly(MapStatus.MAP);
+	}
+
+	record Original(String mail, String note) {
+	}
+
+	record Tolerant(@JsonAlias("mail") String email, @Nullable String language) {
+
+		Tolerant {
+			language = Objects.requireNonNullElse(language, "en");
+		}
+
+	}
+
+	record Strict(String email, String language, String note) {
+	}
+
+}

@@ -1,0 +1,180 @@
+package dev.viewstamped.internal.feature.session;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.handler.execution.ServiceReplica;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.SnapshotParts;
+import dev.viewstamped.internal.protocol.state.StateArea;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link SessionStore} under the state quota.
+ */
+class SessionQuotaTests {
+
+	private static final int KB = 1024;
+
+	private static final int QUOTA_BYTES = 2 * KB * KB;
+
+	private final ServiceReplica replica = ServiceReplica
+		.of((state) -> List.of(new SessionStore(state), new Data(state)));
+
+	private long opNumber;
+
+	private int created;
+
+	@BeforeEach
+	void setQuota() {
+		this.replica.quotaBytes = QUOTA_BYTES;
+	}
+
+	@Test
+	void anonymousSessionsAreEvictedOldestFirst() {
+		UUID user = create("ann", 8 * KB);
+		List<UUID> visitors = createMany(200, "", 8 * KB);
+		List<UUID> left = visitors.stream().filter(this::exists).toList();
+		assertThat(left).hasSizeBetween(35, 45).isEqualTo(visitors.subList(200 - left.size(), 200));
+		assertThat(exists(user)).isTrue();
+		assertThat(usedBytes(StateArea.SESSIONS)).isLessThanOrEqualTo(QUOTA_BYTES / 4);
+	}
+
+	@Test
+	void largeSessionEvictsManySmallOnes() {
+		createMany(1500, "", 10);
+		assertThat(exists(create("ann", 200 * KB))).isTrue();
+		assertThat(usedBytes(StateArea.SESSIONS)).isBetween(QUOTA_BYTES / 8L, QUOTA_BYTES / 4L);
+	}
+
+	@Test
+	void newSessionsAreRefusedWhenOnlyLoggedInOnesAreLeft() {
+		UUID user = create("ann", KB);
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> createMany(1000, "bob", KB))
+			.withMessageContaining("vr.limits.state-shares.sessions");
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> create("", KB));
+		run(new SaveSession(user, null, null, 0, null, null, Map.of("token", new byte[4 * KB])));
+		assertThat(exists(user)).isTrue();
+	}
+
+	@Test
+	void refusedSessionEvictsNothing() {
+		List<UUID> visitors = createMany(5, "", KB);
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> create("", 600 * KB));
+		assertThat(visitors).allMatch(this::exists);
+	}
+
+	@Test
+	void sessionThatLogsInIsNoLongerEvicted() {
+		UUID visitor = create("", KB);
+		run(new SaveSession(visitor, null, null, 0, null, "ann", Map.of()));
+		createMany(100, "", 8 * KB);
+		assertThat(exists(visitor)).isTrue();
+	}
+
+	@Test
+	void usersCanLogInWhenTheApplicationHasFilledTheQuota() {
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> IntStream.range(0, 1000).forEach((key) -> run(new Store(key))));
+		List<UUID> visitors = createMany(100, "", 8 * KB);
+		assertThat(exists(create("ann", 8 * KB))).isTrue();
+		assertThat(exists(visitors.get(99))).isTrue();
+	}
+
+	@Test
+	void visitorsDoNotUseUpTheReserveForRemovals() {
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> IntStream.range(0, 1000).forEach((key) -> run(new Store(key))));
+		createMany(1000, "", 10);
+		run(new Archive(0));
+	}
+
+	@Test
+	void stateAboveQuotaEvictsOnlyEnoughForNewSession() {
+		List<UUID> visitors = createMany(40, "", 8 * KB);
+		this.replica.quotaBytes = QUOTA_BYTES / 10;
+		run(new SaveSession(visitors.get(0), null, null, 0, null, null, Map.of()));
+		assertThat(visitors).allMatch(this::exists);
+		create("ann", 4 * KB);
+		assertThat(visitors).filteredOn(this::exists).isEqualTo(visitors.subList(1, 40));
+	}
+
+	@Test
+	void sessionsThatAnEarlierReleaseCreatedAreEvictedToo() {
+		List<UUID> visitors = createMany(40, "", 8 * KB);
+		Snapshot state = this.replica.service().snapshot();
+		this.replica.service()
+			.restore(this.opNumber, SnapshotParts.part(state, (map) -> !map.equals("vr.session.anonymous")));
+		List<UUID> later = createMany(20, "", 8 * KB);
+		assertThat(later).allMatch(this::exists);
+		assertThat(exists(visitors.get(0))).isFalse();
+		assertThat(exists(visitors.get(39))).isTrue();
+	}
+
+	private List<UUID> createMany(int count, String user, int bytes) {
+		return Stream.generate(() -> create(user, bytes)).limit(count).toList();
+	}
+
+	private UUID create(String user, int bytes) {
+		UUID key = UUID.nameUUIDFromBytes(Integer.toString(++this.created).getBytes(StandardCharsets.UTF_8));
+		run(new SaveSession(key, Instant.ofEpochMilli(this.created), key.toString(), 0, 1_800_000L, user,
+				Map.of("cart", new byte[bytes])));
+		return key;
+	}
+
+	private boolean exists(UUID key) {
+		return this.replica.query(new FindSession(key.toString())) != null;
+	}
+
+	private long usedBytes(StateArea area) {
+		return this.replica.service().quota(QUOTA_BYTES).used().bytes(area);
+	}
+
+	private void run(Command<?> command) {
+		this.replica.run(++this.opNumber, command);
+	}
+
+	record Archive(int key) implements Command<Void> {
+
+	}
+
+	record Store(int key) implements Command<Void> {
+
+	}
+
+	static class Data {
+
+		private final ReplicatedMap<Integer, String> values;
+
+		Data(ReplicatedState state) {
+			this.values = state.map("values", Integer.class, String.class);
+		}
+
+		@ReplicatedCommand
+		void archive(Archive command) {
+			this.values.remove(command.key());
+			this.values.put(-1 - command.key(), "x".repeat(5 * KB));
+		}
+
+		@ReplicatedCommand
+		void store(Store command) {
+			this.values.put(command.key(), "x".repeat(4 * KB));
+		}
+
+	}
+
+}

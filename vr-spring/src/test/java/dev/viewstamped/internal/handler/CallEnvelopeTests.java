@@ -1,0 +1,133 @@
+package dev.viewstamped.internal.handler;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.CallerPrincipal;
+import dev.viewstamped.CallerPrincipal.Authority;
+import dev.viewstamped.CallerPrincipal.Kind;
+import dev.viewstamped.Command;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.support.HandlerRefusal;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+/**
+ * Tests for {@link CallEnvelope}.
+ */
+class CallEnvelopeTests {
+
+	private static final int AGREED = Versions.PROGRAMMING_MODEL_PROTOCOL;
+
+	private static final CallerPrincipal ANN = new CallerPrincipal(Kind.REMEMBERED, "än",
+			List.of(new Authority("R", null), new Authority("F", Instant.ofEpochSecond(2, 3))));
+
+	private static final CallEnvelope FULL = CallEnvelope.of(ANN, Map.of("h", "1"), Map.of("t", ""));
+
+	private final PayloadMapper mapper = new PayloadMapper();
+
+	private final MessageType type = this.mapper.typeOf(HandlerKind.COMMAND, Put.class);
+
+	@Test
+	void emptyEnvelopeIsASharedConstantOfTwoBytes() {
+		assertThat(CallEnvelope.of(CallerPrincipal.NONE, Map.of(), Map.of())).isSameAs(CallEnvelope.EMPTY);
+		assertThat(payload(CallEnvelope.EMPTY)).hasSize(payload(CallEnvelope.ABSENT).length + 2);
+		assertThat(CallEnvelope.in(payload(CallEnvelope.EMPTY), AGREED)).isSameAs(CallEnvelope.EMPTY);
+	}
+
+	@Test
+	void formatStaysTheSame() {
+		assertThat(HexFormat.of().formatHex(FULL.encode())).isEqualTo("ff22" + "0115" + "0203c3a46e02" + "015200"
+				+ "014601000000000000000203" + "030401680131" + "0403017400");
+	}
+
+	@Test
+	void allPartsArriveAndThePayloadFollows() {
+		byte[] payload = payload(FULL);
+		CallEnvelope read = CallEnvelope.in(payload, AGREED);
+		assertThat(read.principal()).isEqualTo(ANN);
+		assertThat(read.headers()).isUnmodifiable().isEqualTo(Map.of("h", "1"));
+		assertThat(read.trace()).isEqualTo(Map.of("t", ""));
+		assertThat(this.mapper.nameIn(payload)).isEqualTo("put");
+		assertThat(this.mapper.decode(payload, this.type)).isEqualTo(new Put("v"));
+		assertThat(this.mapper.readsAll(payload, this.type)).isTrue();
+	}
+
+	@Test
+	void fieldOfALaterReleaseIsSkipped() {
+		CallEnvelope read = CallEnvelope.in(HexFormat.of().parseHex("ff0a" + "7f02abcd" + "030401680131"), AGREED);
+		assertThat(read.objection(this.mapper, HandlerKind.QUERY)).isNull();
+		assertThat(read.headers()).isEqualTo(Map.of("h", "1"));
+	}
+
+	@Test
+	void withheldEnvelopeLeavesWhatOlderReleasesRead() {
+		byte[] plain = CallEnvelope.withhold(payload(FULL));
+		assertThat(new String(plain, StandardCharsets.UTF_8)).isEqualTo("\0\3put{\"value\":\"v\"}\t");
+		assertThat(this.mapper.decode(plain, this.type)).isEqualTo(new Put("v"));
+		assertThat(CallEnvelope.in(plain, AGREED - 1).isPresent()).isTrue();
+		assertThat(CallEnvelope.in(payload(CallEnvelope.ABSENT), AGREED - 1).isPresent()).isFalse();
+		assertThat(CallEnvelope.in(payload(CallEnvelope.ABSENT), AGREED).isPresent()).isFalse();
+	}
+
+	@Test
+	void truncatedEnvelopeIsAFailure() {
+		byte[] envelope = FULL.encode();
+		for (int length = 2; length < envelope.length; length++) {
+			byte[] truncated = Arrays.copyOf(envelope, length);
+			byte[] objection = CallEnvelope.in(truncated, AGREED).objection(this.mapper, HandlerKind.COMMAND);
+			assertThat(Objects.requireNonNull(this.mapper.failureIn(Objects.requireNonNull(objection))).getCode())
+				.isEqualTo("unreadable-command");
+			assertThat(this.mapper.nameIn(truncated)).isNull();
+		}
+	}
+
+	@Test
+	void noDamagedByteCausesAnException() {
+		byte[] intact = payload(FULL);
+		assertThatNoException().isThrownBy(() -> IntStream.range(0, intact.length * 256).forEach((damage) -> {
+			byte[] damaged = intact.clone();
+			damaged[damage / 256] = (byte) damage;
+			CallEnvelope.in(damaged, AGREED);
+			this.mapper.nameIn(damaged);
+		}));
+	}
+
+	@Test
+	void principalThatIsTooLargeFailsOnlyAHandlerThatAsksForIt() {
+		String large = "x".repeat(CallEnvelope.MAX_FIELD_BYTES);
+		CallEnvelope read = CallEnvelope.in(payload(CallEnvelope.of(new CallerPrincipal(Kind.FULL, large, List.of()),
+				Map.of("h", "1"), Map.of("t", large))), AGREED);
+		assertThat(read.objection(this.mapper, HandlerKind.COMMAND)).isNull();
+		assertThat(read.headers()).containsKey("h");
+		assertThat(read.trace()).isEmpty();
+		assertThatExceptionOfType(HandlerRefusal.class).isThrownBy(read::principal)
+			.withMessageContaining("more than 32768 bytes");
+	}
+
+	@Test
+	void headersThatAreTooLargeAreNotSent() {
+		Map<String, String> headers = Map.of("photo", "x".repeat(CallEnvelope.MAX_FIELD_BYTES));
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> payload(CallEnvelope.of(CallerPrincipal.NONE, headers, Map.of())))
+			.withMessageContaining("The headers [photo] have more than 32768 bytes");
+	}
+
+	private byte[] payload(CallEnvelope envelope) {
+		return this.mapper.encode(envelope, "put", this.type, new Put("v"));
+	}
+
+	record Put(String value) implements Command<Void> {
+	}
+
+}

@@ -1,0 +1,268 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.Query;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.handler.CandidateBean;
+import dev.viewstamped.internal.handler.HandlerKind;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.handler.MessageType;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.template.EnvelopeClient;
+import dev.viewstamped.internal.template.VrTemplate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The service layer of one replica, with its own handler bean. The test plays the role of
+ * the protocol.
+ */
+public final class ServiceReplica {
+
+	/** The maximum number of parked timers. */
+	static final int MAX_PARKED = 3;
+
+	private static final UUID CLIENT = new UUID(0xC11E47, 1);
+
+	private final PayloadMapper mapper = new PayloadMapper();
+
+	private final HandlerRegistry registry;
+
+	private final ReplicatedMaps maps = new ReplicatedMaps();
+
+	private final ServiceStateMachine service;
+
+	private Viewstamp last = Viewstamp.ZERO;
+
+	/**
+	 * Whether another replica runs a newer release and is about to become the primary.
+	 */
+	boolean newerElsewhere;
+
+	/** The protocol version that the group has agreed on. */
+	public int protocol = Versions.OLDEST_PROTOCOL;
+
+	/** The state quota of the group. */
+	public long quotaBytes = Long.MAX_VALUE;
+
+	/**
+	 * An offset added to command timestamps, which otherwise advance by one microsecond
+	 * per op-number.
+	 */
+	public long clockOffsetNanos;
+
+	/** The number of times that the service requested a process restart. */
+	public final AtomicInteger fatalErrors = new AtomicInteger();
+
+	/**
+	 * Create a replica.
+	 * @param release a factory for the handler bean
+	 */
+	public ServiceReplica(Function<ReplicatedState, Object> release) {
+		this(release, new AtomicLong()::incrementAndGet);
+	}
+
+	/**
+	 * Create a replica with a custom clock.
+	 * @param release a factory for the handler bean
+	 * @param nanoTime the clock that measures handler duration
+	 */
+	ServiceReplica(Function<ReplicatedState, Object> release, LongSupplier nanoTime) {
+		this(true, nanoTime, IdempotencySettings.DEFAULT, (replica) -> List.of(release.apply(replica.maps)));
+	}
+
+	private ServiceReplica(boolean inlineHandlers, LongSupplier nanoTime, IdempotencySettings idempotency,
+			Function<ServiceReplica, List<Object>> release) {
+
+		this.registry = new HandlerRegistry(this.mapper, false);
+		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 1 << 20, StateShares.DEFAULT,
+				MAX_PARKED, idempotency, inlineHandlers, nanoTime, this.fatalErrors::incrementAndGet);
+		List<CandidateBean> beans = new ArrayList<>();
+		for (Object bean : release.apply(this)) {
+			beans.add(CandidateBean.of(beans.isEmpty() ? "bean" : "bean" + beans.size(), bean));
+		}
+		this.registry.register(beans);
+	}
+
+	/**
+	 * Create a replica with several beans.
+	 * @param release a factory for the handler beans
+	 */
+	public static ServiceReplica of(Function<ReplicatedState, List<Object>> release) {
+		return withBeans((replica) -> release.apply(replica.maps));
+	}
+
+	/**
+	 * Create a replica with beans that need more than its maps.
+	 * @param release a factory for the handler beans
+	 */
+	public static ServiceReplica withBeans(Function<ServiceReplica, List<Object>> release) {
+		return withRetention(IdempotencySettings.DEFAULT.retention(), release);
+	}
+
+	/**
+	 * Create a replica that remembers idempotency keys for the given time.
+	 * @param release a factory for the handler beans
+	 */
+	public static ServiceReplica withRetention(Duration retention, Function<ServiceReplica, List<Object>> release) {
+		return new ServiceReplica(true, new AtomicLong()::incrementAndGet,
+				new IdempotencySettings(retention, null, List.of()), release);
+	}
+
+	/**
+	 * Create a replica whose handlers are fast, but must not run on the event loop.
+	 * @param release creates the bean with the handlers
+	 */
+	static ServiceReplica withPooledHandlers(Function<ReplicatedState, Object> release) {
+		return new ServiceReplica(false, () -> 0, IdempotencySettings.DEFAULT,
+				(replica) -> List.of(release.apply(replica.maps)));
+	}
+
+	/**
+	 * Create a template through which an application sends commands and queries.
+	 * @param client the client that delivers them to the group
+	 * @param timeout the timeout of each call
+	 */
+	public VrTemplate template(VrClient client, Duration timeout) {
+		return template(client, timeout, false);
+	}
+
+	/**
+	 * Create a template that may read this replica's state on the caller's thread.
+	 */
+	public VrTemplate template(VrClient client, Duration timeout, boolean readsLocally) {
+		return new VrTemplate(new EnvelopeClient(client, this.mapper, () -> false, () -> 0), this.mapper, this.registry,
+				this.service::isHandling, timeout, 1 << 20, (command, outcome, nanos) -> {
+				}, this.service.propagation(), readsLocally ? this.service.snapshots() : null);
+	}
+
+	public ServiceStateMachine service() {
+		return this.service;
+	}
+
+	public PayloadMapper mapper() {
+		return this.mapper;
+	}
+
+	public ReplicatedMaps maps() {
+		return this.maps;
+	}
+
+	/**
+	 * Execute and commit a command.
+	 * @return the handler's result
+	 */
+	public <R> @Nullable R run(long opNumber, Command<R> command) {
+		return decode(command, apply(opNumber, execute(opNumber, command)));
+	}
+
+	/**
+	 * Execute and commit an encoded command.
+	 * @return the reply for the client
+	 */
+	public byte[] commit(long opNumber, byte[] command) {
+		return apply(opNumber, execute(opNumber, command));
+	}
+
+	/**
+	 * Execute and commit the first timer if it is due.
+	 * @param opNumber the op-number, which is also the replicated time in microseconds
+	 */
+	public void runTimer(long opNumber) {
+		apply(opNumber, execute(opNumber, TimerQueue.runCommand()));
+	}
+
+	/**
+	 * Execute a command as the primary, without committing its entry.
+	 * @return the entry's payload
+	 */
+	byte[] execute(long opNumber, Command<?> command) {
+		return execute(opNumber, payload(command));
+	}
+
+	byte[] execute(long opNumber, byte[] command) {
+		byte[] payload = result(this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos,
+				CLIENT, 1, opNumber, false, 3, this.protocol, this.quotaBytes, this.newerElsewhere), command));
+		this.service.appended(opNumber, payload);
+		return payload;
+	}
+
+	static Invocation invocation(long opNumber, boolean repeated) {
+
+		return new Invocation(opNumber, opNumber * 1000, CLIENT, 1, opNumber, repeated, 3, Versions.OLDEST_PROTOCOL,
+				Long.MAX_VALUE, false);
+	}
+
+	/**
+	 * Return the bytes of a handler result, computing them on this thread if necessary.
+	 */
+	static byte[] result(HandlerResult answer) {
+		byte[] result = answer.result();
+		return (result != null) ? result : Objects.requireNonNull(answer.work()).get();
+	}
+
+	/**
+	 * Apply a committed entry.
+	 * @return the reply for the client
+	 */
+	byte[] apply(long opNumber, byte[] payload) {
+		this.last = new Viewstamp(0, 0, opNumber);
+		byte[] reply = this.service.apply(this.last, opNumber * 1000, payload);
+		reach(opNumber);
+		return reply;
+	}
+
+	/**
+	 * Tell the service the time and the agreed versions as of an entry.
+	 */
+	void reach(long opNumber) {
+		this.service.reached(opNumber * 1000 + this.clockOffsetNanos, new Versions(this.protocol, 3));
+	}
+
+	byte[] payload(Command<?> command) {
+		MessageType type = this.mapper.typeOf(HandlerKind.COMMAND, command.getClass());
+		return this.mapper.encode(this.registry.nameOf(command.getClass()), type, command);
+	}
+
+	@SuppressWarnings("unchecked")
+	<R> @Nullable R decode(Command<R> command, byte[] reply) {
+		return (R) this.mapper.decodeResult(reply, this.mapper.typeOf(HandlerKind.COMMAND, command.getClass()));
+	}
+
+	public byte[] payload(Query<?> query) {
+		MessageType type = this.mapper.typeOf(HandlerKind.QUERY, query.getClass());
+		return this.mapper.encode(this.registry.nameOf(query.getClass()), type, query);
+	}
+
+	@SuppressWarnings("unchecked")
+	<R> @Nullable R decode(Query<R> query, byte[] answer) {
+		return (R) this.mapper.decodeResult(answer, this.mapper.typeOf(HandlerKind.QUERY, query.getClass()));
+	}
+
+	public <R> @Nullable R query(Query<R> query) {
+		reach(this.last.opNumber());
+		return decode(query, this.service.query(payload(query)));
+	}
+
+	Checkpoint checkpoint() {
+		return Checkpoint.take(this.last, this.service.snapshot());
+	}
+
+}

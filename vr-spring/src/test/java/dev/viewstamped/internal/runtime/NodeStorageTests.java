@@ -1,0 +1,128 @@
+package dev.viewstamped.internal.runtime;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.storage.DurableOptions;
+import dev.viewstamped.internal.storage.FileDirectory;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for what a former standby finds on disk when it restarts and asks the group for
+ * its member ID.
+ */
+@Timeout(60)
+class NodeStorageTests {
+
+	private static final UUID GROUP = new UUID(1, 2);
+
+	private static final Configuration FIRST = configuration(0, 0);
+
+	@TempDir
+	private Path path;
+
+	@Test
+	void stateOfIncarnationThatBecameMemberIsRetained() {
+		writeStandbyState();
+		try (NodeStorage storage = storage()) {
+			storage.openIn(location(GROUP, 0), 1);
+			assertThat(Objects.requireNonNull(storage.readAhead()).persistentState().configuration()).isEqualTo(FIRST);
+		}
+	}
+
+	@Test
+	void stateOfEarlierIncarnationIsDiscarded() {
+		writeStandbyState();
+		try (NodeStorage storage = storage()) {
+			storage.openIn(location(GROUP, 1), 1);
+			assertThat(storage.readAhead()).isNull();
+		}
+	}
+
+	@Test
+	void stateOfAnotherGroupIsDiscarded() {
+		writeStandbyState();
+		try (NodeStorage storage = storage()) {
+			storage.openIn(location(new UUID(3, 4), 0), 1);
+			assertThat(storage.readAhead()).isNull();
+		}
+	}
+
+	@Test
+	void stateOfAnotherMemberIsDiscarded() {
+		writeStandbyState();
+		try (NodeStorage storage = storage()) {
+			storage.openIn(location(GROUP, 0), 2);
+			assertThat(storage.readAhead()).isNull();
+		}
+		try (NodeStorage storage = storage()) {
+			assertThat(storage.storedMember()).isEqualTo(MemberLookup.NONE);
+		}
+	}
+
+	@Test
+	void discardedStateIsReportedAsLost() {
+		writeStandbyState();
+		try (NodeStorage storage = storage()) {
+			storage.open(1);
+			storage.discard();
+			assertThat(storage.storedMember()).isEqualTo(MemberLookup.NONE);
+			storage.openIn(location(GROUP, 0), 1);
+			assertThat(storage.storage().load()).isNull();
+			assertThat(storage.storage().whyStateLost()).isNotNull();
+		}
+	}
+
+	private void writeStandbyState() {
+		try (NodeStorage storage = storage()) {
+			storage.open(1);
+			assertThat(storage.readAhead()).isNull();
+			storage.storage().load();
+			storage.storage()
+				.persist(new PersistentState(GROUP, FIRST, 0, 0, 0, CrashVector.of(0, 0), 0, Versions.OLDEST_PROTOCOL));
+			storage.storage().flush();
+			Awaitility.await()
+				.atMost(Duration.ofSeconds(20))
+				.until(() -> Objects.requireNonNull(storage.report()).syncCount() > 0);
+		}
+	}
+
+	private NodeStorage storage() {
+		return new NodeStorage(
+				new StorageSettings("test", () -> FileDirectory.open(this.path), DurableOptions.defaults()),
+				MemberLookup.NONE, new Mailbox(1 << 20), new GroupThreads());
+	}
+
+	/**
+	 * Return a location with members 0, 1 and 2, in which member 1 started the epoch with
+	 * the given incarnation.
+	 */
+	private static GroupLocation location(UUID group, long incarnation) {
+		return new GroupLocation(group, new Membership(configuration(1, 0, 1, 2), List.of(0L, incarnation, 0L), FIRST,
+				new Viewstamp(0, 0, 4), List.of(), 3, 0, Versions.FIRST), 0);
+	}
+
+	private static Configuration configuration(long epoch, int... ids) {
+		return new Configuration(epoch,
+				Arrays.stream(ids).mapToObj((id) -> new Member(id, "localhost:808" + id)).toList());
+	}
+
+}

@@ -1,0 +1,100 @@
+package dev.viewstamped.internal.transport;
+
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+import dev.viewstamped.internal.transport.websocket.MemorySocket;
+import dev.viewstamped.internal.transport.websocket.WebSocketInput;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+class WebSocketUpgradeTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			ws  | 401 |                  | Permit '/shop/vr/**' in the security configuration
+			wss | 403 |                  | Permit '/shop/vr/**' in the security configuration
+			ws  | 302 | /login           | Permit '/shop/vr/**' in the security configuration
+			wss | 302 | https://a/login  | Permit '/shop/vr/**' in the security configuration
+			ws  | 302 | https://a/vr     | set 'vr.transport.ssl-bundle' in this application
+			ws  | 400 |                  | set 'vr.transport.ssl-bundle' in this application
+			ws  | 404 |                  | That server has no endpoint at '/shop/vr/peer'
+			""")
+	void refusalIncludesItsRemedy(String scheme, String status, String location, String remedy) {
+		String response = "HTTP/1.1 " + status + " \r\n" + ((location != null) ? "location: " + location + "\r\n" : "")
+				+ "\r\n";
+		assertThatExceptionOfType(ConnectFailedException.class)
+			.isThrownBy(() -> upgrade(scheme).readResponse(input(response)))
+			.withMessageStartingWith("WebSocket upgrade failed: HTTP status " + status + ". ")
+			.withMessageContaining(remedy);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "wss, 400", "ws, 503" })
+	void refusalForOtherReasonsHasNoRemedy(String scheme, String status) {
+		assertThatExceptionOfType(ConnectFailedException.class)
+			.isThrownBy(() -> upgrade(scheme).readResponse(input("HTTP/1.1 " + status + "\r\n\r\n")))
+			.withMessage("WebSocket upgrade failed: HTTP status " + status);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			Unsupported or unrecognized SSL message | That port does not use TLS
+			PKIX path building failed: no path      | must trust that certificate
+			""")
+	void tlsFailureIncludesRemedy(String problem, String remedy) {
+		assertThat(ConnectHints.ofTls(problem)).contains(remedy);
+	}
+
+	@Test
+	void requestOffersTheNewestVersionFirst() {
+		assertThat(new ProtocolRange(9, 11).subprotocols()).containsExactly("vr.11", "vr.10", "vr.9");
+		assertThat(StandardCharsets.US_ASCII.decode(upgrade("ws").request()).toString()).contains(
+				"\r\nSec-WebSocket-Protocol: " + String.join(", ", ProtocolRange.SUPPORTED.subprotocols()) + "\r\n");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "vr.10, 10", "vr.9, 9", ", 9" })
+	void responseSelectsTheVersion(String subprotocol, int version) throws Exception {
+		assertThat(ProtocolRange.SUPPORTED.selected(subprotocol)).isEqualTo(version);
+	}
+
+	@Test
+	void processOlderThanItsGroupOffersItsNewestVersion() {
+		assertThat(new ProtocolRange(9, 10).from(11)).isEqualTo(new ProtocolRange(10, 10));
+	}
+
+	@Test
+	void responseWithUnrequestedSubprotocolIsRefused() {
+		assertThatExceptionOfType(ConnectFailedException.class)
+			.isThrownBy(() -> ProtocolRange.SUPPORTED.selected("chat"))
+			.withMessageContaining("'chat', which was not requested");
+	}
+
+	private static WebSocketUpgrade upgrade(String scheme) {
+		return new WebSocketUpgrade(URI.create(scheme + "://a:1/shop/vr/peer"), ProtocolRange.SUPPORTED,
+				new SplittableRandom(1));
+	}
+
+	private static WebSocketInput input(String response) {
+		return new WebSocketInput(MemorySocket.of(response.getBytes(StandardCharsets.US_ASCII))::read, false);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "ws://vr_node_1:8080/vr,vr_node_1,8080,vr-node-1:8080", "wss://a-b.c/vr,a-b.c,-1,a-b.c",
+			"ws://[::1]:8080/vr,::1,8080,[::1]:8080" })
+	void hostHeaderUsesFormThatEveryServerAccepts(URI endpoint, String host, int port, String header) {
+		assertThat(HostAndPort.of(endpoint)).isEqualTo(new HostAndPort(host, port));
+		WebSocketUpgrade upgrade = new WebSocketUpgrade(endpoint, ProtocolRange.SUPPORTED,
+				RandomGenerator.getDefault());
+		assertThat(StandardCharsets.US_ASCII.decode(upgrade.request()).toString())
+			.contains("\r\nHost: " + header + "\r\n");
+	}
+
+}
