@@ -1,0 +1,61 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  simulator:
+    name: ${{ matrix.test || 'Random runs, searches and mutations' }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        test: ['', GroupsSimulatorTests]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Run 5,000 seeds that no earlier night has run
+        env:
+          TEST: ${{ matrix.test }}
+        run: >-
+          mvn -B -ntp -pl verification/simulator -am -Psimulate verify
+          -Dseeds=5000 -DfirstSeed=$((GITHUB_RUN_NUMBER * 5000 + 1)) ${TEST:+"-Dtest=$TEST"}
+
+  processes:
+    name: Processes (${{ matrix.name }})
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: upgrade, tests: 'UpgradeVerification,WatchVerification' }
+          - { name: locks, tests: 'LockVerification,ScheduleVerification' }
+          - { name: state, tests: 'QuotaVerification,IdempotencyVerification,DeploymentVerification' }
+          - { name: members, tests: 'BackupVerification,WitnessVerification' }
+          - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp -Pprocesses verify -Dtest='${{ matrix.tests }}'
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs-${{ matrix.name }}
+          path: |
+            **/target/surefire-reports
+            **/target/**/*.log
