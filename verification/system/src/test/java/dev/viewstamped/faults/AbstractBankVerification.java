@@ -35,7 +35,7 @@ abstract class AbstractBankVerification extends AbstractRegisterVerification {
 	String maxHeap = "1g";
 
 	@Override
-	String profile() {
+	String logDirectory() {
 		return "groups";
 	}
 

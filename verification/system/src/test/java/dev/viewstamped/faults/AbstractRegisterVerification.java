@@ -44,7 +44,7 @@ abstract class AbstractRegisterVerification {
 
 	@BeforeEach
 	void createFolder(TestInfo test) throws IOException {
-		this.folder = Path.of("target", profile(), test.getDisplayName().replaceAll("\\W", "")).toAbsolutePath();
+		this.folder = Path.of("target", logDirectory(), test.getDisplayName().replaceAll("\\W", "")).toAbsolutePath();
 		FileSystemUtils.deleteRecursively(this.folder);
 		Files.createDirectories(this.folder);
 	}
@@ -152,6 +152,6 @@ abstract class AbstractRegisterVerification {
 	 * Return the name of the Maven profile, which is also that of the folder for the
 	 * logs.
 	 */
-	abstract String profile();
+	abstract String logDirectory();
 
 }

@@ -216,7 +216,7 @@ class BackupVerification extends AbstractRegisterVerification {
 	}
 
 	@Override
-	String profile() {
+	String logDirectory() {
 		return "backup";
 	}
 

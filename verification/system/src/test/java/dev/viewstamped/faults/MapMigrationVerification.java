@@ -41,7 +41,7 @@ class MapMigrationVerification extends AbstractRegisterVerification {
 	private volatile boolean running = true;
 
 	@Override
-	String profile() {
+	String logDirectory() {
 		return "groups";
 	}
 

@@ -344,7 +344,7 @@ class WitnessVerification extends AbstractRegisterVerification {
 	}
 
 	@Override
-	String profile() {
+	String logDirectory() {
 		return "witness";
 	}
 
