@@ -37,8 +37,6 @@ management:
         vr.request: 500us,1ms,2ms,5ms,10ms,25ms,50ms,100ms,250ms,1s,5s
 
 vr:
-  application:
-    level: 1
   embedded:
     replicas: 3
   console:

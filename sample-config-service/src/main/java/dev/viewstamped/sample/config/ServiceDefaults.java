@@ -1,7 +1,6 @@
 package dev.viewstamped.sample.config;
 
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -51,15 +50,14 @@ class ServiceDefaults implements ApplicationListener<ApplicationContextInitializ
 	public void onApplicationEvent(ApplicationContextInitializedEvent event) {
 		ConfigurableEnvironment environment = event.getApplicationContext().getEnvironment();
 		if (!environment.getPropertySources().contains(PROPERTY_SOURCE)) {
-			addTo(environment, Path.of("vr-data"));
+			addTo(environment);
 		}
 	}
 
 	/**
 	 * Add the defaults to an environment.
-	 * @param dataRoot the parent of the storage directories
 	 */
-	static void addTo(ConfigurableEnvironment environment, Path dataRoot) {
+	static void addTo(ConfigurableEnvironment environment) {
 		Placement placement = new Placement(environment);
 		AccessMode mode = AccessMode.of(environment);
 		boolean managementPort = ManagementPortType.get(environment) == ManagementPortType.DIFFERENT;
@@ -89,7 +87,7 @@ class ServiceDefaults implements ApplicationListener<ApplicationContextInitializ
 			defaults.put("vr.console.home-url", environment.getProperty("server.servlet.context-path", "") + "/");
 		}
 		if (!placement.isClient()) {
-			storeDurably(environment, placement, dataRoot, defaults);
+			storeDurably(environment, placement, defaults);
 		}
 		environment.getPropertySources().addLast(new MapPropertySource(PROPERTY_SOURCE, defaults));
 	}
@@ -133,30 +131,15 @@ class ServiceDefaults implements ApplicationListener<ApplicationContextInitializ
 	 * The directory depends on the kind of group as well as on the port, because the data
 	 * of one group is of no use to another.
 	 */
-	private static void storeDurably(Environment environment, Placement placement, Path dataRoot,
-			Map<String, Object> defaults) {
+	private static void storeDurably(Environment environment, Placement placement, Map<String, Object> defaults) {
 		defaults.put("vr.storage.mode", "durable");
 		if (environment.containsProperty(DIRECTORY)
 				|| "memory".equalsIgnoreCase(environment.getProperty("vr.storage.mode"))) {
 			return;
 		}
 		String kind = placement.isEmbedded() ? "embedded" : placement.isSelfContained() ? "single" : "member";
-		Path directory = dataRoot.resolve(kind + "-" + placement.port());
-		if (!Files.exists(directory) && hasDataOfEarlierRelease(environment, placement, dataRoot)) {
-			defaults.put(DIRECTORY, dataRoot.toString());
-		}
-		else {
-			defaults.put(DIRECTORY, (placement.port() > 0) ? directory.toString() : temporaryDirectory());
-		}
-	}
-
-	/**
-	 * Earlier releases were durable only on request, and then used the root itself. An
-	 * upgrade with the same settings must not form an empty group beside that data.
-	 */
-	private static boolean hasDataOfEarlierRelease(Environment environment, Placement placement, Path dataRoot) {
-		Path replica = placement.isEmbedded() ? dataRoot.resolve("member-0") : dataRoot;
-		return environment.containsProperty("vr.storage.mode") && Files.exists(replica.resolve("superblock"));
+		Path directory = Path.of("vr-data", kind + "-" + placement.port());
+		defaults.put(DIRECTORY, (placement.port() > 0) ? directory.toString() : temporaryDirectory());
 	}
 
 	private static String temporaryDirectory() {

@@ -1,6 +1,7 @@
 package dev.viewstamped.sample.config;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
@@ -10,9 +11,12 @@ import java.util.concurrent.atomic.LongAdder;
 
 import dev.viewstamped.CommandResult;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.sample.config.store.ApplyChanges;
+import dev.viewstamped.sample.config.store.Change;
+import dev.viewstamped.sample.config.store.ChangeResult;
+import dev.viewstamped.sample.config.store.Content;
+import dev.viewstamped.sample.config.store.EntryId;
 import dev.viewstamped.sample.config.store.Precondition;
-import dev.viewstamped.sample.config.store.PutEntry;
-import dev.viewstamped.sample.config.store.PutResult;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.SpringApplication;
@@ -127,18 +131,19 @@ final class ConfigLoad {
 		progress.pace();
 		this.permits.acquire();
 		String value = String.format(Locale.ROOT, "%0" + this.valueBytes + "d", this.done.sum());
-		PutEntry command = new PutEntry("load", "p", String.format(Locale.ROOT, "k%08d", index), value, null,
-				Precondition.NONE, null, null, null);
+		EntryId id = new EntryId("load", "p", String.format(Locale.ROOT, "k%08d", index));
+		ApplyChanges command = new ApplyChanges("put", List.of(Change.put(id, Content.plain(value), Precondition.NONE)),
+				null, null, null);
 		long startNanos = System.nanoTime();
 		this.vr.submit(command).whenComplete((result, ex) -> onComplete(startNanos, result, ex));
 		progress.report();
 	}
 
-	private void onComplete(long startNanos, @Nullable CommandResult<PutResult> result, @Nullable Throwable ex) {
+	private void onComplete(long startNanos, @Nullable CommandResult<ChangeResult> result, @Nullable Throwable ex) {
 		long nanos = System.nanoTime() - startNanos;
 		this.longestNanos.accumulateAndGet(nanos, Math::max);
 		this.longestTotalNanos.accumulateAndGet(nanos, Math::max);
-		if (ex == null && result != null && result.value().current() != null) {
+		if (ex == null && result != null && result.value().written() != null) {
 			this.done.increment();
 		}
 		else {

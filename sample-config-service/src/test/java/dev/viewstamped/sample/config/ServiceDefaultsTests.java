@@ -1,12 +1,8 @@
 package dev.viewstamped.sample.config;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,16 +33,6 @@ class ServiceDefaultsTests {
 		Environment environment = with("server.port=9001", property);
 		assertThat(environment.getProperty("vr.storage.mode")).isEqualTo("durable");
 		assertThat(environment.getProperty("vr.storage.directory")).isEqualTo(directory);
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "vr.members=, member-0", "vr.members=localhost:8080, ''" })
-	void durableGroupOfEarlierReleaseKeepsItsDirectory(String property, String replica, @TempDir Path root)
-			throws IOException {
-		Files.createFile(Files.createDirectories(root.resolve(replica)).resolve("superblock"));
-		assertThat(with(root, property, "vr.storage.mode=durable").getProperty("vr.storage.directory"))
-			.isEqualTo(root.toString());
-		assertThat(with(root, property).getProperty("vr.storage.directory")).endsWith("-8080");
 	}
 
 	@Test
@@ -109,15 +95,11 @@ class ServiceDefaultsTests {
 	}
 
 	private static Environment with(String... properties) {
-		return with(Path.of("vr-data"), properties);
-	}
-
-	private static Environment with(Path dataRoot, String... properties) {
 		MockEnvironment environment = new MockEnvironment().withProperty("vr.embedded.replicas", "3");
 		for (String property : properties) {
 			environment.setProperty(property.split("=", 2)[0], property.split("=", 2)[1]);
 		}
-		ServiceDefaults.addTo(environment, dataRoot);
+		ServiceDefaults.addTo(environment);
 		return environment;
 	}
 

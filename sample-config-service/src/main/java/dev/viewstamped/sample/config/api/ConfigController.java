@@ -1,24 +1,24 @@
 package dev.viewstamped.sample.config.api;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 import dev.viewstamped.sample.config.secret.Secrets;
 import dev.viewstamped.sample.config.security.Permissions;
 import dev.viewstamped.sample.config.security.Role;
+import dev.viewstamped.sample.config.store.ApplyChanges;
+import dev.viewstamped.sample.config.store.Change;
+import dev.viewstamped.sample.config.store.ChangeResult;
 import dev.viewstamped.sample.config.store.ConfigEntry;
 import dev.viewstamped.sample.config.store.ConfigListing;
-import dev.viewstamped.sample.config.store.DeleteEntry;
-import dev.viewstamped.sample.config.store.DeleteResult;
+import dev.viewstamped.sample.config.store.Content;
 import dev.viewstamped.sample.config.store.EntryId;
 import dev.viewstamped.sample.config.store.FindEntries;
 import dev.viewstamped.sample.config.store.FindEntry;
 import dev.viewstamped.sample.config.store.Names;
 import dev.viewstamped.sample.config.store.Precondition;
-import dev.viewstamped.sample.config.store.PutEntry;
-import dev.viewstamped.sample.config.store.PutResult;
-import dev.viewstamped.sample.config.store.PutSecret;
 import dev.viewstamped.sample.config.web.ApiException;
 import dev.viewstamped.sample.config.web.HttpOperations;
 import dev.viewstamped.sample.config.web.JsonBody;
@@ -77,22 +77,21 @@ class ConfigController {
 		String value = JsonBody.required(body.value(), "value");
 		KeyWarnings.add(id, response);
 		Precondition precondition = EntityTags.precondition(request);
-		String author = this.permissions.user();
 		boolean secret = Boolean.TRUE.equals(body.secret());
-		PutResult result = secret
+		boolean mayDeclassify = Boolean.FALSE.equals(body.secret());
+		ChangeResult result = secret
 				? this.secrets.encrypting(idempotencyKey,
-						(encryptor) -> this.operations.execute(new PutSecret(id, encryptor.encrypt(id, value),
-								body.comment(), precondition, author, idempotencyKey), response))
-				: this.operations.execute(new PutEntry(application, profile, key, value, body.comment(), precondition,
-						(body.secret() != null) ? true : null, author, idempotencyKey), response);
-		PutResult.Position current = result.current();
-		if (result.outcome() == PutResult.Outcome.PRECONDITION_FAILED) {
-			throw EntityTags.preconditionFailed((current != null) ? current.revision() : null);
+						(encryptor) -> apply("put", Change.put(id, encryptor.encrypt(id, value), precondition),
+								body.comment(), idempotencyKey, response))
+				: apply("put", new Change(id, Change.Type.PUT, Content.plain(value), precondition, mayDeclassify),
+						body.comment(), idempotencyKey, response);
+		if (!result.conflicts().isEmpty()) {
+			throw EntityTags.preconditionFailed(result.conflicts().get(0).revision());
 		}
-		Objects.requireNonNull(current, "A successful write must have a position");
-		Entry entry = new Entry(application, profile, key, secret ? null : value, current.version(), current.revision(),
-				body.comment(), current.updatedAt(), author, secret ? true : null);
-		HttpStatus status = (result.outcome() == PutResult.Outcome.CREATED) ? HttpStatus.CREATED : HttpStatus.OK;
+		ChangeResult.Written written = Objects.requireNonNull(result.written());
+		Entry entry = new Entry(application, profile, key, secret ? null : value, written.version(), result.revision(),
+				body.comment(), written.updatedAt(), this.permissions.user(), secret ? true : null);
+		HttpStatus status = (result.created() > 0) ? HttpStatus.CREATED : HttpStatus.OK;
 		return ResponseEntity.status(status).eTag(EntityTags.format(entry.revision())).body(entry);
 	}
 
@@ -118,14 +117,18 @@ class ConfigController {
 			HttpServletRequest request, HttpServletResponse response) {
 		EntryId id = EntryId.of(application, profile, key);
 		this.permissions.require(Role.EDITOR, application);
-		DeleteResult result = this.operations.execute(new DeleteEntry(application, profile, key,
-				EntityTags.precondition(request), comment, this.permissions.user(), idempotencyKey), response);
-		if (result.outcome() == DeleteResult.Outcome.NOT_FOUND) {
-			throw ApiException.notFound(id);
+		ChangeResult result = apply("delete", Change.delete(id, EntityTags.precondition(request)), comment,
+				idempotencyKey, response);
+		if (result.deleted() == 0) {
+			long currentRevision = result.conflicts().isEmpty() ? 0 : result.conflicts().get(0).revision();
+			throw (currentRevision != 0) ? EntityTags.preconditionFailed(currentRevision) : ApiException.notFound(id);
 		}
-		if (result.outcome() == DeleteResult.Outcome.PRECONDITION_FAILED) {
-			throw EntityTags.preconditionFailed(result.currentRevision());
-		}
+	}
+
+	private ChangeResult apply(String action, Change change, @Nullable String comment, @Nullable String idempotencyKey,
+			HttpServletResponse response) {
+		return this.operations.execute(
+				new ApplyChanges(action, List.of(change), comment, this.permissions.user(), idempotencyKey), response);
 	}
 
 	@GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)

@@ -45,16 +45,15 @@ final class EntityTags {
 
 	/**
 	 * Create the exception for a write whose precondition failed.
-	 * @param currentRevision the entry's current revision, or {@code null} if it does not
-	 * exist
+	 * @param currentRevision the entry's current revision, or 0 if it does not exist
 	 */
-	static ApiException preconditionFailed(@Nullable Long currentRevision) {
-		String current = (currentRevision != null) ? "has the ETag " + format(currentRevision) : "does not exist";
+	static ApiException preconditionFailed(long currentRevision) {
+		String current = (currentRevision != 0) ? "has the ETag " + format(currentRevision) : "does not exist";
 		ApiException exception = ApiException.of(HttpStatus.PRECONDITION_FAILED,
 				"The entry " + current
 						+ "; nothing was changed. If-Match and If-None-Match accept * or an ETag such as "
 						+ "\"r57\", including the quotes");
-		if (currentRevision != null) {
+		if (currentRevision != 0) {
 			exception.getHeaders().setETag(format(currentRevision));
 		}
 		return exception;

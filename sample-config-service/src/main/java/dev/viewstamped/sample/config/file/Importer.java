@@ -22,8 +22,8 @@ import dev.viewstamped.sample.config.store.ConfigSources;
 import dev.viewstamped.sample.config.store.Content;
 import dev.viewstamped.sample.config.store.EntryId;
 import dev.viewstamped.sample.config.store.FindSources;
+import dev.viewstamped.sample.config.store.Imports;
 import dev.viewstamped.sample.config.store.Imports.Difference;
-import dev.viewstamped.sample.config.store.Imports.FindReplaced;
 import dev.viewstamped.sample.config.store.Imports.ImportSources;
 import dev.viewstamped.sample.config.store.Imports.Imported;
 import dev.viewstamped.sample.config.store.Imports.Replaced;
@@ -51,6 +51,8 @@ class Importer {
 
 	private final HttpOperations operations;
 
+	private final Imports imports;
+
 	private final Permissions permissions;
 
 	private final Secrets secrets;
@@ -59,9 +61,10 @@ class Importer {
 
 	private final RevisionSize size;
 
-	Importer(HttpOperations operations, Permissions permissions, Secrets secrets, CipherValues cipherValues,
-			VrProperties vr) {
+	Importer(HttpOperations operations, Imports imports, Permissions permissions, Secrets secrets,
+			CipherValues cipherValues, VrProperties vr) {
 		this.operations = operations;
+		this.imports = imports;
 		this.permissions = permissions;
 		this.secrets = secrets;
 		this.cipherValues = cipherValues;
@@ -100,7 +103,7 @@ class Importer {
 			if (imported.previousRevision() != stored.latestRevision()) {
 				// This is a replay, or another write came between the query and the
 				// command
-				changes = changesOf(result.revision(), contents, warnings, request, response);
+				changes = changesOf(result.revision(), contents, warnings);
 			}
 			return new ImportReport(false, ImportOptions.planFor(imported.previousRevision()), result.revision(),
 					keys - result.created() - result.updated(), changes, warnings);
@@ -187,15 +190,13 @@ class Importer {
 	 * Look up what a revision changed. It has been committed, so a failure here must not
 	 * fail the request.
 	 */
-	private List<Item> changesOf(long revision, List<SourceContent> contents, List<Warning> warnings,
-			HttpServletRequest request, HttpServletResponse response) {
+	private List<Item> changesOf(long revision, List<SourceContent> contents, List<Warning> warnings) {
 		if (revision == 0) {
 			return List.of();
 		}
 		String reason = "The audit log no longer has them";
 		try {
-			List<Replaced> found = this.operations.query(new FindReplaced(revision), ReadOptions.linearizable(),
-					request, response);
+			List<Replaced> found = this.imports.replacedBy(revision);
 			if (!found.isEmpty()) {
 				Map<SourceName, SourceContent> sources = contents.stream()
 					.collect(Collectors.toMap((source) -> new SourceName(source.application(), source.profile()),

@@ -114,9 +114,9 @@ class AuthenticatedAccessConfiguration {
 	}
 
 	@Bean
-	BrowserSessions browserSessions(EncryptedCookies cookies, ConfiguredUsers users, VrOperations operations,
-			FullState fullState, GroupMonitor group, AccessProperties properties) {
-		return new BrowserSessions(cookies, users, operations, fullState, group, properties.sessionTimeout(),
+	BrowserSessions browserSessions(EncryptedCookies cookies, ConfiguredUsers users, SignOuts signOuts,
+			VrOperations operations, FullState fullState, GroupMonitor group, AccessProperties properties) {
+		return new BrowserSessions(cookies, users, signOuts, operations, fullState, group, properties.sessionTimeout(),
 				Clock.systemUTC());
 	}
 

@@ -15,7 +15,6 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.sample.config.security.SignOuts.IsSignedOut;
-import dev.viewstamped.sample.config.security.SignOuts.SignOut;
 import dev.viewstamped.sample.config.store.FullState;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -59,6 +58,8 @@ class BrowserSessions implements LogoutHandler {
 
 	private final ConfiguredUsers users;
 
+	private final SignOuts signOuts;
+
 	private final VrOperations operations;
 
 	private final FullState fullState;
@@ -69,10 +70,11 @@ class BrowserSessions implements LogoutHandler {
 
 	private final Clock clock;
 
-	BrowserSessions(EncryptedCookies cookies, ConfiguredUsers users, VrOperations operations, FullState fullState,
-			GroupMonitor group, Duration timeout, Clock clock) {
+	BrowserSessions(EncryptedCookies cookies, ConfiguredUsers users, SignOuts signOuts, VrOperations operations,
+			FullState fullState, GroupMonitor group, Duration timeout, Clock clock) {
 		this.cookies = cookies;
 		this.users = users;
+		this.signOuts = signOuts;
 		this.operations = operations;
 		this.fullState = fullState;
 		this.group = group;
@@ -168,8 +170,8 @@ class BrowserSessions implements LogoutHandler {
 		this.cookies.delete(COOKIE, request, response);
 		this.cookies.read(COOKIE, request).ifPresent((session) -> {
 			try {
-				SignOut command = new SignOut(session.getSubject(), startMillis(session), this.timeout.toSeconds());
-				this.fullState.makeRoomFor(() -> this.operations.execute(command));
+				this.fullState
+					.makeRoomFor(() -> this.signOuts.signOut(session.getSubject(), startMillis(session), this.timeout));
 			}
 			catch (VrException ex) {
 				logger.warn(session.getSubject()

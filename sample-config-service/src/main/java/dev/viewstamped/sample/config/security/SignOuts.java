@@ -2,7 +2,6 @@ package dev.viewstamped.sample.config.security;
 
 import java.time.Duration;
 
-import dev.viewstamped.Command;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
@@ -29,19 +28,15 @@ class SignOuts {
 	}
 
 	@ReplicatedCommand("security.sign-out")
-	void signOut(SignOut command) {
+	void signOut(String user, long startMillis, Duration sessionTimeout) {
 		this.audit.makeRoom();
-		long latest = Math.max(command.startMillis(), this.sessionStartMillis.getOrDefault(command.user(), 0L));
-		this.sessionStartMillis.put(command.user(), latest, Duration.ofSeconds(command.timeoutSeconds()));
+		long latest = Math.max(startMillis, this.sessionStartMillis.getOrDefault(user, 0L));
+		this.sessionStartMillis.put(user, latest, sessionTimeout);
 	}
 
 	@ReplicatedQuery("security.signed-out")
 	boolean isSignedOut(IsSignedOut query) {
 		return query.startMillis() <= this.sessionStartMillis.getOrDefault(query.user(), 0L);
-	}
-
-	record SignOut(String user, long startMillis, long timeoutSeconds) implements Command<Void> {
-
 	}
 
 	record IsSignedOut(String user, long startMillis) implements Query<Boolean> {

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param idempotencyKey identifies the request across retries, if the caller sent one
  */
 public record ApplyChanges(String action, List<Change> changes, @Nullable String comment, @Nullable String author,
-		@IdempotencyKey @Nullable String idempotencyKey) implements Command<ChangeResult> {
+		@IdempotencyKey(scopeHeaders = SCOPE_HEADER) @Nullable String idempotencyKey) implements Command<ChangeResult> {
+
+	/** Calls with different values of this header do not share idempotency keys. */
+	public static final String SCOPE_HEADER = "http-method";
 
 }

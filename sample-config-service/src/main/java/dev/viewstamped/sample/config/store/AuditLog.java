@@ -27,9 +27,6 @@ import org.springframework.stereotype.Component;
 @Component
 public class AuditLog {
 
-	/** The {@code vr.application.level} from which every primary writes records. */
-	private static final int AUDIT_LEVEL = 1;
-
 	private static final int MAX_COMMENT_LENGTH = 500;
 
 	/** Approximate size of a record, without its texts and changes. */
@@ -54,9 +51,6 @@ public class AuditLog {
 
 	private final ReplicatedValue<Extent> extent;
 
-	/** The revision of the first record that no earlier release can follow as primary. */
-	private final ReplicatedValue<Long> completeFrom;
-
 	private final CommandContext context;
 
 	private final long maxBytes;
@@ -64,7 +58,6 @@ public class AuditLog {
 	AuditLog(ReplicatedState state, CommandContext context, StoreProperties properties, VrProperties vr) {
 		this.records = state.map("audit", Long.class, AuditRecord.class);
 		this.extent = state.value("audit-extent", Extent.class, new Extent(0, 0));
-		this.completeFrom = state.value("audit-complete-from", Long.class, Long.MAX_VALUE);
 		this.context = context;
 		this.maxBytes = StoreProperties.maxBytes(properties.audit().maxSize(), 10, vr);
 	}
@@ -95,9 +88,6 @@ public class AuditLog {
 		AuditRecord added = new AuditRecord(this.context.opNumber(), this.context.time(), author, action, application,
 				(comment != null) ? abbreviate(comment) : null, changes);
 		this.records.put(added.revision(), added);
-		if (this.context.level() >= AUDIT_LEVEL && !isCompleteAfter(added.revision())) {
-			this.completeFrom.set(added.revision());
-		}
 		Extent before = this.extent.get();
 		boolean full = FullState.isReported(this.context);
 		long limitBytes = full ? Math.min(before.sizeBytes(), this.maxBytes) : this.maxBytes;
@@ -149,14 +139,6 @@ public class AuditLog {
 
 	@Nullable AuditRecord get(long revision) {
 		return this.records.get(revision);
-	}
-
-	/**
-	 * Return whether it is certain that a record was written for every change after the
-	 * given revision. A primary of an earlier release writes none.
-	 */
-	boolean isCompleteAfter(long revision) {
-		return revision >= this.completeFrom.get();
 	}
 
 	/**

@@ -10,7 +10,7 @@ import dev.viewstamped.ReplicatedQuery;
 import org.springframework.stereotype.Component;
 
 /**
- * Reads the audit log as the sequence of all changes, and detects where it has gaps.
+ * Reads the audit log as the sequence of all changes.
  */
 @Component
 public class ChangeLog {
@@ -18,18 +18,15 @@ public class ChangeLog {
 	/** A page ends with the record that reaches this size. */
 	private static final int PAGE_BYTES = 64 * 1024;
 
-	private final ConfigStore store;
-
 	private final AuditLog audit;
 
-	ChangeLog(ConfigStore store, AuditLog audit) {
-		this.store = store;
+	ChangeLog(AuditLog audit) {
 		this.audit = audit;
 	}
 
 	@ReplicatedQuery("changes.page")
 	ChangePage page(FindChanges query) {
-		long missingThrough = Math.max(this.audit.discardedThrough(), latestUnrecorded(query.after()));
+		long missingThrough = this.audit.discardedThrough();
 		Iterator<AuditRecord> later = this.audit.after(Math.max(query.after(), missingThrough)).iterator();
 		List<AuditRecord> found = new ArrayList<>();
 		long bytes = 0;
@@ -39,21 +36,6 @@ public class ChangeLog {
 			bytes += AuditLog.sizeOf(next);
 		}
 		return new ChangePage(found, later.hasNext(), missingThrough);
-	}
-
-	/**
-	 * Find the latest change that a primary of an earlier release made after the given
-	 * revision. It has left its revision on a source, but no record.
-	 */
-	private long latestUnrecorded(long after) {
-		if (this.audit.isCompleteAfter(after)) {
-			return 0;
-		}
-		return this.store.knownSources()
-			.mapToLong(Source::revision)
-			.filter((revision) -> revision > after && this.audit.get(revision) == null)
-			.max()
-			.orElse(0);
 	}
 
 	/**
@@ -70,7 +52,7 @@ public class ChangeLog {
 	 * @param records the records after both the requested revision and
 	 * {@code missingThrough}, oldest first
 	 * @param hasMore whether later records exist
-	 * @param missingThrough the latest revision whose record is known to be missing, or 0
+	 * @param missingThrough the latest revision whose record was discarded, or 0
 	 */
 	public record ChangePage(List<AuditRecord> records, boolean hasMore, long missingThrough) {
 	}

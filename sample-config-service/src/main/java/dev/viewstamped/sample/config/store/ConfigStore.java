@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,13 +27,6 @@ import org.springframework.stereotype.Component;
 @EnableConfigurationProperties(StoreProperties.class)
 class ConfigStore {
 
-	/**
-	 * The {@code vr.application.level} from which all replicas know an entry's author and
-	 * encryption key. An earlier release would serve a ciphertext as the value, and would
-	 * leave both properties in place when it overwrites the entry.
-	 */
-	private static final int SECRETS_AND_AUTHORS_LEVEL = 1;
-
 	/** How much history a write discards for each character that it adds at the quota. */
 	private static final int ROOM_PER_CHARACTER = 8;
 
@@ -56,42 +48,6 @@ class ConfigStore {
 		this.history = history;
 		this.audit = audit;
 		this.context = context;
-	}
-
-	@ReplicatedCommand("config.put")
-	PutResult put(PutEntry command) {
-		EntryId id = new EntryId(command.application(), command.profile(), command.key());
-		return put(new Change(id, Change.Type.PUT, Content.plain(command.value()), command.precondition(),
-				Boolean.TRUE.equals(command.mayDeclassify())), command.comment(), command.author());
-	}
-
-	@ReplicatedCommand("config.put-secret")
-	PutResult putSecret(PutSecret command) {
-		return put(Change.put(command.id(), command.content(), command.precondition()), command.comment(),
-				command.author());
-	}
-
-	private PutResult put(Change change, @Nullable String comment, @Nullable String author) {
-		ChangeResult result = apply(new ApplyChanges("put", List.of(change), comment, author, null));
-		ConfigEntry current = get(change.id());
-		if (!result.conflicts().isEmpty()) {
-			return PutResult.preconditionFailed(current);
-		}
-		return new PutResult((result.created() > 0) ? PutResult.Outcome.CREATED : PutResult.Outcome.CHANGED,
-				PutResult.Position.of(Objects.requireNonNull(current)));
-	}
-
-	@ReplicatedCommand("config.delete")
-	DeleteResult delete(DeleteEntry command) {
-		EntryId id = new EntryId(command.application(), command.profile(), command.key());
-		ConfigEntry current = get(id);
-		if (current == null) {
-			return new DeleteResult(DeleteResult.Outcome.NOT_FOUND, null);
-		}
-		ChangeResult result = apply(new ApplyChanges("delete", List.of(Change.delete(id, command.precondition())),
-				command.comment(), command.author(), null));
-		return result.conflicts().isEmpty() ? new DeleteResult(DeleteResult.Outcome.DELETED, null)
-				: new DeleteResult(DeleteResult.Outcome.PRECONDITION_FAILED, current.revision());
 	}
 
 	@ReplicatedCommand("config.apply")
@@ -118,7 +74,8 @@ class ConfigStore {
 			}
 			this.audit.append(command.author(), command.action(), null, command.comment(), applied);
 		}
-		return ChangeResult.applied(this.context.opNumber(), applied);
+		ConfigEntry written = (applied.size() == 1) ? get(applied.get(0).id()) : null;
+		return ChangeResult.applied(this.context.opNumber(), applied, written);
 	}
 
 	private List<Conflict> conflicts(ApplyChanges command) {
@@ -137,19 +94,14 @@ class ConfigStore {
 
 	private KeyChange write(Change change, Content content, @Nullable ConfigEntry current, ApplyChanges command) {
 		EntryId id = change.id();
-		boolean upgraded = this.context.level() >= SECRETS_AND_AUTHORS_LEVEL;
 		boolean wasSecret = current != null && current.content().secret();
-		if (content.secret() && !upgraded) {
-			throw new RefusedChangeException("Secrets can be stored only after the upgrade of this service is "
-					+ "complete. Replace all replicas, then wait for vr.upgrade.soak or POST /actuator/vr/upgrade");
-		}
 		if (wasSecret && !content.secret() && !change.mayDeclassify()) {
 			throw new RefusedChangeException("The entry '" + id.path() + "' is a secret. Send \"secret\":true to "
 					+ "encrypt the new value, or \"secret\":false to store it as plain text");
 		}
 		ConfigEntry entry = new ConfigEntry(id.application(), id.profile(), id.key(), content.text(),
 				(current != null) ? current.version() + 1 : 1, this.context.opNumber(), command.comment(),
-				this.context.time(), upgraded ? command.author() : null, content.encryptionKey());
+				this.context.time(), command.author(), content.encryptionKey());
 		Version version = Version.of(entry);
 		this.entries.put(id.path(), entry);
 		this.history.record(id.path(), current, version);

@@ -34,7 +34,7 @@ public class FullState implements CallInterceptor {
 	 * Send a command, and send it again if the quota refuses it.
 	 * @param send sends the command on the calling thread
 	 */
-	public <R> R makeRoomFor(Supplier<R> send) {
+	public <R extends @Nullable Object> R makeRoomFor(Supplier<R> send) {
 		try {
 			return send.get();
 		}
@@ -44,6 +44,16 @@ public class FullState implements CallInterceptor {
 			}
 			return sendAgain(send);
 		}
+	}
+
+	/**
+	 * Call a command that has no result, and call it again if the quota refuses it.
+	 */
+	public void makeRoomFor(Runnable call) {
+		makeRoomFor(() -> {
+			call.run();
+			return null;
+		});
 	}
 
 	/**
@@ -62,7 +72,7 @@ public class FullState implements CallInterceptor {
 				&& rejected.getReason() == CommandRejectedException.Reason.STATE_FULL;
 	}
 
-	private <R> R sendAgain(Supplier<R> send) {
+	private <R extends @Nullable Object> R sendAgain(Supplier<R> send) {
 		this.retrying.set(true);
 		try {
 			return send.get();

@@ -6,13 +6,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
+
 import dev.viewstamped.Command;
-import dev.viewstamped.Query;
 import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.stereotype.Component;
 
 /**
  * Gives sources the content of imported files. The command contains that content instead
@@ -52,9 +53,12 @@ public class Imports {
 				this.store.apply(new ApplyChanges("import", changes, command.comment(), command.author(), null)));
 	}
 
+	/**
+	 * Return the changes of a revision, or none if the audit log no longer has it.
+	 */
 	@ReplicatedQuery("config.imported")
-	List<Replaced> replaced(FindReplaced query) {
-		AuditRecord record = this.audit.get(query.revision());
+	public List<Replaced> replacedBy(long revision) {
+		AuditRecord record = this.audit.get(revision);
 		return (record == null) ? List.of()
 				: record.changes()
 					.stream()
@@ -158,15 +162,6 @@ public class Imports {
 	 * @param changes what the import changed
 	 */
 	public record Imported(long previousRevision, ChangeResult changes) {
-	}
-
-	/**
-	 * Query for the changes of a revision. The result is empty if the audit log no longer
-	 * has the revision.
-	 *
-	 * @param revision the revision
-	 */
-	public record FindReplaced(long revision) implements Query<List<Replaced>> {
 	}
 
 	/**

@@ -109,7 +109,7 @@ class Watchers {
 
 	/**
 	 * Only a linearizable read can tell a revision that this replica has yet to apply
-	 * from one that does not exist. A primary of any release knows this query.
+	 * from one that does not exist.
 	 */
 	private @Nullable Range findRange(UnaryOperator<Position> start) {
 		if (!this.group.status().available()) {

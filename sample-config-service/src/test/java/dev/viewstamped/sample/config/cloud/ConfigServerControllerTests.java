@@ -14,10 +14,11 @@ import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.sample.config.Http;
 import dev.viewstamped.sample.config.ServiceTest;
+import dev.viewstamped.sample.config.store.ApplyChanges;
+import dev.viewstamped.sample.config.store.Change;
 import dev.viewstamped.sample.config.store.Content;
 import dev.viewstamped.sample.config.store.EntryId;
 import dev.viewstamped.sample.config.store.Precondition;
-import dev.viewstamped.sample.config.store.PutSecret;
 import dev.viewstamped.sample.config.watch.Position;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -264,9 +265,12 @@ class ConfigServerControllerTests {
 	@Test
 	void secretThatCannotBeDecryptedFailsTheRequest() {
 		write(this.application, "default", "a", "weaker");
-		this.vr.execute(new PutSecret(new EntryId(this.application, "dev", "a"), new Content("AAAA", "lost"), null,
-				Precondition.NONE, null, null));
+		Change change = Change.put(new EntryId(this.application, "dev", "a"), new Content("AAAA", "lost"),
+				Precondition.NONE);
+		this.vr.execute(new ApplyChanges("put", List.of(change), null, null, null));
 		HttpResponse<String> response = this.http.get("/config-server/" + this.application + "/dev");
+		// A rotation in another test of this service would fail on the entry
+		this.http.delete("/api/v1/configs/" + this.application + "/dev/a");
 		assertThat(response.statusCode()).isEqualTo(500);
 		assertThat(response.body()).contains("config.secrets.keys.lost").doesNotContain("weaker", "AAAA");
 	}

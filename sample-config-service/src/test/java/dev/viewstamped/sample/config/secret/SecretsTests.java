@@ -12,11 +12,12 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.sample.config.Http;
 import dev.viewstamped.sample.config.ServiceTest;
 import dev.viewstamped.sample.config.security.Permissions;
+import dev.viewstamped.sample.config.store.ApplyChanges;
+import dev.viewstamped.sample.config.store.Change;
+import dev.viewstamped.sample.config.store.ChangeResult;
 import dev.viewstamped.sample.config.store.Content;
 import dev.viewstamped.sample.config.store.EntryId;
 import dev.viewstamped.sample.config.store.Precondition;
-import dev.viewstamped.sample.config.store.PutResult;
-import dev.viewstamped.sample.config.store.PutSecret;
 import dev.viewstamped.sample.config.store.Versions;
 import dev.viewstamped.sample.config.web.ApiException;
 import dev.viewstamped.sample.config.web.HttpOperations;
@@ -82,9 +83,11 @@ class SecretsTests {
 	@Test
 	void retryAtReplicaWithAnotherActiveKeyIsReplay(@Autowired VrOperations vr) {
 		EntryId id = new EntryId(this.application, "prod", "password");
-		Function<String, PutResult> write = (activeKey) -> new Secrets(new SecretProperties(BOTH_KEYS, activeKey))
-			.encrypting(this.application, (encryptor) -> vr.execute(new PutSecret(id, encryptor.encrypt(id, "first"),
-					null, Precondition.NONE, null, this.application)));
+		Function<String, ChangeResult> write = (activeKey) -> new Secrets(new SecretProperties(BOTH_KEYS, activeKey))
+			.encrypting(this.application,
+					(encryptor) -> vr.execute(new ApplyChanges("put",
+							List.of(Change.put(id, encryptor.encrypt(id, "first"), Precondition.NONE)), null, null,
+							this.application)));
 		assertThat(write.apply("test")).isEqualTo(write.apply("other"));
 	}
 
