@@ -22,7 +22,7 @@ class PlantedMistakesTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
 			textBlock = """
 					production | base/statefulset.yaml | podManagementPolicy: Parallel | podManagmentPolicy: Parallel | unknown field or wrong type: spec.podManagmentPolicy
-					production | base/statefulset.yaml | mountPath: /tmp | mountpath: /tmp | unknown field or wrong type: spec.template.spec.containers[0].volumeMounts[1].mountpath
+					production | base/statefulset.yaml | mountPath: /tmp | mountpath: /tmp | unknown field or wrong type: spec.template.spec.containers[0].volumeMounts[0].mountpath
 					production | base/statefulset.yaml | failureThreshold: 90 | failureThreshold: many | StatefulSet vr: wrong type
 					production | components/strict-scale/admission-policy.yaml | failurePolicy: Fail | onFailure: Fail | unknown field or wrong type: spec.onFailure
 					dev | base/statefulset.yaml | mountPath: /etc/vr/settings | mountPath: /etc/settings | does not read the users from a Secret
@@ -51,7 +51,7 @@ class PlantedMistakesTests {
 					production-with-all | components/tls/statefulset.yaml | name: MANAGEMENT_SERVER_SSL_ENABLED | name: SERVER_SSL_ENABLED | the probes need https
 					production-with-all | components/tls/statefulset.yaml | VR_TRANSPORT_SSLBUNDLE | VR_TRANSPORT_SSL_BUNDLE | VR_TRANSPORT_SSL_BUNDLE: there is no such property
 					dev | overlays/dev/kustomization.yaml | count: 3 | count: 4 | replicas has to be an odd number
-					production | components/strict-scale/namespace.yaml | path: spec/policyName | path: /metadata/name | there is no policy NAMESPACE
+					production | components/strict-scale/namespace.yaml | path: /metadata/name | path: metadata/name | there is no policy vr
 					production | components/strict-scale/namespace.yaml | kind: ValidatingAdmissionPolicy\\n | kind: AnotherPolicy\\n | a group in another namespace would use the same name
 					production | base/statefulset.yaml | nodeTaintsPolicy: Honor | nodeTaintsPolicy: Ignore | its pod cannot be scheduled on the others
 					production | base/statefulset.yaml | -Dsun.net.inetaddr.ttl=2 | -Dsun.net.inetaddr=2 | is not found for 30 seconds
