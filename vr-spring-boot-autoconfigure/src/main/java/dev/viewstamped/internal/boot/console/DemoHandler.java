@@ -2,7 +2,6 @@ package dev.viewstamped.internal.boot.console;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,11 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import dev.viewstamped.internal.boot.web.ReceivedRequest;
 import dev.viewstamped.internal.embedded.demo.Demo;
 import dev.viewstamped.internal.embedded.demo.DemoLoad;
 import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.ServletRequestListener;
-import jakarta.servlet.ServletRequestWrapper;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +35,6 @@ import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 public final class DemoHandler implements HttpRequestHandler {
 
 	private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[?(::1|(0:){7}1)]?");
-
-	private static final Pattern FORWARDING_HEADER = Pattern.compile("(?i)forwarded|x-forwarded-.*|x-real-ip|via");
-
-	/** Set by Tomcat when it has consumed forwarding headers. */
-	private static final String FORWARDED_ATTRIBUTE = "org.apache.tomcat.request.forwarded";
 
 	private static final Pattern MEMBER_ACTION = Pattern.compile("POST (crash|restart)/(\\d{1,9})");
 
@@ -109,15 +103,10 @@ public final class DemoHandler implements HttpRequestHandler {
 	 * resolves to this machine.
 	 */
 	static boolean isFromLoopback(HttpServletRequest request) {
-		// Wrappers may hide forwarding headers, and report what they say as the truth
-		HttpServletRequest received = request;
-		while (received instanceof ServletRequestWrapper wrapper) {
-			received = (HttpServletRequest) wrapper.getRequest();
-		}
-		return LOOPBACK.matcher(received.getRemoteAddr()).matches()
-				&& LOOPBACK.matcher(received.getServerName()).matches()
-				&& received.getAttribute(FORWARDED_ATTRIBUTE) == null
-				&& Collections.list(received.getHeaderNames()).stream().noneMatch(FORWARDING_HEADER.asMatchPredicate());
+		ReceivedRequest received = new ReceivedRequest(request);
+		return LOOPBACK.matcher(received.request().getRemoteAddr()).matches()
+				&& LOOPBACK.matcher(received.request().getServerName()).matches() && !received.mayHaveForgedAddress()
+				&& !received.hasProxyHeader();
 	}
 
 	private static void switchLoad(DemoLoad load, boolean on, HttpServletResponse response) throws IOException {

@@ -7,8 +7,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.viewstamped.internal.boot.config.LocalHosts;
 import dev.viewstamped.internal.boot.config.SecretCheck;
-import jakarta.servlet.ServletRequest;
-import jakarta.servlet.ServletRequestWrapper;
 import jakarta.servlet.http.HttpServletRequest;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -29,23 +27,17 @@ public final class LocalConnections implements HandshakeInterceptor {
 
 	private static final Log logger = LogFactory.getLog(LocalConnections.class);
 
-	/**
-	 * Request attribute that Tomcat sets when the remote address came from a header,
-	 * which the client could have forged.
-	 */
-	private static final String FORWARDED = "org.apache.tomcat.request.forwarded";
-
 	private final AtomicBoolean warned = new AtomicBoolean();
 
 	@Override
 	public boolean beforeHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,
 			Map<String, Object> attributes) throws UnknownHostException {
-		HttpServletRequest received = received(((ServletServerHttpRequest) request).getServletRequest());
+		ReceivedRequest received = new ReceivedRequest(((ServletServerHttpRequest) request).getServletRequest());
 		if (isLocal(received)) {
 			return true;
 		}
 		if (!this.warned.getAndSet(true)) {
-			logger.warn("Refused a connection from " + received.getRemoteAddr()
+			logger.warn("Refused a connection from " + received.request().getRemoteAddr()
 					+ ". Connections from other machines are refused because 'vr.transport.secret' is not set. "
 					+ SecretCheck.REMEDY);
 		}
@@ -53,21 +45,14 @@ public final class LocalConnections implements HandshakeInterceptor {
 		return false;
 	}
 
-	private static HttpServletRequest received(HttpServletRequest request) {
-		ServletRequest received = request;
-		while (received instanceof ServletRequestWrapper wrapper) {
-			received = wrapper.getRequest();
-		}
-		return (HttpServletRequest) received;
-	}
-
-	private static boolean isLocal(HttpServletRequest received) throws UnknownHostException {
-		if (received.getHeader("Forwarded") != null || received.getHeader("X-Forwarded-For") != null) {
+	private static boolean isLocal(ReceivedRequest received) throws UnknownHostException {
+		if (received.hasProxyHeader()) {
 			return false;
 		}
-		boolean certain = received.getAttribute(FORWARDED) == null
-				|| InetAddress.getByName(received.getLocalAddr()).isLoopbackAddress();
-		return certain && LocalHosts.isLocal(InetAddress.getByName(received.getRemoteAddr()));
+		HttpServletRequest request = received.request();
+		boolean certain = !received.mayHaveForgedAddress()
+				|| InetAddress.getByName(request.getLocalAddr()).isLoopbackAddress();
+		return certain && LocalHosts.isLocal(InetAddress.getByName(request.getRemoteAddr()));
 	}
 
 	@Override

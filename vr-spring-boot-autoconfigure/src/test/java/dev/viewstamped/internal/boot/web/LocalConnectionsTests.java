@@ -6,6 +6,8 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -55,9 +57,10 @@ class LocalConnectionsTests {
 		assertThat(isAccepted()).isFalse();
 	}
 
-	@Test
-	void proxiedConnectionIsRejected() throws Exception {
-		this.request.addHeader("X-Forwarded-For", "127.0.0.1");
+	@ParameterizedTest
+	@ValueSource(strings = { "Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Real-IP", "Via" })
+	void proxiedConnectionIsRejected(String header) throws Exception {
+		this.request.addHeader(header, "127.0.0.1");
 		assertThat(isAccepted()).isFalse();
 	}
 
