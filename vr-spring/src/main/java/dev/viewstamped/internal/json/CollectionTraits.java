@@ -215,8 +215,9 @@ record CollectionTraits(String behaviour, @Nullable Comparator<?> comparator, bo
 	 */
 	boolean isReplaceableBy(CollectionTraits other, boolean modifiable) {
 		if (isPlain()) {
-			return other.equals(ENUMS) || (other.isPlain() ? other.ordered || !this.ordered
-					: other.isNaturalOrder() && (!this.ordered || !modifiable));
+			boolean orderSurvives = other.ordered || !this.ordered;
+			boolean sortingIsHarmless = other.isNaturalOrder() && !(this.ordered && modifiable);
+			return other.equals(ENUMS) || (other.isPlain() ? orderSurvives : sortingIsHarmless);
 		}
 		boolean onlySorted = isNaturalOrder() || Collections.reverseOrder().equals(this.comparator);
 		return (other.equals(ORDERED) || other.equals(ENUMS)) && (equals(ENUMS) || (onlySorted && !modifiable));
