@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Condition {
 
-	Code code();
+	default Code code() {
+		return ConditionCodes.of(getClass());
+	}
 
 	/**
 	 * Return the exception that caused this condition, if any.
@@ -33,12 +35,6 @@ public sealed interface Condition {
 	 * @param size the number of members
 	 */
 	record NoQuorum(int missing, int size) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.NO_QUORUM;
-		}
-
 	}
 
 	/**
@@ -48,12 +44,6 @@ public sealed interface Condition {
 	 * this is a client that knows no primary
 	 */
 	record NoPrimary(int primary) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.NO_QUORUM;
-		}
-
 	}
 
 	/**
@@ -65,11 +55,6 @@ public sealed interface Condition {
 	 * @param diskProblem the reason why the state on disk was unusable, if any
 	 */
 	record Recovering(Phase phase, long done, long total, @Nullable String diskProblem) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.RECOVERING;
-		}
 
 		public Recovering(Phase phase, long done, long total) {
 			this(phase, done, total, null);
@@ -145,12 +130,6 @@ public sealed interface Condition {
 	 * A joining replica is waiting to be accepted as a standby.
 	 */
 	record Joining(String address, Configuration configuration, int attempts) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.RECOVERING;
-		}
-
 	}
 
 	/**
@@ -165,19 +144,12 @@ public sealed interface Condition {
 	 */
 	record Fetching(Code code, @Nullable TransferReport checkpoint, long opNumber,
 			long targetOpNumber) implements Condition {
-
 	}
 
 	/**
 	 * The replica is fetching the state that it needs to enter a new epoch.
 	 */
 	record EnteringEpoch(long epoch, Fetching progress) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.STATE_TRANSFER;
-		}
-
 	}
 
 	/**
@@ -189,12 +161,6 @@ public sealed interface Condition {
 	 * @param progress its progress, or {@code null} once it has the state
 	 */
 	record Standby(int memberId, long epoch, long lag, @Nullable Fetching progress) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.STATE_TRANSFER;
-		}
-
 	}
 
 	/**
@@ -205,12 +171,6 @@ public sealed interface Condition {
 	 * @param ownCommitNumber the commit-number of this replica, or -1 if it has no state
 	 */
 	record StateLost(List<Integer> withoutState, int needed, long ownCommitNumber) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.STATE_LOST;
-		}
-
 	}
 
 	/**
@@ -221,24 +181,12 @@ public sealed interface Condition {
 	 * @param needed the number of members that a recovery needs
 	 */
 	record CannotRecover(int withState, int needed) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.STATE_LOST;
-		}
-
 	}
 
 	/**
 	 * No member has the state, and some refuse to bootstrap a new group.
 	 */
 	record BootstrapRefused(List<Integer> refusing, @Nullable String diskProblem) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.STATE_LOST;
-		}
-
 	}
 
 	/**
@@ -251,12 +199,6 @@ public sealed interface Condition {
 	 */
 	record RestoreBlocked(List<Integer> outdated, List<Integer> withoutBackup, Map<Integer, String> problems,
 			Map<Integer, CheckpointId> differing) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.STATE_LOST;
-		}
-
 	}
 
 	/**
@@ -271,12 +213,6 @@ public sealed interface Condition {
 	 */
 	record UnderReplicated(int witness, long baseOpNumber, long stableOpNumber,
 			List<Integer> lagging) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.UNDER_REPLICATED;
-		}
-
 	}
 
 	/**
@@ -287,24 +223,12 @@ public sealed interface Condition {
 	 * @param holders the full members that are out of contact, one of which had them
 	 */
 	record MissingEntries(long fromOpNumber, long toOpNumber, List<Integer> holders) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.MISSING_ENTRIES;
-		}
-
 	}
 
 	/**
 	 * More than one member is a witness. The group still serves.
 	 */
 	record SeveralWitnesses(List<Integer> witnesses) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.MEMBER_MISMATCH;
-		}
-
 	}
 
 	/**
@@ -313,12 +237,6 @@ public sealed interface Condition {
 	 * @param hasState whether the disk holds the state, and not only a witness's log
 	 */
 	record OtherKind(boolean hasState) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.MEMBER_MISMATCH;
-		}
-
 	}
 
 	/**
@@ -330,36 +248,18 @@ public sealed interface Condition {
 	 * @param safeToStop whether the group no longer needs the state of this replica
 	 */
 	record Retired(Configuration configuration, int started, int needed, boolean safeToStop) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.RETIRED;
-		}
-
 	}
 
 	/**
 	 * The replica started at an address that is no longer in the group.
 	 */
 	record NotAMember(String address, Configuration configuration) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.RETIRED;
-		}
-
 	}
 
 	/**
 	 * A newer process has replaced this one as the member.
 	 */
 	record Superseded(int memberId) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.SUPERSEDED;
-		}
-
 	}
 
 	/**
@@ -369,7 +269,6 @@ public sealed interface Condition {
 	 * @param reason the explanation that was transmitted in the handshake
 	 */
 	record ConnectionRefused(Code code, String reason) implements Condition {
-
 	}
 
 	/**
@@ -377,12 +276,6 @@ public sealed interface Condition {
 	 * replica.
 	 */
 	record OtherGroup(UUID ownGroupId, int memberId, UUID otherGroupId) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.GROUP_MISMATCH;
-		}
-
 	}
 
 	/**
@@ -391,36 +284,18 @@ public sealed interface Condition {
 	 * @param reason the explanation, with the remedy
 	 */
 	record GroupReplaced(String reason) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.GROUP_REPLACED;
-		}
-
 	}
 
 	/**
 	 * The members on disk differ from the configured members.
 	 */
 	record OtherMembers(List<Integer> stored, List<Integer> configured) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.MEMBER_MISMATCH;
-		}
-
 	}
 
 	/**
 	 * The digest of a checkpoint differs from the digest that a quorum reported.
 	 */
 	record DigestMismatch(CheckpointId own, Digest quorumDigest, List<Integer> quorum) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.DIVERGED;
-		}
-
 	}
 
 	/**
@@ -428,36 +303,18 @@ public sealed interface Condition {
 	 * must agree.
 	 */
 	record LogMismatch(long view, long opNumber) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.DIVERGED;
-		}
-
 	}
 
 	/**
 	 * The group uses versions that this process does not support.
 	 */
 	record Outdated(Versions agreed, Versions supported) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.OUTDATED;
-		}
-
 	}
 
 	/**
 	 * The disk made no progress for too long, or too much of the log is waiting for it.
 	 */
 	record DiskTooSlow(long stalledNanos, long waitingBytes) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.STORAGE_ERROR;
-		}
-
 	}
 
 	/**
@@ -467,12 +324,6 @@ public sealed interface Condition {
 	 * @param cause the exception, if there is one
 	 */
 	record DiskFailed(String problem, @Nullable Throwable cause) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.STORAGE_ERROR;
-		}
-
 	}
 
 	/**
@@ -483,11 +334,6 @@ public sealed interface Condition {
 	 * @param cause the exception
 	 */
 	record Failed(Activity activity, long opNumber, Throwable cause) implements Condition {
-
-		@Override
-		public Code code() {
-			return Code.HANDLER_ERROR;
-		}
 
 		public enum Activity {
 
