@@ -1,11 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Set;
-
+import dev.viewstamped.internal.protocol.replica.core.WaitingRoom;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 
 /**
@@ -19,9 +14,7 @@ final class ParkedRequests {
 
 	private final long maxBytes;
 
-	private final Map<Object, Parked> parked = new LinkedHashMap<>();
-
-	private final Set<Parked> signalled = new LinkedHashSet<>();
+	private final WaitingRoom<Object, Request> parked = new WaitingRoom<>();
 
 	private long bytes;
 
@@ -31,11 +24,11 @@ final class ParkedRequests {
 	}
 
 	boolean isEmpty() {
-		return this.parked.isEmpty();
+		return this.parked.all().isEmpty();
 	}
 
 	boolean contains(Object key) {
-		return this.parked.containsKey(key);
+		return this.parked.all().contains(key);
 	}
 
 	/**
@@ -43,62 +36,35 @@ final class ParkedRequests {
 	 * @return {@code false} if too many requests are parked
 	 */
 	boolean add(Object key, int requestBytes, ChangeSignal signal, Runnable retry) {
-		if (this.parked.size() >= this.maxRequests || this.bytes + requestBytes > this.maxBytes) {
+		if (this.parked.all().size() >= this.maxRequests || this.bytes + requestBytes > this.maxBytes) {
 			return false;
 		}
-		Parked request = new Parked(key, requestBytes, signal, retry);
-		this.parked.put(key, request);
+		this.parked.add(key, new Request(requestBytes, retry), signal);
 		this.bytes += requestBytes;
-		signal.subscribe(request);
 		return true;
 	}
 
 	boolean hasSignalled() {
-		return !this.signalled.isEmpty();
+		return !this.parked.due().isEmpty();
 	}
 
 	/**
 	 * Process the request that was signalled first.
 	 */
 	void retryNext() {
-		Iterator<Parked> first = this.signalled.iterator();
-		Parked request = first.next();
-		first.remove();
-		request.signal.unsubscribe(request);
-		this.parked.remove(request.key);
-		this.bytes -= request.bytes;
-		request.retry.run();
+		Request request = this.parked.remove(this.parked.due().iterator().next());
+		this.bytes -= request.bytes();
+		request.retry().run();
 	}
 
 	/**
 	 * Stop waiting for the signals, which belong to a view that has ended.
 	 */
 	void signalAll() {
-		this.signalled.addAll(this.parked.values());
+		this.parked.all().forEach(this.parked::markDue);
 	}
 
-	private final class Parked implements Runnable {
-
-		private final Object key;
-
-		private final int bytes;
-
-		private final ChangeSignal signal;
-
-		private final Runnable retry;
-
-		Parked(Object key, int bytes, ChangeSignal signal, Runnable retry) {
-			this.key = key;
-			this.bytes = bytes;
-			this.signal = signal;
-			this.retry = retry;
-		}
-
-		@Override
-		public void run() {
-			ParkedRequests.this.signalled.add(this);
-		}
-
+	private record Request(int bytes, Runnable retry) {
 	}
 
 }

@@ -1,13 +1,11 @@
 package dev.viewstamped.internal.protocol.replica.read;
 
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.WaitingRoom;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 
 /**
@@ -19,9 +17,8 @@ final class ParkedQueries {
 
 	private final ReplicaState state;
 
-	private final Set<Parked> parked = new LinkedHashSet<>();
-
-	private final Set<Parked> due = new LinkedHashSet<>();
+	/** The time until which each read waits. */
+	private final WaitingRoom<PendingRead, Long> parked = new WaitingRoom<>();
 
 	private long lastKeepAliveNanos;
 
@@ -31,31 +28,23 @@ final class ParkedQueries {
 	}
 
 	void add(PendingRead read, ChangeSignal signal, long untilNanos) {
-		if (this.parked.size() >= this.state.limits().maxRequestsInFlight()) {
+		if (this.parked.all().size() >= this.state.limits().maxRequestsInFlight()) {
 			read.refuse(Reason.BUSY);
 			return;
 		}
-		Parked added = new Parked(read, signal, untilNanos);
-		this.parked.add(added);
-		signal.subscribe(added);
+		this.parked.add(read, untilNanos, signal);
 	}
 
 	/**
 	 * Remove and return the matching reads.
 	 */
 	List<PendingRead> take(Predicate<PendingRead> filter) {
-		return unpark(this.parked.stream().filter((each) -> filter.test(each.read)).toList());
+		return unpark(this.parked.all().stream().filter(filter).toList());
 	}
 
-	private List<PendingRead> unpark(List<Parked> selected) {
-		List<PendingRead> unparked = new ArrayList<>(selected.size());
-		for (Parked each : selected) {
-			if (this.parked.remove(each)) {
-				each.signal.unsubscribe(each);
-				unparked.add(each.read);
-			}
-		}
-		return unparked;
+	private List<PendingRead> unpark(List<PendingRead> reads) {
+		reads.forEach(this.parked::remove);
+		return reads;
 	}
 
 	/**
@@ -66,12 +55,12 @@ final class ParkedQueries {
 		long now = this.state.nowNanos();
 		boolean keepAliveDue = now - this.lastKeepAliveNanos >= this.state.timing().heartbeatIntervalNanos();
 		this.lastKeepAliveNanos = keepAliveDue ? now : this.lastKeepAliveNanos;
-		for (Parked each : this.parked) {
-			if (each.untilNanos - now <= 0) {
-				this.due.add(each);
+		for (PendingRead read : this.parked.all()) {
+			if (this.parked.get(read) - now <= 0) {
+				this.parked.markDue(read);
 			}
 			else if (keepAliveDue) {
-				each.read.sendKeepAlive();
+				read.sendKeepAlive();
 			}
 		}
 	}
@@ -80,35 +69,9 @@ final class ParkedQueries {
 	 * Run the queries that are due. A query may be parked again.
 	 */
 	void flush() {
-		if (!this.due.isEmpty()) {
-			List<Parked> selected = List.copyOf(this.due);
-			this.due.clear();
-			unpark(selected).forEach(PendingRead::answer);
+		if (!this.parked.due().isEmpty()) {
+			unpark(List.copyOf(this.parked.due())).forEach(PendingRead::answer);
 		}
-	}
-
-	/**
-	 * A parked read, which listens to its change signal.
-	 */
-	private final class Parked implements Runnable {
-
-		private final PendingRead read;
-
-		private final ChangeSignal signal;
-
-		private final long untilNanos;
-
-		Parked(PendingRead read, ChangeSignal signal, long untilNanos) {
-			this.read = read;
-			this.signal = signal;
-			this.untilNanos = untilNanos;
-		}
-
-		@Override
-		public void run() {
-			ParkedQueries.this.due.add(this);
-		}
-
 	}
 
 }
