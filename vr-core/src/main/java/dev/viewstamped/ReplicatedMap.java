@@ -160,21 +160,6 @@ public interface ReplicatedMap<K, V> {
 	}
 
 	/**
-	 * Return a snapshot of the entries from the given key onwards, in key order.
-	 * @param fromInclusive the lower bound of the keys, inclusive
-	 * @return the entries, which must be consumed before the handler returns
-	 */
-	Stream<Map.Entry<K, V>> entriesFrom(K fromInclusive);
-
-	/**
-	 * Return a snapshot of the entries in the given key range, in key order.
-	 * @param fromInclusive the lower bound of the keys, inclusive
-	 * @param toExclusive the upper bound of the keys, exclusive
-	 * @return the entries, which must be consumed before the handler returns
-	 */
-	Stream<Map.Entry<K, V>> entries(K fromInclusive, K toExclusive);
-
-	/**
 	 * Return a snapshot of all keys, in order.
 	 * @return the keys, which must be consumed before the handler returns
 	 */

@@ -164,7 +164,7 @@ class PartitionedMapTests extends AbstractPartitionsTests {
 				(lines) -> lines.put(line, "", Duration.ofDays(1)), (lines) -> lines.putIfAbsent(line, ""),
 				(lines) -> lines.merge(line, "", String::concat), (lines) -> lines.remove(line),
 				(lines) -> lines.partition("bob"), (lines) -> lines.startingWith("bob").page(null, 1),
-				(lines) -> lines.entries(line, new Line("bob", 2)));
+				(lines) -> lines.range(line, new Line("bob", 2)).entries());
 		assertThat(uses).allSatisfy((use) -> assertFails(() -> run(ANN, (maps) -> {
 			maps.names().put("ann", "half done");
 			use.accept(maps.lines());
@@ -188,9 +188,9 @@ class PartitionedMapTests extends AbstractPartitionsTests {
 	@Test
 	void scansAcrossPartitionsFailEvenIfAllAreDeclared() {
 		List<Consumer<Maps>> scans = List.of((maps) -> maps.names().size(), (maps) -> maps.names().isEmpty(),
-				(maps) -> maps.names().entries(), (maps) -> maps.names().entries("ann", "bob"),
+				(maps) -> maps.names().entries(), (maps) -> maps.names().range("ann", "bob").entries(),
 				(maps) -> maps.names().startingWith("ann").keys(),
-				(maps) -> maps.lines().entriesFrom(new Line("ann", 1)));
+				(maps) -> maps.lines().range(new Line("ann", 1), null).entries());
 		assertThat(scans).allSatisfy(
 				(scan) -> assertFails(() -> run(BOTH, scan), "spans several partitions", "partition(key)", "queryAll"));
 		assertFails(() -> run(BOTH, (maps) -> maps.names().clear()), "clear()", "'names'", "Remove the entries");
@@ -230,7 +230,7 @@ class PartitionedMapTests extends AbstractPartitionsTests {
 			.isEqualTo("[ann, anna]");
 		assertThat(readAll((maps) -> maps.names().range("anna", null).keys().sorted().toList()))
 			.isEqualTo("[anna, bob]");
-		assertThat(readAll((maps) -> maps.lines().entries(new Line("ann", 3), new Line("bob", 2)).count()))
+		assertThat(readAll((maps) -> maps.lines().range(new Line("ann", 3), new Line("bob", 2)).entries().count()))
 			.isEqualTo("5");
 		assertFails(() -> readAll((maps) -> maps.rates().size()), "'rates'", "queryAll", "another query");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.vr.queryAll(new Read(List.of("ann"))))

@@ -75,7 +75,8 @@ class RegisterApplication {
 
 		@ReplicatedQuery("register.count")
 		long count(Count query) {
-			return this.entries.entries(query.from(), query.to())
+			return this.entries.range(query.from(), query.to())
+				.entries()
 				.filter((entry) -> entry.getValue().equals(valueOf(entry.getKey())))
 				.count();
 		}

@@ -5,12 +5,10 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import dev.viewstamped.EntryRange;
 import dev.viewstamped.ReplicatedIndex;
@@ -269,16 +267,6 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	@Override
 	public long size() {
 		return forReading().size(this);
-	}
-
-	@Override
-	public Stream<Map.Entry<K, V>> entriesFrom(K fromInclusive) {
-		return range(requireKey("fromInclusive", fromInclusive), null).entries();
-	}
-
-	@Override
-	public Stream<Map.Entry<K, V>> entries(K fromInclusive, K toExclusive) {
-		return range(requireKey("fromInclusive", fromInclusive), requireKey("toExclusive", toExclusive)).entries();
 	}
 
 	@Override

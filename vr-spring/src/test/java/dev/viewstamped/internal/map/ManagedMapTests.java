@@ -45,7 +45,7 @@ class ManagedMapTests {
 	private void step(TreeMap<String, Integer> model, Random random, int value) {
 		String from = KEYS.get(random.nextInt(KEYS.size()));
 		String to = KEYS.get(random.nextInt(KEYS.size()));
-		Stream<Map.Entry<String, Integer>> range = this.map.entries(from, to);
+		Stream<Map.Entry<String, Integer>> range = this.map.range(from, to).entries();
 		List<Map.Entry<String, Integer>> expected = model.tailMap(from)
 			.entrySet()
 			.stream()

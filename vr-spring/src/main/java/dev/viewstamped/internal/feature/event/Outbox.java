@@ -91,7 +91,8 @@ final class Outbox {
 	List<Next> next(FindNext query) {
 		Key after = query.after();
 		Iterator<Map.Entry<Key, StoredEvent>> entries = this.events
-			.entries(new Key(after.listener(), after.opNumber(), after.index() + 1), last(after.listener()))
+			.range(new Key(after.listener(), after.opNumber(), after.index() + 1), last(after.listener()))
+			.entries()
 			.iterator();
 		List<Next> next = new ArrayList<>();
 		int characters = 0;
@@ -153,7 +154,8 @@ final class Outbox {
 	@ReplicatedCommand("vr.outbox.handled")
 	void handled(Handled command) {
 		Key upTo = command.upTo();
-		this.events.entries(first(upTo.listener()), new Key(upTo.listener(), upTo.opNumber(), upTo.index() + 1))
+		this.events.range(first(upTo.listener()), new Key(upTo.listener(), upTo.opNumber(), upTo.index() + 1))
+			.entries()
 			.map(Map.Entry::getKey)
 			.toList()
 			.forEach(this.events::remove);

@@ -73,7 +73,7 @@ public final class OutboxOperations {
 	Listing<ListedEvent> list(ListEvents query) {
 		ReplicatedMap<Key, StoredEvent> events = query.parked() ? this.parked : this.pending;
 		String from = query.from();
-		return Listing.of((from != null) ? events.entriesFrom(Key.parse(from)) : events.entries(), Key::toText,
+		return Listing.of(events.range((from != null) ? Key.parse(from) : null, null).entries(), Key::toText,
 				(key, event) -> describe(key, event, query.values()), ListedEvent::json);
 	}
 

@@ -292,7 +292,8 @@ public final class LockTable {
 	 */
 	private boolean endSession(UUID session, CommandContext context) {
 		List<LockRequestId> batch = this.requests
-			.entries(LockRequestId.ofSession(session), new LockRequestId(session, Long.MAX_VALUE))
+			.range(LockRequestId.ofSession(session), new LockRequestId(session, Long.MAX_VALUE))
+			.entries()
 			.filter((entry) -> !entry.getValue().outlastsSession())
 			.limit(MAX_REMOVED)
 			.map(Map.Entry::getKey)
@@ -330,7 +331,8 @@ public final class LockTable {
 
 	@ReplicatedQuery("vr.lock.leases")
 	List<ListedLease> list(ListLeases query) {
-		return this.leases.entriesFrom(query.from())
+		return this.leases.range(query.from(), null)
+			.entries()
 			.limit(query.limit())
 			.map((entry) -> new ListedLease(entry.getKey(), entry.getValue()))
 			.toList();
@@ -339,7 +341,8 @@ public final class LockTable {
 	@ReplicatedQuery("vr.lock.list")
 	List<ListedLock> list(ListLocks query) {
 		List<ListedLock> locks = new ArrayList<>();
-		Iterator<Map.Entry<QueueKey, LockRequestId>> entries = this.queues.entriesFrom(new QueueKey(query.from(), 0))
+		Iterator<Map.Entry<QueueKey, LockRequestId>> entries = this.queues.range(new QueueKey(query.from(), 0), null)
+			.entries()
 			.iterator();
 		Map.Entry<QueueKey, LockRequestId> next = entries.hasNext() ? entries.next() : null;
 		while (next != null && locks.size() < query.limit()) {
@@ -365,7 +368,7 @@ public final class LockTable {
 	}
 
 	private Stream<LockRequestId> queue(String lock) {
-		return this.queues.entries(new QueueKey(lock, 0), new QueueKey(lock, Long.MAX_VALUE)).map(Map.Entry::getValue);
+		return this.queues.range(new QueueKey(lock, 0), new QueueKey(lock, Long.MAX_VALUE)).values();
 	}
 
 	private @Nullable LockRequestId holder(String lock) {

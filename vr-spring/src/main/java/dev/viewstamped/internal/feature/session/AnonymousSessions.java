@@ -86,7 +86,7 @@ final class AnonymousSessions {
 			return List.of();
 		}
 		UUID least = new UUID(0, 0);
-		return Stream.concat(this.sessions.entriesFrom(except), this.sessions.entries(least, except))
+		return Stream.concat(this.sessions.range(except, null).entries(), this.sessions.range(least, except).entries())
 			.limit(MAX_SCANNED)
 			.filter((entry) -> entry.getValue().user().isEmpty() && !entry.getKey().equals(except))
 			.map((entry) -> new Key(entry.getValue().createdAt(), entry.getKey()))

@@ -191,7 +191,8 @@ public final class SessionStore implements GroupExtension {
 	@ReplicatedQuery("vr.session.find-by-user")
 	List<String> find(FindSessionsOfUser query) {
 		String user = query.user();
-		try (Stream<Map.Entry<UserKey, Boolean>> found = this.users.entriesFrom(new UserKey(user, MIN_UUID))) {
+		try (Stream<Map.Entry<UserKey, Boolean>> found = this.users.range(new UserKey(user, MIN_UUID), null)
+			.entries()) {
 			return found.takeWhile((entry) -> entry.getKey().user().equals(user))
 				.map((entry) -> Objects.requireNonNull(this.sessions.get(entry.getKey().session())).id())
 				.toList();
@@ -207,7 +208,8 @@ public final class SessionStore implements GroupExtension {
 		if (user.isEmpty()) {
 			return false;
 		}
-		try (Stream<Map.Entry<UserKey, Boolean>> found = this.users.entriesFrom(new UserKey(user, MIN_UUID))) {
+		try (Stream<Map.Entry<UserKey, Boolean>> found = this.users.range(new UserKey(user, MIN_UUID), null)
+			.entries()) {
 			List<UUID> others = found.takeWhile((entry) -> entry.getKey().user().equals(user))
 				.map((entry) -> entry.getKey().session())
 				.filter((other) -> !other.equals(key))
@@ -292,7 +294,8 @@ public final class SessionStore implements GroupExtension {
 
 	private Map<String, byte[]> attributesOf(UUID key) {
 		Map<String, byte[]> found = new HashMap<>();
-		try (Stream<Map.Entry<AttributeKey, byte[]>> from = this.attributes.entriesFrom(new AttributeKey(key, ""))) {
+		try (Stream<Map.Entry<AttributeKey, byte[]>> from = this.attributes.range(new AttributeKey(key, ""), null)
+			.entries()) {
 			from.takeWhile((entry) -> entry.getKey().session().equals(key))
 				.forEach((entry) -> found.put(entry.getKey().name(), entry.getValue()));
 		}

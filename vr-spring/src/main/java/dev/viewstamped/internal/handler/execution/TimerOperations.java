@@ -54,7 +54,7 @@ public final class TimerOperations {
 	Listing<ListedTimer> list(ListTimers query) {
 		TypedMap<UUID, ScheduledCommand> timers = query.parked() ? this.failed.parked() : this.queue;
 		UUID from = query.from();
-		return Listing.of((from != null) ? timers.entriesFrom(from) : timers.entries(), UUID::toString,
+		return Listing.of(timers.range(from, null).entries(), UUID::toString,
 				(key, timer) -> describe(key, timer, query.values()), ListedTimer::json);
 	}
 

@@ -41,7 +41,8 @@ class Entries {
 
 	@ReplicatedQuery
 	long scan(ScanEntries query) {
-		return this.entries.entries(key(query.first()), key(query.first() + query.count()))
+		return this.entries.range(key(query.first()), key(query.first() + query.count()))
+			.entries()
 			.filter((entry) -> entry.getValue().length() == VALUE_LENGTH && entry.getValue().startsWith(entry.getKey()))
 			.count();
 	}
