@@ -7,9 +7,9 @@ import dev.viewstamped.GroupReadyEvent;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEventPublisher;
 
@@ -29,11 +29,12 @@ public final class GroupReadyPublisher implements GroupExtension {
 
 	private final AtomicBoolean published = new AtomicBoolean();
 
-	private volatile @Nullable Thread thread;
+	private final Worker worker;
 
 	public GroupReadyPublisher(ReplicaGroup group, ApplicationEventPublisher publisher) {
 		this.group = group;
 		this.publisher = publisher;
+		this.worker = new Worker(group.threads(), "group-ready");
 		group.monitor().addListener((event) -> {
 			if (event.current().available()) {
 				this.available.countDown();
@@ -48,19 +49,15 @@ public final class GroupReadyPublisher implements GroupExtension {
 
 	@Override
 	public void start() {
-		this.thread = this.group.threads().newThread("group-ready", this::publishWhenAvailable);
-		this.thread.start();
+		this.worker.start(this::publishWhenAvailable);
 	}
 
-	private void publishWhenAvailable() {
+	private void publishWhenAvailable() throws InterruptedException {
+		this.available.await();
 		try {
-			this.available.await();
 			if (!this.published.getAndSet(true)) {
 				this.publisher.publishEvent(new GroupReadyEvent(this.group.monitor().status().group()));
 			}
-		}
-		catch (InterruptedException ex) {
-			logger.debug("The application stopped before its group was ready");
 		}
 		catch (RuntimeException | Error ex) {
 			logger.error(
@@ -74,15 +71,12 @@ public final class GroupReadyPublisher implements GroupExtension {
 	 * @return {@code false} once the listeners have returned
 	 */
 	public boolean isPending() {
-		Thread current = this.thread;
-		return current != null && current.isAlive();
+		return this.worker.isAlive();
 	}
 
 	@Override
 	public void stop() {
-		if (this.thread != null) {
-			this.thread.interrupt();
-		}
+		this.worker.stop();
 	}
 
 }

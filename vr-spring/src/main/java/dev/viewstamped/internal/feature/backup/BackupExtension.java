@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.GroupStatus;
 import dev.viewstamped.internal.group.GroupExtension;
@@ -12,6 +11,7 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public final class BackupExtension implements GroupExtension {
 
 	private final @Nullable BackupSchedule schedule;
 
-	private volatile @Nullable Thread thread;
+	private final Worker worker;
 
 	/**
 	 * Create the extension.
@@ -51,6 +51,7 @@ public final class BackupExtension implements GroupExtension {
 	 */
 	public BackupExtension(ReplicaGroup group, @Nullable String directory, Duration interval, int retain) {
 		this.group = group;
+		this.worker = new Worker(group.threads(), "backup");
 		this.backups = new Backups(group);
 		this.export = new PartExport(group, this.backups);
 		group.partitioning().exportBackupsWith(this.export);
@@ -100,22 +101,8 @@ public final class BackupExtension implements GroupExtension {
 
 	@Override
 	public void start() {
-		BackupSchedule scheduled = this.schedule;
-		if (scheduled != null) {
-			Thread started = this.group.threads().newThread("backup", () -> run(scheduled));
-			this.thread = started;
-			started.start();
-		}
-	}
-
-	private void run(BackupSchedule scheduled) {
-		try {
-			while (this.thread != null) {
-				TimeUnit.NANOSECONDS.sleep(scheduled.runIfDue().toNanos());
-			}
-		}
-		catch (InterruptedException ex) {
-			logger.debug("Scheduled backups have stopped");
+		if (this.schedule != null) {
+			this.worker.startRepeating(this.schedule::runIfDue);
 		}
 	}
 
@@ -126,18 +113,8 @@ public final class BackupExtension implements GroupExtension {
 		}
 		this.backups.close();
 		this.export.close();
-		Thread running = this.thread;
-		this.thread = null;
-		if (running != null) {
-			running.interrupt();
-			try {
-				// The thread deletes its draft
-				running.join(STOP_TIMEOUT.toMillis());
-			}
-			catch (InterruptedException ex) {
-				Thread.currentThread().interrupt();
-			}
-		}
+		// The thread deletes its draft
+		this.worker.stop(STOP_TIMEOUT);
 	}
 
 	private final class LocalSource implements BackupSchedule.Source {

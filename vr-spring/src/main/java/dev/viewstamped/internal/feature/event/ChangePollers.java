@@ -9,8 +9,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.shard.ShardEntry;
 import dev.viewstamped.internal.shard.Topology;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
+import dev.viewstamped.internal.thread.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangePollers {
 
-	private static final Log logger = LogFactory.getLog(ChangePollers.class);
-
 	private final ReplicaGroup group;
 
 	private final Topology topology;
@@ -28,7 +25,7 @@ final class ChangePollers {
 	private final RecentChanges recent;
 
 	/** The running threads, by the number of their group. */
-	private final Map<Integer, Thread> threads = new HashMap<>();
+	private final Map<Integer, Worker> workers = new HashMap<>();
 
 	private boolean stopped;
 
@@ -49,7 +46,7 @@ final class ChangePollers {
 	private synchronized void followNewGroups() {
 		for (ShardEntry entry : this.topology.groups()) {
 			int number = entry.number();
-			if (number != this.recent.rings().own().group() && !this.threads.containsKey(number)) {
+			if (number != this.recent.rings().own().group() && !this.workers.containsKey(number)) {
 				start(number, () -> follow(number));
 			}
 		}
@@ -73,7 +70,7 @@ final class ChangePollers {
 	private synchronized @Nullable ShardEntry nextGroup(int number) {
 		ShardEntry entry = Objects.requireNonNull(this.topology.directory()).entry(number);
 		if (entry == null) {
-			this.threads.remove(number);
+			this.workers.remove(number);
 		}
 		return entry;
 	}
@@ -87,20 +84,13 @@ final class ChangePollers {
 				this.group.template()::router, System::nanoTime);
 	}
 
-	private void start(int number, Polling polling) {
+	private void start(int number, Worker.Task polling) {
 		if (this.stopped) {
 			return;
 		}
-		Thread thread = this.group.threads().newThread((number == 0) ? "event-poll" : "event-poll-" + number, () -> {
-			try {
-				polling.run();
-			}
-			catch (InterruptedException ex) {
-				logger.debug("Event delivery stopped because the application is shutting down");
-			}
-		});
-		this.threads.put(number, thread);
-		thread.start();
+		Worker worker = new Worker(this.group.threads(), (number == 0) ? "event-poll" : "event-poll-" + number);
+		this.workers.put(number, worker);
+		worker.start(polling);
 	}
 
 	/**
@@ -108,14 +98,7 @@ final class ChangePollers {
 	 */
 	synchronized void stop() {
 		this.stopped = true;
-		this.threads.values().forEach(Thread::interrupt);
-	}
-
-	@FunctionalInterface
-	private interface Polling {
-
-		void run() throws InterruptedException;
-
+		this.workers.values().forEach(Worker::stop);
 	}
 
 }

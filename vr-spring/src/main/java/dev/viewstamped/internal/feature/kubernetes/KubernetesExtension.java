@@ -6,10 +6,7 @@ import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.runtime.GroupControllers;
-import dev.viewstamped.internal.thread.GroupThreads;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
+import dev.viewstamped.internal.thread.Worker;
 
 /**
  * Runs the {@link ClusterReconciliation} of a group once a second. It stops before the
@@ -17,17 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KubernetesExtension implements GroupExtension {
 
-	private static final Log logger = LogFactory.getLog(KubernetesExtension.class);
-
 	private static final Duration RECONCILE_INTERVAL = Duration.ofSeconds(1);
 
 	private static final Duration GRACE_PERIOD = Duration.ofMinutes(2);
 
 	private final ClusterReconciliation reconciliation;
 
-	private final GroupThreads threads;
-
-	private volatile @Nullable Thread thread;
+	private final Worker worker;
 
 	/**
 	 * Create the extension.
@@ -43,7 +36,7 @@ public final class KubernetesExtension implements GroupExtension {
 				GRACE_PERIOD.toNanos());
 		this.reconciliation = new ClusterReconciliation(group.node(), cluster, marker, addresses, thresholds,
 				System::nanoTime);
-		this.threads = group.threads();
+		this.worker = new Worker(group.threads(), "kubernetes");
 	}
 
 	public GroupControllers controllers() {
@@ -57,32 +50,15 @@ public final class KubernetesExtension implements GroupExtension {
 
 	@Override
 	public void start() {
-		Thread started = this.threads.newThread("kubernetes", this::reconcile);
-		this.thread = started;
-		started.start();
-	}
-
-	private void reconcile() {
-		try {
-			// The Kubernetes client may consume an interrupt, so the loop also checks the
-			// field
-			while (this.thread == Thread.currentThread()) {
-				this.reconciliation.reconcile();
-				Thread.sleep(RECONCILE_INTERVAL.toMillis());
-			}
-		}
-		catch (InterruptedException ex) {
-			logger.debug("The Kubernetes reconciliation stops with its group");
-		}
+		this.worker.startRepeating(() -> {
+			this.reconciliation.reconcile();
+			return RECONCILE_INTERVAL;
+		});
 	}
 
 	@Override
 	public void stop() {
-		Thread stopped = this.thread;
-		this.thread = null;
-		if (stopped != null) {
-			stopped.interrupt();
-		}
+		this.worker.stop();
 	}
 
 }

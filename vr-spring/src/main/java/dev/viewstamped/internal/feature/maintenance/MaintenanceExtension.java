@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.feature.maintenance;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -17,9 +18,9 @@ import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the background work on maps to a group. On the primary, a thread looks for pending
@@ -43,7 +44,7 @@ public final class MaintenanceExtension implements GroupExtension {
 
 	private final JobRunner runner;
 
-	private volatile @Nullable Thread thread;
+	private final Worker worker;
 
 	private List<PendingJob> jobs = List.of();
 
@@ -55,6 +56,7 @@ public final class MaintenanceExtension implements GroupExtension {
 
 	public MaintenanceExtension(ReplicaGroup group) {
 		this.group = group;
+		this.worker = new Worker(group.threads(), "maintenance");
 		this.runner = new JobRunner(group.operations(), group::groupTimeNanos);
 		GroupSettings.LocalReplica replica = group.settings().replica();
 		long timeoutNanos = (replica != null) ? replica.options().limits().commandTimeoutNanos() : Long.MAX_VALUE;
@@ -96,43 +98,31 @@ public final class MaintenanceExtension implements GroupExtension {
 	private void wake() {
 		if (!this.outdated) {
 			this.outdated = true;
-			LockSupport.unpark(this.thread);
+			this.worker.unpark();
 		}
 	}
 
 	@Override
 	public void start() {
 		if (this.group.hasReplica()) {
-			Thread started = this.group.threads().newThread("maintenance", this::maintain);
-			this.thread = started;
-			started.start();
+			this.worker.startRepeating(this::maintain);
 		}
 	}
 
 	@Override
 	public void stop() {
-		Thread running = this.thread;
-		if (running != null) {
-			running.interrupt();
-		}
+		this.worker.stop();
 	}
 
-	private void maintain() {
-		try {
-			while (true) {
-				long startNanos = System.nanoTime();
-				if (!tryRunDue()) {
-					LockSupport.parkNanos(Math.min(MAX_PAUSE_NANOS, nextAttemptNanos() - this.group.groupTimeNanos()));
-					startNanos = System.nanoTime();
-				}
-				// Also throttles this thread when expiry times change frequently
-				Thread.sleep(
-						1 + TimeUnit.NANOSECONDS.toMillis(Math.min(System.nanoTime() - startNanos, MAX_PAUSE_NANOS)));
-			}
+	private Duration maintain() {
+		long startNanos = System.nanoTime();
+		if (!tryRunDue()) {
+			LockSupport.parkNanos(Math.min(MAX_PAUSE_NANOS, nextAttemptNanos() - this.group.groupTimeNanos()));
+			startNanos = System.nanoTime();
 		}
-		catch (InterruptedException ex) {
-			logger.debug("The maintenance of maps stops with its group");
-		}
+		// Also throttles this thread when expiry times change frequently
+		return Duration
+			.ofMillis(1 + TimeUnit.NANOSECONDS.toMillis(Math.min(System.nanoTime() - startNanos, MAX_PAUSE_NANOS)));
 	}
 
 	private boolean tryRunDue() {

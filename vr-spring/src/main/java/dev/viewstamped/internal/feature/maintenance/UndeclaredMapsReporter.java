@@ -6,9 +6,9 @@ import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Logs the maps that this release does not declare, once the local replica has caught up.
@@ -21,37 +21,28 @@ public final class UndeclaredMapsReporter implements GroupExtension {
 
 	private final ReplicaGroup group;
 
-	private volatile @Nullable Thread thread;
+	private final Worker worker;
 
 	public UndeclaredMapsReporter(ReplicaGroup group) {
 		this.group = group;
+		this.worker = new Worker(group.threads(), "undeclared-maps");
 	}
 
 	@Override
 	public void start() {
 		if (this.group.hasReplica()) {
-			Thread started = this.group.threads().newThread("undeclared-maps", this::reportWhenAvailable);
-			this.thread = started;
-			started.start();
+			this.worker.start(this::reportWhenAvailable);
 		}
 	}
 
 	@Override
 	public void stop() {
-		Thread running = this.thread;
-		if (running != null) {
-			running.interrupt();
-		}
+		this.worker.stop();
 	}
 
-	private void reportWhenAvailable() {
-		try {
-			while (!this.group.monitor().status().available() || !tryReport()) {
-				Thread.sleep(RETRY_MILLIS);
-			}
-		}
-		catch (InterruptedException ex) {
-			logger.debug("The replica stopped before it had caught up");
+	private void reportWhenAvailable() throws InterruptedException {
+		while (!this.group.monitor().status().available() || !tryReport()) {
+			Thread.sleep(RETRY_MILLIS);
 		}
 	}
 

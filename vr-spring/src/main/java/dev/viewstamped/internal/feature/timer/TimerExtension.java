@@ -1,11 +1,13 @@
 package dev.viewstamped.internal.feature.timer;
 
+import java.time.Duration;
 import java.util.List;
 
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.execution.TimerOperations;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -22,40 +24,33 @@ public final class TimerExtension implements GroupExtension {
 
 	private final TimerOperations operations;
 
-	private @Nullable TimerDispatcher dispatcher;
+	private final @Nullable TimerDispatcher dispatcher;
 
-	private final @Nullable Thread thread;
+	private final Worker worker;
 
 	public TimerExtension(ReplicaGroup group) {
 		this.operations = group.service().timerOperations();
-		this.thread = group.hasReplica() ? dispatcherThread(group) : null;
+		this.dispatcher = group.hasReplica() ? createDispatcher(group) : null;
+		this.worker = new Worker(group.threads(), "timers");
 	}
 
-	private Thread dispatcherThread(ReplicaGroup group) {
+	private static TimerDispatcher createDispatcher(ReplicaGroup group) {
 		ReplicaRuntime replica = group.replica();
 		TimerDispatcher dispatcher = new TimerDispatcher(replica.client(), group.settings().requestTimeout(),
 				() -> group.monitor().status().isPrimary(), group::groupTimeNanos);
 		group.service().onTimersChanged(dispatcher);
-		this.dispatcher = dispatcher;
-		return group.threads().newThread("timers", () -> dispatch(dispatcher));
+		return dispatcher;
 	}
 
-	private static void dispatch(TimerDispatcher dispatcher) {
+	private Duration dispatch() throws InterruptedException {
 		try {
-			while (true) {
-				try {
-					dispatcher.run();
-				}
-				catch (RuntimeException ex) {
-					logger.error("Failed to dispatch due timers. Retrying", ex);
-				}
-				// Throttle this thread when the timers change frequently
-				Thread.sleep(1);
-			}
+			dispatcher().run();
 		}
-		catch (InterruptedException ex) {
-			logger.debug("The timer dispatcher stops with its group");
+		catch (RuntimeException ex) {
+			logger.error("Failed to dispatch due timers. Retrying", ex);
 		}
+		// Throttle this thread when the timers change frequently
+		return Duration.ofMillis(1);
 	}
 
 	/**
@@ -75,16 +70,14 @@ public final class TimerExtension implements GroupExtension {
 
 	@Override
 	public void start() {
-		if (this.thread != null) {
-			this.thread.start();
+		if (this.dispatcher != null) {
+			this.worker.startRepeating(this::dispatch);
 		}
 	}
 
 	@Override
 	public void stop() {
-		if (this.thread != null) {
-			this.thread.interrupt();
-		}
+		this.worker.stop();
 	}
 
 }

@@ -1,0 +1,123 @@
+package dev.viewstamped.internal.thread;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The background thread of a feature. It runs until its work ends or it is stopped, and
+ * can then be started again.
+ */
+public final class Worker {
+
+	private static final Log logger = LogFactory.getLog(Worker.class);
+
+	private final GroupThreads threads;
+
+	private final String name;
+
+	private volatile @Nullable Thread thread;
+
+	private volatile boolean stopped;
+
+	public Worker(GroupThreads threads, String name) {
+		this.threads = threads;
+		this.name = name;
+	}
+
+	/**
+	 * Start a thread that runs a task once.
+	 */
+	public void start(Task task) {
+		Thread started = this.threads.newThread(this.name, () -> {
+			try {
+				task.run();
+			}
+			catch (InterruptedException ex) {
+				logger.debug("The thread " + Thread.currentThread().getName() + " stops with its group");
+			}
+		});
+		this.thread = started;
+		this.stopped = false;
+		started.start();
+	}
+
+	/**
+	 * Start a thread that repeats a step. It also stops if the step consumes the
+	 * interrupt.
+	 */
+	public void startRepeating(Step step) {
+		start(() -> {
+			while (!this.stopped && this.thread == Thread.currentThread()) {
+				TimeUnit.NANOSECONDS.sleep(step.run().toNanos());
+			}
+		});
+	}
+
+	/**
+	 * Wake the thread if it is {@linkplain LockSupport#parkNanos(long) parked}.
+	 */
+	public void unpark() {
+		LockSupport.unpark(this.thread);
+	}
+
+	public boolean isAlive() {
+		Thread current = this.thread;
+		return current != null && current.isAlive();
+	}
+
+	/**
+	 * Interrupt the thread, without waiting for it.
+	 */
+	public void stop() {
+		this.stopped = true;
+		Thread current = this.thread;
+		if (current != null) {
+			current.interrupt();
+		}
+	}
+
+	/**
+	 * Interrupt the thread, and give it time to end.
+	 */
+	public void stop(Duration timeout) {
+		stop();
+		Thread current = this.thread;
+		if (current != null) {
+			try {
+				TimeUnit.NANOSECONDS.timedJoin(current, timeout.toNanos());
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+		}
+	}
+
+	/**
+	 * Work that ends when it is interrupted.
+	 */
+	@FunctionalInterface
+	public interface Task {
+
+		void run() throws InterruptedException;
+
+	}
+
+	/**
+	 * One round of repeated work.
+	 */
+	@FunctionalInterface
+	public interface Step {
+
+		/**
+		 * Do the work, and return the pause before the next round.
+		 */
+		Duration run() throws InterruptedException;
+
+	}
+
+}
