@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import dev.viewstamped.internal.boot.web.ReceivedRequest;
+import dev.viewstamped.internal.boot.config.ReceivedRequest;
 import dev.viewstamped.internal.embedded.demo.Demo;
 import dev.viewstamped.internal.embedded.demo.DemoLoad;
 import jakarta.servlet.ServletRequestEvent;

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.viewstamped.internal.boot.config.LocalHosts;
+import dev.viewstamped.internal.boot.config.ReceivedRequest;
 import dev.viewstamped.internal.boot.config.SecretCheck;
 import jakarta.servlet.http.HttpServletRequest;
 import org.apache.commons.logging.Log;

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.boot.web;
+package dev.viewstamped.internal.boot.config;
 
 import java.util.Collections;
 import java.util.regex.Pattern;
