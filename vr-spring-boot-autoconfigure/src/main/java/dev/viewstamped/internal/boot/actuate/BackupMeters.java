@@ -8,10 +8,7 @@ import dev.viewstamped.internal.feature.backup.BackupSchedule;
 import dev.viewstamped.internal.feature.backup.Backups;
 import dev.viewstamped.internal.feature.backup.CompletedBackup;
 import dev.viewstamped.internal.protocol.state.BackupFile;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.binder.BaseUnits;
 
 /**
  * Binds the meters of backups. Without a schedule, the age and the interval are NaN, so
@@ -22,28 +19,20 @@ final class BackupMeters {
 	private BackupMeters() {
 	}
 
-	static void bind(MeterRegistry registry, BackupExtension backups) {
-		Gauge.builder("vr.backup.size", backups, BackupMeters::sizeBytes)
-			.description("Size of the newest backup that this replica has taken or found in its directory")
-			.baseUnit("bytes")
-			.register(registry);
-		TimeGauge.builder("vr.backup.duration", backups.backups(), TimeUnit.MILLISECONDS, BackupMeters::durationMillis)
-			.description("How long the last backup that this replica completed took")
-			.register(registry);
+	static void bind(Meters meters, BackupExtension backups) {
+		meters.in(BaseUnits.BYTES)
+			.gauge("vr.backup.size", "Size of the newest backup that this replica has taken or found in its directory",
+					backups, BackupMeters::sizeBytes);
+		meters.timeGauge("vr.backup.duration", "How long the last backup that this replica completed took",
+				backups.backups(), TimeUnit.MILLISECONDS, BackupMeters::durationMillis);
 		BackupSchedule schedule = backups.schedule();
-		TimeGauge
-			.builder("vr.backup.age", () -> (schedule != null) ? schedule.age().toMillis() : Double.NaN,
-					TimeUnit.MILLISECONDS)
-			.description("Age of the newest scheduled backup, or the time since the start if there is none")
-			.register(registry);
-		TimeGauge
-			.builder("vr.backup.interval", () -> (schedule != null) ? schedule.interval().toMillis() : Double.NaN,
-					TimeUnit.MILLISECONDS)
-			.description("Configured time between scheduled backups")
-			.register(registry);
-		FunctionCounter.builder("vr.backup.failures", backups, (source) -> (schedule != null) ? schedule.failures() : 0)
-			.description("Scheduled backups that failed on this replica")
-			.register(registry);
+		meters.timeGauge("vr.backup.age",
+				"Age of the newest scheduled backup, or the time since the start if there is none",
+				() -> (schedule != null) ? schedule.age().toMillis() : Double.NaN, TimeUnit.MILLISECONDS);
+		meters.timeGauge("vr.backup.interval", "Configured time between scheduled backups",
+				() -> (schedule != null) ? schedule.interval().toMillis() : Double.NaN, TimeUnit.MILLISECONDS);
+		meters.counter("vr.backup.failures", "Scheduled backups that failed on this replica", backups,
+				(source) -> (schedule != null) ? schedule.failures() : 0);
 	}
 
 	private static double sizeBytes(BackupExtension backups) {

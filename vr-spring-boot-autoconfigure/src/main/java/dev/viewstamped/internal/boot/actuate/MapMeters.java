@@ -12,9 +12,7 @@ import dev.viewstamped.internal.feature.maintenance.Inventory.MigrationState;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.TakeInventory;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.TypedMap;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -38,72 +36,54 @@ public final class MapMeters implements MeterBinder {
 		if (!this.group.hasFullReplica()) {
 			return;
 		}
+		Meters meters = new Meters(registry);
 		for (TypedMap<?, ?> map : this.group.maps().all()) {
-			bindMap(registry, map.name());
-			map.indexes().forEach((index) -> bindIndex(registry, map.name(), index.name()));
+			bindMap(meters, map.name());
+			map.indexes().forEach((index) -> bindIndex(meters, map.name(), index.name()));
 		}
-		sum("vr.maps.undeclared", Inventory::undeclaredMaps, (map) -> 1)
-			.description("Maps that this release does not declare")
-			.register(registry);
-		sum("vr.maps.undeclared.size", Inventory::undeclaredMaps, MapSummary::totalBytes)
-			.description("Size of the undeclared maps, with their indexes and expiry times")
-			.baseUnit(BaseUnits.BYTES)
-			.register(registry);
-		sum("vr.indexes.undeclared.size", (all) -> all.indexes().stream(),
-				(index) -> index.declared() ? 0 : index.bytes())
-			.description("Size of the indexes that this release does not declare")
-			.baseUnit(BaseUnits.BYTES)
-			.register(registry);
-		sum("vr.migrations.pending", Inventory::declaredMigrations,
-				(migration) -> (migration.state() != MigrationState.COMPLETED) ? 1 : 0)
-			.description("Migrations that are waiting, running or have failed")
-			.register(registry);
-		sum("vr.migrations.failed", Inventory::declaredMigrations,
-				(migration) -> (migration.state() == MigrationState.FAILED) ? 1 : 0)
-			.description("Migrations that a failure has stopped")
-			.register(registry);
+		meters.gauge("vr.maps.undeclared", "Maps that this release does not declare",
+				sum(Inventory::undeclaredMaps, (map) -> 1));
+		meters.in(BaseUnits.BYTES)
+			.gauge("vr.maps.undeclared.size", "Size of the undeclared maps, with their indexes and expiry times",
+					sum(Inventory::undeclaredMaps, MapSummary::totalBytes));
+		meters.in(BaseUnits.BYTES)
+			.gauge("vr.indexes.undeclared.size", "Size of the indexes that this release does not declare",
+					sum((all) -> all.indexes().stream(), (index) -> index.declared() ? 0 : index.bytes()));
+		meters.gauge("vr.migrations.pending", "Migrations that are waiting, running or have failed", sum(
+				Inventory::declaredMigrations, (migration) -> (migration.state() != MigrationState.COMPLETED) ? 1 : 0));
+		meters.gauge("vr.migrations.failed", "Migrations that a failure has stopped", sum(Inventory::declaredMigrations,
+				(migration) -> (migration.state() == MigrationState.FAILED) ? 1 : 0));
 	}
 
-	private void bindMap(MeterRegistry registry, String name) {
+	private void bindMap(Meters meters, String name) {
 		Function<Inventory, Stream<MapSummary>> map = (
 				all) -> all.maps().stream().filter((each) -> each.name().equals(name));
-		sum("vr.map.entries", map, MapSummary::entries).description("Entries of a map")
-			.tag("map", name)
-			.register(registry);
-		sum("vr.map.size", map, MapSummary::totalBytes).description("Size of a map, with its indexes and expiry times")
-			.baseUnit(BaseUnits.BYTES)
-			.tag("map", name)
-			.register(registry);
+		meters.tagged("map", name).gauge("vr.map.entries", "Entries of a map", sum(map, MapSummary::entries));
+		meters.in(BaseUnits.BYTES)
+			.tagged("map", name)
+			.gauge("vr.map.size", "Size of a map, with its indexes and expiry times", sum(map, MapSummary::totalBytes));
 	}
 
-	private void bindIndex(MeterRegistry registry, String map, String name) {
+	private void bindIndex(Meters meters, String map, String name) {
 		Function<Inventory, Stream<IndexSummary>> index = (all) -> all.declaredIndexes()
 			.filter((each) -> each.map().equals(map) && each.name().equals(name));
-		Tags tags = Tags.of("map", map, "index", name);
-		sum("vr.index.size", index, IndexSummary::bytes).description("Size of an index")
-			.baseUnit(BaseUnits.BYTES)
-			.tags(tags)
-			.register(registry);
-		sum("vr.index.progress", index, IndexSummary::progress)
-			.description("Progress of the build of an index, which is 1 only if the index is complete")
-			.tags(tags)
-			.register(registry);
-		sum("vr.index.failed", index, (each) -> (each.failure() != null) ? 1 : 0)
-			.description("Whether a failure has stopped the build of an index")
-			.tags(tags)
-			.register(registry);
+		Meters tagged = meters.tagged("map", map).tagged("index", name);
+		tagged.in(BaseUnits.BYTES).gauge("vr.index.size", "Size of an index", sum(index, IndexSummary::bytes));
+		tagged.gauge("vr.index.progress", "Progress of the build of an index, which is 1 only if the index is complete",
+				sum(index, IndexSummary::progress));
+		tagged.gauge("vr.index.failed", "Whether a failure has stopped the build of an index",
+				sum(index, (each) -> (each.failure() != null) ? 1 : 0));
 	}
 
 	/**
-	 * Start a gauge that adds up a figure, and is {@code NaN} while the state cannot be
+	 * Return a value that adds up a figure, and is {@code NaN} while the state cannot be
 	 * read.
 	 */
-	private <T> Gauge.Builder<Supplier<Number>> sum(String name, Function<Inventory, Stream<T>> items,
-			ToDoubleFunction<T> figure) {
-		return Gauge.builder(name, () -> {
+	private <T> Supplier<Number> sum(Function<Inventory, Stream<T>> items, ToDoubleFunction<T> figure) {
+		return () -> {
 			Inventory sample = this.inventory.get();
 			return (sample != null) ? items.apply(sample).mapToDouble(figure).sum() : Double.NaN;
-		});
+		};
 	}
 
 }

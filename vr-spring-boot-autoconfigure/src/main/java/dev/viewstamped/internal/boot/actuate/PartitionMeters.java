@@ -10,10 +10,6 @@ import dev.viewstamped.internal.shard.ShardEntry;
 import dev.viewstamped.internal.shard.ShardLink;
 import dev.viewstamped.internal.shard.ShardLinks;
 import dev.viewstamped.internal.shard.ShardStatistics;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.TimeGauge;
 
 /**
  * Binds the meters of transactions, slots and groups.
@@ -23,41 +19,33 @@ final class PartitionMeters {
 	private PartitionMeters() {
 	}
 
-	static void bind(MeterRegistry registry, Partitioning partitioning) {
-		Gauge.builder("vr.groups.reachable", partitioning, PartitionMeters::reachableGroups)
-			.description("Groups whose primary this instance can reach, including its own")
-			.register(registry);
+	static void bind(Meters meters, Partitioning partitioning) {
+		meters.gauge("vr.groups.reachable", "Groups whose primary this instance can reach, including its own",
+				partitioning, PartitionMeters::reachableGroups);
 		ShardStatistics statistics = partitioning.statistics();
 		if (statistics == null) {
 			return;
 		}
-		bindTransactions(registry, statistics, "committed", ShardStatistics::committed);
-		bindTransactions(registry, statistics, "unchanged", ShardStatistics::unchanged);
-		bindTransactions(registry, statistics, "aborted", ShardStatistics::aborted);
-		FunctionCounter.builder("vr.transaction.fetches", statistics, ShardStatistics::fetches)
-			.description("Round trips for which a handler on this replica waited for entries of another group")
-			.register(registry);
-		FunctionCounter.builder("vr.partition.waits", statistics, ShardStatistics::waits)
-			.description("Requests that waited for a partition while this replica was the primary")
-			.register(registry);
-		TimeGauge
-			.builder("vr.partition.lock.oldest", statistics, TimeUnit.NANOSECONDS, ShardStatistics::oldestLockNanos)
-			.description("Age of the oldest lock on partitions or slots of this group")
-			.register(registry);
-		Gauge.builder("vr.slots.owned", statistics, ShardStatistics::ownedSlots)
-			.description("Slots that this group owns")
-			.register(registry);
-		FunctionCounter.builder("vr.slots.moved", statistics, ShardStatistics::movedSlots)
-			.description("Slots that moved into this group while this replica was the primary")
-			.register(registry);
+		bindTransactions(meters, statistics, "committed", ShardStatistics::committed);
+		bindTransactions(meters, statistics, "unchanged", ShardStatistics::unchanged);
+		bindTransactions(meters, statistics, "aborted", ShardStatistics::aborted);
+		meters.counter("vr.transaction.fetches",
+				"Round trips for which a handler on this replica waited for entries of another group", statistics,
+				ShardStatistics::fetches);
+		meters.counter("vr.partition.waits", "Requests that waited for a partition while this replica was the primary",
+				statistics, ShardStatistics::waits);
+		meters.timeGauge("vr.partition.lock.oldest", "Age of the oldest lock on partitions or slots of this group",
+				statistics, TimeUnit.NANOSECONDS, ShardStatistics::oldestLockNanos);
+		meters.gauge("vr.slots.owned", "Slots that this group owns", statistics, ShardStatistics::ownedSlots);
+		meters.counter("vr.slots.moved", "Slots that moved into this group while this replica was the primary",
+				statistics, ShardStatistics::movedSlots);
 	}
 
-	private static void bindTransactions(MeterRegistry registry, ShardStatistics statistics, String outcome,
+	private static void bindTransactions(Meters meters, ShardStatistics statistics, String outcome,
 			ToDoubleFunction<ShardStatistics> count) {
-		FunctionCounter.builder("vr.transactions", statistics, count)
-			.description("Attempts of transactions across groups that this replica has coordinated")
-			.tag("outcome", outcome)
-			.register(registry);
+		meters.tagged("outcome", outcome)
+			.counter("vr.transactions", "Attempts of transactions across groups that this replica has coordinated",
+					statistics, count);
 	}
 
 	private static double reachableGroups(Partitioning partitioning) {

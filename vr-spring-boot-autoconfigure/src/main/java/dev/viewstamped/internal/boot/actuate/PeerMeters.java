@@ -12,8 +12,6 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.runtime.NodeReport;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.transport.ConnectionReport;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +27,7 @@ final class PeerMeters {
 
 	private final VrNode node;
 
-	private final MeterRegistry registry;
+	private final Meters meters;
 
 	private final MultiGauge connected;
 
@@ -45,39 +43,26 @@ final class PeerMeters {
 
 	private Set<Integer> known = Set.of();
 
-	PeerMeters(VrNode node, MeterRegistry registry) {
+	PeerMeters(VrNode node, Meters meters) {
 		this.node = node;
-		this.registry = registry;
-		this.connected = MultiGauge.builder("vr.peer.connected")
-			.description("Whether messages can be sent to the peer")
-			.register(registry);
-		this.lag = MultiGauge.builder("vr.peer.lag")
-			.description("Ops that the peer has not acknowledged (reported by the primary only)")
-			.register(registry);
-		this.roundTrip = MultiGauge.builder("vr.peer.round.trip")
-			.description("Round-trip time to the peer")
-			.baseUnit("seconds")
-			.register(registry);
-		this.clockOffset = MultiGauge.builder("vr.peer.clock.offset")
-			.description("Offset of the peer's clock from the group's time: positive if ahead, negative if behind")
-			.baseUnit("seconds")
-			.register(registry);
-		this.clockRate = MultiGauge.builder("vr.peer.clock.rate")
-			.description("Rate of the peer's clock as a multiple of the median rate of the members")
-			.register(registry);
-		this.clockAhead = MultiGauge.builder("vr.peer.clock.ahead")
-			.description("Offset of the peer's clock from "
-					+ "the quorum's time: positive if ahead, negative if behind, 0 if negligible")
-			.baseUnit("seconds")
-			.register(registry);
+		this.meters = meters;
+		this.connected = meters.multiGauge("vr.peer.connected", "Whether messages can be sent to the peer");
+		this.lag = meters.multiGauge("vr.peer.lag",
+				"Ops that the peer has not acknowledged (reported by the primary only)");
+		this.roundTrip = meters.in("seconds").multiGauge("vr.peer.round.trip", "Round-trip time to the peer");
+		this.clockOffset = meters.in("seconds")
+			.multiGauge("vr.peer.clock.offset",
+					"Offset of the peer's clock from the group's time: positive if ahead, negative if behind");
+		this.clockRate = meters.multiGauge("vr.peer.clock.rate",
+				"Rate of the peer's clock as a multiple of the median rate of the members");
+		this.clockAhead = meters.in("seconds")
+			.multiGauge("vr.peer.clock.ahead", "Offset of the peer's clock from "
+					+ "the quorum's time: positive if ahead, negative if behind, 0 if negligible");
 	}
 
 	void bind() {
 		refresh();
-		Gauge.builder("vr.peers", this::refresh)
-			.description("Other members and standbys known to this replica")
-			.strongReference(true)
-			.register(this.registry);
+		this.meters.gauge("vr.peers", "Other members and standbys known to this replica", this::refresh);
 	}
 
 	private synchronized int refresh() {
