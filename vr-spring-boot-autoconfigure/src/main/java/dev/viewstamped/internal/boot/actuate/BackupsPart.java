@@ -70,7 +70,7 @@ final class BackupsPart implements EndpointPart {
 				new JsonObject().with("running", backups != null && backups.backups().isRunning())
 					.with("schedule", schedule, BackupsPart::describe)
 					.with("last", (backups != null) ? backups.last() : null, BackupsPart::describe)
-					.with("lastFailure", (schedule != null) ? schedule.lastFailure() : null, BackupsPart::describe)
+					.with("lastFailure", (schedule != null) ? schedule.lastFailure() : null, JsonObject::of)
 					.with("files", files.stream().limit(MAX_FILES).map(BackupsPart::describeFile).toList())
 					.with("restoredFrom", (replica != null) ? replica.membership().restoredFrom() : null,
 							(restored) -> describe(new JsonObject(), restored.backup())));
@@ -92,10 +92,6 @@ final class BackupsPart implements EndpointPart {
 	private static JsonObject describe(CompletedBackup backup) {
 		return describe(new JsonObject(), backup.header()).with("durationMillis", backup.duration(),
 				Duration::toMillis);
-	}
-
-	private static JsonObject describe(BackupSchedule.Failure failure) {
-		return new JsonObject().with("time", failure.time().toString()).with("message", failure.message());
 	}
 
 	private static JsonObject describeFile(BackupHeader header) {

@@ -37,15 +37,7 @@ final class IndexesPart implements EndpointPart {
 	}
 
 	private static JsonObject describe(IndexSummary index, ReadRequest request) {
-		return new JsonObject().with("map", index.map())
-			.with("name", index.name())
-			.with("unique", index.unique())
-			.with("declared", index.declared())
-			.with("phase", NodeDescription.label(index.phase()))
-			.with("waitingFor", index.waitingFor())
-			.with("progress", index.progress())
-			.with("bytes", index.bytes())
-			.with("failure", index.failure(), request::loggedFailure);
+		return JsonObject.of(index).with("failure", index.failure(), request::loggedFailure);
 	}
 
 	@Override

@@ -1,11 +1,13 @@
 package dev.viewstamped.internal.boot.actuate;
 
+import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Map with a fluent API for building the JSON responses of the Actuator endpoint.
@@ -16,7 +18,28 @@ final class JsonObject extends LinkedHashMap<String, Object> implements Operatio
 	private static final long serialVersionUID = 1L;
 
 	/**
-	 * Add a property.
+	 * Copy the components of a public record. The values become strings, numbers and
+	 * booleans here, so that the application's Jackson settings cannot change them. The
+	 * caller must mask those that come from the application.
+	 */
+	static JsonObject of(Record record) {
+		JsonObject object = new JsonObject();
+		for (RecordComponent component : record.getClass().getRecordComponents()) {
+			object.with(component.getName(), ReflectionUtils.invokeMethod(component.getAccessor(), record),
+					JsonObject::scalar);
+		}
+		return object;
+	}
+
+	private static Object scalar(Object value) {
+		if (value instanceof Enum<?> constant) {
+			return NodeDescription.label(constant);
+		}
+		return (value instanceof Number || value instanceof Boolean) ? value : value.toString();
+	}
+
+	/**
+	 * Add a property, or replace it in its position.
 	 * @param value the value, or {@code null} to omit the property
 	 */
 	JsonObject with(String name, @Nullable Object value) {

@@ -49,17 +49,7 @@ final class MapsPart implements EndpointPart {
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
 		List<MapSummary> maps = this.operations.query(new TakeInventory(), ReadOptions.stale()).maps();
-		return new WebEndpointResponse<>(new JsonObject().with("maps", maps.stream().map(MapsPart::describe).toList()));
-	}
-
-	private static JsonObject describe(MapSummary map) {
-		return new JsonObject().with("name", map.name())
-			.with("kind", NodeDescription.label(map.kind()))
-			.with("entries", map.entries())
-			.with("bytes", map.bytes())
-			.with("expiringEntries", map.expiringEntries())
-			.with("expiryBytes", map.expiryBytes())
-			.with("indexBytes", map.indexBytes());
+		return new WebEndpointResponse<>(new JsonObject().with("maps", maps.stream().map(JsonObject::of).toList()));
 	}
 
 	@Override

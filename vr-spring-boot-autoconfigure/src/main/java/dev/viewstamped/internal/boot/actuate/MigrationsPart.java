@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.boot.actuate;
 
-import java.time.Instant;
 import java.util.List;
 
 import dev.viewstamped.CommandFailedException;
@@ -38,17 +37,7 @@ final class MigrationsPart implements EndpointPart {
 	}
 
 	private static JsonObject describe(MigrationSummary migration, ReadRequest request) {
-		return new JsonObject().with("map", migration.map())
-			.with("name", migration.name())
-			.with("level", migration.level())
-			.with("declared", migration.declared())
-			.with("state", NodeDescription.label(migration.state()))
-			.with("waitingFor", migration.waitingFor())
-			.with("processed", migration.processed())
-			.with("progress", migration.progress())
-			.with("startedAt", migration.startedAt(), Instant::toString)
-			.with("completedAt", migration.completedAt(), Instant::toString)
-			.with("failure", migration.failure(), request::loggedFailure);
+		return JsonObject.of(migration).with("failure", migration.failure(), request::loggedFailure);
 	}
 
 	/**

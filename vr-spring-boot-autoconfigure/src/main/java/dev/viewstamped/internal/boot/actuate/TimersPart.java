@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.boot.actuate;
 
-import java.time.Instant;
 import java.util.UUID;
 
 import dev.viewstamped.Command;
@@ -10,7 +9,6 @@ import dev.viewstamped.internal.handler.execution.TimerOperations.DiscardTimer;
 import dev.viewstamped.internal.handler.execution.TimerOperations.ListTimers;
 import dev.viewstamped.internal.handler.execution.TimerOperations.ListedTimer;
 import dev.viewstamped.internal.handler.execution.TimerOperations.RetryTimer;
-import dev.viewstamped.internal.handler.execution.TimerOperations.TimerCounts;
 import dev.viewstamped.internal.support.Listing;
 import dev.viewstamped.internal.support.OperatorOutcome;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +29,7 @@ final class TimersPart extends WorkPart<UUID> {
 
 	@Override
 	JsonObject count(VrOperations operations) {
-		TimerCounts counts = operations.query(new CountTimers());
-		return new JsonObject().with("pending", counts.pending())
-			.with("parked", counts.parked())
-			.with("nextDue", counts.nextDue(), Instant::toString);
+		return JsonObject.of(operations.query(new CountTimers()));
 	}
 
 	@Override

@@ -105,9 +105,7 @@ abstract class WorkPart<K> implements EndpointPart {
 	}
 
 	static JsonObject describe(FailedAttempt failure, ReadRequest request) {
-		return new JsonObject().with("time", failure.time().toString())
-			.with("code", failure.code())
-			.with("message", request.text(failure.message()));
+		return JsonObject.of(failure).with("message", request.text(failure.message()));
 	}
 
 }

@@ -81,11 +81,10 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 			map.indexes().forEach((index) -> all.putIfAbsent(index.treeName(), IndexStatus.of(index.phase(state))));
 		}
 		List<IndexSummary> indexes = new ArrayList<>();
-		all.forEach((tree,
-				index) -> indexes.add(new IndexSummary(name, MapIndex.nameOf(tree), MapIndex.isUnique(tree),
-						map != null && map.indexStoredIn(tree) != null, index.phase(),
-						progress(index.phase() == Phase.COMPLETE, index.processed(), state.tree(name)),
-						state.tree(tree).sizeBytes(), missingProtocol(state.versions()), index.failure())));
+		all.forEach((tree, index) -> indexes.add(new IndexSummary(name, MapIndex.nameOf(tree), MapIndex.isUnique(tree),
+				map != null && map.indexStoredIn(tree) != null, index.phase(), missingProtocol(state.versions()),
+				progress(index.phase() == Phase.COMPLETE, index.processed(), state.tree(name)),
+				state.tree(tree).sizeBytes(), index.failure())));
 		return indexes;
 	}
 
@@ -231,13 +230,13 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * @param unique whether it is unique
 	 * @param declared whether this release declares it
 	 * @param phase the phase
+	 * @param waitingFor what keeps its build from starting
 	 * @param progress the fraction of the entries that it contains
 	 * @param bytes its size
-	 * @param waitingFor what keeps its build from starting
 	 * @param failure why its build has stopped, which names keys
 	 */
-	public record IndexSummary(String map, String name, boolean unique, boolean declared, Phase phase, double progress,
-			long bytes, @Nullable String waitingFor, @Nullable String failure) {
+	public record IndexSummary(String map, String name, boolean unique, boolean declared, Phase phase,
+			@Nullable String waitingFor, double progress, long bytes, @Nullable String failure) {
 
 	}
 
