@@ -16,10 +16,10 @@ public interface CallerContext {
 	/**
 	 * Return the user on whose behalf the call was sent.
 	 * @return the principal, which is {@link CallerPrincipal#NONE} for a timer, and if
-	 * the caller had no user or runs an earlier release of this library
+	 * the caller had no user
 	 * @throws CommandRejectedException if the principal could not be transmitted, because
-	 * the group is still being upgraded or because the principal is too large. Let the
-	 * exception propagate: the call then has no effect, and the caller receives it
+	 * it is too large. Let the exception propagate: the call then has no effect, and the
+	 * caller receives it
 	 */
 	default CallerPrincipal principal() {
 		return CallerPrincipal.NONE;

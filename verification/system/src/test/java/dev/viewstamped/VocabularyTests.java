@@ -24,10 +24,9 @@ class VocabularyTests {
 	private static final Pattern TEXT_FILE = Pattern.compile(".*\\.(java|md|xml|yaml|properties|sh)");
 
 	/**
-	 * Build output, and files that must contain an old word, such as a transmitted name.
+	 * Build output, and this test.
 	 */
-	private static final Pattern IGNORED = Pattern
-		.compile("(.*/)?(target|\\.git)/.*|.*/(VocabularyTests|MessageFormatTests|HandshakeFrames).java|CHANGELOG.md");
+	private static final Pattern IGNORED = Pattern.compile("(.*/)?(target|\\.git)/.*|.*/VocabularyTests.java");
 
 	/** Matches a line break within a paragraph or a comment. */
 	private static final Pattern LINE_BREAK = Pattern.compile("\\s*\\n\\s*(\\*|//|#)?\\s*");

@@ -166,10 +166,10 @@ class VrActuatorAutoConfigurationTests {
 				"--management.endpoint.vr.access=unrestricted")) {
 			HttpResponse<String> accepted = post(context, "/actuator/vr/repair");
 			assertThat(accepted.statusCode()).isEqualTo(202);
-			assertThat(accepted.body()).isEqualTo("{\"begun\":true,\"message\":\"repair 1\"}");
+			assertThat(accepted.body()).isEqualTo("{\"started\":true,\"message\":\"repair 1\"}");
 			HttpResponse<String> refused = post(context, "/actuator/vr/repair");
 			assertThat(refused.statusCode()).isEqualTo(409);
-			assertThat(refused.body()).isEqualTo("{\"begun\":false,\"message\":\"repair 2\"}");
+			assertThat(refused.body()).isEqualTo("{\"started\":false,\"message\":\"repair 2\"}");
 			assertThat(post(context, "/actuator/vr/destroy").statusCode()).isEqualTo(404);
 			assertThat(get(context, "/actuator/vr/view").statusCode()).isEqualTo(200);
 		}

@@ -182,11 +182,12 @@ class VrReconfigurationEndpointTests {
 	@Test
 	void leadershipTransferNeedsNoBody() throws Exception {
 		this.node.reply(Outcome.ACCEPTED, "to member 3", 0);
-		HttpResponse<String> response = send(request("/hand-over", "local.server.port").POST(BodyPublishers.noBody()));
+		HttpResponse<String> response = send(
+				request("/leadership-transfer", "local.server.port").POST(BodyPublishers.noBody()));
 		assertThat(response.statusCode()).isEqualTo(202);
 		assertThat(response.body()).isEqualTo("{\"message\":\"to member 3\"}");
 		this.node.reply(Outcome.CONFLICT, "not now", 0);
-		assertThat(post("/hand-over", "{}").statusCode()).isEqualTo(409);
+		assertThat(post("/leadership-transfer", "{}").statusCode()).isEqualTo(409);
 	}
 
 	@Test
@@ -194,8 +195,8 @@ class VrReconfigurationEndpointTests {
 		for (String access : List.of("read-only", "")) {
 			this.context.close();
 			this.context = start(access);
-			assertThat(
-					Stream.of(post("/reconfiguration", VALID), post("/hand-over", "{}"), post("/reconfiguration", "{")))
+			assertThat(Stream.of(post("/reconfiguration", VALID), post("/leadership-transfer", "{}"),
+					post("/reconfiguration", "{")))
 				.extracting(HttpResponse::statusCode)
 				.containsOnly(405);
 			assertThat(get("/reconfiguration").statusCode()).isEqualTo(200);

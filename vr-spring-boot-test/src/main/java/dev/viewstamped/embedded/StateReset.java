@@ -58,7 +58,7 @@ final class StateReset {
 	private static void releaseLocks(ReplicaGroup member) {
 		for (ListedLock lock : member.operations().query(new ListLocks("", Integer.MAX_VALUE))) {
 			if (!lock.lock().startsWith("leader:") && !lock.lock().startsWith("outbox:")) {
-				member.operations().execute(new BreakLock(lock.lock(), lock.fencingNumber()));
+				member.operations().execute(new BreakLock(lock.lock(), lock.fencingToken()));
 			}
 		}
 		// The process learns of the loss on this thread, and stops using its cached locks

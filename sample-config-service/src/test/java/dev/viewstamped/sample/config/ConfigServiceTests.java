@@ -197,7 +197,7 @@ class ConfigServiceTests {
 			assertThat(report.get("memberId").intValue()).isEqualTo(i);
 			assertThat(report.get("status").stringValue()).isEqualTo("normal");
 			assertThat(report.get("quorum").get("size").intValue()).isEqualTo(3);
-			assertThat(report.get("quorum").get("needed").intValue()).isEqualTo(2);
+			assertThat(report.get("quorum").get("viewChange").intValue()).isEqualTo(2);
 			assertThat(report.get("peers").size()).isEqualTo(2);
 			primaries += report.get("role").stringValue().equals("primary") ? 1 : 0;
 			JsonNode health = Http.json(replica.get("/actuator/health"));

@@ -113,7 +113,7 @@ class ConsoleTests {
 		browser.script("window.loadedOnce = true");
 		String survivorsTab = browser.driver().getWindowHandle();
 		if (group.primary() == 0) {
-			group.post("/hand-over");
+			group.post("/leadership-transfer");
 		}
 		int primary = browser.await().until(group::primary, (memberId) -> memberId > 0);
 		String primarysTab = browser.openTab(group.console(primary, "maps"));
@@ -418,16 +418,6 @@ class ConsoleTests {
 		}
 	}
 
-	@Test
-	void memberOfPreviousReleaseIsShownWithMajorities(Browser browser) {
-		open(browser, 0, "members", "Members");
-		showGroup(browser, 5, 5,
-				"delete body.clock; body.quorum = { size: 5, needed: 3, reachable: 5 }; body.versions.protocol = 14");
-		browser.find("[title^='Smaller quorums need protocol version 15'][aria-disabled=true]");
-		assertThat(browser.text("main")).containsPattern("Can lose now\\s+2")
-			.doesNotContain("Clocks", "NaN", "undefined");
-	}
-
 	private static void showGroup(Browser browser, int size, int reachable, String change) {
 		answer(browser, "/vr",
 				"""
@@ -442,7 +432,7 @@ class ConsoleTests {
 	@Test
 	void refusalsAreExplained(Browser browser) {
 		open(browser, 0, "members", "Members");
-		answer(browser, "/vr/hand-over", "status = 405");
+		answer(browser, "/vr/leadership-transfer", "status = 405");
 		answer(browser, "/settings.json", "Object.assign(body, { writable: false, notice: 'Staging', home: '/shop' })");
 		browser.press("Transfer leadership");
 		browser.press("Transfer");

@@ -19,8 +19,8 @@ abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S> {
 
 	private static final long MAX_TIMEOUTS = 40;
 
-	ChangeStory(SimulatorOptions options, boolean newestProtocol) {
-		super(options, newestProtocol);
+	ChangeStory(SimulatorOptions options) {
+		super(options);
 	}
 
 	/**

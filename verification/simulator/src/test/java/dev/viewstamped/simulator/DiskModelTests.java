@@ -89,7 +89,7 @@ class DiskModelTests {
 	void entryThatOlderReleaseWouldTreatAsCorruptIsDetected() {
 		Storage watched = write(this.disk);
 		watched.append(new Entry(0, 1, 3, 3, Operation.UPGRADE, new UUID(0, 0), 0, 0, 0,
-				ReplicaInternals.payload(new Versions(Versions.NEWEST_PROTOCOL, 0))));
+				ReplicaInternals.payload(new Versions(Versions.NEWEST_PROTOCOL + 1, 0))));
 		assertFails("S4-PROTOCOL-ON-DISK", () -> this.disk.stored(watched.flush()));
 	}
 

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.simulator.PacketScript.Selector;
 import dev.viewstamped.simulator.PacketSimulator.Direction;
 import dev.viewstamped.simulator.PacketSimulator.Verdict;
@@ -22,16 +21,11 @@ abstract class FaultStory<S extends FaultStory<S>> {
 
 	final PacketScript script;
 
-	FaultStory(SimulatorOptions options, boolean newestProtocol) {
+	FaultStory(SimulatorOptions options) {
 		this.simulator = new Simulator(options, false);
 		this.script = new PacketScript(this.simulator.cluster().packets(),
 				() -> this.simulator.workload().external().node());
 		this.simulator.cluster().packets().setFilter(this.script);
-		if (newestProtocol) {
-			for (int id = 0; id < options.replicas(); id++) {
-				this.simulator.cluster().releases().set(id, new Versions(Versions.NEWEST_PROTOCOL, 0));
-			}
-		}
 		this.simulator.checked(this.simulator::start);
 	}
 

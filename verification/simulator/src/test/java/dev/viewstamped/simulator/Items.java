@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class Items {
 
 	/** The application level of the migration. */
-	static final int NEW_LEVEL = 1;
+	static final int NEW_LEVEL = 2;
 
 	private static final String MIGRATION = "count";
 

@@ -110,16 +110,11 @@ final class MapChecker {
 			ranBatch(op, execution, batch.job().kind(), (Integer) result);
 			return latest();
 		}
-		boolean usesFeature = command instanceof Pay || (command instanceof Put put && put.timeToLiveNanos() > 0)
-				|| ((Seen) result).byTagAfter() != null;
-		check(!usesFeature || execution.hasFeatures(), "S17-FEATURE-AGREED", "op %d succeeded too early: %s", op,
-				execution);
 		return (command instanceof Pay pay) ? paid(op, pay, (Long) result) : changed(op, execution, (Seen) result);
 	}
 
 	private void ranBatch(long op, Execution execution, Job.Kind kind, int entries) {
-		boolean agreed = execution.hasFeatures()
-				&& (kind != Job.Kind.MIGRATION || execution.agreed().level() >= Items.NEW_LEVEL);
+		boolean agreed = kind != Job.Kind.MIGRATION || execution.agreed().level() >= Items.NEW_LEVEL;
 		check(entries == 0 || agreed, "S17-FEATURE-AGREED", "op %d ran too early: %s", op, execution);
 		this.progress.count(switch (kind) {
 			case EXPIRY -> Kind.EXPIRED_ENTRY_REMOVED;
@@ -177,13 +172,7 @@ final class MapChecker {
 	 * Check that a failure has a reason. The model stays as it is.
 	 */
 	private void failed(long op, Execution execution, VrException failure) {
-		if (failure instanceof CommandRejectedException rejected && rejected.getReason() == Reason.UPGRADE_PENDING) {
-			check(!execution.hasFeatures(), "S17-FEATURE-AGREED", "op %d was refused after the upgrade: %s", op,
-					execution);
-			this.progress.count(Kind.REFUSED_BEFORE_UPGRADE, 1);
-		}
-		else if (failure instanceof CommandRejectedException rejected
-				&& rejected.getReason() == Reason.INDEX_INCOMPLETE) {
+		if (failure instanceof CommandRejectedException rejected && rejected.getReason() == Reason.INDEX_INCOMPLETE) {
 			check(execution.declared().contains(Index.NAME) && execution.command() instanceof Put put
 					&& put.name() != null, "S21-UNIQUE", "op %d was refused although it needs no index: %s", op,
 					execution);
@@ -263,10 +252,6 @@ final class MapChecker {
 	 * @param declared the indexes of the primary's release
 	 */
 	record Execution(Object command, Versions agreed, Set<Index> declared) {
-
-		boolean hasFeatures() {
-			return this.agreed.protocol() >= Versions.PROGRAMMING_MODEL_PROTOCOL;
-		}
 
 	}
 

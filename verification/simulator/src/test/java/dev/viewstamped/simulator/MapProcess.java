@@ -280,9 +280,6 @@ final class MapProcess implements HostedService {
 		if (contents.stored() != this.run.checker(report.groupId()).latest().permanent() || keys > 0) {
 			return new Shortfall("L10-LIVENESS-EXPIRY", keys + " idempotency keys remain, and " + contents);
 		}
-		if (agreed.protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
-			return null;
-		}
 		if (this.declared.stream().anyMatch((index) -> contents.keysIn(index) == null)) {
 			return new Shortfall("L10-LIVENESS-INDEX",
 					"the primary declares " + this.declared + ", but sees " + contents);

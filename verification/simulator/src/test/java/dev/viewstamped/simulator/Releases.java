@@ -14,21 +14,16 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
-import dev.viewstamped.internal.wire.OlderVersionConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the release that each member runs, and simulates version negotiation on
- * connections with the production codec. A message is encoded in the newest version that
- * both ends support, without any newer fields. A message that this version cannot express
- * is not sent. Once a replica has applied an upgrade, it rejects processes that do not
- * support the new version.
+ * Tracks the release that each member runs. All releases use the same protocol version,
+ * and differ in their application level, which a group raises in the same way.
  */
 public final class Releases {
 
 	/** All releases, from oldest to newest. */
-	static final List<Versions> ALL = List.of(Versions.FIRST, new Versions(Versions.NEWEST_PROTOCOL, 0),
-			new Versions(Versions.NEWEST_PROTOCOL, 1));
+	static final List<Versions> ALL = List.of(atLevel(0), atLevel(1), atLevel(2));
 
 	static final Versions NEWEST = ALL.get(ALL.size() - 1);
 
@@ -40,10 +35,6 @@ public final class Releases {
 
 	private final Map<Integer, Versions> byMember = new TreeMap<>();
 
-	private final Map<Integer, Integer> required = new TreeMap<>();
-
-	private final OlderVersionConnection olderConnection = new OlderVersionConnection(Versions.OLDEST_PROTOCOL);
-
 	private boolean mixed;
 
 	private long soakNanos;
@@ -54,10 +45,14 @@ public final class Releases {
 		this.checker = new UpgradeChecker(cluster);
 		this.mixed = cluster.options().mixesReleases();
 		this.soakNanos = this.mixed ? this.random.nextLong(2 * cluster.options().viewChangeTimeoutNanos())
-				: cluster.options().changesQuorums() ? 0 : UpgradeOptions.NEVER;
-		// The first release can neither restore a backup nor change the quorums
-		this.mixed |= cluster.options().witnesses().hasWitnesses() || cluster.options().restores()
-				|| cluster.options().changesQuorums();
+				: UpgradeOptions.NEVER;
+	}
+
+	/**
+	 * Return the versions that a release with the given application level supports.
+	 */
+	public static Versions atLevel(int level) {
+		return new Versions(Versions.NEWEST_PROTOCOL, level);
 	}
 
 	/**
@@ -88,22 +83,9 @@ public final class Releases {
 			return Versions.FIRST;
 		}
 		return this.byMember.computeIfAbsent(memberId, (id) -> {
-			int oldest = this.cluster.options().startsWithNewestProtocol() ? 1 : 0;
-			Versions any = ALL
-				.get(this.cluster.options().mixesReleases() ? oldest + this.random.nextInt(ALL.size() - oldest)
-						: this.cluster.options().changesQuorums() ? 1 : 0);
-			return any.cover(this.checker.raised()) ? usable(any) : NEWEST;
+			Versions any = ALL.get(this.cluster.options().mixesReleases() ? this.random.nextInt(ALL.size()) : 0);
+			return any.cover(this.checker.raised()) ? any : NEWEST;
 		});
-	}
-
-	/**
-	 * Return the given release, or the next one if it cannot connect to the witnesses of
-	 * this run.
-	 */
-	Versions usable(Versions release) {
-		boolean tooOld = this.cluster.options().witnesses().hasWitnesses()
-				&& release.protocol() < Versions.WITNESS_PROTOCOL;
-		return tooOld ? ALL.get(1) : release;
 	}
 
 	/**
@@ -116,12 +98,11 @@ public final class Releases {
 		if (machine != null && !of(memberId).cover(machine.versions())) {
 			this.byMember.put(memberId, NEWEST);
 		}
-		this.required.remove(memberId);
 		if (options.kind().isWitness()) {
 			// It is never deployed with the application, and must follow every level
 			this.byMember.put(memberId, NEWEST);
 			this.checker.started(memberId, NEWEST);
-			return options.withUpgrades(new UpgradeOptions(new Build(ALL.get(1), "1"), this.soakNanos));
+			return options.withUpgrades(new UpgradeOptions(new Build(ALL.get(0), "1"), this.soakNanos));
 		}
 		this.checker.started(memberId, of(memberId));
 		String name = Integer.toString(1 + ALL.indexOf(of(memberId)));
@@ -145,13 +126,12 @@ public final class Releases {
 	}
 
 	/**
-	 * Return whether a replica stopped, as required, because its release is too old. A
-	 * process of the oldest build must never receive a message that would make it stop.
+	 * Return whether a replica stopped, as required, because its release is too old.
 	 */
 	boolean isOutdated(ReplicaReport report) {
 		Condition condition = report.condition();
 		return condition != null && condition.code() == Code.OUTDATED
-				&& of(report.memberId()).protocol() > Versions.OLDEST_PROTOCOL;
+				&& !report.membership().upgrade().build().newest().cover(raised());
 	}
 
 	/**
@@ -171,26 +151,6 @@ public final class Releases {
 	}
 
 	/**
-	 * Return a message as its receiver decodes it.
-	 * @param sender the versions that the sender supported and required
-	 * @param receiver the receiving member
-	 * @param message the message that was sent
-	 * @return the decoded message, or {@code null} if the connection's version cannot
-	 * express it or the two ends cannot connect
-	 */
-	@Nullable PeerMessage read(ConnectionEnd sender, SimulatedReplica receiver, PeerMessage message) {
-		if (!this.mixed || !receiver.isUp()) {
-			return message;
-		}
-		ConnectionEnd end = endOf(receiver.memberId());
-		int version = Math.min(sender.supported(), end.supported());
-		if (version < Math.max(sender.required(), end.required())) {
-			return null;
-		}
-		return (version == Versions.OLDEST_PROTOCOL) ? this.olderConnection.transmit(message) : message;
-	}
-
-	/**
 	 * Deliver a received message to a replica.
 	 */
 	void deliver(SimulatedReplica receiver, PeerMessage message) {
@@ -198,33 +158,6 @@ public final class Releases {
 			this.checker.reported(receiver.memberId(), ping);
 		}
 		receiver.replica().onMessage(message);
-	}
-
-	/**
-	 * Return the connection endpoint of a running replica.
-	 */
-	ConnectionEnd endOf(int memberId) {
-		return (!this.mixed) ? ConnectionEnd.FIRST
-				: new ConnectionEnd(of(memberId).protocol(), this.required.getOrDefault(memberId, 0));
-	}
-
-	/**
-	 * Make a process reject connections with an older protocol version from now on.
-	 */
-	void require(int memberId, int protocol) {
-		this.required.put(memberId, protocol);
-	}
-
-	/**
-	 * One end of a connection.
-	 *
-	 * @param supported the newest protocol version that the process supports
-	 * @param required the oldest protocol version that it accepts
-	 */
-	record ConnectionEnd(int supported, int required) {
-
-		private static final ConnectionEnd FIRST = new ConnectionEnd(Versions.OLDEST_PROTOCOL, 0);
-
 	}
 
 }

@@ -57,8 +57,7 @@ final class Rollout {
 		}
 		else if (this.rolling && !up.isEmpty()) {
 			if (this.random.nextInt(5) == 0) {
-				this.target = this.cluster.releases()
-					.usable(Releases.ALL.get(this.random.nextInt(Releases.ALL.size())));
+				this.target = Releases.ALL.get(this.random.nextInt(Releases.ALL.size()));
 			}
 			SimulatedReplica one = this.faults.pick(up);
 			Versions present = this.cluster.releases().of(one.memberId());

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedBackup {
 
-	/** The versions with which a restored group starts. */
-	static final Versions RESTORED_VERSIONS = new Versions(Versions.RESTORE_PROTOCOL, 0);
-
 	private static final long MIN_SKIPPED_OPS = 1_000_000_000;
 
 	private static final int MAX_COMMANDS = 40;
@@ -56,9 +53,8 @@ public final class SimulatedBackup {
 			service.call(new Viewstamp(0, 0, op), timestampNanos + op, "put k" + op % KEYS + " old" + op);
 		}
 		this.commands = service.applied();
-		Versions versions = random.nextBoolean() ? Versions.FIRST : RESTORED_VERSIONS;
-		this.backup = SampleBackups.of(service.snapshot(), count, timestampNanos + count, versions);
-		this.other = SampleBackups.of(earlier, count - 1, timestampNanos + count - 1, versions);
+		this.backup = SampleBackups.of(service.snapshot(), count, timestampNanos + count, Versions.FIRST);
+		this.other = SampleBackups.of(earlier, count - 1, timestampNanos + count - 1, Versions.FIRST);
 		if (cluster.options().faultNanos() > 0 && cluster.options().replicas() > 1 && random.nextBoolean()) {
 			int memberId = random.nextInt(cluster.options().replicas());
 			give(memberId, random.nextBoolean() ? Copy.DAMAGED : Copy.DIFFERENT);

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 
 /**
@@ -36,13 +37,10 @@ final class SimulatedNetwork implements Network {
 		this.cluster.witnessChecker().sent(this.cluster.replica(this.memberId), memberId, message);
 		this.cluster.checker().sent(message);
 		SimulatedReplica receiver = this.cluster.find(memberId);
-		Releases.ConnectionEnd sender = this.cluster.releases().endOf(this.memberId);
 		this.cluster.packets()
 			.send(new Packet(this.memberId, memberId, message, PacketCounts.isRepeatable(message), (arrived) -> {
-				PeerMessage read = (receiver != null)
-						? this.cluster.releases().read(sender, receiver, (PeerMessage) arrived) : null;
-				if (receiver != null && read != null) {
-					receiver.onMessage(read);
+				if (receiver != null) {
+					receiver.onMessage((PeerMessage) arrived);
 				}
 			}));
 	}
@@ -61,7 +59,8 @@ final class SimulatedNetwork implements Network {
 
 	@Override
 	public void require(int protocol) {
-		this.cluster.releases().require(this.memberId, protocol);
+		InvariantViolation.check(protocol <= Versions.NEWEST_PROTOCOL, "S17-ALL-CAN", "member %d requires protocol %d",
+				this.memberId, protocol);
 	}
 
 	@Override

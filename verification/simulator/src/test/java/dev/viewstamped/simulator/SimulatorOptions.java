@@ -318,13 +318,6 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	}
 
 	/**
-	 * Return whether the first release of each member has the newest protocol version.
-	 */
-	boolean startsWithNewestProtocol() {
-		return (runsMaps() || changesQuorums()) && random(this.seed, 14).nextInt(4) != 0;
-	}
-
-	/**
 	 * Return whether an operator sets, changes and removes the limit of the replication
 	 * quorum. It makes no difference to a group of up to three.
 	 */
@@ -334,10 +327,9 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 
 	/**
 	 * Return whether the clocks of one initial member run 20% fast or slow. Leases are
-	 * safe only once that rate is measured. These runs therefore have no older releases,
-	 * which do not report their clocks, and no locks, which do not wait for a
-	 * measurement. Nor are machines suspended, because a fast clock that stops can seem
-	 * right.
+	 * safe only once that rate is measured. These runs therefore have no locks, which do
+	 * not wait for a measurement. Nor are machines suspended, because a fast clock that
+	 * stops can seem right, and they all run the same release.
 	 */
 	boolean hasWrongClockRate() {
 		return this.faultNanos > 0 && !mixesReleases() && !runsService() && random(this.seed, 30).nextInt(4) == 0;

@@ -38,23 +38,19 @@ public final class Story extends ChangeStory<Story> {
 	private @Nullable Invocation last;
 
 	Story(SimulatorOptions options) {
-		this(options, false);
-	}
-
-	private Story(SimulatorOptions options, boolean newestProtocol) {
-		super(options, newestProtocol);
+		super(options);
 	}
 
 	/**
-	 * Start a story with a bootstrapped group that has agreed on the newest protocol
-	 * version, and in which no commit is announced early.
+	 * Start a story with a bootstrapped group that has executed a command, and in which
+	 * no commit is announced early.
 	 * @param replicas the group size
 	 * @param durable whether the members are in durable mode
 	 * @return the story
 	 */
-	public static Story withNewestProtocol(int replicas, boolean durable) {
+	public static Story withoutEarlyCommits(int replicas, boolean durable) {
 		SimulatorOptions options = SimulatorOptions.quiet(1, replicas);
-		return new Story(durable ? options.with(DiskOptions.quiet()) : options.withLeases(), true)
+		return new Story(durable ? options.with(DiskOptions.quiet()) : options.withLeases())
 			.eventuallyBootstrapped(replicas)
 			.writes(1)
 			.later(1);

@@ -48,10 +48,7 @@ final class UpgradeChecker {
 
 	UpgradeChecker(Cluster cluster) {
 		this.cluster = cluster;
-		if (cluster.options().restores()) {
-			this.raised = SimulatedBackup.RESTORED_VERSIONS;
-			this.agreed = SimulatedBackup.RESTORED_VERSIONS;
-		}
+
 	}
 
 	/**
@@ -116,11 +113,6 @@ final class UpgradeChecker {
 			long first = Math.max(inside.baseOpNumber(), Math.min(process.checkedOpNumber, inside.opNumber())) + 1;
 			for (long op = first; op <= inside.opNumber(); op++) {
 				Entry entry = inside.entry(op);
-				if (entry.operation() == Operation.ADMIT || entry.operation() == Operation.RECONFIGURE) {
-					int format = entry.payload()[0];
-					check(format <= this.agreed.protocol(), "S17-FORMAT-AGREED",
-							"op %d has format %d, but the group has only agreed on %s", op, format, this.agreed);
-				}
 				if (entry.operation() == Operation.UPGRADE && entry.view() == report.view()
 						&& entry.epoch() == report.configuration().epoch() && this.seen.add(entry.viewstamp())) {
 					appended(process, report, entry);

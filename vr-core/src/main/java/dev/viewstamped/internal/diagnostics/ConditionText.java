@@ -167,10 +167,6 @@ public final class ConditionText {
 	private static String restoreBlocked(Condition.RestoreBlocked condition) {
 		List<String> sentences = new ArrayList<>(
 				List.of("No group forms until all members have verified the same backup"));
-		for (int memberId : condition.outdated()) {
-			sentences.add("Member " + memberId + " runs a release that cannot restore a backup. Deploy the release of "
-					+ "the other members there, with vr.restore.from");
-		}
 		for (int memberId : condition.withoutBackup()) {
 			sentences.add("Member " + memberId + " has no vr.restore.from. Restart it with that property, or restart "
 					+ "the other members without it to form an empty group");

@@ -80,13 +80,13 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	private long commitChangedNanos;
 
 	private DurableStorage(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
-			StorageLanes lanes, StorageListener listener) {
+			StorageLanes lanes, StorageListener listener, DirectoryFormat newest) {
 		this.directory = directory;
 		this.identity = identity;
 		this.options = options;
 		this.lanes = lanes;
 		this.listener = listener;
-		this.context = JournalContext.of(directory, options, lanes);
+		this.context = JournalContext.of(directory, options, lanes, newest);
 	}
 
 	/**
@@ -102,8 +102,16 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	 */
 	public static DurableStorage open(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
 			StorageLanes lanes, StorageListener listener) {
-		identity.check(directory);
-		return new DurableStorage(directory, identity, options, lanes, listener);
+		return open(directory, identity, options, lanes, listener, DirectoryFormat.NEWEST);
+	}
+
+	/**
+	 * Open the storage as a release that reads up to the given format.
+	 */
+	static DurableStorage open(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
+			StorageLanes lanes, StorageListener listener, DirectoryFormat newest) {
+		identity.check(directory, newest);
+		return new DurableStorage(directory, identity, options, lanes, listener, newest);
 	}
 
 	@Override

@@ -282,7 +282,7 @@ public final class FileDirectory implements StorageDirectory {
 									OwnerOnly.FILE.attributes(file)))
 					: open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
 			this.channels.put(name, channel);
-			// An earlier release or a manual copy may have left the permissions too broad
+			// A manual copy may have left the permissions too broad
 			OwnerOnly.FILE.apply(file);
 		}
 		return channel;

@@ -103,8 +103,8 @@ final class StateFiles {
 		next.sync();
 		directory.syncDirectory();
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
-		write(new Superblock(DirectoryFormat.of(persistentState.protocol()), this.superblock.identity(),
-				Superblock.State.STORED, generation, segment, base, files));
+		write(new Superblock(this.context.newestFormat().forProtocol(persistentState.protocol()),
+				this.superblock.identity(), Superblock.State.STORED, generation, segment, base, files));
 		next.mark();
 		this.journal = next;
 		return garbage;
@@ -117,7 +117,7 @@ final class StateFiles {
 	 * @throws IOException if an I/O error occurs
 	 */
 	void prepare(PersistentState persistentState) throws IOException {
-		Superblock next = this.superblock.upgradedFor(persistentState);
+		Superblock next = this.superblock.upgradedFor(persistentState, this.context.newestFormat());
 		if (next != this.superblock) {
 			write(next);
 		}

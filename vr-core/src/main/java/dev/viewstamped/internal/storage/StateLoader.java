@@ -43,7 +43,7 @@ final class StateLoader {
 		this.context = context;
 		this.directory = context.directory();
 		this.checkpointFiles = checkpointFiles;
-		this.superblockFile = new SuperblockFile(context.directory());
+		this.superblockFile = new SuperblockFile(context.directory(), context.newestFormat());
 		this.messages = messages;
 	}
 
@@ -88,7 +88,7 @@ final class StateLoader {
 		catch (IOException ex) {
 			return lost(found, String.valueOf(ex.getMessage()));
 		}
-		Superblock current = found.upgradedFor(state.persistentState())
+		Superblock current = found.upgradedFor(state.persistentState(), this.context.newestFormat())
 			.withCheckpoints(checkpoints.readable(), found.journalBase(), found.firstSegment());
 		// The data just read may not be durable yet, so sync it before deleting anything
 		this.superblockFile.write(current);

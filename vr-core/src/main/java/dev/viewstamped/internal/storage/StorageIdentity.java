@@ -34,7 +34,7 @@ public record StorageIdentity(String groupName, int memberId) {
 	 * format
 	 */
 	public static @Nullable StorageIdentity peek(StorageDirectory directory) {
-		Superblock superblock = read(directory);
+		Superblock superblock = read(directory, DirectoryFormat.NEWEST);
 		return (superblock != null && superblock.state() == Superblock.State.STORED) ? superblock.identity() : null;
 	}
 
@@ -46,8 +46,12 @@ public record StorageIdentity(String groupName, int memberId) {
 	 * @throws StorageException if the change cannot be made durable
 	 */
 	public static void markLost(StorageDirectory directory) {
+		markLost(directory, DirectoryFormat.NEWEST);
+	}
+
+	static void markLost(StorageDirectory directory, DirectoryFormat newest) {
 		try {
-			SuperblockFile file = new SuperblockFile(directory);
+			SuperblockFile file = new SuperblockFile(directory, newest);
 			Superblock superblock = file.read();
 			if (superblock != null && superblock.state() != Superblock.State.EMPTY) {
 				file.write(superblock.lost());
@@ -66,7 +70,7 @@ public record StorageIdentity(String groupName, int memberId) {
 	 * @throws StorageException if the state cannot be deleted
 	 */
 	public void clearPreviousState(StorageDirectory directory) {
-		Superblock superblock = read(directory);
+		Superblock superblock = read(directory, DirectoryFormat.NEWEST);
 		if (superblock == null || !superblock.identity().groupName().equals(this.groupName)
 				|| (superblock.identity().equals(this) && superblock.state() != Superblock.State.STORED)) {
 			return;
@@ -92,8 +96,8 @@ public record StorageIdentity(String groupName, int memberId) {
 	 * @throws StorageException if the directory belongs to another replica, has an
 	 * unsupported format, or cannot be read
 	 */
-	void check(StorageDirectory directory) {
-		Superblock superblock = read(directory);
+	void check(StorageDirectory directory, DirectoryFormat newest) {
+		Superblock superblock = read(directory, newest);
 		if (superblock != null && !superblock.identity().equals(this)) {
 			StorageIdentity other = superblock.identity();
 			throw new StorageException(
@@ -106,9 +110,9 @@ public record StorageIdentity(String groupName, int memberId) {
 		}
 	}
 
-	private static @Nullable Superblock read(StorageDirectory directory) {
+	private static @Nullable Superblock read(StorageDirectory directory, DirectoryFormat newest) {
 		try {
-			return new SuperblockFile(directory).read();
+			return new SuperblockFile(directory, newest).read();
 		}
 		catch (IOException ex) {
 			throw StorageException.unreadable(directory, ex);

@@ -56,7 +56,7 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 	}
 
 	static Superblock empty(StorageIdentity identity) {
-		return new Superblock(DirectoryFormat.FORMAT_2, identity, State.EMPTY, 0, 1, 0, List.of());
+		return new Superblock(DirectoryFormat.FIRST, identity, State.EMPTY, 0, 1, 0, List.of());
 	}
 
 	Superblock lost() {
@@ -74,9 +74,9 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 	 * log is written. Its format is high enough that releases that cannot read the new
 	 * data reject the directory.
 	 */
-	Superblock upgradedFor(PersistentState persistentState) {
-		DirectoryFormat needed = DirectoryFormat.of(persistentState.protocol());
-		return (needed.compareTo(this.format) <= 0) ? this : new Superblock(needed, this.identity, this.state,
+	Superblock upgradedFor(PersistentState persistentState, DirectoryFormat newest) {
+		DirectoryFormat needed = newest.forProtocol(persistentState.protocol());
+		return (needed.number() <= this.format.number()) ? this : new Superblock(needed, this.identity, this.state,
 				this.generation, this.firstSegment, this.journalBase, this.checkpoints);
 	}
 

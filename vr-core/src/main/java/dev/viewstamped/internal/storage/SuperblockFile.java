@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
  * and synced before the other two, so a crash at any point leaves at least two valid
  * copies. The valid copy with the highest counter wins.
  * <p>
- * The directory's format number is at the same offset in all formats. Since format 3, the
- * file also names the first release that can read the format, so that earlier releases
- * can report it.
+ * The number of the directory's format, and the first release that can read it, are at
+ * the same offset in all formats, so that earlier releases can report them.
  */
 final class SuperblockFile {
 
@@ -28,16 +27,23 @@ final class SuperblockFile {
 
 	private static final String TEMP_FILE = FILE + ".tmp";
 
-	private static final long MAGIC = 0x5652_5355_5045_5242L;
+	/** "VRSTORED". */
+	private static final long MAGIC = 0x5652_5354_4F52_4544L;
+
+	/** "VRSUPERB", which development builds wrote before the first release. */
+	private static final long PRERELEASE_MAGIC = 0x5652_5355_5045_5242L;
 
 	private static final int HEADER_BYTES = Long.BYTES + 4 * Integer.BYTES;
 
 	private final StorageDirectory directory;
 
+	private final DirectoryFormat newest;
+
 	private long counter;
 
-	SuperblockFile(StorageDirectory directory) {
+	SuperblockFile(StorageDirectory directory, DirectoryFormat newest) {
 		this.directory = directory;
+		this.newest = newest;
 	}
 
 	boolean exists() throws IOException {
@@ -58,6 +64,9 @@ final class SuperblockFile {
 		for (int copy = 0; copy < COPIES; copy++) {
 			ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
 			this.directory.read(FILE, (long) copy * BLOCK_BYTES, block);
+			if (block.getLong(0) == PRERELEASE_MAGIC) {
+				throw prerelease();
+			}
 			ByteReader body = body(block);
 			if (body != null) {
 				long found = body.readLong();
@@ -105,9 +114,7 @@ final class SuperblockFile {
 	private ByteBuffer block(Superblock superblock) {
 		ByteWriter body = new ByteWriter(BLOCK_BYTES);
 		body.writeLong(this.counter);
-		if (superblock.format() != DirectoryFormat.FORMAT_2) {
-			body.writeString(superblock.format().release());
-		}
+		body.writeString(superblock.format().release());
 		superblock.write(body);
 		ByteWriter out = new ByteWriter(BLOCK_BYTES);
 		out.writeLong(MAGIC);
@@ -142,20 +149,25 @@ final class SuperblockFile {
 	}
 
 	private DirectoryFormat format(int number, ByteReader body) throws MalformedDataException {
-		String release = (number > DirectoryFormat.FORMAT_2.number()) ? body.readString(BLOCK_BYTES) : null;
-		DirectoryFormat format = DirectoryFormat.forNumber(number);
+		String release = body.readString(BLOCK_BYTES);
+		DirectoryFormat format = this.newest.forNumber(number);
 		if (format == null) {
 			throw new StorageException(
-					("The directory %s was written in format %s, but this version of the library "
-							+ "only reads formats %s to %s")
-						.formatted(this.directory.location(), number, DirectoryFormat.FORMAT_2.number(),
-								DirectoryFormat.newest().number()),
-					((release != null) ? "Run the application with vr-spring-boot " + release + " or later"
-							: "Run the version of the library that wrote it")
-							+ ", or set vr.storage.directory to another directory",
+					"The directory %s was written in format %s, but this version of the library only reads up to format %s"
+						.formatted(this.directory.location(), number, this.newest.number()),
+					"Run the application with vr-spring-boot " + release
+							+ " or later, or set vr.storage.directory to another directory",
 					null);
 		}
 		return format;
+	}
+
+	private StorageException prerelease() {
+		return new StorageException(
+				"The directory %s was written by a development build from before the first release, whose format is not supported"
+					.formatted(this.directory.location()),
+				"Delete the directory or set vr.storage.directory to another one. To keep the data, export it with the build that wrote it",
+				null);
 	}
 
 }

@@ -7,10 +7,8 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.EnumFormat;
-import dev.viewstamped.internal.protocol.codec.LegacyFormats;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
-import dev.viewstamped.internal.protocol.codec.NotInVersionException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Evicted;
 import dev.viewstamped.internal.protocol.message.GroupFound;
@@ -20,7 +18,6 @@ import dev.viewstamped.internal.protocol.message.LocatePrimary;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
-import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrimaryLocation;
 import dev.viewstamped.internal.protocol.message.QueryInProgress;
 import dev.viewstamped.internal.protocol.message.QueryRefused;
@@ -30,7 +27,6 @@ import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.wire.MessageCodec.WireFormat;
 
 import static dev.viewstamped.internal.protocol.codec.ModelCodec.readViewstamp;
@@ -46,8 +42,7 @@ public final class ClientMessageCodec {
 
 	private static final EnumFormat<Consistency> CONSISTENCIES = EnumFormat.of(Consistency.class);
 
-	private static final EnumFormat<OperatorCommand> OPERATOR_COMMANDS = EnumFormat.of(OperatorCommand.class)
-		.since(10, OperatorCommand.UPGRADE);
+	private static final EnumFormat<OperatorCommand> OPERATOR_COMMANDS = EnumFormat.of(OperatorCommand.class);
 
 	private static final EnumFormat<OperatorReply.Outcome> OPERATOR_OUTCOMES = EnumFormat
 		.of(OperatorReply.Outcome.class);
@@ -70,7 +65,6 @@ public final class ClientMessageCodec {
 			out.writeNumber(request.attempt());
 			ModelCodec.OPERATIONS.write(out, request.operation());
 			out.writeBytes(request.payload());
-			LegacyFormats.writeReplier(out, Prepare.NO_REPLIER);
 		}, ClientMessageCodec::readRequest), new WireFormat<>(65, Reply.class, (out, reply) -> {
 			out.writeUuid(reply.groupId());
 			out.writeUuid(reply.client());
@@ -149,9 +143,9 @@ public final class ClientMessageCodec {
 					OPERATOR_COMMANDS.write(out, request.command());
 					out.writeNumber(request.expectedEpoch());
 					out.writeList(request.members(), ByteWriter::writeString);
-					writeReplicationQuorumMax(out, request);
+					out.writeNumberOrNone(request.replicationQuorumMax());
 				}, (in) -> new OperatorRequest(in.readUuid(), in.readNumber(), OPERATOR_COMMANDS.read(in),
-						in.readNumber(), ModelCodec.readAddresses(in), readReplicationQuorumMax(in))),
+						in.readNumber(), ModelCodec.readAddresses(in), in.readNumber(Integer.MAX_VALUE) - 1)),
 				new WireFormat<>(77, OperatorReply.class, (out, reply) -> {
 					out.writeUuid(reply.client());
 					out.writeNumber(reply.number());
@@ -180,8 +174,6 @@ public final class ClientMessageCodec {
 	private static Request readRequest(ByteReader in) throws MalformedDataException {
 		Request request = new Request(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(), in.readNumber(),
 				attempt(in), ModelCodec.OPERATIONS.read(in), in.readBytes());
-		// An older client may offer a backup as the replier. The primary always declines.
-		LegacyFormats.readReplier(in);
 		if (!CLIENT_OPERATIONS.contains(request.operation())) {
 			throw new MalformedDataException(
 					"Only the primary may issue " + request.operation() + ", but a client sent it");
@@ -191,23 +183,6 @@ public final class ClientMessageCodec {
 					request.operation() + " must not have a payload, but has " + request.payload().length + " bytes");
 		}
 		return request;
-	}
-
-	/**
-	 * An older replica would carry out the rest of the request, so it gets none of it.
-	 */
-	private static void writeReplicationQuorumMax(ByteWriter out, OperatorRequest request) {
-		if (out.version() >= Versions.FLEXIBLE_QUORUMS_PROTOCOL) {
-			out.writeNumberOrNone(request.replicationQuorumMax());
-		}
-		else if (request.changesQuorums()) {
-			throw new NotInVersionException("replicationQuorumMax", out.version());
-		}
-	}
-
-	private static int readReplicationQuorumMax(ByteReader in) throws MalformedDataException {
-		return in.readSince(Versions.FLEXIBLE_QUORUMS_PROTOCOL, (from) -> from.readNumber(Integer.MAX_VALUE) - 1,
-				OperatorRequest.INHERIT);
 	}
 
 	private static int attempt(ByteReader in) throws MalformedDataException {

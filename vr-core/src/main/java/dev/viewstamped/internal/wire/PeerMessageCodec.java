@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.EnumFormat;
-import dev.viewstamped.internal.protocol.codec.LegacyFormats;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.message.BootstrapStatus;
@@ -48,14 +47,11 @@ import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.message.Withdraw;
-import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Founding;
 import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.wire.MessageCodec.WireFormat;
-import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.internal.protocol.codec.ModelCodec.readCrashVector;
 import static dev.viewstamped.internal.protocol.codec.ModelCodec.readEntries;
@@ -88,36 +84,33 @@ public final class PeerMessageCodec {
 		return List.of(type(1, Ping.class, (out, ping) -> {
 			out.writeBoolean(ping.normal());
 			out.writeBoolean(ping.stopping());
-			out.writeSince(10, ping.build(), ModelCodec::write);
-			out.writeSince(11, ping.stateQuotaBytes(), ByteWriter::writeLong);
+			ModelCodec.write(out, ping.build());
+			out.writeLong(ping.stateQuotaBytes());
 			out.writeLong(ping.sentAtNanos());
-			out.writeSince(Versions.WITNESS_PROTOCOL, ping.holdings(), PeerMessageCodec::write);
-		}, (in) -> new Ping(readHeader(in), in.readBoolean(), in.readBoolean(),
-				in.readSince(10, ModelCodec::readBuild, Build.OLDEST),
-				in.readSince(11, ByteReader::readLong, Long.MAX_VALUE), in.readLong(),
-				in.readSince(Versions.WITNESS_PROTOCOL, PeerMessageCodec::readHoldings, Holdings.UNKNOWN))),
-				type(2, Pong.class, (out, pong) -> {
+			write(out, ping.holdings());
+		}, (in) -> new Ping(readHeader(in), in.readBoolean(), in.readBoolean(), ModelCodec.readBuild(in), in.readLong(),
+				in.readLong(), readHoldings(in))), type(2, Pong.class, (out, pong) -> {
 					out.writeLong(pong.sentAtNanos());
 					out.writeLong(pong.wallClockNanos());
-					out.writeSince(15, pong.monotonicNanos(), ByteWriter::writeLong);
-				}, (in) -> new Pong(readHeader(in), in.readLong(), in.readLong(),
-						in.readSince(15, ByteReader::readLong, Pong.NO_CLOCK))),
+					out.writeLong(pong.monotonicNanos());
+				}, (in) -> new Pong(readHeader(in), in.readLong(), in.readLong(), in.readLong())),
 				type(3, Prepare.class, (out, prepare) -> {
-					LegacyFormats.writeCommitRule(out, prepare.earlyCommit(), prepare.crashVector());
+					out.writeBoolean(prepare.earlyCommit());
+					ModelCodec.write(out, prepare.crashVector());
 					ModelCodec.write(out, prepare.parent());
 					out.writeNumber(prepare.commitNumber());
 					out.writeList(prepare.entries(), ModelCodec::write);
-					LegacyFormats.writeReplier(out, prepare.legacyReplier());
-				}, (in) -> new Prepare(readHeader(in), LegacyFormats.readEarlyCommit(in), readCrashVector(in),
-						readViewstamp(in), in.readNumber(), readEntries(in), LegacyFormats.readReplier(in))),
+				}, (in) -> new Prepare(readHeader(in), in.readBoolean(), readCrashVector(in), readViewstamp(in),
+						in.readNumber(), readEntries(in))),
 				type(4, PrepareOk.class, (out, ok) -> out.writeNumber(ok.opNumber()),
 						(in) -> new PrepareOk(readHeader(in), in.readNumber())),
 				type(5, Commit.class, (out, commit) -> {
-					LegacyFormats.writeCommitRule(out, commit.earlyCommit(), commit.crashVector());
+					out.writeBoolean(commit.earlyCommit());
+					ModelCodec.write(out, commit.crashVector());
 					out.writeNumber(commit.opNumber());
 					out.writeNumber(commit.commitNumber());
-				}, (in) -> new Commit(readHeader(in), LegacyFormats.readEarlyCommit(in), readCrashVector(in),
-						in.readNumber(), in.readNumber())),
+				}, (in) -> new Commit(readHeader(in), in.readBoolean(), readCrashVector(in), in.readNumber(),
+						in.readNumber())),
 				type(6, StartViewChange.class, (out, change) -> out.writeBoolean(change.entered()),
 						(in) -> new StartViewChange(readHeader(in), in.readBoolean())),
 				type(7, DoViewChange.class, (out, change) -> {
@@ -136,9 +129,8 @@ public final class PeerMessageCodec {
 						(in) -> new GetView(readHeader(in), in.readNumber())),
 				type(10, GetState.class, (out, get) -> {
 					out.writeNumber(get.fromOpNumber());
-					out.writeSince(Versions.WITNESS_PROTOCOL, get.skipBytes(), ByteWriter::writeNumberOrNone);
-				}, (in) -> new GetState(readHeader(in), in.readNumber(),
-						in.readSince(Versions.WITNESS_PROTOCOL, ByteReader::readNumberOrNone, GetState.NEVER_SKIP))),
+					out.writeNumberOrNone(get.skipBytes());
+				}, (in) -> new GetState(readHeader(in), in.readNumber(), in.readNumberOrNone())),
 				type(11, NewState.class, (out, state) -> {
 					ModelCodec.write(out, state.parent());
 					out.writeList(state.entries(), ModelCodec::write);
@@ -159,10 +151,9 @@ public final class PeerMessageCodec {
 					ModelCodec.write(out, response.crashVector());
 					out.writeOptional(response.history(), ModelCodec::write);
 					out.writeNumber(response.commitNumber());
-					out.writeSince(Versions.WITNESS_PROTOCOL, response.senderKind(), MEMBER_KINDS::write);
+					MEMBER_KINDS.write(out, response.senderKind());
 				}, (in) -> new RecoveryResponse(readHeader(in), in.readUuid(), readCrashVector(in),
-						in.readOptional(ModelCodec::readHistory), in.readNumber(),
-						in.readSince(Versions.WITNESS_PROTOCOL, MEMBER_KINDS::read, MemberKind.FULL))),
+						in.readOptional(ModelCodec::readHistory), in.readNumber(), MEMBER_KINDS.read(in))),
 				type(16, Hello.class, (out, hello) -> {
 					out.writeUuid(hello.processId());
 					out.writeUuid(hello.nonce());
@@ -172,23 +163,19 @@ public final class PeerMessageCodec {
 					out.writeUuid(response.processId());
 					out.writeUuid(response.token());
 					BOOTSTRAP_STATUSES.write(out, response.status());
-					// An older release can only bootstrap an empty group, which a member
-					// with a backup refuses
-					boolean understood = response.restore() == null || out.version() >= Versions.RESTORE_PROTOCOL;
-					out.writeBoolean(response.mayBootstrap() && understood);
-					out.writeSince(11, response.newest(), ModelCodec::write);
-					writeForRestore(out, response.restore(), PeerMessageCodec::write);
+					out.writeBoolean(response.mayBootstrap());
+					ModelCodec.write(out, response.newest());
+					out.writeOptional(response.restore(), PeerMessageCodec::write);
 				}, (in) -> new HelloResponse(readHeader(in), in.readUuid(), in.readUuid(), in.readUuid(),
-						BOOTSTRAP_STATUSES.read(in), in.readBoolean(), readBootstrapVersions(in),
-						readForRestore(in, PeerMessageCodec::readRestoreStatus))),
+						BOOTSTRAP_STATUSES.read(in), in.readBoolean(), ModelCodec.readVersions(in),
+						in.readOptional(PeerMessageCodec::readRestoreStatus))),
 				type(18, Propose.class, (out, propose) -> {
 					out.writeList(propose.processIds(), ByteWriter::writeUuid);
 					out.writeList(propose.tokens(), ByteWriter::writeUuid);
-					out.writeSince(11, propose.versions(), ModelCodec::write);
-					writeForRestore(out, propose.founding(), PeerMessageCodec::write);
-				}, (in) -> new Propose(readHeader(in), readUuids(in), readUuids(in),
-						in.readSince(11, ModelCodec::readVersions, Versions.FIRST),
-						readForRestore(in, PeerMessageCodec::readFounding))),
+					ModelCodec.write(out, propose.versions());
+					out.writeOptional(propose.founding(), PeerMessageCodec::write);
+				}, (in) -> new Propose(readHeader(in), readUuids(in), readUuids(in), ModelCodec.readVersions(in),
+						in.readOptional(PeerMessageCodec::readFounding))),
 				type(19, Consent.class, (out, consent) -> out.writeLong(consent.wallClockNanos()),
 						(in) -> new Consent(readHeader(in), in.readLong())),
 				type(20, Withdraw.class, PeerMessageCodec::writeNothing, (in) -> new Withdraw(readHeader(in))),
@@ -245,8 +232,7 @@ public final class PeerMessageCodec {
 					ModelCodec.write(out, base.history());
 					out.writeLong(base.timestampNanos());
 					ModelCodec.write(out, base.membership());
-				}, (in) -> new NewBase(readHeader(in), readHistory(in), in.readLong(), ModelCodec.readMembership(in)))
-					.since(Versions.WITNESS_PROTOCOL));
+				}, (in) -> new NewBase(readHeader(in), readHistory(in), in.readLong(), ModelCodec.readMembership(in))));
 	}
 
 	static <M extends PeerMessage> WireFormat<M> type(int code, Class<M> type, BiConsumer<ByteWriter, M> body,
@@ -272,25 +258,6 @@ public final class PeerMessageCodec {
 
 	private static List<UUID> readUuids(ByteReader in) throws MalformedDataException {
 		return in.readList(Member.MAX_ID, ByteReader::readUuid);
-	}
-
-	/**
-	 * Read the versions that a bootstrapping member supports. An older release does not
-	 * send them, but is known to support the protocol version of its connection.
-	 */
-	private static Versions readBootstrapVersions(ByteReader in) throws MalformedDataException {
-		return in.readSince(11, ModelCodec::readVersions, new Versions(in.version(), 0));
-	}
-
-	private static <T> void writeForRestore(ByteWriter out, @Nullable T value, BiConsumer<ByteWriter, T> writer) {
-		if (out.version() >= Versions.RESTORE_PROTOCOL) {
-			out.writeOptional(value, writer);
-		}
-	}
-
-	private static <T> @Nullable T readForRestore(ByteReader in, ByteReader.Decoder<T> reader)
-			throws MalformedDataException {
-		return (in.version() >= Versions.RESTORE_PROTOCOL) ? in.readOptional(reader) : null;
 	}
 
 	private static void write(ByteWriter out, RestoreStatus status) {

@@ -6,13 +6,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -22,7 +23,7 @@ import dev.viewstamped.internal.storage.MemoryDirectory.SimulatedCrash;
 import dev.viewstamped.internal.storage.ScriptedRun.Expected;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -36,41 +37,64 @@ class DirectoryFormatTests {
 
 	private static final int LINE_BYTES = 32;
 
-	private static final int LATER_PROTOCOL = DirectoryFormat.FORMAT_3.protocol();
+	private static final int LATER_PROTOCOL = Versions.NEWEST_PROTOCOL + 1;
+
+	/** The format of an invented next release. */
+	private static final DirectoryFormat NEXT = new DirectoryFormat(DirectoryFormat.NEWEST.number() + 1, LATER_PROTOCOL,
+			"9.9.9", DirectoryFormat.NEWEST);
 
 	@Test
 	void eachVersionOfTheProtocolHasItsFormat() {
-		assertThat(DirectoryFormat.newest().protocol()).isEqualTo(Versions.NEWEST_PROTOCOL);
+		assertThat(DirectoryFormat.NEWEST.protocol()).isEqualTo(Versions.NEWEST_PROTOCOL);
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@MethodSource("supportedFormats")
 	void writtenDirectoryMatchesReferenceDump(DirectoryFormat format) throws IOException {
 		String text = text(writeAllRecordKinds(format).directory);
 		Path written = Files.writeString(Files.createDirectories(Path.of("target")).resolve(resource(format)), text);
 		assertThat(text).as("If no release has written this format yet, copy %s to the resources of this test", written)
-			.isEqualTo(read(format));
+			.isEqualTo(read(resource(format)));
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@MethodSource("supportedFormats")
 	void directoryOfEachFormatIsRead(DirectoryFormat format) throws IOException {
-		ScriptedRun next = new ScriptedRun(directory(read(format)), Expected.NOTHING);
+		ScriptedRun next = new ScriptedRun(directory(read(resource(format))), Expected.NOTHING);
 		assertThat(writeAllRecordKinds(format).last().matches(next.open(), false)).isTrue();
 		assertThat(next.notices).isEmpty();
 	}
 
+	static Stream<DirectoryFormat> supportedFormats() {
+		return Stream.iterate(DirectoryFormat.NEWEST, Objects::nonNull, DirectoryFormat::previous);
+	}
+
 	@Test
 	void newerFormatIsRejectedWithRequiredReleaseInMessage() {
-		MemoryDirectory directory = writeAllRecordKinds(DirectoryFormat.newest()).directory;
-		int next = DirectoryFormat.newest().number() + 1;
-		directory.change(SuperblockFile.FILE, (bytes) -> FileDirectoryTests.withVersion(bytes, next));
+		MemoryDirectory directory = writeAllRecordKinds(NEXT).directory;
 		assertThatThrownBy(() -> StorageIdentity.peek(directory)).isInstanceOf(StorageException.class)
 			.hasMessage("The directory memory was written in format %s, but this version of the library only reads "
-					+ "formats 2 to %s", next, next - 1)
+					+ "up to format %s", NEXT.number(), NEXT.number() - 1)
 			.extracting((ex) -> ((StorageException) ex).getRemedy())
-			.isEqualTo("Run the application with vr-spring-boot " + DirectoryFormat.newest().release()
-					+ " or later, or set vr.storage.directory to another directory");
+			.isEqualTo(
+					"Run the application with vr-spring-boot 9.9.9 or later, or set vr.storage.directory to another directory");
+	}
+
+	@Test
+	void directoryOfADevelopmentBuildIsRejectedAndLeftUnchanged() throws IOException {
+		MemoryDirectory directory = directory(read("prerelease.txt"));
+		Map<String, String> before = directory.contents();
+		List<Runnable> uses = List.of(new ScriptedRun(directory, Expected.NOTHING)::open,
+				() -> StorageIdentity.peek(directory), () -> StorageIdentity.markLost(directory),
+				() -> Samples.IDENTITY.clearPreviousState(directory));
+		for (Runnable use : uses) {
+			assertThatThrownBy(use::run).isInstanceOf(StorageException.class)
+				.hasMessageContaining("was written by a development build from before the first release")
+				.extracting((ex) -> ((StorageException) ex).getRemedy())
+				.asString()
+				.startsWith("Delete the directory");
+			assertThat(directory.contents()).isEqualTo(before);
+		}
 	}
 
 	/**
@@ -79,14 +103,14 @@ class DirectoryFormatTests {
 	 */
 	@Test
 	void formatIsUpgradedAfterOlderReleaseStoppedAtUpgradeEntry() throws IOException {
-		MemoryDirectory directory = writeAllRecordKinds(DirectoryFormat.FORMAT_3).directory;
-		SuperblockFile file = new SuperblockFile(directory);
+		MemoryDirectory directory = writeAllRecordKinds(NEXT).directory;
+		SuperblockFile file = new SuperblockFile(directory, NEXT);
 		Superblock found = Objects.requireNonNull(file.read());
-		file.write(new Superblock(DirectoryFormat.FORMAT_2, found.identity(), found.state(), found.generation(),
+		file.write(new Superblock(DirectoryFormat.FIRST, found.identity(), found.state(), found.generation(),
 				found.firstSegment(), found.journalBase(), found.checkpoints()));
-		assertThat(formats(directory)).containsExactly(DirectoryFormat.FORMAT_2);
-		new ScriptedRun(directory, Expected.NOTHING).open();
-		assertThat(formats(directory)).containsExactly(DirectoryFormat.FORMAT_3);
+		assertThat(formats(directory)).containsExactly(DirectoryFormat.FIRST);
+		nextRelease(directory, Expected.NOTHING).open();
+		assertThat(formats(directory)).containsExactly(NEXT);
 	}
 
 	@Test
@@ -140,22 +164,22 @@ class DirectoryFormatTests {
 	 */
 	@Test
 	void newIncarnationUsesFormatOfItsGroup() {
-		ScriptedRun run = writeAllRecordKinds(DirectoryFormat.FORMAT_3);
+		ScriptedRun run = writeAllRecordKinds(NEXT);
 		run.distrust();
-		assertThat(formats(run.directory)).containsExactly(DirectoryFormat.FORMAT_3);
-		ScriptedRun next = new ScriptedRun(run.directory, Expected.LOST);
+		assertThat(formats(run.directory)).containsExactly(NEXT);
+		ScriptedRun next = nextRelease(run.directory, Expected.LOST);
 		next.open();
 		next.persist(3);
 		next.flushAndRun();
-		assertThat(formats(run.directory)).containsExactly(DirectoryFormat.FORMAT_2);
+		assertThat(formats(run.directory)).containsExactly(DirectoryFormat.FIRST);
 	}
 
 	private static void forEachCrashPoint(Consumer<ScriptedRun> script) {
-		ScriptedRun whole = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
+		ScriptedRun whole = nextRelease(new MemoryDirectory(), Expected.NOTHING);
 		script.accept(whole);
 		Set<Boolean> refused = new HashSet<>();
 		for (int operation = 1; operation <= whole.directory.operations() + 1; operation++) {
-			ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
+			ScriptedRun run = nextRelease(new MemoryDirectory(), Expected.NOTHING);
 			run.directory.crashAt(operation);
 			try {
 				script.accept(run);
@@ -176,8 +200,8 @@ class DirectoryFormatTests {
 	 * reads or rejects it.
 	 */
 	private static boolean verifyAndCheckRefused(ScriptedRun run, MemoryDirectory directory) {
-		boolean refused = formats(directory).contains(DirectoryFormat.FORMAT_3);
-		ScriptedRun next = new ScriptedRun(directory, Expected.NOTHING);
+		boolean refused = formats(directory).contains(NEXT);
+		ScriptedRun next = nextRelease(directory, Expected.NOTHING);
 		StoredState found = next.open();
 		run.check(found, next);
 		if (!refused && found != null) {
@@ -192,7 +216,7 @@ class DirectoryFormatTests {
 	 * directory if it does not know one of them.
 	 */
 	private static Set<DirectoryFormat> formats(MemoryDirectory directory) {
-		Set<DirectoryFormat> formats = EnumSet.noneOf(DirectoryFormat.class);
+		Set<DirectoryFormat> formats = new HashSet<>();
 		for (int copy = 0; copy < SuperblockFile.COPIES && directory.size(SuperblockFile.FILE) >= 0; copy++) {
 			int offset = copy * SuperblockFile.BLOCK_BYTES;
 			MemoryDirectory one = new MemoryDirectory();
@@ -200,7 +224,7 @@ class DirectoryFormatTests {
 				ByteBuffer block = ByteBuffer.allocate(SuperblockFile.BLOCK_BYTES);
 				directory.read(SuperblockFile.FILE, offset, block);
 				one.write(SuperblockFile.FILE, 0, block.flip());
-				Superblock superblock = new SuperblockFile(one).read();
+				Superblock superblock = new SuperblockFile(one, NEXT).read();
 				if (superblock != null) {
 					formats.add(superblock.format());
 				}
@@ -216,7 +240,7 @@ class DirectoryFormatTests {
 	 * Run a script that writes every kind of record.
 	 */
 	private static ScriptedRun writeAllRecordKinds(DirectoryFormat format) {
-		ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
+		ScriptedRun run = nextRelease(new MemoryDirectory(), Expected.NOTHING);
 		run.open();
 		run.persist(1);
 		run.append(1, 5);
@@ -237,12 +261,18 @@ class DirectoryFormatTests {
 		return run;
 	}
 
+	private static ScriptedRun nextRelease(MemoryDirectory directory, Expected before) {
+		ScriptedRun run = new ScriptedRun(directory, before);
+		run.newest = NEXT;
+		return run;
+	}
+
 	private static String resource(DirectoryFormat format) {
 		return "format-" + format.number() + ".txt";
 	}
 
-	private static String read(DirectoryFormat format) throws IOException {
-		try (InputStream in = DirectoryFormatTests.class.getResourceAsStream(resource(format))) {
+	private static String read(String resource) throws IOException {
+		try (InputStream in = DirectoryFormatTests.class.getResourceAsStream(resource)) {
 			return (in != null) ? new String(in.readAllBytes(), StandardCharsets.UTF_8) : "";
 		}
 	}

@@ -205,7 +205,7 @@ class FileDirectoryTests {
 		try (FileDirectory directory = FileDirectory.open(path)) {
 			directory.read("new", 0, ByteBuffer.allocate(1));
 		}
-		assertThat(permissions(path)).as("written by an earlier release").isEqualTo("rwx------");
+		assertThat(permissions(path)).as("copied by hand").isEqualTo("rwx------");
 		assertThat(permissions(path.resolve("new"))).isEqualTo("rw-------");
 	}
 
@@ -252,7 +252,7 @@ class FileDirectoryTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 99 })
+	@ValueSource(ints = { 0, 99 })
 	void openWhenFormatIsUnsupportedLeavesDirectoryUnchanged(int version) {
 		ScriptedRun run = new ScriptedRun(new MemoryDirectory(), ScriptedRun.Expected.NOTHING);
 		run.runFullScript();

@@ -34,6 +34,9 @@ final class ScriptedRun implements StorageListener {
 
 	int protocol = Versions.OLDEST_PROTOCOL;
 
+	/** The newest format that the simulated release reads. */
+	DirectoryFormat newest = DirectoryFormat.NEWEST;
+
 	private @Nullable DurableStorage opened;
 
 	/**
@@ -111,7 +114,8 @@ final class ScriptedRun implements StorageListener {
 	}
 
 	@Nullable StoredState open() {
-		this.opened = DurableStorage.open(this.directory, Samples.IDENTITY, Samples.SMALL, this.lanes, this);
+		this.opened = DurableStorage.open(this.directory, Samples.IDENTITY, Samples.SMALL, this.lanes, this,
+				this.newest);
 		return storage().load();
 	}
 
@@ -183,7 +187,7 @@ final class ScriptedRun implements StorageListener {
 	void distrust() {
 		this.states.add(Expected.LOST);
 		storage().close();
-		StorageIdentity.markLost(this.directory);
+		StorageIdentity.markLost(this.directory, this.newest);
 	}
 
 	void flush() {

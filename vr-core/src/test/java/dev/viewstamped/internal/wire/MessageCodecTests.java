@@ -17,9 +17,7 @@ import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
-import dev.viewstamped.internal.protocol.codec.NotInVersionException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
-import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.Header;
@@ -34,10 +32,8 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
-import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Digest;
-import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
@@ -96,50 +92,6 @@ class MessageCodecTests {
 			messages.add(new PrepareOk(HEADER, i));
 		}
 		assertThat(this.peerCodec.read(frame(this.peerCodec, messages))).isEqualTo(messages);
-	}
-
-	@Test
-	void prepareWithOperationUnknownToVersionIsNotWritten() {
-		Entry entry = new Entry(0, 0, 1, 1, Operation.UPGRADE, new UUID(1, 2), 0, 0, 0, new byte[0]);
-		Prepare prepare = new Prepare(HEADER, false, CrashVector.of(), Viewstamp.ZERO, 0, List.of(entry));
-		assertThat(frame(this.peerCodec, List.of(prepare)).remaining()).isPositive();
-		assertThatExceptionOfType(NotInVersionException.class)
-			.isThrownBy(() -> frame(this.peerCodec.of(9), List.of(prepare)))
-			.withMessage("Protocol version 9 does not support UPGRADE");
-	}
-
-	@Test
-	void olderVersionsSignalAnEarlyCommitByANonEmptyCrashVector() throws Exception {
-		MessageCodec<PeerMessage> older = this.peerCodec.of(11);
-		List<Commit> commits = List.of(new Commit(HEADER, true, CrashVector.of(), 2, 1),
-				new Commit(HEADER, true, CrashVector.of(0, 3), 2, 1),
-				new Commit(HEADER, false, CrashVector.of(0, 3), 2, 1));
-		assertThat(older.read(frame(older, commits))).containsExactly(new Commit(HEADER, true, CrashVector.of(0), 2, 1),
-				commits.get(1), new Commit(HEADER, false, CrashVector.of(), 2, 1));
-		assertThat(this.peerCodec.read(frame(this.peerCodec, commits))).isEqualTo(commits);
-	}
-
-	@Test
-	void readWhenVersionDoesNotHaveAConstantThrows() {
-		ByteWriter out = this.peerCodec.of(10).writer(MAX_BYTES);
-		ModelCodec.OPERATIONS.write(out, Operation.UPGRADE);
-		ByteReader in = ByteReader.of(out.written(), 9);
-		assertThatExceptionOfType(MalformedDataException.class).isThrownBy(() -> ModelCodec.OPERATIONS.read(in));
-	}
-
-	@Test
-	void newerMessageTypeIsNeitherWrittenNorReadInOlderVersion() throws Exception {
-		MessageCodec<PeerMessage> codec = new MessageCodec<>(
-				List.of(PeerMessageCodec
-					.type(4, PrepareOk.class, (out, ok) -> out.writeNumber(ok.opNumber()),
-							(in) -> new PrepareOk(PeerMessageCodec.readHeader(in), in.readNumber()))
-					.since(10)));
-		List<PeerMessage> messages = List.of(new PrepareOk(HEADER, 1));
-		assertThat(codec.of(10).read(frame(codec.of(10), messages))).isEqualTo(messages);
-		assertThatExceptionOfType(NotInVersionException.class).isThrownBy(() -> frame(codec.of(9), messages));
-		assertThatExceptionOfType(MalformedDataException.class)
-			.isThrownBy(() -> codec.of(9).read(frame(codec.of(10), messages)))
-			.withMessage("Protocol version 9 does not support PrepareOk");
 	}
 
 	@Test
@@ -236,17 +188,6 @@ class MessageCodecTests {
 				Join.NO_PROCESS);
 		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(join))));
-	}
-
-	@Test
-	void requestThatChangesTheQuorumsIsNotForwardedToAnOlderRelease() {
-		OlderVersionConnection older = new OlderVersionConnection(Versions.FLEXIBLE_QUORUMS_PROTOCOL - 1);
-		Forward any = new RandomMessages(1).next(Forward.class);
-		for (int max : new int[] { 2, Configuration.MAJORITIES, OperatorRequest.INHERIT }) {
-			Forward forward = new Forward(any.header(),
-					new OperatorRequest(new UUID(1, 2), 1, OperatorCommand.RECONFIGURE, 0, List.of("a:1"), max), false);
-			assertThat(older.transmit(forward)).isEqualTo((max == OperatorRequest.INHERIT) ? forward : null);
-		}
 	}
 
 	@Test

@@ -14,13 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
-import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
-import dev.viewstamped.internal.protocol.message.QueryInProgress;
-import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Versions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,8 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares the encoding of every message with recorded digests, for each supported
- * protocol version. The digests for version 9 come from the last build that supported
- * only that version.
+ * protocol version.
  */
 class MessageFormatTests {
 
@@ -71,55 +66,22 @@ class MessageFormatTests {
 	private static <M extends Message> String formats(MessageCodec<M> codec, Class<M> family, int version) {
 		return Arrays.stream(family.getPermittedSubclasses())
 			.filter((type) -> RandomMessages.isIn(version, type))
-			.map((type) -> recordedName(type) + " " + digest(codec, type.asSubclass(family), version) + "\n")
+			.map((type) -> type.getSimpleName() + " " + digest(codec, type.asSubclass(family), version) + "\n")
 			.sorted()
 			.collect(Collectors.joining());
-	}
-
-	private static String recordedName(Class<?> type) {
-		return (type != QueryInProgress.class) ? type.getSimpleName() : "QueryUnderWay";
 	}
 
 	private static <M extends Message> String digest(MessageCodec<M> codec, Class<? extends M> type, int version) {
 		try {
 			MessageDigest digest = MessageDigest.getInstance("SHA-256");
 			for (int seed = 0; seed < SAMPLES; seed++) {
-				RandomMessages messages = new RandomMessages(seed, version);
-				M message = messages.next(type);
-				Message content = (message instanceof Forward forward) ? forward.message() : message;
-				digest.update((version < 12 && content instanceof Request request)
-						? frameWithReplier(codec, message, messages.legacyReplier(request)) : frame(codec, message));
+				digest.update(frame(codec, new RandomMessages(seed, version).next(type)));
 			}
 			return HexFormat.of().formatHex(digest.digest(), 0, DIGEST_BYTES);
 		}
-		catch (NoSuchAlgorithmException | MalformedDataException ex) {
+		catch (NoSuchAlgorithmException ex) {
 			throw new IllegalStateException(ex);
 		}
-	}
-
-	/**
-	 * Build the frame of an older client that names a backup as the replier. This release
-	 * names no replier, so its frames differ from the recorded bytes only in that field.
-	 * It must decode both frames to the same request.
-	 */
-	private static <M extends Message> ByteBuffer frameWithReplier(MessageCodec<M> codec, M message, int replier)
-			throws MalformedDataException {
-		ByteWriter out = codec.writer(MAX_BYTES);
-		codec.writeHeader(out);
-		codec.write(out, message);
-		byte[] own = out.toByteArray();
-		int field = own.length - ((message instanceof Forward) ? 2 : 1);
-		assertThat(own[field]).isZero();
-		out.rewindTo(field);
-		out.writeNumberOrNone(replier);
-		for (int i = field + 1; i < own.length; i++) {
-			out.writeByte(own[i]);
-		}
-		out.putInt(MessageCodec.FRAME_HEADER_BYTES, out.position() - MessageCodec.FRAME_HEADER_BYTES - Integer.BYTES);
-		codec.seal(out, 0, out.position());
-		ByteBuffer frame = ByteBuffer.wrap(out.toByteArray());
-		assertThat(frame(codec, codec.read(frame).get(0))).isEqualTo(frame(codec, message));
-		return frame;
 	}
 
 	private static <M extends Message> ByteBuffer frame(MessageCodec<M> codec, M message) {

@@ -5,7 +5,7 @@ import { healthOf, membersOf } from '../group.js';
 import { actionButton, confirmAndPerform, perform, readOnlyNote } from '../parts.js';
 import { card, el, icon } from '../ui.js';
 
-const HAND_OVER_TIMEOUT_MILLIS = 10_000;
+const TRANSFER_TIMEOUT_MILLIS = 10_000;
 
 let crashing = false;
 
@@ -70,7 +70,7 @@ async function crashPrimary() {
 	try {
 		let node = await read('');
 		if (node.role === 'primary') {
-			await write('POST', 'hand-over');
+			await write('POST', 'leadership-transfer');
 		}
 		if (node.role !== 'backup') {
 			node = await otherPrimary();
@@ -83,7 +83,7 @@ async function crashPrimary() {
 }
 
 async function otherPrimary() {
-	for (const deadline = Date.now() + HAND_OVER_TIMEOUT_MILLIS; Date.now() < deadline;) {
+	for (const deadline = Date.now() + TRANSFER_TIMEOUT_MILLIS; Date.now() < deadline;) {
 		await new Promise((resolve) => setTimeout(resolve, 200));
 		const node = await read('');
 		if (node.role === 'backup' && healthOf(node).tone === 'ok') {

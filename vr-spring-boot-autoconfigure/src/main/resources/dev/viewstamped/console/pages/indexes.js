@@ -21,7 +21,7 @@ export default function indexes(page) {
 					{ label: 'Index', class: 'wide', cell: (index) => twoLines(el('.row', el('span.name', index.name), index.unique && badge('Unique'),
 						!index.declared && badge('Undeclared', 'warn')), `of ${index.map}`) },
 					{ label: 'State', cell: (index) => twoLines(stateBadge(index.failure ? { label: 'Failed', tone: 'danger' } : PHASES[index.phase]),
-						index.failure ? `${index.failure}. The build continues when you correct the entry.` : index.waitingFor && `Waiting for ${index.waitingFor}`) },
+						index.failure && `${index.failure}. The build continues when you correct the entry.`) },
 					{ label: 'Progress', cell: (index) => progressBar(index.progress, `Progress of ${index.name}`, index.failure) },
 					{ label: 'Size', class: 'num', cell: (index) => formatSize(index.bytes) },
 					{ label: 'Actions', class: 'actions', cell: (index) => !index.declared

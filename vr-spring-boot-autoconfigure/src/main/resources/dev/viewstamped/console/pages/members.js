@@ -152,7 +152,7 @@ function whyNoTransfer(node) {
 function transferLeadership(node) {
 	const successor = `a backup that is up to date${membersOf(node).some((member) => member.witness) ? ', never to the witness' : ''}`;
 	confirmAndPerform({
-		title: 'Transfer leadership?', confirm: 'Transfer', action: () => write('POST', 'hand-over'),
+		title: 'Transfer leadership?', confirm: 'Transfer', action: () => write('POST', 'leadership-transfer'),
 		body: `${node.primary ? `Member ${node.primary.memberId}` : 'The primary'} gives its role to ${successor}. Writes pause for a moment, and none is lost.`,
 	});
 }

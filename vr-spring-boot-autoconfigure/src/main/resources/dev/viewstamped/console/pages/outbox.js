@@ -9,7 +9,7 @@ export default function outbox(page) {
 		id: (event) => event.key, name: (event) => `${event.type} for ${event.listener}`,
 		columns: [
 			{ label: 'Event', class: 'wide', cell: (event) => twoLines([el('span.name', { title: event.id }, event.type), ` for ${event.listener}`], valuePreview(event.value)) },
-			{ label: 'Published', class: 'nowrap', cell: (event) => twoLines(event.published && time(event.published), `at op ${formatNumber(event.opNumber)}`) },
+			{ label: 'Published', class: 'nowrap', cell: (event) => twoLines(time(event.published), `at op ${formatNumber(event.opNumber)}`) },
 		],
 	});
 	return () => [

@@ -10,8 +10,6 @@ export const MIN_MEMBERS = 3;
 
 const MIN_REPLICATION_QUORUM = 2;
 
-const SMALLER_QUORUMS_PROTOCOL = 15;
-
 /** A refusal comes at once. A change that takes longer continues behind the dialog, where the page shows its progress. */
 const REFUSAL_MILLIS = 1500;
 
@@ -72,9 +70,6 @@ export async function changeMembers(node, { leaving, replace, onlyQuorums } = {}
 
 /** Why a group of the given size has no choice of quorums, if that is so. */
 export function whyQuorumsAreFixed(node, size) {
-	if (node.versions.protocol < SMALLER_QUORUMS_PROTOCOL) {
-		return `Smaller quorums need protocol version ${SMALLER_QUORUMS_PROTOCOL}. Upgrade the group first.`;
-	}
 	return size < 2 * MIN_REPLICATION_QUORUM && !node.quorum.replicationQuorumMax && 'Smaller quorums need four or more members.';
 }
 

@@ -100,7 +100,7 @@ public final class EventTypes {
 	private @Nullable Class<?> resolve(Key key) {
 		Class<?> known = this.byName.get(key.name());
 		String className = key.className();
-		if (className != null && ClassUtils.isPresent(className, this.classLoader)) {
+		if (ClassUtils.isPresent(className, this.classLoader)) {
 			Class<?> published = ClassUtils.resolveClassName(className, this.classLoader);
 			return (known != null && key.name().equals(TypeNames.explicit(published))) ? known : published;
 		}
@@ -121,9 +121,9 @@ public final class EventTypes {
 	 * A class with the same simple name in a different enclosing class is a different
 	 * event.
 	 */
-	private static boolean isNestedElsewhere(@Nullable String published, Class<?> candidate) {
-		return published != null && published.contains("$") && candidate.isMemberClass()
-				&& TypeNames.explicit(candidate) == null && published.endsWith("$" + candidate.getSimpleName())
+	private static boolean isNestedElsewhere(String published, Class<?> candidate) {
+		return published.contains("$") && candidate.isMemberClass() && TypeNames.explicit(candidate) == null
+				&& published.endsWith("$" + candidate.getSimpleName())
 				&& !enclosingName(published).equals(enclosingName(candidate.getName()));
 	}
 
@@ -132,7 +132,7 @@ public final class EventTypes {
 		return parts[parts.length - 2];
 	}
 
-	private record Key(String name, @Nullable String className) {
+	private record Key(String name, String className) {
 
 	}
 

@@ -59,7 +59,7 @@ final class IndexUpdate<V> {
 			Phase phase = index.phase(this.view);
 			if (index.isUnique() && phase != Phase.COMPLETE
 					&& this.changes.stream().anyMatch((change) -> addsIndexKey(index, change))) {
-				throw index.refusal(this.view);
+				throw index.refusal();
 			}
 			if (phase != Phase.STALE) {
 				update(index, phase);

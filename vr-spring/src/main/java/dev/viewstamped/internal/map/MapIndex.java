@@ -19,7 +19,6 @@ import dev.viewstamped.internal.map.MapStatus.Phase;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
@@ -149,9 +148,6 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	}
 
 	private Phase storedPhase(StateView view) {
-		if (view.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
-			return Phase.STALE;
-		}
 		IndexStatus status = this.map.status(view).indexes().get(this.treeName);
 		if (status != null) {
 			return status.phase();
@@ -162,10 +158,7 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	/**
 	 * Create the refusal for a call that needs this index while it is incomplete.
 	 */
-	HandlerRefusal refusal(StateView view) {
-		if (view.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
-			return HandlerRefusal.upgradePending("The " + this);
-		}
+	HandlerRefusal refusal() {
 		return new HandlerRefusal(
 				("The %s is not complete yet. It is built when the primary runs a release that "
 						+ "declares it. Retry later, and see /actuator/vr/indexes for the progress")
@@ -196,7 +189,7 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 		return new SelectedRange<>(this.map, selected, (root, range) -> {
 			StateView view = viewOf(root, partition);
 			if (phase(view) != Phase.COMPLETE) {
-				throw refusal(view);
+				throw refusal();
 			}
 			return view.scan(this, range);
 		});

@@ -6,7 +6,6 @@ import java.util.function.BiFunction;
 
 import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,11 +53,11 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	}
 
 	/**
-	 * Return whether all groups that write the map have agreed on the versions that this
+	 * Return whether all groups that write the map have agreed on the level that this
 	 * migration needs.
 	 */
 	public boolean mayRun(StateView view) {
-		return view.versions().cover(new Versions(Versions.PROGRAMMING_MODEL_PROTOCOL, this.level))
+		return view.versions().level() >= this.level
 				&& (!this.map.isPartitioned() || PartitionedMaps.commonLevel(view) >= this.level);
 	}
 

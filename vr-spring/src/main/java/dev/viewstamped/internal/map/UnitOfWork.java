@@ -14,7 +14,6 @@ import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
-import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -209,9 +208,6 @@ public final class UnitOfWork extends StateView {
 	 * @param timeToLive the time to live, or {@code null} if the entry does not expire
 	 */
 	<V> void put(TypedMap<?, V> map, byte[] key, V value, @Nullable Duration timeToLive) {
-		if (timeToLive != null && versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
-			throw HandlerRefusal.upgradePending("A time to live in '%s'".formatted(map.name()));
-		}
 		replace(map, key, value)
 			.expireAt((timeToLive != null) ? ExpiryTimes.after(timeNanos(), timeToLive) : ExpiryTimes.NEVER);
 	}

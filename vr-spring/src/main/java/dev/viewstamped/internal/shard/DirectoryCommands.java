@@ -9,7 +9,6 @@ import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.shard.ShardMessage.Drain;
 import dev.viewstamped.internal.shard.ShardMessage.Leave;
@@ -96,11 +95,6 @@ final class DirectoryCommands {
 		}
 		if (this.context.local().id() == null) {
 			return Deferral.busy("group 0 is starting");
-		}
-		if (command.invocation().protocol() < Versions.PARTITIONS_PROTOCOL) {
-			return Deferral.busy(("group 0 has not agreed on protocol version %s. Finish upgrading its replicas, and "
-					+ "wait for vr.upgrade.soak or send POST /actuator/vr/upgrade")
-				.formatted(Versions.PARTITIONS_PROTOCOL));
 		}
 		if (!this.context.service().maps().hasPartitioned()) {
 			return Deferral

@@ -25,13 +25,10 @@ import dev.viewstamped.internal.handler.CallRouting;
 import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.PartialResult;
-import dev.viewstamped.internal.handler.failure.Failure;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -421,12 +418,10 @@ public final class Router {
 				else if (deferral != null) {
 					reason = deferral;
 				}
-				else if (Failure.in(reply) != null) {
+				else {
+					// A failure
 					this.result.complete(List.of(reply));
 					return;
-				}
-				else {
-					throw HandlerRefusal.upgradePending("queryAll", Versions.PARTITIONS_PROTOCOL);
 				}
 			}
 			if (this.unread.isEmpty()) {

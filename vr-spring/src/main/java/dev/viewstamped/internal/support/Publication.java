@@ -3,8 +3,6 @@ package dev.viewstamped.internal.support;
 import java.util.List;
 import java.util.UUID;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * The events that one command published, stored in the replicated state until the next
  * publishing command overwrites them.
@@ -20,10 +18,9 @@ public record Publication(long opNumber, UUID command, List<Event> events) {
 	 *
 	 * @param type the explicit or simple name of the event's class
 	 * @param json the event as JSON
-	 * @param className the qualified name of the event's class, or {@code null} if an
-	 * older version wrote the event
+	 * @param className the qualified name of the event's class
 	 */
-	public record Event(String type, String json, @Nullable String className) {
+	public record Event(String type, String json, String className) {
 
 	}
 

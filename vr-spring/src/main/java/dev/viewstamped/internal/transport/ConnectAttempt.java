@@ -81,10 +81,9 @@ final class ConnectAttempt {
 		ByteSocket socket = connect(timeoutMillis);
 		try {
 			WebSocketInput input = DirectFrameSocket.input(this.context, socket, false);
-			ProtocolRange offered = this.context.protocols(this.connection.role());
-			WebSocketUpgrade upgrade = new WebSocketUpgrade(this.endpoint, offered, this.context.random());
+			WebSocketUpgrade upgrade = new WebSocketUpgrade(this.endpoint, this.context.random());
 			socket.write(upgrade.request());
-			this.connection.selected(upgrade.readResponse(input));
+			upgrade.readResponse(input);
 			return new DirectFrameSocket(this.context, this.connection, socket, input, this.context.random(),
 					this.endpoint.toString());
 		}

@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.transport;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.BinaryMessage;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.PongMessage;
-import org.springframework.web.socket.SubProtocolCapable;
 import org.springframework.web.socket.WebSocketHandler;
 import org.springframework.web.socket.WebSocketMessage;
 import org.springframework.web.socket.WebSocketSession;
@@ -23,7 +21,7 @@ import org.springframework.web.socket.WebSocketSession;
  * messages, so that no full-size message buffer is allocated for an unauthenticated
  * connection.
  */
-final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
+final class ConnectionHandler implements WebSocketHandler {
 
 	private static final String ATTRIBUTE = Connection.class.getName();
 
@@ -35,15 +33,6 @@ final class ConnectionHandler implements WebSocketHandler, SubProtocolCapable {
 		this.context = context;
 		this.connectionFactory = connectionFactory;
 
-	}
-
-	/**
-	 * Return the supported protocol versions. The web server selects the one that the
-	 * remote end prefers.
-	 */
-	@Override
-	public List<String> getSubProtocols() {
-		return this.context.protocols(ConnectionRole.CLIENT).subprotocols();
 	}
 
 	/**

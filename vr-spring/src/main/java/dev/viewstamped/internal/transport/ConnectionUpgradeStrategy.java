@@ -69,9 +69,7 @@ public final class ConnectionUpgradeStrategy implements RequestUpgradeStrategy {
 			response.getHeaders().set(HttpHeaders.UPGRADE, "websocket");
 			response.getHeaders().set(HttpHeaders.CONNECTION, "upgrade");
 			response.getHeaders().set("Sec-WebSocket-Accept", WebSocketUpgrade.accept(key));
-			if (selectedProtocol != null) {
-				response.getHeaders().set("Sec-WebSocket-Protocol", selectedProtocol);
-			}
+
 		}
 		else {
 			this.others.upgrade(request, response, selectedProtocol, selectedExtensions, user, handler, attributes);

@@ -1,8 +1,6 @@
 package dev.viewstamped.internal.transport;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
@@ -20,7 +18,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 final class HandshakeFrames {
 
 	/** Signature label of the initiator's proof. */
-	static final String CONNECT = "vr dial";
+	static final String CONNECT = "vr connect";
 
 	/** Signature label of an acceptance. */
 	static final String ACCEPT = "vr accept";
@@ -51,13 +49,6 @@ final class HandshakeFrames {
 
 	static final int REFUSED = 'R';
 
-	/**
-	 * Downgrade marker, as in TLS 1.3 (RFC 8446 §4.1.3). If the negotiated subprotocol is
-	 * older than the sender's newest version, the nonce ends with these bytes, followed
-	 * by that version.
-	 */
-	private static final byte[] DOWNGRADE = "DOWNGRD".getBytes(StandardCharsets.US_ASCII);
-
 	private static final EnumFormat<ConnectionRole> ROLES = EnumFormat.of(ConnectionRole.class);
 
 	private static final EnumFormat<Refusal.Reason> REASONS = EnumFormat.of(Refusal.Reason.class);
@@ -67,7 +58,7 @@ final class HandshakeFrames {
 
 	static byte[] hello(Hello hello) {
 		ByteWriter out = startFrame(HELLO);
-		out.writeByte(hello.version());
+		out.writeByte(hello.newest());
 		ROLES.write(out, hello.role());
 		out.writeBoolean(hello.secured());
 		out.writeBytes(hello.nonce());
@@ -176,46 +167,12 @@ final class HandshakeFrames {
 	}
 
 	/**
-	 * The initiator's first frame.
-	 * <p>
-	 * An attacker, or a proxy following its policy, may drop or change the header that
-	 * negotiates the version. An initiator that supports a newer version than the
-	 * negotiated one therefore signals this in the last bytes of its nonce, as in TLS 1.3
-	 * (RFC 8446 §4.1.3). These bytes are signed, and an older build treats them as
-	 * random.
-	 * <p>
-	 * TLS aborts the connection when it detects a downgrade. Here, that would halt a
-	 * group behind such a proxy as soon as its last member is replaced, so the connection
-	 * instead continues with the version that both ends would have negotiated. Without a
-	 * secret nothing is signed, so this protects only against accidents.
+	 * The initiator's first frame. Its layout must be the same in all protocol versions.
+	 * The proofs cover it, so nobody without the secret can force an older version.
 	 *
-	 * @param version the version of the subprotocol
+	 * @param newest the newest protocol version that the initiator supports
 	 */
-	record Hello(int version, ConnectionRole role, boolean secured, byte[] nonce) {
-
-		/**
-		 * Create a hello.
-		 * @param newest the newest version that this end supports
-		 * @param random the random bytes for the nonce
-		 */
-		static Hello of(int version, int newest, ConnectionRole role, boolean secured, byte[] random) {
-			byte[] nonce = random.clone();
-			if (version < newest) {
-				System.arraycopy(DOWNGRADE, 0, nonce, nonce.length - DOWNGRADE.length - 1, DOWNGRADE.length);
-				nonce[nonce.length - 1] = (byte) newest;
-			}
-			return new Hello(version, role, secured, nonce);
-		}
-
-		/**
-		 * Return the newest version that the initiator claims to support.
-		 */
-		int newest() {
-			int end = this.nonce.length - 1;
-			boolean marked = Arrays.equals(this.nonce, end - DOWNGRADE.length, end, DOWNGRADE, 0, DOWNGRADE.length);
-			return marked ? Math.max(this.version, this.nonce[end] & 0xFF) : this.version;
-		}
-
+	record Hello(int newest, ConnectionRole role, boolean secured, byte[] nonce) {
 	}
 
 	/**

@@ -162,8 +162,7 @@ final class InboundConnection extends Connection {
 			throw new MalformedDataException("invalid nonce length of " + received.nonce().length + " bytes");
 		}
 		int newest = context().protocols(received.role()).newest();
-		Refusal refusal = selectVersion(Math.max(received.version(), Math.min(received.newest(), newest)),
-				received.role());
+		Refusal refusal = selectVersion(Math.min(received.newest(), newest), received.role());
 		if (refusal != null) {
 			refuse(refusal);
 			return;

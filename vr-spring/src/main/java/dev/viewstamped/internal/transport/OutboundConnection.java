@@ -35,9 +35,6 @@ final class OutboundConnection extends Connection {
 
 	private final CompletableFuture<Identity> outcome = new CompletableFuture<>();
 
-	/** The negotiated version of the subprotocol. */
-	private int selected;
-
 	private byte[] helloFrame = new byte[0];
 
 	private byte[] challengeFrame = new byte[0];
@@ -87,13 +84,6 @@ final class OutboundConnection extends Connection {
 		}
 	}
 
-	/**
-	 * Record the protocol version that the remote end selected.
-	 */
-	void selected(int version) {
-		this.selected = version;
-	}
-
 	ConnectionRole role() {
 		return this.role;
 	}
@@ -140,8 +130,7 @@ final class OutboundConnection extends Connection {
 	@Override
 	void onOpen() throws IOException {
 		int newest = context().protocols(this.role).newest();
-		this.helloFrame = HandshakeFrames
-			.hello(Hello.of(this.selected, newest, this.role, this.secret.isSet(), context().nonce()));
+		this.helloFrame = HandshakeFrames.hello(new Hello(newest, this.role, this.secret.isSet(), context().nonce()));
 		frameSocket().send(this.helloFrame);
 	}
 

@@ -32,17 +32,14 @@ final class WebSocketUpgrade {
 
 	private final URI endpoint;
 
-	private final ProtocolRange offered;
-
 	private final String key;
 
 	/**
 	 * Prepare a handshake.
 	 * @param offered the protocol versions from which the server may select
 	 */
-	WebSocketUpgrade(URI endpoint, ProtocolRange offered, RandomGenerator random) {
+	WebSocketUpgrade(URI endpoint, RandomGenerator random) {
 		this.endpoint = endpoint;
-		this.offered = offered;
 		byte[] nonce = new byte[KEY_BYTES];
 		random.nextBytes(nonce);
 		this.key = Base64.getEncoder().encodeToString(nonce);
@@ -56,9 +53,8 @@ final class WebSocketUpgrade {
 				Connection: Upgrade
 				Sec-WebSocket-Key: %s
 				Sec-WebSocket-Version: 13
-				Sec-WebSocket-Protocol: %s
 
-				""".formatted(path(), host(), this.key, String.join(", ", this.offered.subprotocols()));
+				""".formatted(path(), host(), this.key);
 		return ByteBuffer.wrap(request.replace("\n", "\r\n").getBytes(StandardCharsets.US_ASCII));
 	}
 
@@ -77,9 +73,8 @@ final class WebSocketUpgrade {
 
 	/**
 	 * Read the server's response.
-	 * @return the protocol version that the server selected
 	 */
-	int readResponse(WebSocketInput in) throws IOException, ConnectFailedException {
+	void readResponse(WebSocketInput in) throws IOException, ConnectFailedException {
 		String[] status = in.readLine(MAX_LINE_BYTES).split(" ", 3);
 		if (status.length < 2 || !status[0].startsWith("HTTP/1.")) {
 			throw ConnectFailedException.of("WebSocket upgrade failed: the response is not HTTP");
@@ -93,7 +88,6 @@ final class WebSocketUpgrade {
 			throw ConnectFailedException
 				.of("WebSocket upgrade failed: Sec-WebSocket-Accept does not match the request");
 		}
-		return this.offered.selected(headers.get("Sec-WebSocket-Protocol"));
 	}
 
 	private static Map<String, String> readHeaders(WebSocketInput in) throws IOException, ConnectFailedException {

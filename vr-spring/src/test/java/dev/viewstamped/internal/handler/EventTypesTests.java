@@ -20,7 +20,6 @@ class EventTypesTests {
 		assertThat(this.types.classOf(new Event("Created", "{}", "com.shop.Customer$Created"))).isNull();
 		assertThat(this.types.classOf(new Event("Created", "{}", "com.shop.Order$Created")))
 			.isEqualTo(Order.Created.class);
-		assertThat(this.types.classOf(new Event("Created", "{}", null))).isEqualTo(Order.Created.class);
 	}
 
 	@Test

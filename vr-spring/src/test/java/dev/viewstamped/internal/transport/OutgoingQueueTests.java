@@ -12,10 +12,12 @@ import dev.viewstamped.internal.protocol.message.Evicted;
 import dev.viewstamped.internal.protocol.message.LocatePrimary;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.transport.OutgoingQueue.FrameBatch;
 import dev.viewstamped.internal.transport.websocket.FrameSocket;
 import dev.viewstamped.internal.wire.ClientMessageCodec;
 import dev.viewstamped.internal.wire.MessageCodec;
+import dev.viewstamped.internal.wire.MessageCodec.WireFormat;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,6 +33,22 @@ class OutgoingQueueTests {
 	private final MessageCodec<ClientMessage> codec = new MessageCodec<>(ClientMessageCodec.types());
 
 	private final OutgoingQueue<ClientMessage> queue = new OutgoingQueue<>(this.codec, MAX_FRAME_BYTES, MAX_BYTES);
+
+	@Test
+	void messageThatTheVersionOfTheConnectionLacksIsDropped() {
+		MessageCodec<ClientMessage> older = new MessageCodec<>(ClientMessageCodec.types()
+			.stream()
+			.<WireFormat<? extends ClientMessage>>map(OutgoingQueueTests::inNextVersion)
+			.toList());
+		assertThat(new OutgoingQueue<>(older, MAX_FRAME_BYTES, MAX_BYTES).offer(request(1))).isFalse();
+		assertThat(new OutgoingQueue<>(older.of(Versions.NEWEST_PROTOCOL + 1), MAX_FRAME_BYTES, MAX_BYTES)
+			.offer(request(1))).isTrue();
+	}
+
+	private static <M extends ClientMessage> WireFormat<M> inNextVersion(WireFormat<M> format) {
+		return new WireFormat<>(format.code(), format.type(), format.body(), format.reader(),
+				Versions.NEWEST_PROTOCOL + 1);
+	}
 
 	@Test
 	void largeMessagesUseTightArraysAndRespectQueueLimit() throws Exception {

@@ -29,6 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class VersionDowngradeTests {
 
+	private static final ProtocolRange NEXT = new ProtocolRange(Versions.NEWEST_PROTOCOL, Versions.NEWEST_PROTOCOL + 1);
+
 	private final List<TransportContext> contexts = new ArrayList<>();
 
 	@AfterEach
@@ -37,19 +39,19 @@ class VersionDowngradeTests {
 	}
 
 	@Test
-	void versionIsRaisedAgainIfOnlyTheSubprotocolWasDropped() {
+	void untouchedHandshakeSelectsTheNewestVersion() {
 		OutboundConnection outbound = connect(UnaryOperator.identity(), UnaryOperator.identity());
 		assertThat(outbound.outcome()).isCompleted();
-		assertThat(outbound.version()).isEqualTo(Versions.NEWEST_PROTOCOL);
+		assertThat(outbound.version()).isEqualTo(NEXT.newest());
 	}
 
 	@Test
 	void downgradedHelloIsUnauthorized() {
 		assertUnauthorized(connect((frame) -> {
 			Hello hello = read(() -> HandshakeFrames.readHello(frame));
-			assertThat(hello.newest()).isEqualTo(Versions.NEWEST_PROTOCOL);
-			return ByteBuffer
-				.wrap(HandshakeFrames.hello(new Hello(9, hello.role(), true, new byte[HandshakeFrames.NONCE_BYTES])));
+			assertThat(hello.newest()).isEqualTo(NEXT.newest());
+			return ByteBuffer.wrap(HandshakeFrames
+				.hello(new Hello(NEXT.oldest(), hello.role(), true, new byte[HandshakeFrames.NONCE_BYTES])));
 		}, UnaryOperator.identity()));
 	}
 
@@ -57,7 +59,7 @@ class VersionDowngradeTests {
 	void downgradedChallengeIsUnauthorized() {
 		assertUnauthorized(connect(UnaryOperator.identity(), (frame) -> {
 			Challenge challenge = read(() -> HandshakeFrames.readChallenge(frame));
-			return ByteBuffer.wrap(HandshakeFrames.challenge(new Challenge(9, true, challenge.nonce())));
+			return ByteBuffer.wrap(HandshakeFrames.challenge(new Challenge(NEXT.oldest(), true, challenge.nonce())));
 		}));
 	}
 
@@ -67,7 +69,7 @@ class VersionDowngradeTests {
 	}
 
 	/**
-	 * Connect without a subprotocol.
+	 * Connect two ends that support an invented next version.
 	 * @param onHello modifies the first frame from the connecting side
 	 * @param onChallenge modifies the first frame from the accepting side
 	 */
@@ -84,13 +86,12 @@ class VersionDowngradeTests {
 				(self, other) -> {
 				});
 		accepted.opened(new TamperingSocket(outbound, onChallenge, () -> member.remove(accepted)));
-		outbound.selected(9);
 		outbound.opened(new TamperingSocket(accepted, onHello, () -> client.remove(outbound)));
 		return outbound;
 	}
 
 	private TransportContext context(int memberId) {
-		TransportContext context = new TransportContext(TransportNode.settings(memberId, 1), new Ports(1),
+		TransportContext context = new TransportContext(TransportNode.settings(memberId, 1), NEXT, new Ports(1),
 				new SecureRandom(), System::nanoTime, () -> {
 				}, new GroupThreads());
 		this.contexts.add(context);

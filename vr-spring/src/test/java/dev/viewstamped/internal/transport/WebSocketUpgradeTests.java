@@ -7,7 +7,6 @@ import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.transport.websocket.MemorySocket;
 import dev.viewstamped.internal.transport.websocket.WebSocketInput;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,34 +51,8 @@ class WebSocketUpgradeTests {
 		assertThat(ConnectHints.ofTls(problem)).contains(remedy);
 	}
 
-	@Test
-	void requestOffersTheNewestVersionFirst() {
-		assertThat(new ProtocolRange(9, 11).subprotocols()).containsExactly("vr.11", "vr.10", "vr.9");
-		assertThat(StandardCharsets.US_ASCII.decode(upgrade("ws").request()).toString()).contains(
-				"\r\nSec-WebSocket-Protocol: " + String.join(", ", ProtocolRange.SUPPORTED.subprotocols()) + "\r\n");
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "vr.10, 10", "vr.9, 9", ", 9" })
-	void responseSelectsTheVersion(String subprotocol, int version) throws Exception {
-		assertThat(ProtocolRange.SUPPORTED.selected(subprotocol)).isEqualTo(version);
-	}
-
-	@Test
-	void processOlderThanItsGroupOffersItsNewestVersion() {
-		assertThat(new ProtocolRange(9, 10).from(11)).isEqualTo(new ProtocolRange(10, 10));
-	}
-
-	@Test
-	void responseWithUnrequestedSubprotocolIsRefused() {
-		assertThatExceptionOfType(ConnectFailedException.class)
-			.isThrownBy(() -> ProtocolRange.SUPPORTED.selected("chat"))
-			.withMessageContaining("'chat', which was not requested");
-	}
-
 	private static WebSocketUpgrade upgrade(String scheme) {
-		return new WebSocketUpgrade(URI.create(scheme + "://a:1/shop/vr/peer"), ProtocolRange.SUPPORTED,
-				new SplittableRandom(1));
+		return new WebSocketUpgrade(URI.create(scheme + "://a:1/shop/vr/peer"), new SplittableRandom(1));
 	}
 
 	private static WebSocketInput input(String response) {
@@ -91,8 +64,7 @@ class WebSocketUpgradeTests {
 			"ws://[::1]:8080/vr,::1,8080,[::1]:8080" })
 	void hostHeaderUsesFormThatEveryServerAccepts(URI endpoint, String host, int port, String header) {
 		assertThat(HostAndPort.of(endpoint)).isEqualTo(new HostAndPort(host, port));
-		WebSocketUpgrade upgrade = new WebSocketUpgrade(endpoint, ProtocolRange.SUPPORTED,
-				RandomGenerator.getDefault());
+		WebSocketUpgrade upgrade = new WebSocketUpgrade(endpoint, RandomGenerator.getDefault());
 		assertThat(StandardCharsets.US_ASCII.decode(upgrade.request()).toString())
 			.contains("\r\nHost: " + header + "\r\n");
 	}

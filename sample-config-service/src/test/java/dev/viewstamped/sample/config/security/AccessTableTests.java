@@ -119,7 +119,7 @@ class AccessTableTests {
 			GET    | /actuator/vr/maps/audit                         | -                             | 200
 			POST   | /actuator/vr/backup                             | -                             | 200
 			POST   | /actuator/vr/backup?consistency=stale           | -                             | 200
-			POST   | /actuator/vr/hand-over                          | -                             | 409,422
+			POST   | /actuator/vr/leadership-transfer                | -                             | 409,422
 			POST   | /actuator/vr/reconfiguration                    | -                             | 409 | {"expectedEpoch":7,"members":["localhost:1","localhost:2","localhost:3"]}
 			POST   | /actuator/vr/timers/none/retry                  | -                             | 400,404
 			DELETE | /actuator/vr/timers/none                        | -                             | 400,404

@@ -249,10 +249,6 @@ class MutationTests {
 								"if (false) { jobs.add("),
 						"L10-LIVENESS-EXPIRY")
 				.from(50),
-			Mutation.of("accepts a time to live before the group has upgraded", NaiveRule
-				.replace("timeToLive != null && versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL", "false"),
-					"S17-FEATURE-AGREED")
-				.from(24),
 			Mutation.of("looks up an idempotency key in the applied state", NaiveRule.replace(": this.calls.get(id)))",
 					": this.applied.entries(MAP).contains(this.calls.keyCodec().encode(id)) ? this.calls.get(id) : null))")
 				.and("void measure(ChangeFeed changes, StateMaps applied) {", """

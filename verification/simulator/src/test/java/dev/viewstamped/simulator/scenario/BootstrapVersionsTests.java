@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
  */
 class BootstrapVersionsTests {
 
-	private static final Versions NEWER = new Versions(Versions.NEWEST_PROTOCOL, 0);
+	private static final Versions NEWER = new Versions(Versions.NEWEST_PROTOCOL, 1);
 
-	private static final Versions NEWEST = new Versions(Versions.NEWEST_PROTOCOL, 1);
+	private static final Versions NEWEST = new Versions(Versions.NEWEST_PROTOCOL, 2);
 
 	@Test
 	void firstCommandSeesVersionsOfInitialMembers() {

@@ -33,7 +33,7 @@ class D41FlexibleQuorumTests {
 	 */
 	@Test
 	void quorumsChangeOnlyWithTheEpoch() {
-		Story.withNewestProtocol(5, false)
+		Story.withoutEarlyCommits(5, false)
 			.separate(A, C, D, E)
 			.separate(B, C, D, E)
 			.limitReplicationQuorum(2, A)
@@ -116,7 +116,7 @@ class D41FlexibleQuorumTests {
 	}
 
 	private static Story limited(int replicas, boolean durable) {
-		return Story.withNewestProtocol(replicas, durable)
+		return Story.withoutEarlyCommits(replicas, durable)
 			.limitReplicationQuorum(2, A)
 			.operatorReceives(Outcome.ACCEPTED)
 			.eventuallyChecked(1)

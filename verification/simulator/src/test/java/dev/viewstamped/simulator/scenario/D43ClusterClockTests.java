@@ -109,7 +109,7 @@ class D43ClusterClockTests {
 
 	@Test
 	void countingGrantsAtAnyRateIsCaught() {
-		NaiveRule.replace("return this.keepsPace || this.olderRelease;", "return true;")
+		NaiveRule.replace("return this.keepsPace;", "return true;")
 			.isCaughtBy(getClass(), "readLeaseIsSafeWhenOneMachineRunsAtAWrongRate", "S13-ONE-LEASE");
 	}
 

@@ -46,7 +46,7 @@ class RestoreTests {
 			for (Story story : List.of(Story.restoring(size), Story.restoringDurably(size))) {
 				serves(story, size).inspect(0, (report) -> {
 					assertThat(report.configuration().epoch()).isZero();
-					assertThat(report.membership().versions()).isEqualTo(new Versions(Versions.RESTORE_PROTOCOL, 0));
+					assertThat(report.membership().versions()).isEqualTo(Versions.FIRST);
 				});
 			}
 		}
@@ -128,18 +128,6 @@ class RestoreTests {
 			Story story = Story.restoring(3).crash(member).happens(gives(member, Copy.NONE)).restart(member);
 			assertBlocked(story, "Member " + member + " has no vr.restore.from", A, B, C);
 			serves(story.crash(member).happens(gives(member, Copy.INTACT)).restart(member), 3);
-		}
-	}
-
-	@Test
-	void founderOfAnOlderReleaseFormsNoGroupUntilItIsUpgraded() {
-		for (int member : new int[] { A, C }) {
-			Story story = Story.restoring(3).crash(member).happens(gives(member, Copy.NONE));
-			story.happens((cluster) -> cluster.releases().set(member, Versions.FIRST)).restart(member);
-			assertBlocked(story, "Member " + member + " runs a release that cannot restore a backup", B);
-			story.eventuallyCondition(member, Code.STATE_LOST).crash(member).happens(gives(member, Copy.INTACT));
-			story.happens((cluster) -> cluster.releases().set(member, new Versions(Versions.NEWEST_PROTOCOL, 0)));
-			serves(story.restart(member), 3);
 		}
 	}
 

@@ -1,6 +1,5 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;
@@ -12,12 +11,7 @@ class StateQuotaTests {
 
 	@Test
 	void memberThatIsDownCanStillHoldTheState() {
-		Story story = Story.startWithQuotas(3).crash(0, 1, 2);
-		for (int member = 0; member < 3; member++) {
-			int id = member;
-			story.happens((cluster) -> cluster.releases().set(id, new Versions(Versions.NEWEST_PROTOCOL, 0)));
-		}
-		story.restart(0, 1, 2)
+		Story.startWithQuotas(3)
 			.writes(3)
 			.later(1)
 			.crash(1)

@@ -76,14 +76,6 @@ class UpgradeTests {
 	}
 
 	@Test
-	void writingAnEntryThatOlderMembersCannotReadIsCaught() {
-		NaiveRule
-			.replace("displaced).encode(this.state.participants().membership().versions().protocol())",
-					"displaced).encode(12)")
-			.isCaughtBy(getClass(), "upgradeWaitsForStandby", "FORMAT-AGREED");
-	}
-
-	@Test
 	void commandDoesNotSeeUncommittedLevel() {
 		replace(Story.bootstrapped(3).writes(3), 1, 2, 0).eventuallyPrimary(1)
 			.drop(1, -1, Prepare.class)
@@ -115,7 +107,7 @@ class UpgradeTests {
 			.restart(2)
 			.writes(3)
 			.later(5)
-			.now("no member sends it the state", (cluster) -> !cluster.replica(2).isNormal())
+			.now("it does not take part", (cluster) -> !cluster.replica(2).isNormal())
 			.happens((cluster) -> cluster.releases().set(2, NEWER))
 			.crash(2)
 			.restart(2)

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Decodes the values that a {@link ByteWriter} encoded. The input is not trusted: every
  * length is checked against the remaining bytes before any memory is allocated.
  */
-public class ByteReader {
+public final class ByteReader {
 
 	/** A list grows beyond this size only as its elements are actually read. */
 	private static final int MAX_INITIAL_CAPACITY = 1 << 10;
@@ -102,12 +102,6 @@ public class ByteReader {
 		return this.bytes[skip(1)] & 0xFF;
 	}
 
-	int peekByte() throws MalformedDataException {
-		int value = readByte();
-		this.position--;
-		return value;
-	}
-
 	public boolean readBoolean() throws MalformedDataException {
 		int value = readByte();
 		if (value > 1) {
@@ -148,7 +142,7 @@ public class ByteReader {
 		throw new MalformedDataException("A number exceeds 64 bits");
 	}
 
-	static long requireInRange(long value, long max) throws MalformedDataException {
+	private static long requireInRange(long value, long max) throws MalformedDataException {
 		if (value < 0 || value > max) {
 			throw new MalformedDataException("The value " + value + " is not between 0 and " + max);
 		}
@@ -182,16 +176,12 @@ public class ByteReader {
 	}
 
 	public <E> List<E> readList(int max, Decoder<E> decoder) throws MalformedDataException {
-		int size = readListSize(Math.min(max, remaining()));
+		int size = readNumber(Math.min(max, remaining()));
 		List<E> list = new ArrayList<>(Math.min(size, MAX_INITIAL_CAPACITY));
 		for (int i = 0; i < size; i++) {
 			list.add(decoder.read(this));
 		}
 		return list;
-	}
-
-	int readListSize(int max) throws MalformedDataException {
-		return readNumber(max);
 	}
 
 	/**

@@ -175,15 +175,6 @@ public class ByteWriter {
 	}
 
 	/**
-	 * Write a non-negative {@code int} for {@link ByteReader#readNumber(int)}. The bytes
-	 * differ from those of a {@code long} only in the {@link LegacyFormats}.
-	 * @param value the number
-	 */
-	public void writeNumber(int value) {
-		writeNumber((long) value);
-	}
-
-	/**
 	 * Write a non-negative number, or -1 to represent no value.
 	 * @param value the number
 	 */
@@ -253,14 +244,10 @@ public class ByteWriter {
 	}
 
 	public <E> void writeList(List<E> values, BiConsumer<ByteWriter, E> encoder) {
-		writeListSize(values.size());
+		writeNumber(values.size());
 		for (E value : values) {
 			encoder.accept(this, value);
 		}
-	}
-
-	void writeListSize(int size) {
-		writeNumber(size);
 	}
 
 	/**

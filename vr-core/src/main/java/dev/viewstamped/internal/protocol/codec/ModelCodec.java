@@ -27,7 +27,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
  */
 public final class ModelCodec {
 
-	public static final EnumFormat<Operation> OPERATIONS = EnumFormat.of(Operation.class).since(10, Operation.UPGRADE);
+	public static final EnumFormat<Operation> OPERATIONS = EnumFormat.of(Operation.class);
 
 	public static final int MAX_ADDRESS_BYTES = 1 << 10;
 
@@ -120,55 +120,24 @@ public final class ModelCodec {
 	}
 
 	public static void write(ByteWriter out, Configuration configuration) {
-		writeEpochAndMembers(out, configuration);
-		out.writeSince(Versions.FLEXIBLE_QUORUMS_PROTOCOL, configuration.replicationQuorumMax(),
-				(to, max) -> to.writeNumber(max.intValue()));
-	}
-
-	public static Configuration readConfiguration(ByteReader in) throws MalformedDataException {
-		Configuration members = readEpochAndMembers(in);
-		return (in.version() >= Versions.FLEXIBLE_QUORUMS_PROTOCOL) ? readReplicationQuorumMax(in, members) : members;
-	}
-
-	/**
-	 * Read the limit of a configuration's replication quorum.
-	 * @param in the reader
-	 * @param configuration the rest of the configuration
-	 * @return the whole configuration
-	 * @throws MalformedDataException if the limit is missing or invalid
-	 */
-	public static Configuration readReplicationQuorumMax(ByteReader in, Configuration configuration)
-			throws MalformedDataException {
-		try {
-			return configuration.withReplicationQuorumMax(in.readNumber(Integer.MAX_VALUE));
-		}
-		catch (IllegalArgumentException ex) {
-			throw new MalformedDataException("The replication quorum of a configuration is too small");
-		}
-	}
-
-	/**
-	 * Write the fields that a configuration has in every protocol version.
-	 * @param out the writer
-	 * @param configuration the configuration
-	 */
-	public static void writeEpochAndMembers(ByteWriter out, Configuration configuration) {
 		out.writeNumber(configuration.epoch());
 		out.writeList(configuration.members(), (to, member) -> {
 			to.writeNumber(member.memberId());
 			to.writeString(member.address());
 		});
+		out.writeNumber(configuration.replicationQuorumMax());
 	}
 
-	public static Configuration readEpochAndMembers(ByteReader in) throws MalformedDataException {
+	public static Configuration readConfiguration(ByteReader in) throws MalformedDataException {
 		long epoch = in.readNumber();
 		List<Member> members = in.readList(MEMBER_IDS,
 				(member) -> new Member(member.readNumber(Member.MAX_ID), readAddress(member)));
 		try {
-			return new Configuration(epoch, members);
+			return new Configuration(epoch, members).withReplicationQuorumMax(in.readNumber(Integer.MAX_VALUE));
 		}
 		catch (IllegalArgumentException ex) {
-			throw new MalformedDataException("The members of a configuration are not in ascending order");
+			throw new MalformedDataException(
+					"The members of a configuration are not in ascending order, or its replication quorum is too small");
 		}
 	}
 
@@ -192,7 +161,7 @@ public final class ModelCodec {
 		out.writeList(membership.standbys(), ModelCodec::write);
 		out.writeNumber(membership.nextMemberId());
 		out.writeNumber(membership.checkedEpoch());
-		out.writeSince(10, membership.versions(), ModelCodec::write);
+		write(out, membership.versions());
 	}
 
 	public static Membership readMembership(ByteReader in) throws MalformedDataException {
@@ -202,7 +171,7 @@ public final class ModelCodec {
 		Viewstamp epochStart = readViewstamp(in);
 		List<Standby> standbys = in.readList(MEMBER_IDS, ModelCodec::readStandby);
 		return new Membership(configuration, incarnations, old, epochStart, standbys, in.readNumber(Member.MAX_ID + 1),
-				in.readNumber(), in.readSince(10, ModelCodec::readVersions, Versions.FIRST));
+				in.readNumber(), readVersions(in));
 	}
 
 	/**

@@ -24,7 +24,6 @@ public enum OperatorCommand {
 
 	/**
 	 * Upgrade immediately to the newest {@link Versions} that all members support.
-	 * Primaries on protocol version 9 do not support this command.
 	 */
 	UPGRADE
 

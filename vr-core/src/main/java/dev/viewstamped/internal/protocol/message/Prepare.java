@@ -18,22 +18,9 @@ import dev.viewstamped.internal.protocol.model.Entry;
  * @param commitNumber the op-number up to which a backup may commit the entries that it
  * has
  * @param entries the entries, with consecutive ascending op-numbers
- * @param legacyReplier the backup to which a primary of protocol 11 or older delegated
- * the replies for these entries, or {@link #NO_REPLIER}
  */
 public record Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,
-		List<Entry> entries, int legacyReplier) implements PeerMessage {
-
-	/**
-	 * Indicates that the primary did not delegate the replies, which is always the case
-	 * since protocol 12.
-	 */
-	public static final int NO_REPLIER = -1;
-
-	public Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,
-			List<Entry> entries) {
-		this(header, earlyCommit, crashVector, parent, commitNumber, entries, NO_REPLIER);
-	}
+		List<Entry> entries) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -33,14 +33,4 @@ public enum MemberKind {
 		return this != LOG_WITNESS;
 	}
 
-	/**
-	 * Return the oldest protocol version that the peers of such a replica, and a release
-	 * that reads its disk, must support. An older release would mistake a witness for a
-	 * full member.
-	 * @return the protocol version
-	 */
-	public int oldestProtocol() {
-		return isWitness() ? Versions.WITNESS_PROTOCOL : Versions.OLDEST_PROTOCOL;
-	}
-
 }

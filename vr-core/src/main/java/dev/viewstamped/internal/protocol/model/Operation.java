@@ -40,7 +40,7 @@ public enum Operation {
 
 	/**
 	 * Agree on newer {@link Versions}. Created by the primary once all members support
-	 * them. Replicas on protocol version 9 do not support this operation.
+	 * them.
 	 */
 	UPGRADE
 

@@ -13,28 +13,19 @@ package dev.viewstamped.internal.protocol.model;
 public record Versions(int protocol, int level) {
 
 	/** The oldest protocol version that this build supports. */
-	public static final int OLDEST_PROTOCOL = 9;
+	public static final int OLDEST_PROTOCOL = 1;
 
 	/** The newest protocol version that this build supports. */
-	public static final int NEWEST_PROTOCOL = 16;
+	public static final int NEWEST_PROTOCOL = 1;
 
 	/**
 	 * The protocol version that introduced the caller's context, idempotency keys,
 	 * indexes, expiry and migrations.
 	 */
-	public static final int PROGRAMMING_MODEL_PROTOCOL = 13;
-
-	/** The protocol version that introduced restoring a group from a backup. */
-	public static final int RESTORE_PROTOCOL = 14;
-
-	/** The protocol version that introduced replication quorums below a majority. */
-	public static final int FLEXIBLE_QUORUMS_PROTOCOL = 15;
-
-	/** The protocol version that introduced witnesses. */
-	public static final int WITNESS_PROTOCOL = 15;
+	public static final int PROGRAMMING_MODEL_PROTOCOL = 1;
 
 	/** The protocol version that introduced partitioned maps and several groups. */
-	public static final int PARTITIONS_PROTOCOL = 16;
+	public static final int PARTITIONS_PROTOCOL = 1;
 
 	/** The application level of a witness, which runs no application code. */
 	public static final int EVERY_LEVEL = Integer.MAX_VALUE;

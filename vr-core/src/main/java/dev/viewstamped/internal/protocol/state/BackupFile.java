@@ -22,7 +22,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
  * A backup of a group, and its format. Numbers are big-endian.
  *
  * <pre>
- * 8 bytes  "VRBACKUP"
+ * 8 bytes  "VRBKFILE"
  * 4 bytes  the format
  * 2 bytes  the length of the header
  *          the header
@@ -35,27 +35,27 @@ import dev.viewstamped.internal.protocol.model.Versions;
  * format from a damaged file. The last checksum lets a reader verify the whole file in
  * constant memory, before it trusts any length in the checkpoint.
  * <p>
- * Format 2 is the backup of an application with several groups. Its header also has the
- * number of groups. In place of the checkpoint, it has one <em>part</em> for each group,
- * which is a complete file in format 1.
+ * In place of the checkpoint, the backup of an application with several groups has one
+ * <em>part</em> for each group, which is a complete file itself.
  *
  * @param header the header
  * @param checkpoint the applied state, including the protocol's section
  */
 public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 
-	private static final byte[] MAGIC = "VRBACKUP".getBytes(StandardCharsets.US_ASCII);
+	private static final byte[] MAGIC = "VRBKFILE".getBytes(StandardCharsets.US_ASCII);
+
+	/** What development builds wrote before the first release. */
+	private static final byte[] PRERELEASE_MAGIC = "VRBACKUP".getBytes(StandardCharsets.US_ASCII);
 
 	private static final int FORMAT = 1;
-
-	private static final int COMBINED_FORMAT = 2;
 
 	private static final int PREFIX_BYTES = MAGIC.length + Integer.BYTES + Short.BYTES;
 
 	/**
 	 * The length of the header without the name of the group, which is its last field.
 	 */
-	private static final int FIXED_HEADER_BYTES = 9 * Long.BYTES + Digester.LENGTH;
+	private static final int FIXED_HEADER_BYTES = 9 * Long.BYTES + Digester.LENGTH + Integer.BYTES;
 
 	private static final int MAX_HEADER_BYTES = 0xFFFF;
 
@@ -165,8 +165,13 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 			throw new InvalidBackupException("The file is empty. Take the backup again, and check its HTTP status");
 		}
 		int known = Math.min(prefix.length, MAGIC.length);
+		if (Arrays.equals(Arrays.copyOf(prefix, known), PRERELEASE_MAGIC)) {
+			throw new InvalidBackupException(
+					"The backup was taken by a development build from before the first release, "
+							+ "whose format is not supported. Restore it with that build, and export the data from there");
+		}
 		if (!Arrays.equals(prefix, 0, known, MAGIC, 0, known)) {
-			throw new InvalidBackupException("The file is not a backup: it does not start with 'VRBACKUP'. "
+			throw new InvalidBackupException("The file is not a backup: it does not start with 'VRBKFILE'. "
 					+ "It may be compressed, or hold an error response that was saved in place of the backup");
 		}
 		if (prefix.length < PREFIX_BYTES) {
@@ -184,16 +189,15 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 			throw damaged("its header does not match its checksum");
 		}
 		int format = ByteBuffer.wrap(prefix).getInt(MAGIC.length);
-		if (format != FORMAT && format != COMBINED_FORMAT) {
+		if (format != FORMAT) {
 			throw new InvalidBackupException(("The backup has format %s, but this release reads only up to format %s. "
 					+ "Use the release that took the backup, or a later one")
-				.formatted(format, COMBINED_FORMAT));
+				.formatted(format, FORMAT));
 		}
-		boolean combined = format == COMBINED_FORMAT;
-		if (length < FIXED_HEADER_BYTES + (combined ? Integer.BYTES : 0)) {
+		if (length < FIXED_HEADER_BYTES) {
 			throw damaged("its header is too short");
 		}
-		return decode(ByteBuffer.wrap(rest, 0, length), combined);
+		return decode(ByteBuffer.wrap(rest, 0, length));
 	}
 
 	/**
@@ -280,13 +284,12 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 
 	private static byte[] encode(BackupHeader header) {
 		byte[] group = header.group().getBytes(StandardCharsets.UTF_8);
-		boolean combined = header.parts() > 0;
-		int length = FIXED_HEADER_BYTES + (combined ? Integer.BYTES : 0) + group.length;
+		int length = FIXED_HEADER_BYTES + group.length;
 		if (length > MAX_HEADER_BYTES) {
 			throw new IllegalArgumentException("The name of the group is too long: %s bytes".formatted(group.length));
 		}
 		ByteBuffer out = ByteBuffer.allocate(PREFIX_BYTES + length + CHECKSUM_BYTES);
-		out.put(MAGIC).putInt(combined ? COMBINED_FORMAT : FORMAT).putShort((short) length);
+		out.put(MAGIC).putInt(FORMAT).putShort((short) length);
 		out.putLong(header.groupId().getMostSignificantBits()).putLong(header.groupId().getLeastSignificantBits());
 		out.putLong(header.viewstamp().epoch()).putLong(header.viewstamp().view()).putLong(header.opNumber());
 		out.putLong(header.timestampNanos());
@@ -294,16 +297,14 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 		out.putLong(header.takenAt().toEpochMilli());
 		out.put(Digester.bytes(header.digest()));
 		out.putLong(header.checkpointBytes());
-		if (combined) {
-			out.putInt(header.parts());
-		}
+		out.putInt(header.parts());
 		out.put(group);
 		CRC32C checksum = new CRC32C();
 		checksum.update(out.array(), 0, out.position());
 		return out.putInt((int) checksum.getValue()).array();
 	}
 
-	private static BackupHeader decode(ByteBuffer in, boolean combined) {
+	private static BackupHeader decode(ByteBuffer in) {
 		UUID groupId = new UUID(in.getLong(), in.getLong());
 		Viewstamp viewstamp = new Viewstamp(in.getLong(), in.getLong(), in.getLong());
 		long timestampNanos = in.getLong();
@@ -311,7 +312,7 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 		Instant takenAt = Instant.ofEpochMilli(in.getLong());
 		Digest digest = new Digest(in.getLong(), in.getLong(), in.getLong(), in.getLong());
 		long checkpointBytes = in.getLong();
-		int parts = combined ? in.getInt() : 0;
+		int parts = in.getInt();
 		return new BackupHeader(StandardCharsets.UTF_8.decode(in).toString(), groupId, viewstamp, timestampNanos,
 				versions, takenAt, digest, checkpointBytes, parts);
 	}

@@ -31,7 +31,7 @@ public final class Checkpoint {
 	 * Members compare the digests of their checkpoints. A release that changes the format
 	 * must not be mistaken for diverged while other members run the previous release.
 	 */
-	private static final String FORMAT = "vr checkpoint 4";
+	private static final String FORMAT = "vr checkpoint 1";
 
 	private final Viewstamp viewstamp;
 

@@ -95,15 +95,8 @@ public final class ChangingGroup extends TickedProcesses {
 		return this;
 	}
 
-	/**
-	 * Create a group that has agreed on the newest protocol version.
-	 */
-	public static ChangingGroup withNewestProtocol(int size) {
-		ChangingGroup group = new ChangingGroup(size, Checkpointing.never());
-		for (int id = 0; id < size; id++) {
-			group.builds.put(id, new Build(new Versions(Versions.NEWEST_PROTOCOL, 0), ""));
-		}
-		return group.bootstrapped();
+	public static ChangingGroup ofFive() {
+		return new ChangingGroup(5, Checkpointing.never()).bootstrapped();
 	}
 
 	public ChangingGroup bootstrapped() {

@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.message.DoViewChange;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.Request;
@@ -131,6 +132,10 @@ public final class DurableReplica implements Network, Time, EchoService {
 	public void receive(PeerMessage message) {
 		this.replica.onMessage(message);
 		this.replica.flush();
+	}
+
+	public void pong(long view, int from) {
+		receive(new Pong(header(view, from), monotonicNanos(), wallClockNanos(), monotonicNanos()));
 	}
 
 	public void prepare(long view, Viewstamp parent, Entry... entries) {

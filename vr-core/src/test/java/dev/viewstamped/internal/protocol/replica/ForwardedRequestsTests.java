@@ -101,13 +101,10 @@ class ForwardedRequestsTests {
 		assertForwarded(false);
 	}
 
-	/**
-	 * A primary of protocol 11 does not reply once the named backup has acknowledged.
-	 */
 	@Test
-	void backupRepliesThroughALegacyPrimaryThatDelegatesTheReply() {
+	void backupWithoutARouteRepliesThroughThePrimary() {
 		this.backup.routes.forget(LoneReplica.ORIGIN);
-		receiveFromLegacyPrimary(1);
+		applyWithDelegatedReply();
 		assertThat(this.backup.sent).hasSize(2).first().isInstanceOf(PrepareOk.class);
 		assertThat(this.backup.lastReceiver).isZero();
 		Reply reply = (Reply) ((Forward) this.backup.sent.get(1)).message();
@@ -118,16 +115,9 @@ class ForwardedRequestsTests {
 	@Test
 	void backupIgnoresARouteFromWhenItWasThePrimary() {
 		this.backup.routes.learn(A, ReplyRoutes.ofMember(2));
-		receiveFromLegacyPrimary(1);
+		applyWithDelegatedReply();
 		assertThat(this.backup.sent).last().isInstanceOf(Forward.class);
 		assertThat(this.backup.lastReceiver).isZero();
-	}
-
-	@Test
-	void backupOnlyAcknowledgesWhenALegacyPrimaryDelegatesToAnotherBackup() {
-		receiveFromLegacyPrimary(2);
-		assertThat(this.backup.sent).singleElement().isInstanceOf(PrepareOk.class);
-		assertThat(this.backup.replies).isEmpty();
 	}
 
 	@Test
@@ -238,9 +228,10 @@ class ForwardedRequestsTests {
 		assertThat(announcedCommitNumber()).isEqualTo(12 + MAX_BATCH);
 	}
 
-	private void receiveFromLegacyPrimary(int replier) {
+	private void applyWithDelegatedReply() {
+		this.backup.applier.inFlight().delegateReply(1, 1, 0);
 		this.backup.normalCase.on(new Prepare(new Header(LoneReplica.GROUP, 0, 0, 0, 0), true, CrashVector.of(0),
-				new Viewstamp(0, 0, 2), 3, List.of(command(3, A, 1, 1, 0, "x")), replier));
+				new Viewstamp(0, 0, 2), 3, List.of(command(3, A, 1, 1, 0, "x"))));
 		this.backup.normalCase.flush();
 		this.backup.applier.applyCommitted(1);
 	}

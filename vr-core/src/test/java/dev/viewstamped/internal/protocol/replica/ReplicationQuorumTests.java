@@ -26,7 +26,7 @@ class ReplicationQuorumTests {
 
 	private static final long TIMEOUT_NANOS = ChangingGroup.TIMEOUT_NANOS;
 
-	private final ChangingGroup group = ChangingGroup.withNewestProtocol(5);
+	private final ChangingGroup group = ChangingGroup.ofFive();
 
 	@Test
 	void limitIsSetThroughABackupInheritedAndRemoved() {
@@ -53,16 +53,6 @@ class ReplicationQuorumTests {
 	void quorumOfOneIsRefused() {
 		assertRefused(this.group.change(0, 0, SAME, 1), Outcome.INVALID, "Use 2 or more, or null for majorities.");
 		assertThat(this.group.report(0).configuration().epoch()).isZero();
-	}
-
-	@Test
-	void limitIsRefusedUntilTheGroupHasUpgraded() {
-		ChangingGroup old = ChangingGroup.ofThree();
-		for (int via : new int[] { 0, 1 }) {
-			assertRefused(old.change(via, 0, SAME, 2), Outcome.INVALID, "replicationQuorumMax requires protocol 15, "
-					+ "but the group uses protocol 9. Upgrade all replicas");
-		}
-		assertThat(old.report(0).configuration().epoch()).isZero();
 	}
 
 	@Test

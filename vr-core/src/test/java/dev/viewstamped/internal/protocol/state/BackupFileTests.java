@@ -25,20 +25,17 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class BackupFileTests {
 
-	private static final int HEADER_END = 14 + 104 + 6 + 4;
+	private static final int HEADER_END = 14 + 108 + 6 + 4;
 
-	private final BackupFile backup = backup(new Versions(13, 2));
+	private final BackupFile backup = backup(new Versions(1, 2));
 
 	private final byte[] file = bytes(this.backup);
 
 	@Test
 	void formatIsThatOfTheGoldenFile() throws IOException {
-		try (InputStream in = getClass().getResourceAsStream("backup-1.txt")) {
-			String golden = (in != null) ? new String(in.readAllBytes(), StandardCharsets.US_ASCII) : "";
-			assertThat(HexFormat.of().formatHex(this.file))
-				.as("Backups outlive releases. A change needs a new format, and a reader for this one")
-				.isEqualTo(golden.replaceAll("\\s", ""));
-		}
+		assertThat(HexFormat.of().formatHex(this.file))
+			.as("Backups outlive releases. A change needs a new format, and a reader for this one")
+			.isEqualTo(hexIn("backup-1.txt"));
 	}
 
 	@Test
@@ -88,12 +85,24 @@ class BackupFileTests {
 	}
 
 	@Test
+	void refusesTheBackupOfADevelopmentBuild() throws IOException {
+		assertThatRefusalOf(HexFormat.of().parseHex(hexIn("prerelease-backup.txt")))
+			.withMessageStartingWith("The backup was taken by a development build from before the first release");
+	}
+
+	private String hexIn(String resource) throws IOException {
+		try (InputStream in = getClass().getResourceAsStream(resource)) {
+			return (in != null) ? new String(in.readAllBytes(), StandardCharsets.US_ASCII).replaceAll("\\s", "") : "";
+		}
+	}
+
+	@Test
 	void refusesNewerFormat() {
-		ByteBuffer newer = ByteBuffer.wrap(this.file.clone()).putInt(8, 3);
+		ByteBuffer newer = ByteBuffer.wrap(this.file.clone()).putInt(8, 2);
 		CRC32C checksum = new CRC32C();
 		checksum.update(newer.array(), 0, HEADER_END - 4);
 		newer.putInt(HEADER_END - 4, (int) checksum.getValue());
-		assertThatRefusalOf(newer.array()).withMessageContaining("has format 3");
+		assertThatRefusalOf(newer.array()).withMessageContaining("has format 2");
 	}
 
 	@Test

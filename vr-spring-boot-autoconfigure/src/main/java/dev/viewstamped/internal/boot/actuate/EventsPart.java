@@ -56,7 +56,7 @@ final class EventsPart extends WorkPart<String> {
 			.with("opNumber", event.opNumber())
 			.with("type", event.type())
 			.with("value", request.json(event.json()))
-			.with("published", event.published(), Instant::toString)
+			.with("published", event.published().toString())
 			.with("attempts", event.attempts())
 			.with("failure", event.failure(), (failure) -> describe(failure, request));
 	}

@@ -50,7 +50,7 @@ final class LockOperations implements EndpointPart {
 		return new JsonObject().with("name", lock.lock())
 			.with("process", lock.process())
 			.with("owner", lock.owner())
-			.with("fencingToken", lock.fencingNumber())
+			.with("fencingToken", lock.fencingToken())
 			.with("ageMillis", Math.max(0, Duration.between(lock.since(), now).toMillis()))
 			.with("leaseMillis", lock.leaseMillis())
 			.with("inUse", lock.inUse())

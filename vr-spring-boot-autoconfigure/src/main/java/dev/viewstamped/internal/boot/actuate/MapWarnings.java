@@ -51,8 +51,7 @@ public final class MapWarnings implements Supplier<Map<String, String>> {
 
 	private static String describe(IndexSummary index) {
 		String subject = "The build of the index '%s' of '%s' ".formatted(index.name(), index.map());
-		return subject + ((index.waitingFor() != null) ? "waits for " + index.waitingFor()
-				: describe(index.progress(), index.failure()));
+		return subject + describe(index.progress(), index.failure());
 	}
 
 	private static String describe(MigrationSummary migration) {

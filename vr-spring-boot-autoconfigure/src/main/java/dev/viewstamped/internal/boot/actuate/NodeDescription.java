@@ -202,7 +202,6 @@ final class NodeDescription {
 		QuorumReport quorum = replica.quorum();
 		int max = replica.configuration().replicationQuorumMax();
 		return new JsonObject().with("size", replica.configuration().size())
-			.with("needed", quorum.viewChange())
 			.with("reachable", quorum.reachable())
 			.with("replication", quorum.replication())
 			.with("viewChange", quorum.viewChange())

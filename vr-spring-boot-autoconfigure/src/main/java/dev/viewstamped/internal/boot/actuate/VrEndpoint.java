@@ -258,9 +258,10 @@ public class VrEndpoint {
 	 * web operation with more parameters requires a request body.
 	 * @param action {@code repair} restarts a replica that stopped because its state
 	 * diverged, as a new incarnation that recovers from the other members.
-	 * {@code hand-over} transfers leadership to an up-to-date backup. {@code upgrade}
-	 * immediately upgrades the group to the newest versions that all members support.
-	 * {@code backup} sends a backup as the HTTP response, whatever the client accepts
+	 * {@code leadership-transfer} transfers leadership to an up-to-date backup.
+	 * {@code upgrade} immediately upgrades the group to the newest versions that all
+	 * members support. {@code backup} sends a backup as the HTTP response, whatever the
+	 * client accepts
 	 * @return 202 if the action has started, 409 if it is not possible now, 503 if no
 	 * primary responds in time, or 404 if the action is unknown
 	 */
@@ -289,7 +290,7 @@ public class VrEndpoint {
 			case "repair" -> repair();
 			case "backup" -> this.backups.download();
 			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members, replicationQuorumMax);
-			case "hand-over" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
+			case "leadership-transfer" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
 			case "upgrade" -> this.group.perform(OperatorCommand.UPGRADE);
 			default -> EndpointPart.notFound();
 		};
@@ -298,7 +299,7 @@ public class VrEndpoint {
 	private WebEndpointResponse<OperationResponseBody> repair() {
 		RepairResult result = this.node.repair();
 		return new WebEndpointResponse<>(
-				new JsonObject().with("begun", result.started()).with("message", result.message()),
+				new JsonObject().with("started", result.started()).with("message", result.message()),
 				result.started() ? GroupOperations.ACCEPTED : GroupOperations.CONFLICT);
 	}
 

@@ -102,7 +102,7 @@ public class VrMeterBinder implements MeterBinder {
 				(replica) -> inGroup(replica, replica.configuration().epoch()));
 		gauge(meters, "vr.op", "Op-number of the last log entry", ReplicaReport::opNumber);
 		gauge(meters, "vr.commit", "Op-number of the last committed entry", ReplicaReport::commitNumber);
-		gauge(meters, "vr.executed", "Op-number of the last applied entry", ReplicaReport::appliedNumber);
+		gauge(meters, "vr.applied", "Op-number of the last applied entry", ReplicaReport::appliedNumber);
 		gauge(meters, "vr.requests.pending", "Log entries that are not committed yet",
 				(replica) -> replica.statistics().pendingRequests());
 		gauge(meters, "vr.sessions", "Open client sessions", (replica) -> replica.statistics().sessions());

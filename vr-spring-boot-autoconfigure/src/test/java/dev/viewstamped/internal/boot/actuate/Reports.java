@@ -153,7 +153,7 @@ public final class Reports {
 						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, ClockReport.NONE,
 								StateQuota.NONE, List.of()),
 						new MembershipReport(false, change(phase), CONFIGURATION, standbys, Versions.FIRST,
-								new UpgradeReport(new Build(new Versions(10, 2), "1.10"), Versions.FIRST, "member 3"))),
+								new UpgradeReport(new Build(new Versions(2, 2), "1.10"), Versions.FIRST, "member 3"))),
 				primary, null, connections, COUNTERS, null);
 	}
 

@@ -48,7 +48,7 @@ class VrEndpointTests {
 		assertJson(node.only("clock", "peers"),
 				"""
 						{"clock":{"agreed":true,"errorMillis":24.1,"offsetMillis":0.0,"rate":1.0,"wrong":false},
-						"peers":[{"memberId":1,"connected":true,"reachable":false,"silentMillis":0,"build":{"protocol":9},
+						"peers":[{"memberId":1,"connected":true,"reachable":false,"silentMillis":0,"build":{"protocol":1},
 						"clock":{"offsetMillis":3500.0,"rate":1.2,"wrong":true,"countsForLeases":false},
 						"lag":3,"roundTripMillis":0.412},
 						{"memberId":2,"connected":false,"reachable":false,"clock":{"wrong":false,"countsForLeases":false}}]}""");
@@ -63,17 +63,17 @@ class VrEndpointTests {
 						{"group":"config","groupId":"00112233445566778899aabbccddeeff","memberId":0,"role":"primary",
 						"status":"normal","view":6,"epoch":1,"primary":{"memberId":0,"address":"localhost:8080"},
 						"opNumber":128,"commitNumber":126,"checkpointNumber":0,"storage":"memory",
-						"build":{"release":"1.10","protocol":10,"level":2},"versions":{"protocol":9},
+						"build":{"release":"1.10","protocol":2,"level":2},"versions":{"protocol":1},
 						"upgrade":{"waitingFor":"member 3"},
 						"configuration":[{"memberId":0,"address":"localhost:8080"},{"memberId":3,"address":"localhost:8083"},
 						{"memberId":4,"address":"localhost:8084"}],"standbys":[{"memberId":5,"address":"localhost:8085"}],
-						"quorum":{"size":3,"needed":2,"reachable":2,"replication":2,"viewChange":2,
+						"quorum":{"size":3,"reachable":2,"replication":2,"viewChange":2,
 						"tolerates":{"anyMembers":1,"backups":1},"toleratesNow":{"anyMembers":0,"backups":0}},
 						"checkpoint":{"opNumber":0,"digest":"0000000000000000000000000000000000000000000000000000000000000000"},
 						"log":{"firstOpNumber":1,"entries":128,"bytes":4096},
 						"peers":[{"memberId":3,"connected":true,"reachable":true,"status":"normal","role":"backup","silentMillis":0,
-						"build":{"release":"1.9","protocol":9},"lag":3,"roundTripMillis":0.412},
-						{"memberId":4,"connected":false,"reachable":false},{"memberId":5,"connected":true,"reachable":false,"silentMillis":0,"build":{"protocol":9},
+						"build":{"release":"1.9","protocol":1},"lag":3,"roundTripMillis":0.412},
+						{"memberId":4,"connected":false,"reachable":false},{"memberId":5,"connected":true,"reachable":false,"silentMillis":0,"build":{"protocol":1},
 						"lag":70,"roundTripMillis":0.5}],
 						"controllers":[{"name":"membership","blocked":{"code":"size-even","message":"use 3 or 5"}},
 						{"name":"rollout","lastAction":"evicted pod vr-2"}]}""");
@@ -97,9 +97,9 @@ class VrEndpointTests {
 						{"group":"config","groupId":"00112233445566778899aabbccddeeff","memberId":0,"role":"backup",
 						"status":"normal","view":6,"epoch":0,"primary":{"memberId":1,"address":"localhost:8081"},
 						"opNumber":128,"commitNumber":126,"checkpointNumber":100,"storage":"durable",
-						"build":{"protocol":9},"versions":{"protocol":9},
+						"build":{"protocol":1},"versions":{"protocol":1},
 						"configuration":[{"memberId":0,"address":"localhost:8080"},{"memberId":1,"address":"localhost:8081"},
-						{"memberId":2}],"quorum":{"size":3,"needed":2,"reachable":2,"replication":2,"viewChange":2,
+						{"memberId":2}],"quorum":{"size":3,"reachable":2,"replication":2,"viewChange":2,
 						"tolerates":{"anyMembers":1,"backups":1},"toleratesNow":{"anyMembers":0,"backups":0}},"checkpoint":{"opNumber":100,
 						"digest":"0000000000000001000000000000000200000000000000030000000000000004","ageMillis":2500},
 						"log":{"firstOpNumber":29,"entries":100,"bytes":4096},"journal":{"directory":"/data","bytes":1048576,
@@ -117,9 +117,9 @@ class VrEndpointTests {
 
 	@Test
 	void quorumsOfFiveMembersWithALimit() {
-		assertThat(quorum(new QuorumReport(2, 4, 3, true))).isEqualTo(Map.of("size", 5, "needed", 4, "reachable", 3,
-				"replication", 2, "viewChange", 4, "replicationQuorumMax", 2, "tolerates",
-				Map.of("anyMembers", 1, "backups", 3), "toleratesNow", Map.of("anyMembers", 0, "backups", 1)));
+		assertThat(quorum(new QuorumReport(2, 4, 3, true))).isEqualTo(Map.of("size", 5, "reachable", 3, "replication",
+				2, "viewChange", 4, "replicationQuorumMax", 2, "tolerates", Map.of("anyMembers", 1, "backups", 3),
+				"toleratesNow", Map.of("anyMembers", 0, "backups", 1)));
 		assertThat(quorum(new QuorumReport(2, 4, 3, false)).get("toleratesNow"))
 			.isEqualTo(Map.of("anyMembers", 0, "backups", 0));
 	}
@@ -165,7 +165,7 @@ class VrEndpointTests {
 			.getBody(), """
 					{"opNumber":77,"members":[{"memberId":0,"address":"localhost:8080"},
 					{"memberId":3,"address":"localhost:8083"},{"memberId":4,"address":"localhost:8084"}]}""");
-		assertJson(endpoint.act("hand-over").getBody(), "{\"message\":\"done\"}");
+		assertJson(endpoint.act("leadership-transfer").getBody(), "{\"message\":\"done\"}");
 	}
 
 }

@@ -35,7 +35,7 @@ class VrMeterBinderTests {
 		assertThat(gauge("vr.epoch")).isZero();
 		assertThat(gauge("vr.op")).isEqualTo(128);
 		assertThat(gauge("vr.commit")).isEqualTo(126);
-		assertThat(gauge("vr.executed")).isEqualTo(125);
+		assertThat(gauge("vr.applied")).isEqualTo(125);
 		assertThat(gauge("vr.status", "status", "normal")).isEqualTo(1);
 		assertThat(gauge("vr.status", "status", "view-change")).isZero();
 		assertThat(gauge("vr.requests.pending")).isEqualTo(2);

@@ -35,7 +35,7 @@ record FindChanges(List<String> maps, long after, long waitMillis) implements Lo
 	 * @param partitioned the partitioned maps of the application, or {@code null} if
 	 * there are none
 	 * @param moved {@code true} if the group has given up slots within this page, and
-	 * otherwise {@code null}, as from a release that has no groups
+	 * otherwise {@code null}
 	 */
 	record Page(boolean missed, long upTo, List<EncodedChange> changes, @Nullable List<String> unknown,
 			@Nullable List<String> partitioned, @Nullable Boolean moved) {

@@ -19,7 +19,6 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.handler.execution.EventPublisher;
 import dev.viewstamped.internal.handler.execution.InternalCommandContext;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.support.FailedAttempt;
 import dev.viewstamped.internal.support.LocalQuery;
 import dev.viewstamped.internal.support.Publication;
@@ -31,9 +30,8 @@ import org.springframework.util.Assert;
  * Transactional outbox in the replicated state. Retains published events until they are
  * acknowledged, which provides at-least-once delivery to a listener on one instance.
  * <p>
- * The failed attempts are part of the event's entry, so a release that does not know them
- * still removes them with the event. An event that has used its attempts moves to the
- * parked events.
+ * The failed attempts are part of the event's entry. An event that has used its attempts
+ * moves to the parked events.
  */
 final class Outbox {
 
@@ -118,11 +116,10 @@ final class Outbox {
 			return this.parked.containsKey(key) ? Consequence.PARKED : Consequence.GONE;
 		}
 		// Only one pending event for each listener and the parked ones have failures
-		InternalCommandContext internal = InternalCommandContext.of(context);
-		internal.exemptFromQuota();
+		InternalCommandContext.of(context).exemptFromQuota();
 		StoredEvent failed = event.with(new Attempts(event.opNumber(key), command.attempt(),
 				new FailedAttempt(context.time(), command.code(), command.message())));
-		Consequence consequence = command.last() ? afterLastAttempt(key.listener(), internal) : Consequence.WAITING;
+		Consequence consequence = command.last() ? afterLastAttempt(key.listener()) : Consequence.WAITING;
 		if (consequence == Consequence.PARKED) {
 			this.events.remove(key);
 			this.parked.put(key, failed);
@@ -133,10 +130,7 @@ final class Outbox {
 		return consequence;
 	}
 
-	private Consequence afterLastAttempt(String listener, InternalCommandContext context) {
-		if (context.protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
-			return Consequence.UPGRADE_PENDING;
-		}
+	private Consequence afterLastAttempt(String listener) {
 		return (count(this.parked, listener) < this.maxParked) ? Consequence.PARKED : Consequence.TOO_MANY_PARKED;
 	}
 
@@ -219,11 +213,11 @@ final class Outbox {
 	 * @param id the event ID
 	 * @param event the event
 	 * @param publishedMillis when the event was published, in milliseconds since the Unix
-	 * epoch, or {@code null} if an older version stored it
+	 * epoch
 	 * @param cause the span of the publishing command, or {@code null} if it had none
 	 * @param attempts the failed attempts, or {@code null} if there were none
 	 */
-	record StoredEvent(UUID id, Publication.Event event, @Nullable Long publishedMillis, @Nullable String cause,
+	record StoredEvent(UUID id, Publication.Event event, long publishedMillis, @Nullable String cause,
 			@Nullable Attempts attempts) {
 
 		StoredEvent with(Attempts newAttempts) {
@@ -284,9 +278,6 @@ final class Outbox {
 		 * It waits for another attempt, because the limit of parked events is reached.
 		 */
 		TOO_MANY_PARKED,
-
-		/** It waits for another attempt, because older releases do not park events. */
-		UPGRADE_PENDING,
 
 		/** It was removed during the attempt. */
 		GONE

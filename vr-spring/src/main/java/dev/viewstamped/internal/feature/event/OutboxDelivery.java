@@ -28,7 +28,6 @@ import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.handler.execution.EventPublisher;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.support.FailedAttempt;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -400,8 +399,6 @@ final class OutboxDelivery implements Runnable {
 					+ event.toText() + ", or discard it with DELETE";
 			case TOO_MANY_PARKED -> "cannot be parked, so it is retried and later events wait. Retry or discard the "
 					+ "listener's parked events, or increase vr.limits.parked";
-			case UPGRADE_PENDING -> "cannot be parked, so it is retried and later events wait. Events are parked only "
-					+ "once the group has agreed on protocol version " + Versions.PROGRAMMING_MODEL_PROTOCOL;
 			case WAITING, GONE -> null;
 		};
 		if (report != null) {

@@ -18,9 +18,7 @@ import dev.viewstamped.internal.feature.event.Outbox.Attempts;
 import dev.viewstamped.internal.feature.event.Outbox.Key;
 import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
 import dev.viewstamped.internal.handler.execution.InternalCommandContext;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.support.FailedAttempt;
-import dev.viewstamped.internal.support.HandlerRefusal;
 import dev.viewstamped.internal.support.Listing;
 import dev.viewstamped.internal.support.LocalQuery;
 import dev.viewstamped.internal.support.OperatorOutcome;
@@ -64,9 +62,8 @@ public final class OutboxOperations {
 				next.map(OutboxOperations::published).orElse(null), next.map(StoredEvent::usedAttempts).orElse(0));
 	}
 
-	private static @Nullable Instant published(StoredEvent event) {
-		Long millis = event.publishedMillis();
-		return (millis != null) ? Instant.ofEpochMilli(millis) : null;
+	private static Instant published(StoredEvent event) {
+		return Instant.ofEpochMilli(event.publishedMillis());
 	}
 
 	@ReplicatedQuery
@@ -94,7 +91,7 @@ public final class OutboxOperations {
 	 */
 	@ReplicatedCommand
 	OperatorOutcome retry(RetryEvent command, CommandContext context) {
-		requireProtocol(context).exemptFromQuota();
+		InternalCommandContext.of(context).exemptFromQuota();
 		Key key = Key.parse(command.key());
 		StoredEvent event = this.parked.get(key);
 		if (event != null) {
@@ -116,8 +113,7 @@ public final class OutboxOperations {
 	}
 
 	@ReplicatedCommand
-	OperatorOutcome discard(DiscardEvent command, CommandContext context) {
-		requireProtocol(context);
+	OperatorOutcome discard(DiscardEvent command) {
 		Key key = Key.parse(command.key());
 		ReplicatedMap<Key, StoredEvent> events = this.parked.containsKey(key) ? this.parked : this.pending;
 		if (!events.containsKey(key)) {
@@ -125,18 +121,6 @@ public final class OutboxOperations {
 		}
 		events.remove(key);
 		return OperatorOutcome.DONE;
-	}
-
-	/**
-	 * An older release keeps delivering an event that it has read, whatever happens to it
-	 * in the state.
-	 */
-	private static InternalCommandContext requireProtocol(CommandContext context) {
-		InternalCommandContext internal = InternalCommandContext.of(context);
-		if (internal.protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
-			throw HandlerRefusal.upgradePending("Retrying or discarding an event");
-		}
-		return internal;
 	}
 
 	/**
@@ -164,7 +148,7 @@ public final class OutboxOperations {
 	 * @param pending the events that wait for delivery
 	 * @param parked the events that wait for an operator
 	 * @param oldest when the first pending event was published, or {@code null} if there
-	 * is none or an older version stored it
+	 * is none
 	 * @param attempts the number of attempts that the first pending event has used
 	 */
 	public record EventCounts(String listener, long pending, long parked, @Nullable Instant oldest, int attempts) {
@@ -193,13 +177,12 @@ public final class OutboxOperations {
 	 * @param opNumber the op-number of the command that published it
 	 * @param type the name of the event
 	 * @param json the event, or {@code null} if it was withheld
-	 * @param published when it was published, or {@code null} if an older version stored
-	 * it
+	 * @param published when it was published
 	 * @param attempts the number of attempts that it has used
 	 * @param failure the latest failure, if there was one
 	 */
 	public record ListedEvent(String key, String listener, UUID id, long opNumber, String type, @Nullable String json,
-			@Nullable Instant published, int attempts, @Nullable FailedAttempt failure) {
+			Instant published, int attempts, @Nullable FailedAttempt failure) {
 
 	}
 

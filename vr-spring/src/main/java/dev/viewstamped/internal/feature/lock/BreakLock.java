@@ -7,10 +7,9 @@ import dev.viewstamped.Command;
  * lock was released.
  *
  * @param lock the name of the lock
- * @param fencingNumber the fencing token of the expected holder, so that a later holder
- * is not affected. The component keeps this name because it is part of the serialized
- * JSON
+ * @param fencingToken the fencing token of the expected holder, so that a later holder is
+ * not affected
  */
-public record BreakLock(String lock, long fencingNumber) implements Command<Boolean> {
+public record BreakLock(String lock, long fencingToken) implements Command<Boolean> {
 
 }

@@ -5,7 +5,6 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
-import dev.viewstamped.internal.handler.execution.InternalCommandContext;
 import dev.viewstamped.internal.protocol.state.StateArea;
 
 /**
@@ -13,13 +12,8 @@ import dev.viewstamped.internal.protocol.state.StateArea;
  * in microseconds since the Unix epoch, or the previous token plus one if that is
  * greater. Tokens therefore keep increasing when a new group replaces one that lost its
  * state, and they stay below 2^53 until the year 2255.
- * <p>
- * Earlier releases use the op-number of the grant, which is far lower. The group
- * continues to use op-numbers until no such release can become the primary.
  */
 final class FencingTokens {
-
-	private static final int TIME_BASED_SINCE_PROTOCOL = 11;
 
 	private final ReplicatedValue<Long> last;
 
@@ -28,9 +22,6 @@ final class FencingTokens {
 	}
 
 	long next(CommandContext context) {
-		if (InternalCommandContext.of(context).protocol() < TIME_BASED_SINCE_PROTOCOL) {
-			return context.opNumber();
-		}
 		long token = Math.max(TimeUnit.SECONDS.toMicros(context.time().getEpochSecond())
 				+ TimeUnit.NANOSECONDS.toMicros(context.time().getNano()), this.last.get() + 1);
 		this.last.set(token);

@@ -20,16 +20,15 @@ public record ListLocks(String from, int limit) implements LocalQuery<List<ListL
 	 * @param lock the name of the lock
 	 * @param process the process that holds the lock
 	 * @param owner the requester within that process
-	 * @param fencingNumber the holder's fencing token. The component keeps this name
-	 * because it is part of the serialized JSON
+	 * @param fencingToken the holder's fencing token
 	 * @param since when the lock was granted, in replicated time
 	 * @param inUse whether the lock is known to be in use, as opposed to cached by the
 	 * process until another process requests it
 	 * @param leaseMillis the length of the lease that covers the lock, in milliseconds
 	 * @param waiting the number of waiting requests
 	 */
-	public record ListedLock(String lock, String process, String owner, long fencingNumber, Instant since,
-			boolean inUse, long leaseMillis, int waiting) {
+	public record ListedLock(String lock, String process, String owner, long fencingToken, Instant since, boolean inUse,
+			long leaseMillis, int waiting) {
 
 	}
 

@@ -169,8 +169,8 @@ final class LocalLockRequest {
 	 */
 	void granted(LockResponse grant, boolean mayCache) {
 		this.cacheable = mayCache;
-		this.grantOpNumber = grant.grantOpNumber();
-		this.fencingToken = grant.fencingNumber();
+		this.grantOpNumber = grant.grantedAt();
+		this.fencingToken = grant.fencingToken();
 	}
 
 	/**

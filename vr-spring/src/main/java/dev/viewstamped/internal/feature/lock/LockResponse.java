@@ -7,12 +7,10 @@ import org.jspecify.annotations.Nullable;
  * fencing token if the lock was granted.
  *
  * @param outcome the outcome of the request
- * @param fencingNumber the fencing token of the grant, or 0 if there is none. The
- * component keeps this name because it is part of the serialized JSON
- * @param grantedAt the op-number of the grant, or 0 if there is none or an earlier
- * release granted the lock
+ * @param fencingToken the fencing token of the grant, or 0 if there is none
+ * @param grantedAt the op-number of the grant, or 0 if there is none
  */
-record LockResponse(Outcome outcome, long fencingNumber, long grantedAt) {
+record LockResponse(Outcome outcome, long fencingToken, long grantedAt) {
 
 	static LockResponse of(Outcome outcome) {
 		return new LockResponse(outcome, 0, 0);
@@ -26,22 +24,15 @@ record LockResponse(Outcome outcome, long fencingNumber, long grantedAt) {
 		if (request == null) {
 			return of(Outcome.NONE);
 		}
-		return switch (request.standing()) {
+		return switch (request.state()) {
 			case WAITING -> of(Outcome.WAITING);
-			case ASKED -> new LockResponse(Outcome.WANTED, request.fencingNumber(), request.grantedAt());
-			default -> new LockResponse(Outcome.GRANTED, request.fencingNumber(), request.grantedAt());
+			case RECALLED -> new LockResponse(Outcome.WANTED, request.fencingToken(), request.grantedAt());
+			default -> new LockResponse(Outcome.GRANTED, request.fencingToken(), request.grantedAt());
 		};
 	}
 
-	/**
-	 * Return the op-number of the grant. Earlier releases use it as the fencing token.
-	 */
-	long grantOpNumber() {
-		return (this.grantedAt != 0) ? this.grantedAt : this.fencingNumber;
-	}
-
 	boolean isGranted() {
-		return this.fencingNumber != 0;
+		return this.fencingToken != 0;
 	}
 
 	boolean isWaiting() {

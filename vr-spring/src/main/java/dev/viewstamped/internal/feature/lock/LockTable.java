@@ -126,7 +126,7 @@ public final class LockTable {
 			return LockResponse.of(Outcome.LATE);
 		}
 		LockRequestId holder = holder(command.lock());
-		if (holder != null && request(holder).standing() == RequestState.LAPSED) {
+		if (holder != null && request(holder).state() == RequestState.EXPIRED) {
 			remove(holder, context);
 			holder = null;
 		}
@@ -141,11 +141,11 @@ public final class LockTable {
 				RequestState.WAITING, 0, context.time().toEpochMilli(), 0, 0);
 		if (holder == null) {
 			return LockResponse
-				.of(grant(id, request, command.keeps() ? RequestState.KEPT : RequestState.USED, context));
+				.of(grant(id, request, command.keeps() ? RequestState.CACHED : RequestState.HELD, context));
 		}
 		this.requests.put(id, request);
-		if (request(holder).standing() == RequestState.KEPT) {
-			this.requests.put(holder, request(holder).with(RequestState.ASKED));
+		if (request(holder).state() == RequestState.CACHED) {
+			this.requests.put(holder, request(holder).with(RequestState.RECALLED));
 			ask(holder);
 		}
 		return find(id);
@@ -191,9 +191,9 @@ public final class LockTable {
 		clearAsked(command.id());
 		LockRequest request = this.requests.get(command.id());
 		if (request != null && request.maybeUnused()) {
-			this.requests.put(command.id(), request.with(RequestState.USED));
+			this.requests.put(command.id(), request.with(RequestState.HELD));
 		}
-		return request != null && request.standing() != RequestState.WAITING;
+		return request != null && request.state() != RequestState.WAITING;
 	}
 
 	@ReplicatedCommand("vr.lock.renew")
@@ -201,14 +201,14 @@ public final class LockTable {
 		InternalCommandContext.of(context).exemptFromQuota();
 		clearAsked(command.id());
 		LockRequest request = this.requests.get(command.id());
-		if (request == null || request.standing() == RequestState.WAITING) {
+		if (request == null || request.state() == RequestState.WAITING) {
 			return false;
 		}
 		if (command.number() <= request.renewals()) {
-			return request.standing() == RequestState.USED;
+			return request.state() == RequestState.HELD;
 		}
 		LockRequest renewed = request.renewed(command.number(), command.leaseMillis(),
-				command.last() ? RequestState.LEAVING : RequestState.USED);
+				command.last() ? RequestState.LEAVING : RequestState.HELD);
 		this.requests.put(command.id(), renewed);
 		lease(command.id(), renewed, context);
 		if (command.last()) {
@@ -276,13 +276,13 @@ public final class LockTable {
 		LockRequest request = request(id);
 		boolean contended = queue(request.lock()).skip(1).findFirst().isPresent();
 		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
-		if (request.standing() == RequestState.LEAVING || request.standing() == RequestState.LAPSED || contended
+		if (request.state() == RequestState.LEAVING || request.state() == RequestState.EXPIRED || contended
 				|| session == null) {
 			remove(id, context);
 		}
 		else {
 			this.leases.put(id, new LockLease(session.holder(), session.millis(), context.opNumber(), 0, false));
-			this.requests.put(id, request.with(RequestState.LAPSED));
+			this.requests.put(id, request.with(RequestState.EXPIRED));
 		}
 	}
 
@@ -306,7 +306,7 @@ public final class LockTable {
 	boolean forceRelease(BreakLock command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
 		LockRequestId holder = holder(command.lock());
-		if (holder == null || request(holder).fencingNumber() != command.fencingNumber()) {
+		if (holder == null || request(holder).fencingToken() != command.fencingToken()) {
 			return false;
 		}
 		if (this.leases.containsKey(LockRequestId.ofSession(holder.session()))) {
@@ -322,7 +322,7 @@ public final class LockTable {
 
 	private LockResponse find(LockRequestId id) {
 		LockRequest request = this.requests.get(id);
-		if (request != null && request.standing() == RequestState.WAITING) {
+		if (request != null && request.state() == RequestState.WAITING) {
 			LockRequestId holder = Objects.requireNonNull(holder(request.lock()));
 			return LockResponse.of(request(holder).maybeUnused() ? Outcome.ASKING : Outcome.WAITING);
 		}
@@ -362,8 +362,8 @@ public final class LockTable {
 		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
 		LockLease lease = (request.leaseMillis() > 0) ? this.leases.get(id) : session;
 		String process = (lease != null) ? lease.holder() : (session != null) ? session.holder() : "";
-		return new ListedLock(request.lock(), process, request.owner(), request.fencingNumber(),
-				Instant.ofEpochMilli(request.sinceMillis()), request.standing() == RequestState.USED,
+		return new ListedLock(request.lock(), process, request.owner(), request.fencingToken(),
+				Instant.ofEpochMilli(request.sinceMillis()), request.state() == RequestState.HELD,
 				(lease != null) ? lease.millis() : 0, waiting);
 	}
 
@@ -404,16 +404,16 @@ public final class LockTable {
 	private boolean remove(LockRequestId id, CommandContext context) {
 		LockRequest request = request(id);
 		this.requests.remove(id);
-		this.queues.remove(new QueueKey(request.lock(), request.place()));
+		this.queues.remove(new QueueKey(request.lock(), request.queuePosition()));
 		if (request.leaseMillis() > 0) {
 			this.leases.remove(id);
 		}
-		if (request.standing() == RequestState.WAITING) {
+		if (request.state() == RequestState.WAITING) {
 			return false;
 		}
 		LockRequestId next = holder(request.lock());
 		if (next != null) {
-			grant(next, request(next), RequestState.USED, context);
+			grant(next, request(next), RequestState.HELD, context);
 		}
 		return true;
 	}

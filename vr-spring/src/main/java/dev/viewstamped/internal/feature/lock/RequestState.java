@@ -13,16 +13,16 @@ enum RequestState {
 	 * The request holds the lock, which its process may cache until another process
 	 * requests it.
 	 */
-	KEPT,
+	CACHED,
 
 	/**
 	 * The request holds the lock, but another process is waiting for it. The holder has
 	 * been asked whether the lock is in use.
 	 */
-	ASKED,
+	RECALLED,
 
 	/** The request holds the lock, which is in use until it is released. */
-	USED,
+	HELD,
 
 	/**
 	 * The request holds the lock until its lease expires, because of a delayed release.
@@ -33,6 +33,6 @@ enum RequestState {
 	 * The request's explicit lease has expired, but it still holds the lock because no
 	 * other request wanted it. Its process may renew it within one session lease period.
 	 */
-	LAPSED
+	EXPIRED
 
 }

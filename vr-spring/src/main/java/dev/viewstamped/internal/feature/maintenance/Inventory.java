@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,7 +24,6 @@ import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.key.KeyRange;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
@@ -81,10 +79,11 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 			map.indexes().forEach((index) -> all.putIfAbsent(index.treeName(), IndexStatus.of(index.phase(state))));
 		}
 		List<IndexSummary> indexes = new ArrayList<>();
-		all.forEach((tree, index) -> indexes.add(new IndexSummary(name, MapIndex.nameOf(tree), MapIndex.isUnique(tree),
-				map != null && map.indexStoredIn(tree) != null, index.phase(), missingProtocol(state.versions()),
-				progress(index.phase() == Phase.COMPLETE, index.processed(), state.tree(name)),
-				state.tree(tree).sizeBytes(), index.failure())));
+		all.forEach((tree,
+				index) -> indexes.add(new IndexSummary(name, MapIndex.nameOf(tree), MapIndex.isUnique(tree),
+						map != null && map.indexStoredIn(tree) != null, index.phase(),
+						progress(index.phase() == Phase.COMPLETE, index.processed(), state.tree(name)),
+						state.tree(tree).sizeBytes(), index.failure())));
 		return indexes;
 	}
 
@@ -120,14 +119,9 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	private static @Nullable String obstacle(Migration<?, ?> migration, @Nullable Migration<?, ?> unfinished,
 			StateView state) {
 		if (!migration.mayRun(state)) {
-			return Objects.requireNonNullElse(missingProtocol(state.versions()), "level " + migration.level());
+			return "level " + migration.level();
 		}
 		return (unfinished != null) ? unfinished.toString() : null;
-	}
-
-	private static @Nullable String missingProtocol(Versions agreed) {
-		return (agreed.protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL)
-				? "protocol version " + Versions.PROGRAMMING_MODEL_PROTOCOL : null;
 	}
 
 	private static MigrationSummary summarize(StateView state, String map, String name, int level, boolean declared,
@@ -235,8 +229,8 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * @param bytes its size
 	 * @param failure why its build has stopped, which names keys
 	 */
-	public record IndexSummary(String map, String name, boolean unique, boolean declared, Phase phase,
-			@Nullable String waitingFor, double progress, long bytes, @Nullable String failure) {
+	public record IndexSummary(String map, String name, boolean unique, boolean declared, Phase phase, double progress,
+			long bytes, @Nullable String failure) {
 
 	}
 

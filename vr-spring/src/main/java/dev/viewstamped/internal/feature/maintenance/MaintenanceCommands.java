@@ -23,7 +23,6 @@ import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.support.HandlerRefusal;
@@ -81,7 +80,7 @@ public final class MaintenanceCommands {
 		Job job = command.job();
 		TypedMap<?, ?> map = this.maps.find(job.map());
 		UnitOfWork work = this.maps.handlers().forWriting(job.map());
-		if (map == null || work.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
+		if (map == null) {
 			return 0;
 		}
 		map.checkStoredForm(work);

@@ -13,7 +13,6 @@ import dev.viewstamped.internal.map.Migration;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
-import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +29,6 @@ public record PendingJob(Job job, long dueNanos, boolean failed) {
 	 * Return the jobs that this release can perform on a state.
 	 */
 	public static List<PendingJob> in(StateView state, ReplicatedMaps maps) {
-		if (state.versions().protocol() < Versions.PROGRAMMING_MODEL_PROTOCOL) {
-			return List.of();
-		}
 		List<PendingJob> jobs = new ArrayList<>();
 		for (TypedMap<?, ?> map : maps.all()) {
 			long expiryNanos = state.expiry(map).firstNanos();

@@ -66,7 +66,7 @@ public final class SessionStore implements GroupExtension {
 		this.ids = state.map("vr.session.ids", String.class, UUID.class);
 		this.attributes = state.map("vr.session.attributes", AttributeKey.class, byte[].class);
 		this.users = state.map("vr.session.users", UserKey.class, Boolean.class);
-		this.anonymous = new AnonymousSessions(state, this.sessions);
+		this.anonymous = new AnonymousSessions(state);
 	}
 
 	/**
@@ -146,7 +146,7 @@ public final class SessionStore implements GroupExtension {
 		Iterator<UUID> oldest = Collections.emptyIterator();
 		int evicted = 0;
 		while (excessBytes > 0) {
-			oldest = oldest.hasNext() ? oldest : this.anonymous.oldest(key, this.users.size()).iterator();
+			oldest = oldest.hasNext() ? oldest : this.anonymous.oldest(key).iterator();
 			if (!oldest.hasNext()) {
 				boolean fits = evicted > 0 && context.quotaExcessBytes() == 0;
 				this.evictions.addAndGet(fits ? evicted : 0);

@@ -1,7 +1,5 @@
 package dev.viewstamped.internal.handler.failure;
 
-import java.nio.charset.StandardCharsets;
-
 import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
@@ -9,23 +7,17 @@ import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a command or query that failed, as it is sent to the caller.
- * <p>
- * The plain form, which every release reads, consists of the byte 1, the length of the
- * code, the code and the message. A status is appended to the code after a space, which
- * codes never contain. The detailed form consists of the byte 2, the plain form and the
- * details. A later release may append to it.
+ * The result of a command or query that failed, as it is sent to the caller. It starts
+ * with the byte 1. A later release may append to it.
  *
  * @param code the failure code
  * @param status the HTTP status, or 0 for none
  * @param message the sanitized message
- * @param details what only callers with protocol version 13 or later receive
+ * @param details where and how a handler failed, or {@code null} if none ran
  */
 public record Failure(String code, int status, String message, @Nullable Details details) {
 
-	private static final byte PLAIN = 1;
-
-	private static final byte DETAILED = 2;
+	private static final byte STATUS = 1;
 
 	public Failure(String code, String message) {
 		this(code, 0, message, null);
@@ -42,20 +34,12 @@ public record Failure(String code, int status, String message, @Nullable Details
 	}
 
 	public byte[] encode() {
-		byte[] codeBytes = ((this.status > 0) ? this.code + " " + this.status : this.code)
-			.getBytes(StandardCharsets.UTF_8);
-		ByteWriter plain = new ByteWriter(128);
-		plain.writeByte(PLAIN);
-		plain.writeByte(codeBytes.length);
-		plain.writeRaw(codeBytes);
-		plain.writeRaw(this.message.getBytes(StandardCharsets.UTF_8));
-		if (this.details == null) {
-			return plain.toByteArray();
-		}
 		ByteWriter out = new ByteWriter(512);
-		out.writeByte(DETAILED);
-		out.writeBytes(plain.toByteArray());
-		this.details.writeTo(out);
+		out.writeByte(STATUS);
+		out.writeString(this.code);
+		out.writeNumber(this.status);
+		out.writeString(this.message);
+		out.writeOptional(this.details, (to, details) -> details.writeTo(to));
 		return out.toByteArray();
 	}
 
@@ -65,15 +49,13 @@ public record Failure(String code, int status, String message, @Nullable Details
 	 * @throws UnreadableJsonException if the result is truncated
 	 */
 	public static @Nullable Failure in(byte[] result) {
-		if (result.length == 0 || (result[0] != PLAIN && result[0] != DETAILED)) {
+		if (result.length == 0 || result[0] != STATUS) {
 			return null;
-		}
-		if (result[0] == PLAIN) {
-			return decode(result, null);
 		}
 		try {
 			ByteReader in = new ByteReader(result, 1, result.length - 1);
-			return decode(in.readBytes(), Details.readFrom(in));
+			return new Failure(readString(in), in.readNumber(Integer.MAX_VALUE), readString(in),
+					in.readOptional(Details::readFrom));
 		}
 		catch (MalformedDataException ex) {
 			throw new UnreadableJsonException("The result is malformed: " + ex.getMessage());
@@ -94,17 +76,8 @@ public record Failure(String code, int status, String message, @Nullable Details
 		}
 	}
 
-	private static Failure decode(byte[] plain, @Nullable Details details) {
-		int codeLength = (plain.length > 1) ? plain[1] & 0xff : 0;
-		int messageStart = 2 + codeLength;
-		if (plain.length < messageStart) {
-			throw new UnreadableJsonException("The result is truncated");
-		}
-		String code = new String(plain, 2, codeLength, StandardCharsets.UTF_8);
-		String message = new String(plain, messageStart, plain.length - messageStart, StandardCharsets.UTF_8);
-		int space = code.indexOf(' ');
-		return (space < 0) ? new Failure(code, 0, message, details) : new Failure(code.substring(0, space),
-				Integer.parseInt(code, space + 1, code.length(), 10), message, details);
+	private static String readString(ByteReader in) throws MalformedDataException {
+		return in.readString(in.remaining());
 	}
 
 	/**
@@ -118,7 +91,7 @@ public record Failure(String code, int status, String message, @Nullable Details
 	}
 
 	/**
-	 * The part of a failure that only the detailed form has.
+	 * What a caller needs to rebuild the exception of a handler.
 	 *
 	 * @param origin where it happened
 	 * @param refusal whether the application refused the call on purpose
@@ -141,13 +114,9 @@ public record Failure(String code, int status, String message, @Nullable Details
 
 		static Details readFrom(ByteReader in) throws MalformedDataException {
 			Origin origin = new Origin(readString(in), (int) in.readSignedNumber(),
-					in.readOptional(Details::readString));
+					in.readOptional(Failure::readString));
 			return new Details(origin, in.readBoolean(), Denial.values()[in.readNumber(Denial.values().length - 1)],
 					in.readOptional(Details::readBytes), in.readOptional(Details::readBytes));
-		}
-
-		private static String readString(ByteReader in) throws MalformedDataException {
-			return in.readString(in.remaining());
 		}
 
 		private static byte[] readBytes(ByteReader in) throws MalformedDataException {

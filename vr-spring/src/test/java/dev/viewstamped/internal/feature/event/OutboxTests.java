@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.feature.event;
 
-import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -8,7 +8,6 @@ import java.util.UUID;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
-import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.internal.feature.event.Outbox.Consequence;
 import dev.viewstamped.internal.feature.event.Outbox.Failed;
@@ -22,16 +21,12 @@ import dev.viewstamped.internal.feature.event.OutboxOperations.DiscardEvent;
 import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
 import dev.viewstamped.internal.feature.event.OutboxOperations.RetryEvent;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
-import dev.viewstamped.internal.json.ExactJson;
-import dev.viewstamped.internal.json.ValueCodec;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.support.Publication;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class OutboxTests {
 
@@ -58,26 +53,14 @@ class OutboxTests {
 	}
 
 	@Test
-	void attemptsAreCountedButNothingMovesUntilTheGroupHasUpgraded() {
-		this.group.run(1, new Order(1));
-		assertThat(this.group.run(2, lastAttempt(1))).isEqualTo(Consequence.UPGRADE_PENDING);
-		assertThat(this.group.query(new CountEvents())).containsExactly(new EventCounts("mails", 1, 0, null, 3));
-		for (Command<?> command : List.of(new RetryEvent(key(1).toText()), new DiscardEvent(key(1).toText()))) {
-			assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> this.group.run(3, command))
-				.satisfies(
-						(ex) -> assertThat(ex.getReason()).isEqualTo(CommandRejectedException.Reason.UPGRADE_PENDING));
-		}
-	}
-
-	@Test
 	void eventKeepsWaitingWhenTooManyAreParked() {
-		this.group.protocol = Versions.PROGRAMMING_MODEL_PROTOCOL;
 		this.group.run(1, new Order(1));
 		this.group.run(2, new Order(1));
 		assertThat(this.group.run(3, lastAttempt(1))).isEqualTo(Consequence.PARKED);
 		assertThat(this.group.run(4, lastAttempt(1))).as("repeated").isEqualTo(Consequence.PARKED);
 		assertThat(this.group.run(5, lastAttempt(2))).isEqualTo(Consequence.TOO_MANY_PARKED);
-		assertThat(this.group.query(new CountEvents())).containsExactly(new EventCounts("mails", 1, 1, null, 3));
+		assertThat(this.group.query(new CountEvents()))
+			.containsExactly(new EventCounts("mails", 1, 1, Instant.EPOCH, 3));
 		StateSize used = this.group.service().quota(Long.MAX_VALUE).used();
 		assertThat(used.bytes(StateArea.OUTBOX)).isEqualTo(used.totalBytes());
 		this.group.run(6, new DiscardEvent(key(1).toText()));
@@ -86,7 +69,6 @@ class OutboxTests {
 
 	@Test
 	void acknowledgementOfLaterEventsDoesNotRemoveARetriedOne() {
-		this.group.protocol = Versions.PROGRAMMING_MODEL_PROTOCOL;
 		this.group.run(1, new Order(1));
 		this.group.run(2, new Order(1));
 		this.group.run(3, lastAttempt(1));
@@ -96,15 +78,6 @@ class OutboxTests {
 			assertThat(next.kept().opNumber(next.key())).isOne();
 			assertThat(next.kept().usedAttempts()).isZero();
 		});
-	}
-
-	@Test
-	void eventOfAnOlderVersionIsRead() {
-		String json = """
-				{"id":"00000000-0000-0000-0000-000000000000","event":{"type":"A","json":"{}","className":null}}""";
-		ValueCodec<StoredEvent> codec = ValueCodec.of(StoredEvent.class, ExactJson.mapper());
-		assertThat(codec.decode(json.getBytes(StandardCharsets.UTF_8)))
-			.isEqualTo(new StoredEvent(new UUID(0, 0), new Publication.Event("A", "{}", null), null, null, null));
 	}
 
 	@Test
@@ -136,7 +109,7 @@ class OutboxTests {
 		void order(Order command, CommandContext context) {
 			this.outbox.events()
 				.put(new Key("mails", context.opNumber(), 0), new StoredEvent(new UUID(0, 0),
-						new Publication.Event("Ordered", "x".repeat(command.characters()), null), null, null, null));
+						new Publication.Event("Ordered", "x".repeat(command.characters()), "Ordered"), 0, null, null));
 		}
 
 	}

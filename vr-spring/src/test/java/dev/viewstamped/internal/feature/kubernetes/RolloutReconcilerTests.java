@@ -21,7 +21,7 @@ class RolloutReconcilerTests {
 	@Test
 	void reconcileWhileMemberBlocksUpgradeWaits() {
 		Groups group = Groups.of(3);
-		Versions newest = new Versions(10, 0);
+		Versions newest = new Versions(2, 0);
 		group.upgrade = new UpgradeReport(new Build(newest, ""), Versions.FIRST, "member 2 runs an older release");
 		assertWaits(reconcile(Sets.of(3), group), "upgrade-held-up", "member 2 runs an older release");
 		group.upgrade = new UpgradeReport(new Build(newest, ""), newest, "9 min to pass");

@@ -21,7 +21,6 @@ import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
 import dev.viewstamped.internal.feature.lock.LockCommands.UseLock;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
-import dev.viewstamped.internal.protocol.model.Versions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -60,11 +59,10 @@ class LockTableTests {
 	}
 
 	@Test
-	void fencingTokenIsGrantTimeAfterProtocolUpgrade() {
+	void fencingTokenIsGrantTime() {
 		this.group.clockOffsetNanos = 1_800_000_000_000_000_000L;
-		assertThat(request(SHOP, 1, true).fencingNumber()).isEqualTo(this.opNumber);
+		request(SHOP, 1, true);
 		request(DEPOT, 1, true);
-		this.group.protocol = Versions.NEWEST_PROTOCOL;
 		release(SHOP, 1);
 		assertThat(find(DEPOT, 1))
 			.isEqualTo(new LockResponse(Outcome.GRANTED, 1_800_000_000_000_000L + this.opNumber, this.opNumber));
@@ -72,11 +70,10 @@ class LockTableTests {
 
 	@Test
 	void fencingTokensIncreaseWhenClockGoesBackwards() {
-		this.group.protocol = Versions.NEWEST_PROTOCOL;
-		long first = request(SHOP, 1, true).fencingNumber();
+		long first = request(SHOP, 1, true).fencingToken();
 		release(SHOP, 1);
 		this.group.clockOffsetNanos = -2000;
-		assertThat(request(SHOP, 2, true).fencingNumber()).isEqualTo(first + 1);
+		assertThat(request(SHOP, 2, true).fencingToken()).isEqualTo(first + 1);
 	}
 
 	@Test

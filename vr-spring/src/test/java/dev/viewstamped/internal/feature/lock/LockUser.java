@@ -200,7 +200,7 @@ public final class LockUser {
 	private void onResponse(LockResponse response) {
 		LockSession current = this.session;
 		if (response.isGranted() && current != null && current.isOpen()) {
-			this.fencingToken = response.fencingNumber();
+			this.fencingToken = response.fencingToken();
 			this.listener.granted(this.lock, this.fencingToken);
 		}
 		else if (!response.isWaiting()) {

@@ -9,15 +9,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ValueType;
-import dev.viewstamped.internal.protocol.model.Versions;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for the time to live of map entries.
@@ -99,14 +96,6 @@ class ExpiryTests {
 		this.service.advance(MINUTE);
 		assertThat(this.service.settle()).isGreaterThan(1);
 		assertThat(changed).hasSize(100).doesNotHaveDuplicates();
-	}
-
-	@Test
-	void timeToLiveWaitsForTheProtocolVersion() {
-		this.service.replica().protocol = Versions.PROGRAMMING_MODEL_PROTOCOL - 1;
-		assertThatExceptionOfType(CommandRejectedException.class)
-			.isThrownBy(() -> this.service.command(() -> this.map.put("a", List.of(), MINUTE)))
-			.withMessageContaining("A time to live in 'm' needs protocol version 13");
 	}
 
 }

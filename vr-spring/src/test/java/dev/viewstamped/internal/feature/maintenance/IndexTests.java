@@ -20,7 +20,6 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ValueType;
 import dev.viewstamped.internal.map.MapStatus;
-import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -200,16 +199,6 @@ class IndexTests {
 			.forEach((key) -> tagged.map.put(key, new ArrayList<>(tags), Duration.ofSeconds(1))));
 		this.service.advance(Duration.ofSeconds(2));
 		assertThat(this.service.settle()).isEqualTo(3);
-	}
-
-	@Test
-	void indexesWaitForTheProtocolVersion() {
-		Seats seats = this.service.deploy((state) -> new Seats(state, true));
-		this.service.replica().protocol = Versions.PROGRAMMING_MODEL_PROTOCOL - 1;
-		assertRefused(() -> seats.put("ann", "1A"), CommandRejectedException.Reason.UPGRADE_PENDING);
-		assertRefused(() -> seats.index().get("1A"), CommandRejectedException.Reason.UPGRADE_PENDING);
-		this.service.settle();
-		assertThat(this.service.storedMaps()).isEmpty();
 	}
 
 	private void assertViolates(Runnable command, String keys) {

@@ -19,7 +19,6 @@ import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.StateView;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,7 +63,6 @@ final class MaintainedService {
 			return List.of(this.lambdas, commands, new DropCommands(created.maps(), commands),
 					new MapQueries(created.maps()));
 		});
-		this.replica.protocol = Versions.NEWEST_PROTOCOL;
 		this.replica.service().restore(0, state);
 		this.operations = new LocalOperations(this.replica);
 		this.runner = new JobRunner(this.operations, this::nowNanos);

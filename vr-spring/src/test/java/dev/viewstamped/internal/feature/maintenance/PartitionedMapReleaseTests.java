@@ -5,19 +5,16 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.protocol.model.Versions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -147,16 +144,6 @@ class PartitionedMapReleaseTests {
 		assertThat(this.service.query(part, map::size)).isEqualTo(some.size());
 		assertThat(this.service.query(part, () -> KEYS.stream().filter(map::containsKey).toList())).isEqualTo(some);
 		assertThat(this.service.query(part, () -> map.partition("key-39").count())).isZero();
-	}
-
-	@Test
-	void callWithPartitionKeysWaitsForTheProtocolVersion() {
-		PartitionedMap<String, String> map = this.service.deploy(PartitionedMapReleaseTests::partitioned);
-		this.service.replica().protocol = Versions.PARTITIONS_PROTOCOL - 1;
-		assertThatExceptionOfType(CommandRejectedException.class)
-			.isThrownBy(() -> this.service.command(KEYS, () -> map.put("key-0", "v")))
-			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(CommandRejectedException.Reason.UPGRADE_PENDING));
-		assertThat(this.service.storedMaps()).isEmpty();
 	}
 
 }

@@ -14,8 +14,6 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
-import dev.viewstamped.internal.protocol.state.Snapshot;
-import dev.viewstamped.internal.protocol.state.SnapshotParts;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,18 +109,6 @@ class SessionQuotaTests {
 		assertThat(visitors).allMatch(this::exists);
 		create("ann", 4 * KB);
 		assertThat(visitors).filteredOn(this::exists).isEqualTo(visitors.subList(1, 40));
-	}
-
-	@Test
-	void sessionsThatAnEarlierReleaseCreatedAreEvictedToo() {
-		List<UUID> visitors = createMany(40, "", 8 * KB);
-		Snapshot state = this.replica.service().snapshot();
-		this.replica.service()
-			.restore(this.opNumber, SnapshotParts.part(state, (map) -> !map.equals("vr.session.anonymous")));
-		List<UUID> later = createMany(20, "", 8 * KB);
-		assertThat(later).allMatch(this::exists);
-		assertThat(exists(visitors.get(0))).isFalse();
-		assertThat(exists(visitors.get(39))).isTrue();
 	}
 
 	private List<UUID> createMany(int count, String user, int bytes) {

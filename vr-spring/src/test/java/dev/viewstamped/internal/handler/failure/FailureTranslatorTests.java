@@ -88,9 +88,9 @@ class FailureTranslatorTests {
 	}
 
 	@Test
-	void plainFormNamesNoClassAndIsWhatOlderCallersRead() {
+	void failureWithoutDetailsNamesNoClass() {
 		byte[] plain = this.primary.toFailure(new Computed("taken", 7), true, null).encode();
-		assertThat(text(plain)).isEqualTo("\1\10computedtaken [7]");
+		assertThat(text(plain)).isEqualTo("\1\10computed\0\11taken [7]\0");
 		assertThat(receive(plain)).hasMessage("taken [7]").hasNoCause();
 	}
 

@@ -152,7 +152,7 @@ class ParkedWorkTests {
 		vr().execute(new Publish(true, List.of("gated")));
 		await(() -> assertThat(attemptsOf("gated")).hasSize(2));
 		int primary = cluster.primary();
-		await(() -> assertThat(web().post().uri("/actuator/vr/hand-over")).hasStatus(202));
+		await(() -> assertThat(web().post().uri("/actuator/vr/leadership-transfer")).hasStatus(202));
 		await(() -> assertThat(cluster.primary()).isNotEqualTo(primary));
 		gate.release(100);
 		await(() -> assertThat(get("events/parked", null).path("events")).hasSize(1));

@@ -4,9 +4,9 @@ import java.util.List;
 
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.LegacyFormats;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.codec.VersionedBytes;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -37,27 +37,12 @@ public record ProtocolSection(long timestampNanos, long payloadBytes, History hi
 	/** The name of the section in a checkpoint. */
 	static final String NAME = "replica";
 
-	/** The format for {@link Versions#FIRST}, which does not store the versions. */
-	private static final int FIRST_FORMAT = 3;
-
-	/** The format for all later versions, which starts with the versions. */
-	private static final int FORMAT = 4;
-
 	public LogBase base() {
 		return new LogBase(this.history.viewstamp(this.history.opNumber()), this.timestampNanos, this.history);
 	}
 
 	public byte[] encode() {
-		Versions versions = this.membership.versions();
-		ByteWriter out = LegacyFormats.checkpointWriter(versions.protocol());
-		if (versions.equals(Versions.FIRST)) {
-			out.writeInt(FIRST_FORMAT);
-		}
-		else {
-			out.writeInt(FORMAT);
-			out.writeInt(versions.protocol());
-			out.writeInt(versions.level());
-		}
+		ByteWriter out = VersionedBytes.writer(this.membership.versions().protocol());
 		out.writeLong(this.timestampNanos);
 		out.writeNumber(this.payloadBytes);
 		ModelCodec.write(out, this.history);
@@ -93,25 +78,12 @@ public record ProtocolSection(long timestampNanos, long payloadBytes, History hi
 	 */
 	public static ProtocolSection decode(byte[] bytes) {
 		try {
-			ByteReader header = new ByteReader(bytes);
-			int format = header.readInt();
-			if (format != FIRST_FORMAT && format != FORMAT) {
-				throw new IllegalArgumentException("The protocol section has format " + format
-						+ ", but this version only reads formats " + FIRST_FORMAT + " and " + FORMAT);
-			}
-			Versions versions = (format == FIRST_FORMAT) ? Versions.FIRST
-					: new Versions(header.readInt(), header.readInt());
-			if (versions.protocol() > Versions.NEWEST_PROTOCOL) {
-				throw new IllegalArgumentException("The protocol section requires " + versions
-						+ ", but this version only supports up to protocol " + Versions.NEWEST_PROTOCOL);
-			}
-			ByteReader in = LegacyFormats.checkpointReader(bytes, bytes.length - header.remaining(),
-					versions.protocol());
+			ByteReader in = VersionedBytes.reader(bytes, Versions.NEWEST_PROTOCOL);
 			return new ProtocolSection(in.readLong(), in.readNumber(), ModelCodec.readHistory(in),
-					ModelCodec.readMembership(in).withVersions(versions), ClientTableSnapshot.read(in));
+					ModelCodec.readMembership(in), ClientTableSnapshot.read(in));
 		}
 		catch (MalformedDataException ex) {
-			throw new IllegalArgumentException("The protocol section is truncated or damaged: " + ex.getMessage(), ex);
+			throw new IllegalArgumentException("The protocol section cannot be read: " + ex.getMessage(), ex);
 		}
 	}
 

@@ -58,7 +58,7 @@ public final class RestorableState {
 		this.id = Checkpoints.idOf(backup.checkpoint());
 		this.maps = backup.checkpoint().snapshot().forRestore();
 		this.timestampNanos = section.timestampNanos();
-		this.versions = inherited(section.membership().versions());
+		this.versions = section.membership().versions();
 	}
 
 	/**
@@ -70,12 +70,7 @@ public final class RestorableState {
 		this.id = new CheckpointId(header.viewstamp(), header.digest());
 		this.maps = null;
 		this.timestampNanos = header.timestampNanos();
-		this.versions = inherited(header.versions());
-	}
-
-	private static Versions inherited(Versions ofBackup) {
-		// An older protocol may have lower fencing tokens than the old group issued later
-		return ofBackup.union(new Versions(Versions.RESTORE_PROTOCOL, 0));
+		this.versions = header.versions();
 	}
 
 	public BackupHeader header() {

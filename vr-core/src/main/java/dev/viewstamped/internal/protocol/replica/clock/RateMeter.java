@@ -3,7 +3,6 @@ package dev.viewstamped.internal.protocol.replica.clock;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +52,6 @@ public final class RateMeter {
 
 	private boolean keepsPace;
 
-	private boolean olderRelease;
-
 	public RateMeter(ReplicaTiming timing) {
 		this.timeoutNanos = timing.viewChangeTimeoutNanos();
 		this.periodNanos = Math.min(PERIOD_NANOS, this.timeoutNanos);
@@ -64,16 +61,10 @@ public final class RateMeter {
 	 * Add an exchange.
 	 * @param sentNanos when the ping was sent
 	 * @param receivedNanos when the response arrived
-	 * @param peerNanos the member's monotonic clock in the response, or
-	 * {@link Pong#NO_CLOCK}
+	 * @param peerNanos the member's monotonic clock in the response
 	 */
 	public void add(long sentNanos, long receivedNanos, long peerNanos) {
-		this.olderRelease = peerNanos == Pong.NO_CLOCK;
-		if (this.olderRelease) {
-			startOver();
-			this.rate = null;
-		}
-		else if (receivedNanos - sentNanos <= this.timeoutNanos) {
+		if (receivedNanos - sentNanos <= this.timeoutNanos) {
 			add(new Exchange(sentNanos, receivedNanos, peerNanos));
 		}
 	}
@@ -146,11 +137,10 @@ public final class RateMeter {
 
 	/**
 	 * Return whether the member's grants count towards a read lease. The rate of its
-	 * current clock must be known to be within the tolerance. A release that does not
-	 * report its clock is trusted, so that leases continue during a rolling upgrade.
+	 * current clock must be known to be within the tolerance.
 	 */
 	public boolean countsForLeases() {
-		return this.keepsPace || this.olderRelease;
+		return this.keepsPace;
 	}
 
 	private record Exchange(long sentNanos, long receivedNanos, long peerNanos) {

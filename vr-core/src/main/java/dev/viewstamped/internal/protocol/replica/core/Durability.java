@@ -5,6 +5,7 @@ import java.util.List;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -72,14 +73,14 @@ public final class Durability {
 	 * The highest protocol version that the log has reached. It does not decrease when
 	 * entries are discarded.
 	 */
-	private int protocol;
+	private int protocol = Versions.OLDEST_PROTOCOL;
 
 	Durability(ReplicaState state, Network network, Storage storage) {
 		this.state = state;
 		this.network = network;
 		this.storage = storage;
 		this.durable = storage.isDurable();
-		this.protocol = state.kind().oldestProtocol();
+
 		this.pending = new PendingFlushes(state, network);
 	}
 

@@ -7,9 +7,9 @@ import java.util.UUID;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.LegacyFormats;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.codec.VersionedBytes;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Membership;
@@ -75,7 +75,7 @@ public final class MembershipPayload {
 		 * Encode the payload for the protocol version that the group has agreed on.
 		 */
 		public byte[] encode(int protocol) {
-			ByteWriter out = LegacyFormats.membershipEntryWriter(protocol);
+			ByteWriter out = VersionedBytes.writer(protocol);
 			out.writeString(this.address);
 			out.writeUuid(this.processId);
 			out.writeInt(this.displaced);
@@ -118,7 +118,7 @@ public final class MembershipPayload {
 		 * Encode the payload for the protocol version that the group has agreed on.
 		 */
 		public byte[] encode(int protocol) {
-			ByteWriter out = LegacyFormats.membershipEntryWriter(protocol);
+			ByteWriter out = VersionedBytes.writer(protocol);
 			ModelCodec.write(out, this.next);
 			this.incarnations.forEach(out::writeNumber);
 			ModelCodec.write(out, this.replaced);
@@ -149,12 +149,12 @@ public final class MembershipPayload {
 		}
 
 		/**
-		 * Encode the payload in the oldest format. A release that does not support the
+		 * Encode the payload in the oldest version. A release that does not support the
 		 * new versions must still be able to read them, so that it can report why it
 		 * stops.
 		 */
 		public byte[] encode() {
-			ByteWriter out = LegacyFormats.membershipEntryWriter(Versions.OLDEST_PROTOCOL);
+			ByteWriter out = VersionedBytes.writer(Versions.OLDEST_PROTOCOL);
 			ModelCodec.write(out, this.versions);
 			return out.toByteArray();
 		}
@@ -167,7 +167,7 @@ public final class MembershipPayload {
 
 	private static <T> T read(byte[] payload, ByteReader.Decoder<T> decoder) {
 		try {
-			ByteReader in = LegacyFormats.membershipEntryReader(payload);
+			ByteReader in = VersionedBytes.reader(payload, Versions.NEWEST_PROTOCOL);
 			T value = decoder.read(in);
 			in.expectEnd();
 			return value;

@@ -126,7 +126,7 @@ public final class Participants {
 	 * This is cheap enough to call for every message.
 	 */
 	public void updatePeersIfChanged() {
-		int required = Math.max(membership().versions().protocol(), this.state.kind().oldestProtocol());
+		int required = membership().versions().protocol();
 		if (required != this.protocol) {
 			this.protocol = required;
 			this.state.network().require(required);

@@ -3,7 +3,6 @@ package dev.viewstamped.internal.protocol.replica.epoch;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -50,14 +49,7 @@ public final class OperatorRequests {
 	public void on(long origin, OperatorRequest request) {
 		OperatorReplies.PendingRequest pending = new OperatorReplies.PendingRequest(origin, request);
 		if (this.requests.canForward(origin)) {
-			String refusal = (request.command() == OperatorCommand.UPGRADE) ? this.upgrade.whyPrimaryCannotUpgrade()
-					: this.reconfiguration.whyPrimaryCannotRead(request);
-			if (refusal != null) {
-				this.replies.send(pending, Outcome.INVALID, refusal, 0);
-			}
-			else {
-				this.requests.forward(origin, request);
-			}
+			this.requests.forward(origin, request);
 		}
 		else if (!this.state.isPrimary() || this.normalCase.isSilent()) {
 			this.replies.send(pending, Outcome.NO_PRIMARY, "Member " + this.state.self()

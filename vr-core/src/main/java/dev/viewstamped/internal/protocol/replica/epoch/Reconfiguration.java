@@ -8,7 +8,6 @@ import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -93,11 +92,6 @@ public final class Reconfiguration {
 					0);
 			return;
 		}
-		String unsupported = whyUnsupported(request);
-		if (unsupported != null) {
-			this.replies.send(pending, Outcome.INVALID, unsupported, 0);
-			return;
-		}
 		TargetMembers group = new TargetMembers(this.state, this.failureDetector, request);
 		long current = this.state.epoch();
 		if (request.expectedEpoch() != current) {
@@ -126,23 +120,6 @@ public final class Reconfiguration {
 		}
 		addWaiting(pending);
 		proceed();
-	}
-
-	/**
-	 * Return why it would be pointless to forward a request to this backup's primary.
-	 * @return the reason, or {@code null} if the primary understands the request
-	 */
-	@Nullable String whyPrimaryCannotRead(OperatorRequest request) {
-		int newest = this.failureDetector.build(this.state.primary()).newest().protocol();
-		return (newest < Versions.FLEXIBLE_QUORUMS_PROTOCOL) ? whyUnsupported(request) : null;
-	}
-
-	private @Nullable String whyUnsupported(OperatorRequest request) {
-		int agreed = this.state.participants().membership().versions().protocol();
-		return (!request.changesQuorums() || agreed >= Versions.FLEXIBLE_QUORUMS_PROTOCOL) ? null
-				: "replicationQuorumMax requires protocol " + Versions.FLEXIBLE_QUORUMS_PROTOCOL
-						+ ", but the group uses protocol " + agreed + ". Upgrade all replicas, complete the upgrade ("
-						+ this.state.options().advice().upgrade() + "), and retry the request.";
 	}
 
 	private void replyToOtherEpoch(OperatorReplies.PendingRequest pending, TargetMembers group) {

@@ -14,7 +14,6 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -145,12 +144,6 @@ public final class TargetMembers {
 		}
 		if (witnesses.isEmpty() || membership.configuration().contains(idOf(witnesses.get(0)))) {
 			return null;
-		}
-		if (membership.versions().protocol() < Versions.WITNESS_PROTOCOL) {
-			return "The replica at " + witnesses.get(0) + " is a witness, which requires protocol "
-					+ Versions.WITNESS_PROTOCOL + ", but the group uses " + membership.versions()
-					+ ". Upgrade all members and finalize the upgrade (" + this.state.options().advice().upgrade()
-					+ "), then retry the request.";
 		}
 		List<String> silent = select((id) -> membership.configuration().contains(id) && !known.isKindKnown(id));
 		return silent.isEmpty() ? null

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * the newer versions for the soak time before it appends the entry. The entry takes
  * effect when it is applied. Not in the paper.
  * <p>
- * A new group has nothing to roll back to. Its first entry sets the versions that all its
- * initial members support, and requests wait for that entry.
+ * A new group has nothing to roll back to. If all its initial members support more than
+ * {@link Versions#FIRST}, its first entry sets those versions, and requests wait for that
+ * entry.
  */
 public final class Upgrade {
 
@@ -114,12 +115,11 @@ public final class Upgrade {
 	}
 
 	/**
-	 * Append the first entry of a new group once the clocks of a quorum are known. Its
-	 * timestamp is the lower bound of all fencing tokens.
+	 * Append the first entry of a new group once the clocks of a quorum are known.
 	 */
 	private void appendInitialVersions() {
 		Versions versions = this.pendingInitialVersions;
-		if (versions != null && this.state.isPrimary() && this.state.clocks().wallClockNanos() != 0) {
+		if (versions != null && this.state.isPrimary() && !this.sequencer.awaitsClocks()) {
 			this.pendingInitialVersions = null;
 			append(versions);
 		}
@@ -173,19 +173,6 @@ public final class Upgrade {
 		this.replies.add(this.waiting, pending);
 		tick();
 		proceed();
-	}
-
-	/**
-	 * Return why it would be pointless to forward an upgrade request to this backup's
-	 * primary.
-	 * @return the reason, or {@code null} if the primary understands the request
-	 */
-	@Nullable String whyPrimaryCannotUpgrade() {
-		int primary = this.state.primary();
-		Versions newest = this.failureDetector.build(primary).newest();
-		return (newest.protocol() > Versions.OLDEST_PROTOCOL) ? null
-				: "The group remains on " + agreed() + " because its primary, member " + primary
-						+ ", runs a release that supports nothing newer. Upgrade that member and retry the request.";
 	}
 
 	private @Nullable String whyImpossible() {

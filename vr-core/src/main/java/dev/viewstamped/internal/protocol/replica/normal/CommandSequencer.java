@@ -141,12 +141,21 @@ public final class CommandSequencer {
 
 	/**
 	 * Return whether no command can execute now. This is the case while another command
-	 * is running, while an upgrade is pending, or while the applied state is far behind
-	 * the log, which can happen at the start of a view.
+	 * is running, while an upgrade is pending, while a new group does not know the time,
+	 * or while the applied state is far behind the log, which can happen at the start of
+	 * a view.
 	 */
 	private boolean isBlocked() {
-		return isRunning() || awaitsUpgrade()
+		return isRunning() || awaitsUpgrade() || awaitsClocks()
 				|| this.state.commitNumber() - this.applier.appliedNumber() > MAX_APPLY_LAG;
+	}
+
+	/**
+	 * Return whether the log is empty and too few clocks are known. The timestamp of the
+	 * first entry is the lower bound of all later ones, and so of all fencing tokens.
+	 */
+	public boolean awaitsClocks() {
+		return this.state.log().opNumber() == 0 && this.state.clocks().wallClockNanos() == 0;
 	}
 
 	/**

@@ -221,23 +221,7 @@ public final class NormalCase {
 		this.lastPrimaryContactNanos = this.state.nowNanos();
 		append(prepare.parent(), prepare.entries());
 		learnCommit(prepare.earlyCommit(), prepare.commitNumber());
-		if (prepare.legacyReplier() == this.state.self()) {
-			replyForLegacyPrimary(prepare.entries());
-		}
 		this.acknowledgementDue = true;
-	}
-
-	/**
-	 * Reply to these commands when they are applied. During a rolling upgrade, a primary
-	 * of protocol 11 or older can delegate a reply, and then sends none itself. If this
-	 * backup has no connection to the client, the reply travels through the primary.
-	 */
-	private void replyForLegacyPrimary(List<Entry> entries) {
-		for (Entry entry : entries) {
-			if (entry.opNumber() > this.applier.appliedNumber()) {
-				this.applier.inFlight().delegateReply(entry.session(), entry.requestNumber(), entry.acknowledged());
-			}
-		}
 	}
 
 	/**

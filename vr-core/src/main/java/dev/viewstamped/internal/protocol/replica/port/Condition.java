@@ -192,12 +192,11 @@ public sealed interface Condition {
 	/**
 	 * No member has the state, and the members cannot restore a backup.
 	 *
-	 * @param outdated the members whose release cannot restore a backup
 	 * @param withoutBackup the members that are not configured to restore one
 	 * @param problems why members cannot use their files, by member ID
 	 * @param differing the backups by member ID if they differ, or else empty
 	 */
-	record RestoreBlocked(List<Integer> outdated, List<Integer> withoutBackup, Map<Integer, String> problems,
+	record RestoreBlocked(List<Integer> withoutBackup, Map<Integer, String> problems,
 			Map<Integer, CheckpointId> differing) implements Condition {
 	}
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +16,6 @@ import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.RestoreStatus;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Founding;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.checkpoint.RestorableState;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
@@ -200,15 +198,7 @@ public final class Restore {
 	public @Nullable Condition condition(Collection<HelloResponse> others) {
 		SortedMap<Integer, @Nullable RestoreStatus> founders = new TreeMap<>();
 		founders.put(this.state.self(), status());
-		List<Integer> outdated = new ArrayList<>();
-		for (HelloResponse other : others) {
-			if (other.newest().protocol() < Versions.RESTORE_PROTOCOL) {
-				outdated.add(other.header().from());
-			}
-			else {
-				founders.put(other.header().from(), other.restore());
-			}
-		}
+		others.forEach((other) -> founders.put(other.header().from(), other.restore()));
 		if (founders.values().stream().allMatch(Objects::isNull)) {
 			return null;
 		}
@@ -227,11 +217,10 @@ public final class Restore {
 			}
 		});
 		boolean differ = Set.copyOf(backups.values()).size() > 1;
-		if (outdated.isEmpty() && withoutBackup.isEmpty() && problems.isEmpty() && !differ) {
+		if (withoutBackup.isEmpty() && problems.isEmpty() && !differ) {
 			return new Condition.Recovering(Phase.READING_BACKUP, backups.size(), founders.size());
 		}
-		Collections.sort(outdated);
-		return new Condition.RestoreBlocked(outdated, withoutBackup, problems, differ ? backups : Map.of());
+		return new Condition.RestoreBlocked(withoutBackup, problems, differ ? backups : Map.of());
 	}
 
 	/**

@@ -263,11 +263,11 @@ class CheckpointsTests {
 	@Test
 	void checkpointThatCannotBeReadStopsTheReplica() {
 		CheckpointedReplica other = replica(0);
-		Snapshot snapshot = other.snapshot().with(ProtocolSection.NAME, new byte[] { 0, 0, 0, 9 });
+		Snapshot snapshot = other.snapshot().with(ProtocolSection.NAME, new byte[] { 9 });
 		this.replica.checkpoints.install(Checkpoint.take(new Viewstamp(0, 0, 10), snapshot));
 		Condition condition = Objects.requireNonNull(this.replica.state.stopCondition());
 		assertThat(condition.code()).isEqualTo(Code.HANDLER_ERROR);
-		assertThat(ConditionMessages.of(condition)).contains("op 10").contains("format 9");
+		assertThat(ConditionMessages.of(condition)).contains("op 10").contains("protocol version 9");
 		assertThat(this.replica.applier.appliedNumber()).isZero();
 	}
 

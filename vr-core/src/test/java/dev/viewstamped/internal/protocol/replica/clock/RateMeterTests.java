@@ -2,7 +2,6 @@ package dev.viewstamped.internal.protocol.replica.clock;
 
 import java.util.SplittableRandom;
 
-import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,15 +112,6 @@ class RateMeterTests {
 			assertThat(i < 19 && this.meter.countsForLeases()).isFalse();
 		}
 		assertThat(this.meter.countsForLeases()).isTrue();
-	}
-
-	@Test
-	void olderReleaseCountsUntilItIsUpgraded() {
-		this.meter.add(0, 1, Pong.NO_CLOCK);
-		assertThat(this.meter.rate()).isNaN();
-		assertThat(this.meter.countsForLeases()).isTrue();
-		exchange(1, 1, 2);
-		assertThat(this.meter.countsForLeases()).isFalse();
 	}
 
 	/**

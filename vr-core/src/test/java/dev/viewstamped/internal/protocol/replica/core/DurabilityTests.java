@@ -63,12 +63,12 @@ class DurabilityTests {
 	@Test
 	void newProtocolVersionIsPersistedBeforeItsFirstEntry() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
-		Versions later = new Versions(Versions.NEWEST_PROTOCOL, 0);
+		Versions later = new Versions(Versions.NEWEST_PROTOCOL + 1, 0);
 		backup.prepare(0, Viewstamp.ZERO, new Entry(0, 0, 1, 1, Operation.UPGRADE, MembershipPayload.PRIMARY, 0, 0, 0,
 				new MembershipPayload.NewVersions(later).encode()));
 		assertThat(backup.storage.calls).containsExactly("promise 0/0", "append 0.0.1", "flush");
 		backup.stored();
-		assertThat(backup.storage.persistentState().protocol()).isEqualTo(Versions.NEWEST_PROTOCOL);
+		assertThat(backup.storage.persistentState().protocol()).isEqualTo(Versions.NEWEST_PROTOCOL + 1);
 	}
 
 	@Test
@@ -407,6 +407,7 @@ class DurabilityTests {
 	private static DurableReplica startViewOne(DurableReplica primary, int size, int with, History history) {
 		assertThat(DurableReplica.configuration(size).primary(1)).isOne();
 		primary.doViewChange(1, with, 0, history);
+		primary.pong(1, with);
 		return primary;
 	}
 

@@ -211,9 +211,22 @@ class RestartTests {
 	}
 
 	@Test
+	void firstEntryWaitsForTheClocksOfAQuorum() {
+		DurableReplica primary = DurableReplica.restarted(1, 3, 0, 0, 0);
+		primary.doViewChange(1, 2, 0, History.EMPTY);
+		primary.storedAll();
+		primary.register(new UUID(9, 9));
+		assertThat(primary.report().opNumber()).isZero();
+		primary.pong(1, 2);
+		assertThat(primary.sent(Prepare.class).get(0).entries()).extracting(Entry::timestampNanos)
+			.containsExactly(primary.wallClockNanos());
+	}
+
+	@Test
 	void viewstampOfLostEntryIsNotReused() {
 		DurableReplica primary = DurableReplica.restarted(1, 3, 0, 0, 0);
 		primary.doViewChange(1, 2, 0, History.EMPTY);
+		primary.pong(1, 2);
 		primary.storedAll();
 		primary.register(new UUID(9, 9));
 		Prepare sent = primary.sent(Prepare.class).get(0);
