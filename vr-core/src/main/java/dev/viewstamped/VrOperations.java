@@ -154,12 +154,8 @@ public interface VrOperations {
 	 * @throws CommandRejectedException if the query was rejected, for example because a
 	 * partition stayed locked or a size limit was exceeded
 	 * @throws CommandFailedException if the handler threw an exception
-	 * @throws UnsupportedOperationException only from an application's own implementation
-	 * of this interface that does not override this method
 	 */
-	default <R extends @Nullable Object> List<R> queryAll(Query<R> query) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not implement queryAll");
-	}
+	<R extends @Nullable Object> List<R> queryAll(Query<R> query);
 
 	/**
 	 * Run a linearizable read on the calling thread.
@@ -208,12 +204,7 @@ public interface VrOperations {
 	 * @throws CommandRejectedException if the replica is busy; {@code read} did not run
 	 * @throws IllegalStateException if this process has no replica, or if called inside a
 	 * handler, whose state has no token
-	 * @throws UnsupportedOperationException only from an application's own implementation
-	 * of this interface that does not override this method. The default lets such
-	 * implementations compile unchanged
 	 */
-	default <T extends @Nullable Object> QueryResult<T> readForResult(ReadOptions options, Supplier<T> read) {
-		throw new UnsupportedOperationException(getClass().getName() + " does not implement readForResult");
-	}
+	<T extends @Nullable Object> QueryResult<T> readForResult(ReadOptions options, Supplier<T> read);
 
 }

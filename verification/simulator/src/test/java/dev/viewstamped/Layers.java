@@ -26,7 +26,8 @@ public final class Layers {
 			below("internal.", "transport.websocket", "transport.tomcat", "transport", "runtime", "support", "json",
 					"map.key", "handler.failure", "handler", "handler.context", "map", "handler.execution", "shard",
 					"template", "group web template.validation", "template.proxy"),
-			below("internal.feature.", "event timer maintenance activity backup", "lock", "leader kubernetes session"),
+			below("internal.feature.", "event timer idempotency maintenance activity backup", "lock",
+					"leader kubernetes session"),
 			below("", "integration shedlock"),
 			// vr-spring-boot-autoconfigure
 			below("internal.", "embedded.demo"),

@@ -3,8 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.ExceptionTypesCustomizer;
-import dev.viewstamped.internal.boot.context.ValidationExtension;
-import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.boot.context.BeanValidation;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.failure.AllowedExceptions;
 import dev.viewstamped.internal.web.CauseExceptionResolver;
@@ -49,8 +48,8 @@ class ErrorHandlingConfiguration {
 	static class ValidationConfiguration {
 
 		@Bean
-		GroupExtension.Factory vrValidationExtension(ApplicationContext context) {
-			return (group) -> new ValidationExtension(group, context);
+		BeanValidation vrBeanValidation(ApplicationContext context) {
+			return new BeanValidation(context);
 		}
 
 	}

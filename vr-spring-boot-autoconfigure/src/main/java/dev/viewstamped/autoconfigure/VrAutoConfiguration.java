@@ -24,6 +24,8 @@ import dev.viewstamped.internal.boot.context.LivenessReporter;
 import dev.viewstamped.internal.boot.web.WebFluxCheck;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.event.EventExtension;
+import dev.viewstamped.internal.feature.idempotency.IdempotencyExtension;
+import dev.viewstamped.internal.feature.idempotency.IdempotencySettings;
 import dev.viewstamped.internal.feature.leader.LeaderElection;
 import dev.viewstamped.internal.feature.lock.LockExtension;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceExtension;
@@ -39,6 +41,7 @@ import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.Departure;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
 import dev.viewstamped.internal.template.proxy.HandlerAdvisor;
 import dev.viewstamped.internal.template.proxy.ProxyTypePostProcessor;
@@ -66,6 +69,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
+import org.springframework.util.unit.DataSize;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.socket.WebSocketHandler;
 
@@ -147,6 +151,7 @@ public final class VrAutoConfiguration {
 		}
 		else {
 			builder.extension(TimerExtension::new)
+				.extension(this::idempotency)
 				.extension(MaintenanceExtension::new)
 				.extension(UndeclaredMapsReporter::new)
 				.extension(this::locks)
@@ -160,9 +165,17 @@ public final class VrAutoConfiguration {
 					(group) -> new BackupExtension(group, backup.directory(), backup.interval(), backup.retain()));
 		}
 		departure.ifAvailable(builder::departure);
+		this.context.getBeanProvider(CallValidator.Factory.class).ifAvailable(builder::validator);
 		this.context.getBeanProvider(TimeShift.class).ifAvailable(builder::timeShift);
 		extensions.orderedStream().forEach(builder::extension);
 		return builder.build();
+	}
+
+	private IdempotencyExtension idempotency(ReplicaGroup group) {
+		VrProperties.Idempotency idempotency = this.properties.idempotency();
+		DataSize maxSize = idempotency.maxSize();
+		return new IdempotencyExtension(group, new IdempotencySettings(idempotency.retention(),
+				(maxSize != null) ? maxSize.toBytes() : null, idempotency.scopeHeaders()));
 	}
 
 	private LockExtension locks(ReplicaGroup group) {

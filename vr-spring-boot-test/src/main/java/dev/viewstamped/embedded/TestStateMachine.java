@@ -3,8 +3,8 @@ package dev.viewstamped.embedded;
 import java.util.Arrays;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.feature.event.EventPublisher;
 import dev.viewstamped.internal.handler.PayloadMapper;
-import dev.viewstamped.internal.handler.execution.EventPublisher;
 import dev.viewstamped.internal.handler.execution.Transactions;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -135,6 +135,11 @@ final class TestStateMachine implements StateMachine {
 	@Override
 	public void reached(long timestampNanos, Versions versions) {
 		this.service.reached(this.time.ofEntry(timestampNanos), versions);
+	}
+
+	@Override
+	public void started(int memberId) {
+		this.service.started(memberId);
 	}
 
 	@Override

@@ -13,6 +13,8 @@ import java.util.function.Supplier;
 import dev.viewstamped.internal.feature.backup.BackupFiles;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.maintenance.Inventory;
+import dev.viewstamped.internal.feature.timer.TimerExtension;
+import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.StateView;
@@ -142,6 +144,8 @@ public final class VrBackupCheck {
 
 		private final ReplicaGroup member;
 
+		private final Timers timers;
+
 		private final EventExtension events;
 
 		private final Set<String> undeclared = new LinkedHashSet<>();
@@ -154,6 +158,7 @@ public final class VrBackupCheck {
 
 		Inspection(ReplicaGroup member) {
 			this.member = member;
+			this.timers = member.extension(TimerExtension.class).orElseThrow().timers();
 			this.events = member.extension(EventExtension.class).orElseThrow();
 		}
 
@@ -177,7 +182,7 @@ public final class VrBackupCheck {
 					map.checkStoredForm(state);
 					key = map.keyCodec().decode(cursor.key());
 					Object value = map.valueCodec().decode(cursor.value());
-					this.member.service().checkReadable(value);
+					this.timers.checkReadable(value);
 					this.events.checkReadable(key, value);
 				}
 				catch (RuntimeException ex) {

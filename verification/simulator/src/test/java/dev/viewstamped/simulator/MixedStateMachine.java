@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.Set;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
@@ -59,10 +58,11 @@ final class MixedStateMachine implements StateMachine {
 
 	/**
 	 * Select the service for a message. Production commands and queries start with the
-	 * length of their name.
+	 * length of their envelope, which is short in all workloads, and the recorder's with
+	 * a letter.
 	 */
 	private StateMachine of(byte[] message) {
-		return (message[0] == 0 || CallEnvelope.precedes(message)) ? this.service : this.recorder;
+		return (message[0] < ' ') ? this.service : this.recorder;
 	}
 
 	private StateMachine serviceForEntry(byte[] payload) {

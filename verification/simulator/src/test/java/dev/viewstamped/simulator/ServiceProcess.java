@@ -70,7 +70,7 @@ final class ServiceProcess implements HostedService, ChangeListener<Long, Alarm>
 		Duration timeout = Duration.ofNanos(cluster.options().requestTimeoutNanos());
 		this.operations = this.service.template(client, timeout);
 		this.dispatcher = new TimerDispatcher(client, timeout, client::isPrimary, client::wallClockNanos);
-		this.service.service().onTimersChanged(this.dispatcher);
+		this.service.timers().onChanged(this.dispatcher);
 		this.service.service().changes().listen(Objects.requireNonNull(this.alarms).map(), this);
 		new LeaseWatch(this.operations, client::isPrimary, process.clock(), client::clockLead,
 				new SimulatedExecutor(process, cluster.events()))

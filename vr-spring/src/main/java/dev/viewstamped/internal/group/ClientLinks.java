@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import dev.viewstamped.ReplicaUnavailableException;
@@ -60,18 +59,15 @@ final class ClientLinks implements ShardLinks {
 	/**
 	 * Create the links, without connecting.
 	 * @param local the link to the group of this process
-	 * @param negotiating adapts the client of group 0, which may run an old protocol
-	 * version. All groups in a directory run a recent one
 	 */
-	ClientLinks(GroupSettings settings, ShardLink local, UnaryOperator<VrClient> negotiating, Time time,
-			GroupThreads threads) {
+	ClientLinks(GroupSettings settings, ShardLink local, Time time, GroupThreads threads) {
 		this.settings = settings;
 		this.time = time;
 		this.threads = threads;
 		this.local = local;
 		MemberAddresses seeds = settings.links().first();
 		// Discovered members have the scheme and the path of the configured ones
-		this.first = (seeds != null) ? new Remote(0, seeds::peers, negotiating) : null;
+		this.first = (seeds != null) ? new Remote(0, seeds::peers) : null;
 	}
 
 	void start() {
@@ -123,7 +119,7 @@ final class ClientLinks implements ShardLinks {
 		}
 		return this.further.computeIfAbsent(Target.of(group), (target) -> {
 			List<URI> seeds = group.addresses().stream().map(URI::create).toList();
-			Remote remote = new Remote(group.number(), () -> seeds, UnaryOperator.identity());
+			Remote remote = new Remote(group.number(), () -> seeds);
 			// The caller may have an older directory
 			this.listed.stream().filter((entry) -> Target.of(entry).equals(target)).forEach(remote::connectTo);
 			remote.runtime.start();
@@ -224,9 +220,7 @@ final class ClientLinks implements ShardLinks {
 
 		private final ClientRuntime runtime;
 
-		private final VrClient calls;
-
-		Remote(int number, MemberAddresses seeds, UnaryOperator<VrClient> adapter) {
+		Remote(int number, MemberAddresses seeds) {
 			GroupSettings own = ClientLinks.this.settings;
 			long timeoutNanos = own.viewChangeTimeout().toNanos();
 			ClientOptions options = own.client().withLocateInterval(timeoutNanos / LOCATIONS_PER_VIEW_CHANGE_TIMEOUT);
@@ -234,7 +228,6 @@ final class ClientLinks implements ShardLinks {
 				.forClientOf(LinkSettings.nameOf(own.links().name(), number), seeds.peers().size());
 			this.runtime = new ClientRuntime(options, transport, seeds, timeoutNanos, ClientLinks.this.time,
 					new SecureRandom(), ClientLinks.this.threads);
-			this.calls = adapter.apply(this.runtime.client());
 		}
 
 		void connectTo(ShardEntry group) {
@@ -246,7 +239,7 @@ final class ClientLinks implements ShardLinks {
 
 		@Override
 		public VrClient calls() {
-			return this.calls;
+			return this.runtime.client();
 		}
 
 		@Override

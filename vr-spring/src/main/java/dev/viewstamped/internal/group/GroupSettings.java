@@ -2,7 +2,6 @@ package dev.viewstamped.internal.group;
 
 import java.time.Duration;
 
-import dev.viewstamped.internal.handler.execution.IdempotencySettings;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.state.StateShares;
@@ -26,13 +25,12 @@ import org.jspecify.annotations.Nullable;
  * @param shares the shares of the state quota that features may use
  * @param maxParked the maximum number of parked timers, and of parked events for each
  * listener
- * @param idempotency the settings for idempotency keys
  * @param heap the share of the heap that this group may use
  * @param replica the settings of the local replica, or {@code null} in client mode
  */
 public record GroupSettings(ClientOptions client, TransportSettings transport, MemberAddresses addresses,
 		LinkSettings links, Duration requestTimeout, Duration viewChangeTimeout, StateShares shares, int maxParked,
-		IdempotencySettings idempotency, HeapBudget heap, @Nullable LocalReplica replica) {
+		HeapBudget heap, @Nullable LocalReplica replica) {
 
 	/**
 	 * Return whether this process is a witness.

@@ -11,7 +11,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
 import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.runtime.NodeReport;
+import dev.viewstamped.internal.runtime.NodeRuntime;
+import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.shard.BackupExport;
 import dev.viewstamped.internal.shard.Router;
 import dev.viewstamped.internal.shard.ShardAdmin;
@@ -22,6 +26,8 @@ import dev.viewstamped.internal.shard.ShardMember;
 import dev.viewstamped.internal.shard.ShardStatistics;
 import dev.viewstamped.internal.shard.Topology;
 import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.template.CallRouter;
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.SharedSecret;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -32,14 +38,20 @@ import org.jspecify.annotations.Nullable;
  * without a thread or a connection, unless the application declares a partitioned map or
  * makes a call with partition keys. A witness takes no part.
  */
-public final class Partitioning {
+public final class Partitioning implements CallRouter.OtherGroups {
 
 	private static final Log logger = LogFactory.getLog(Partitioning.class);
 
 	/** A retry can complete a caller's future, and so run a continuation that blocks. */
 	private static final int RETRY_THREADS = 4;
 
-	private final ReplicaGroup group;
+	private final GroupSettings settings;
+
+	private final ReplicatedMaps maps;
+
+	private final NodeRuntime runtime;
+
+	private final GroupThreads threads;
 
 	private final ClientLinks links;
 
@@ -55,30 +67,30 @@ public final class Partitioning {
 
 	private final AtomicBoolean warned = new AtomicBoolean();
 
-	private volatile boolean needed;
+	private volatile boolean following;
 
 	private boolean running;
 
 	private @Nullable Future<?> polling;
 
-	/**
-	 * Create the parts.
-	 * @param group the group, which has its service and its runtime
-	 */
-	Partitioning(ReplicaGroup group, ClientLinks links) {
-		this.group = group;
+	Partitioning(GroupSettings settings, ServiceStateMachine service, NodeRuntime runtime, ClientLinks links,
+			GroupThreads threads) {
+		this.settings = settings;
+		this.maps = service.maps();
+		this.runtime = runtime;
+		this.threads = threads;
 		this.links = links;
 		this.topology = new Topology(links, System::nanoTime);
-		this.retries = group.threads().fixedPool("retry", RETRY_THREADS);
+		this.retries = threads.fixedPool("retry", RETRY_THREADS);
 		// A retry after the stop must still run, because that fails its call
 		this.retries.setRejectedExecutionHandler((task, executor) -> task.run());
 		this.router = new Router(this.topology, links, this::retry, System::nanoTime, new Random());
-		SharedSecret secret = new SharedSecret(group.settings().transport().secret());
+		SharedSecret secret = new SharedSecret(settings.transport().secret());
 		UnaryOperator<byte[]> mac = (message) -> secret.sign("group message", message);
 		this.admin = new ShardAdmin(this.topology, links, mac);
-		LocalReplica replica = group.settings().replica();
-		this.member = (replica != null && group.hasFullReplica())
-				? new ShardMember(group.service(), new ReplicaAsLocalGroup(group.settings(), group.replica()), links,
+		LocalReplica replica = settings.replica();
+		this.member = (replica != null && !settings.isWitness())
+				? new ShardMember(service, new ReplicaAsLocalGroup(settings, (ReplicaRuntime) runtime), links,
 						this.topology, mac, Duration.ofNanos(replica.options().limits().commandTimeoutNanos()),
 						System::nanoTime, new SecureRandom())
 				: null;
@@ -98,8 +110,8 @@ public final class Partitioning {
 	 * @throws StartupException if a further group has none
 	 */
 	void register() {
-		int number = this.group.settings().links().number();
-		if (!this.group.maps().hasPartitioned()) {
+		int number = this.settings.links().number();
+		if (!this.maps.hasPartitioned()) {
 			if (number > 0) {
 				throw StartupException.ofProperty("vr.groups.number", number,
 						"the application declares no partitioned map, so all of its state belongs to group 0",
@@ -112,26 +124,35 @@ public final class Partitioning {
 			warnOfMemoryMode();
 		}
 		if (this.member != null) {
-			this.group.replica().onTick(this.member::tick);
+			((ReplicaRuntime) this.runtime).onTick(this.member::tick);
 		}
-		this.group.template().router();
+		follow();
 	}
 
 	private void warnOfMemoryMode() {
-		LocalReplica replica = this.group.settings().replica();
+		LocalReplica replica = this.settings.replica();
 		if (replica != null && replica.storage() == null && !this.warned.getAndSet(true)) {
-			logger.warn("Group '" + this.group.settings().transport().group() + "' is one of several groups, but keeps "
+			logger.warn("Group '" + this.settings.transport().group() + "' is one of several groups, but keeps "
 					+ "its state in memory only. If any one group loses its state, all of them must be restored from "
 					+ "a backup. Set 'vr.storage.mode=durable'");
 		}
 	}
 
-	/**
-	 * Return the router, and keep its topology up to date from now on.
-	 */
-	synchronized Router activate() {
-		this.needed = true;
-		poll();
+	@Override
+	public boolean exist() {
+		return this.following && this.router.hasSeveralGroups();
+	}
+
+	@Override
+	public void follow() {
+		if (!this.following) {
+			this.following = true;
+			poll();
+		}
+	}
+
+	@Override
+	public Router router() {
 		return this.router;
 	}
 
@@ -144,9 +165,9 @@ public final class Partitioning {
 		poll();
 	}
 
-	private void poll() {
-		if (this.running && this.needed && this.polling == null) {
-			this.polling = this.group.threads().repeat(Topology.TICK_INTERVAL, this.topology::tick);
+	private synchronized void poll() {
+		if (this.running && this.following && this.polling == null) {
+			this.polling = this.threads.repeat(Topology.TICK_INTERVAL, this.topology::tick);
 		}
 	}
 
@@ -169,7 +190,7 @@ public final class Partitioning {
 	 * @return {@code false} if it has had no use for partitions
 	 */
 	public boolean isActive() {
-		return this.needed;
+		return this.following;
 	}
 
 	/**
@@ -196,7 +217,7 @@ public final class Partitioning {
 		if (!link.hasPrimary()) {
 			return null;
 		}
-		return (other == null || link == this.links.local()) ? this.group.node().report() : this.links.reportOf(other);
+		return (other == null || link == this.links.local()) ? this.runtime.report() : this.links.reportOf(other);
 	}
 
 	public Topology topology() {

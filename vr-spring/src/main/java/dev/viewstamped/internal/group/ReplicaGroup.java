@@ -11,8 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 import dev.viewstamped.GroupMonitor;
@@ -21,12 +20,12 @@ import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.execution.CommandWatchdog;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.runtime.ClientRuntime;
 import dev.viewstamped.internal.runtime.Departure;
@@ -37,8 +36,9 @@ import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.shard.ShardEntry;
 import dev.viewstamped.internal.shard.ShardLink;
 import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.template.CallRouter;
+import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
-import dev.viewstamped.internal.template.EnvelopeClient;
 import dev.viewstamped.internal.template.VrTemplate;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
@@ -87,11 +87,13 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	private final NodeRuntime runtime;
 
+	private final CallValidator validator;
+
+	private final CommandObserver observer;
+
 	private final VrTemplate template;
 
 	private final VrTemplate localTemplate;
-
-	private final Function<ShardLink, VrOperations> remoteOperations;
 
 	private final Partitioning partitioning;
 
@@ -106,49 +108,57 @@ public final class ReplicaGroup implements AutoCloseable {
 	private volatile boolean killed;
 
 	ReplicaGroup(GroupSettings settings, PayloadMapper mapper, UnaryOperator<ReplicaOptions> bootstrapPolicy,
-			CommandObserver observer, Departure departure, TimeShift timeShift, Runnable onFatalError) {
+			CallValidator.Factory validators, CommandObserver observer, Departure departure, TimeShift timeShift,
+			Runnable onFatalError) {
 		this.settings = settings;
 		this.departure = departure;
 		this.timeShift = timeShift;
+		this.observer = observer;
 		LocalReplica replica = settings.replica();
-		int maxCommandBytes = settings.transport().maxCommandBytes();
-
 		this.maps = new ReplicatedMaps(mapper);
 		this.handlers = new HandlerRegistry(mapper, replica != null);
-		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, maxCommandBytes, settings.shares(),
-				settings.maxParked(), settings.idempotency(), replica != null && replica.inlineHandlers(),
-				System::nanoTime, () -> {
-					replica().transferLeadership();
-					onFatalError.run();
-				});
+		this.validator = settings.isWitness() ? CallValidator.NONE
+				: validators.create(this.handlers, this.maps.handlers());
+		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, settings.links().number(),
+				settings.transport().maxCommandBytes(), settings.shares(), replica != null && replica.inlineHandlers(),
+				System::nanoTime);
 		this.runtime = (replica != null)
-				? new ReplicaRuntime(bootstrapPolicy.apply(replica.options()), settings.client(), settings.transport(),
-						settings.addresses(), timeShift.applyTo(this.service), replica.storage(), this.time,
-						new SecureRandom(), replica.join(), this.threads, onFatalError)
-				: new ClientRuntime(settings.client(), settings.transport(), settings.addresses(),
-						settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(), this.threads);
-		this.service.setMemberId(() -> {
-			ReplicaReport report = node().report().replica();
-			return (report != null) ? report.memberId() : settings.transport().memberId();
-		});
-		VrClient client = settings.isWitness() ? RefusingClient.WITNESS
-				: new EnvelopeClient(this.runtime.client(), mapper, this.service::readsEnvelopes, System::nanoTime);
-		BiFunction<VrClient, @Nullable LocalSnapshots, VrTemplate> templates = (target, local) -> new VrTemplate(target,
-				mapper, this.handlers, this.service::isHandling, settings.requestTimeout(), maxCommandBytes, observer,
-				this.service.propagation(), local);
+				? createReplica(replica, bootstrapPolicy.apply(replica.options()), onFatalError) : createClient();
+		ClientLinks links = new ClientLinks(settings, localLink(), this.time, this.threads);
+		this.partitioning = new Partitioning(settings, this.service, this.runtime, links, this.threads);
+		VrClient local = links.local().calls();
 		LocalSnapshots snapshots = (replica != null) ? this.service.snapshots() : null;
-		this.remoteOperations = (link) -> templates.apply(link.calls(), null);
-		ClientLinks links = new ClientLinks(settings,
-				new ClientLinks.Local(client, settings.isWitness() ? client : this.runtime.secondClient(),
-						() -> monitor().status().available()),
-				(remote) -> new EnvelopeClient(remote, mapper, () -> false, System::nanoTime), this.time, this.threads);
-		this.partitioning = new Partitioning(this, links);
-		this.template = templates.apply(client, snapshots);
-		this.template.routeWith(this.partitioning::activate);
-		if (links.first() != links.local()) {
-			this.template.setFirstGroup(links.first().calls());
-		}
-		this.localTemplate = (links.first() != links.local()) ? templates.apply(client, snapshots) : this.template;
+		this.template = createTemplate(new CallRouter(local, links.first().calls(), this.partitioning), snapshots);
+		this.localTemplate = (links.first() != links.local()) ? createTemplate(new CallRouter(local), snapshots)
+				: this.template;
+	}
+
+	private ReplicaRuntime createReplica(LocalReplica replica, ReplicaOptions options, Runnable onFatalError) {
+		ReplicaRuntime created = new ReplicaRuntime(options, this.settings.client(), this.settings.transport(),
+				this.settings.addresses(), this.timeShift.applyTo(this.service), replica.storage(), this.time,
+				new SecureRandom(), replica.join(), this.threads, onFatalError);
+		this.service.onFatalError(created::transferLeadership);
+		this.service.onFatalError(onFatalError);
+		return created;
+	}
+
+	private ClientRuntime createClient() {
+		return new ClientRuntime(this.settings.client(), this.settings.transport(), this.settings.addresses(),
+				this.settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(), this.threads);
+	}
+
+	private ShardLink localLink() {
+		GroupMonitor monitor = this.runtime.monitor();
+		BooleanSupplier available = () -> monitor.status().available();
+		return this.settings.isWitness()
+				? new ClientLinks.Local(RefusingClient.WITNESS, RefusingClient.WITNESS, available)
+				: new ClientLinks.Local(this.runtime.client(), this.runtime.secondClient(), available);
+	}
+
+	private VrTemplate createTemplate(CallRouter router, @Nullable LocalSnapshots snapshots) {
+		return new VrTemplate(router, this.service.mapper(), this.handlers, this.service::isHandling,
+				this.settings.requestTimeout(), this.service.maxCommandBytes(), this.validator, this.observer,
+				this.service.propagation(), snapshots);
 	}
 
 	/**
@@ -188,6 +198,7 @@ public final class ReplicaGroup implements AutoCloseable {
 			this.handlers.checkState();
 		}
 		this.extensions.forEach((extension) -> extension.register(beans));
+		this.validator.checkHandlers();
 		this.partitioning.register();
 		this.registered = true;
 	}
@@ -255,7 +266,7 @@ public final class ReplicaGroup implements AutoCloseable {
 		this.killed = true;
 		// From here on, calls fail immediately instead of waiting for the group
 		if (hasReplica()) {
-			replica().kill(this.service::interrupt, STOP_TIMEOUT);
+			replica().kill(this.service.watchdog()::interrupt, STOP_TIMEOUT);
 		}
 		else {
 			this.runtime.stop(STOP_TIMEOUT);
@@ -280,9 +291,10 @@ public final class ReplicaGroup implements AutoCloseable {
 		LocalReplica replica = this.settings.replica();
 		if (replica != null && hasFullReplica()) {
 			long intervalNanos = replica.options().limits().commandTimeoutNanos()
-					/ ServiceStateMachine.CHECKS_PER_TIME_LIMIT;
+					/ CommandWatchdog.CHECKS_PER_TIME_LIMIT;
 			this.commandWatch = this.threads.repeat(
-					Duration.ofMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(intervalNanos))), this.service::watch);
+					Duration.ofMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(intervalNanos))),
+					this.service.watchdog()::watch);
 		}
 	}
 
@@ -384,7 +396,7 @@ public final class ReplicaGroup implements AutoCloseable {
 	 * @return new operations, which work as long as that group is in the directory
 	 */
 	public VrOperations operationsOf(ShardEntry other) {
-		return this.remoteOperations.apply(this.partitioning.links().to(other));
+		return createTemplate(new CallRouter(this.partitioning.links().to(other).calls()), null);
 	}
 
 	public Partitioning partitioning() {

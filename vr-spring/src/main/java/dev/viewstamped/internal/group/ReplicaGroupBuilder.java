@@ -9,6 +9,7 @@ import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.Departure;
+import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
 import dev.viewstamped.internal.transport.TransportSettings;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,6 +32,8 @@ public final class ReplicaGroupBuilder {
 
 	private CommandObserver observer = (command, outcome, nanos) -> {
 	};
+
+	private CallValidator.Factory validator = (registry, handlers) -> CallValidator.NONE;
 
 	private Departure departure = () -> false;
 
@@ -91,6 +94,14 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
+	 * Set what checks each call before it is sent. By default, nothing does.
+	 */
+	public ReplicaGroupBuilder validator(CallValidator.Factory factory) {
+		this.validator = factory;
+		return this;
+	}
+
+	/**
 	 * Set the customizers of the mapper for the application's objects.
 	 * @param customizers the customizers, in the order in which they are applied
 	 * @return this builder
@@ -138,7 +149,7 @@ public final class ReplicaGroupBuilder {
 	 */
 	public ReplicaGroup build() {
 		ReplicaGroup group = new ReplicaGroup(this.settings, new PayloadMapper(this.jsonCustomizers), this::guarded,
-				this.observer, this.departure, this.timeShift, this.onFatalError);
+				this.validator, this.observer, this.departure, this.timeShift, this.onFatalError);
 		try {
 			this.extensions.forEach(group::add);
 			return group;

@@ -2,8 +2,6 @@ package dev.viewstamped.internal.handler;
 
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,44 +13,24 @@ import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.CallerPrincipal.Authority;
 import dev.viewstamped.CallerPrincipal.Kind;
 import dev.viewstamped.CommandRejectedException.Reason;
-import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller sends beside a command or query of the application: its principal, its
- * headers and its trace. The envelope precedes the payload. It consists of a marker byte
- * with which no name starts, a length, and fields that each have a tag and a length. A
- * reader skips the fields that it does not know.
- * <p>
- * Replicas before protocol version 13 cannot read an envelope. A caller that does not
- * know whether the group has agreed on that version therefore {@link #withhold withholds}
- * it, and says so with a tab after the JSON, which those replicas ignore. If the group
- * has agreed, the replica does not run such a call but asks for the envelope.
+ * What a caller sends beside a command or query: its principal, its headers, its trace
+ * and its routing. Every payload starts with an envelope, which consists of a length and
+ * of fields that each have a tag and a length. A reader skips the fields that it does not
+ * know.
  */
 public final class CallEnvelope implements CallerContext {
 
 	/** The size limit of the principal, of the headers and of the trace, each. */
 	static final int MAX_FIELD_BYTES = 32 * 1024;
 
-	/**
-	 * The name of a query without a handler, with which a caller finds out whether the
-	 * group asks for envelopes.
-	 */
-	public static final String PROBE = "vr.envelope";
-
-	/** The subject of messages about a call that {@linkplain #hasKey() has a key}. */
-	public static final String KEYED_CALL = "A call with an idempotency key";
-
 	private static final int MAX_CAUSES = 16;
-
-	private static final byte MARKER = (byte) 0xff;
-
-	private static final byte WITHHELD_MARKER = '\t';
 
 	private static final int PRINCIPAL = 1;
 
@@ -66,35 +44,17 @@ public final class CallEnvelope implements CallerContext {
 
 	private static final int ROUTING = 6;
 
-	/** The entry in the trace of a timer that holds the span that scheduled it. */
-	private static final String CAUSE = "cause";
-
-	/** The entry in the trace of a timer that holds the partition that it belongs to. */
-	private static final String OWNER = "owner";
-
 	private static final List<Kind> KINDS = List.of(Kind.NONE, Kind.ANONYMOUS, Kind.REMEMBERED, Kind.FULL);
 
 	/** The envelope of a caller that has nothing to add. */
-	public static final CallEnvelope EMPTY = new CallEnvelope(Form.SENT, CallerPrincipal.NONE);
+	public static final CallEnvelope EMPTY = new CallEnvelope(CallerPrincipal.NONE, Map.of(), Map.of(), false,
+			CallRouting.NONE);
 
-	/** Stands in for the envelope of a timer, the library itself, or an older caller. */
-	public static final CallEnvelope ABSENT = new CallEnvelope(Form.ABSENT, CallerPrincipal.NONE);
-
-	private static final CallEnvelope ABSENT_BEFORE_AGREEMENT = new CallEnvelope(Form.ABSENT, null);
-
-	private static final CallEnvelope WITHHELD = new CallEnvelope(Form.WITHHELD, null);
-
-	private static final CallEnvelope WANTED = new CallEnvelope(Form.WANTED, null);
-
-	private static final CallEnvelope MALFORMED = new CallEnvelope(Form.MALFORMED, null);
-
-	private static final byte[] EMPTY_BYTES = { MARKER, 0 };
+	private static final byte[] EMPTY_BYTES = { 0 };
 
 	private static final byte[] NO_BYTES = {};
 
-	private final Form form;
-
-	/** The principal, or {@code null} if it could not be transmitted. */
+	/** The principal, or {@code null} if it was too large to be sent. */
 	private final @Nullable CallerPrincipal principal;
 
 	private final Map<String, String> headers;
@@ -105,18 +65,13 @@ public final class CallEnvelope implements CallerContext {
 
 	private final CallRouting routing;
 
-	private CallEnvelope(Form form, @Nullable CallerPrincipal principal) {
-		this(form, principal, Map.of(), Map.of(), false, CallRouting.NONE);
-	}
-
-	private CallEnvelope(Form form, @Nullable CallerPrincipal principal, Map<String, String> headers,
-			Map<String, String> trace, boolean hasKey, CallRouting routing) {
-		this.routing = routing;
-		this.form = form;
+	private CallEnvelope(@Nullable CallerPrincipal principal, Map<String, String> headers, Map<String, String> trace,
+			boolean hasKey, CallRouting routing) {
 		this.principal = principal;
 		this.headers = headers;
 		this.trace = trace;
 		this.hasKey = hasKey;
+		this.routing = routing;
 	}
 
 	/**
@@ -125,14 +80,14 @@ public final class CallEnvelope implements CallerContext {
 	 */
 	public static CallEnvelope of(CallerPrincipal principal, Map<String, String> headers, Map<String, String> trace) {
 		return (principal.kind() == Kind.NONE && headers.isEmpty() && trace.isEmpty()) ? EMPTY
-				: new CallEnvelope(Form.SENT, principal, headers, trace, false, CallRouting.NONE);
+				: new CallEnvelope(principal, headers, trace, false, CallRouting.NONE);
 	}
 
 	/**
 	 * Return a copy for a call that has an idempotency key among its arguments.
 	 */
 	public CallEnvelope withKey() {
-		return new CallEnvelope(this.form, this.principal, this.headers, this.trace, true, this.routing);
+		return new CallEnvelope(this.principal, this.headers, this.trace, true, this.routing);
 	}
 
 	/**
@@ -144,48 +99,24 @@ public final class CallEnvelope implements CallerContext {
 	}
 
 	/**
-	 * Create the envelope with which a timer stores its command.
-	 * @param cause the span that scheduled the timer, if any
-	 * @param owner the partition that the timer belongs to, if any
-	 */
-	public static CallEnvelope ofTimer(@Nullable String cause, @Nullable Partition owner) {
-		Map<String, String> trace = new LinkedHashMap<>();
-		if (cause != null) {
-			trace.put(CAUSE, cause);
-		}
-		if (owner != null) {
-			trace.put(OWNER, Base64.getEncoder().encodeToString(owner.prefix()));
-		}
-		return trace.isEmpty() ? ABSENT : of(CallerPrincipal.NONE, Map.of(), trace);
-	}
-
-	/**
-	 * Return the partition that a timer belongs to.
-	 * @param command the stored command of the timer
-	 * @return the partition, or {@code null} if the timer belongs to the global state
-	 */
-	public static @Nullable Partition ownerIn(byte[] command) {
-		String owner = in(command, Versions.PROGRAMMING_MODEL_PROTOCOL).trace.get(OWNER);
-		return (owner != null) ? Partition.at(Base64.getDecoder().decode(owner), 0) : null;
-	}
-
-	/**
 	 * Return whether a command is a query that has to lock its partitions.
-	 * @param payload the command
-	 * @return {@code true} if its name is that of a query
 	 */
 	public static boolean isRoutedQuery(byte[] payload) {
 		// Parsing is avoided for all other calls, because a routing is the first field
-		int first = precedes(payload) && payload[1] != 0 ? startOfFields(payload) : payload.length;
-		return first < payload.length && payload[first] == ROUTING
-				&& in(payload, Versions.PARTITIONS_PROTOCOL).routing.query();
+		int first = isEmpty(payload) ? payload.length : startOfFields(payload);
+		CallEnvelope envelope = (first < payload.length && payload[first] == ROUTING) ? in(payload) : null;
+		return envelope != null && envelope.routing.query();
+	}
+
+	private static boolean isEmpty(byte[] payload) {
+		return payload.length > 0 && payload[0] == 0;
 	}
 
 	/**
-	 * Skip the marker and the length, whose last byte has no continuation bit.
+	 * Skip the length, whose last byte has no continuation bit.
 	 */
 	private static int startOfFields(byte[] payload) {
-		int last = 1;
+		int last = 0;
 		while (last < payload.length && payload[last] < 0) {
 			last++;
 		}
@@ -206,50 +137,25 @@ public final class CallEnvelope implements CallerContext {
 		int end = end(payload);
 		ByteWriter fields = new ByteWriter(end + 64);
 		writeField(fields, ROUTING, routing::writeTo);
-		if (end > 0) {
-			int start = startOfFields(payload);
-			fields.writeRaw(payload, start, end - start);
-		}
+		int start = startOfFields(payload);
+		fields.writeRaw(payload, start, end - start);
 		ByteWriter routed = new ByteWriter(fields.position() + payload.length - end + Long.BYTES * 2);
-		routed.writeByte(MARKER);
 		routed.writeBytes(fields.buffer(), 0, fields.position());
 		routed.writeRaw(payload, end, payload.length - end);
 		return routed.toByteArray();
 	}
 
 	/**
-	 * Return the span that scheduled a timer's command, if it was stored.
+	 * Read the envelope of a call that has arrived.
+	 * @return the envelope, or {@code null} if it is malformed
 	 */
-	public static @Nullable String causeIn(byte[] command) {
-		return in(command, Versions.PROGRAMMING_MODEL_PROTOCOL).trace.get(CAUSE);
-	}
-
-	/**
-	 * Read the envelope of a call that has arrived. Never throws. The call may run only
-	 * if there is no {@link #objection}.
-	 * @param protocol the protocol version that the group has agreed on
-	 */
-	public static CallEnvelope in(byte[] payload, int protocol) {
-		if (precedes(payload)) {
-			try {
-				return (payload[1] == 0) ? EMPTY : read(payload);
-			}
-			catch (MalformedDataException | DateTimeException ex) {
-				return MALFORMED;
-			}
+	public static @Nullable CallEnvelope in(byte[] payload) {
+		try {
+			return isEmpty(payload) ? EMPTY : read(payload);
 		}
-		boolean agreed = protocol >= Versions.PROGRAMMING_MODEL_PROTOCOL;
-		if (payload.length > 0 && payload[payload.length - 1] == WITHHELD_MARKER) {
-			return agreed ? WANTED : WITHHELD;
+		catch (MalformedDataException | DateTimeException ex) {
+			return null;
 		}
-		return agreed ? ABSENT : ABSENT_BEFORE_AGREEMENT;
-	}
-
-	/**
-	 * Return whether a payload starts with an envelope.
-	 */
-	public static boolean precedes(byte[] payload) {
-		return payload.length > 1 && payload[0] == MARKER;
 	}
 
 	/**
@@ -257,67 +163,17 @@ public final class CallEnvelope implements CallerContext {
 	 * @return the position, which is the end of the payload if the envelope is truncated
 	 */
 	static int end(byte[] payload) {
-		if (!precedes(payload)) {
-			return 0;
-		}
-		if (payload[1] == 0) {
+		if (isEmpty(payload)) {
 			return EMPTY_BYTES.length;
 		}
 		try {
-			ByteReader fields = new ByteReader(payload, 1, payload.length - 1);
+			ByteReader fields = new ByteReader(payload);
 			int length = fields.readNumber(payload.length);
 			return fields.skip(length) + length;
 		}
 		catch (MalformedDataException ex) {
 			return payload.length;
 		}
-	}
-
-	/**
-	 * Return a payload in the form that every release reads, without its envelope.
-	 */
-	public static byte[] withhold(byte[] payload) {
-		byte[] plain = Arrays.copyOfRange(payload, end(payload), payload.length + 1);
-		plain[plain.length - 1] = WITHHELD_MARKER;
-		return plain;
-	}
-
-	/**
-	 * Return whether the caller knows envelopes, and so everything else that protocol
-	 * version 13 introduced, even if it has withheld this one.
-	 */
-	public boolean isPresent() {
-		return this.form != Form.ABSENT;
-	}
-
-	/**
-	 * Return the result to send instead of running the call.
-	 * @return the result, or {@code null} if the call may run
-	 */
-	public byte @Nullable [] objection(PayloadMapper mapper, HandlerKind kind) {
-		if (this.form == Form.WANTED) {
-			return mapper.encodeFailure(PayloadMapper.ENVELOPE_WANTED, "Send the %s with its context".formatted(kind));
-		}
-		if (this.form == Form.MALFORMED) {
-			return mapper.encodeFailure("unreadable-" + kind, "The context of the %s cannot be read".formatted(kind));
-		}
-		return null;
-	}
-
-	/**
-	 * Return what makes it wrong to run the call without this envelope. The principal is
-	 * not among these things, because only the handler knows whether it needs one.
-	 * @return the subject for {@link HandlerRefusal#upgradePending}, or {@code null} if
-	 * the envelope may be withheld
-	 */
-	public @Nullable String essentialPart() {
-		if (this.hasKey) {
-			return KEYED_CALL;
-		}
-		if (this.routing != CallRouting.NONE) {
-			return "A call to partitioned maps";
-		}
-		return this.headers.isEmpty() ? null : "A call with the headers " + this.headers.keySet();
 	}
 
 	/**
@@ -329,17 +185,14 @@ public final class CallEnvelope implements CallerContext {
 
 	@Override
 	public CallerPrincipal principal() {
-		if (this.principal != null) {
-			return this.principal;
-		}
-		if (this.form == Form.SENT) {
+		if (this.principal == null) {
 			throw new HandlerRefusal(
 					("The handler needs the caller's principal, whose name and authorities have more "
 							+ "than %s bytes. Grant the user fewer authorities")
 						.formatted(MAX_FIELD_BYTES),
 					Reason.OTHER);
 		}
-		throw HandlerRefusal.upgradePending("A handler that reads the caller's principal");
+		return this.principal;
 	}
 
 	/**
@@ -382,8 +235,8 @@ public final class CallEnvelope implements CallerContext {
 	 * @throws IllegalArgumentException if the headers are too large
 	 */
 	byte[] encode() {
-		if (this == EMPTY || this.form != Form.SENT) {
-			return (this == EMPTY) ? EMPTY_BYTES : NO_BYTES;
+		if (this == EMPTY) {
+			return EMPTY_BYTES;
 		}
 		ByteWriter fields = new ByteWriter(128);
 		CallerPrincipal user = principal();
@@ -403,7 +256,6 @@ public final class CallEnvelope implements CallerContext {
 			fields.writeBytes(NO_BYTES);
 		}
 		ByteWriter envelope = new ByteWriter(fields.position() + Integer.BYTES);
-		envelope.writeByte(MARKER);
 		envelope.writeBytes(fields.buffer(), 0, fields.position());
 		return envelope.toByteArray();
 	}
@@ -448,7 +300,7 @@ public final class CallEnvelope implements CallerContext {
 		Map<String, String> trace = Map.of();
 		boolean hasKey = false;
 		CallRouting routing = CallRouting.NONE;
-		ByteReader fields = section(payload, new ByteReader(payload, 1, payload.length - 1), payload.length);
+		ByteReader fields = section(payload, new ByteReader(payload), payload.length);
 		while (fields.remaining() > 0) {
 			int tag = fields.readByte();
 			ByteReader field = section(payload, fields, MAX_FIELD_BYTES);
@@ -464,7 +316,7 @@ public final class CallEnvelope implements CallerContext {
 				}
 			}
 		}
-		return new CallEnvelope(Form.SENT, principal, headers, trace, hasKey, routing);
+		return new CallEnvelope(principal, headers, trace, hasKey, routing);
 	}
 
 	/**
@@ -487,23 +339,6 @@ public final class CallEnvelope implements CallerContext {
 			map.put(in.readString(MAX_FIELD_BYTES), in.readString(MAX_FIELD_BYTES));
 		}
 		return Collections.unmodifiableMap(map);
-	}
-
-	private enum Form {
-
-		/** The caller knows no envelopes, or is the library itself. */
-		ABSENT,
-
-		/** The caller has left the envelope out, and the group is not ready for it. */
-		WITHHELD,
-
-		/** The caller has left the envelope out, although the group is ready for it. */
-		WANTED,
-
-		MALFORMED,
-
-		SENT
-
 	}
 
 }

@@ -30,13 +30,10 @@ public final class Handler {
 
 	private final HandlerCost cost;
 
-	private final TimerRetries timerRetries;
-
 	Handler(BeanMethod method, HandlerSignature signature) {
 		MessageType type = signature.type();
 		this.signature = signature;
 		this.method = method;
-		this.timerRetries = TimerRetries.of(method, type);
 		this.type = type;
 		this.invocation = invocation(method.bind(), type);
 
@@ -75,16 +72,19 @@ public final class Handler {
 		return this.longPoll;
 	}
 
-	public TimerRetries timerRetries() {
-		return this.timerRetries;
-	}
-
 	public HandlerCost cost() {
 		return this.cost;
 	}
 
 	public String name() {
 		return this.signature.name();
+	}
+
+	/**
+	 * Return whether this handler belongs to the library, and not to the application.
+	 */
+	public boolean isOwn() {
+		return name().startsWith(HandlerRegistry.OWN_PREFIX);
 	}
 
 	public HandlerSignature signature() {
@@ -99,7 +99,7 @@ public final class Handler {
 		return this.method.owner();
 	}
 
-	StartupException invalid(String reason, String action) {
+	public StartupException invalid(String reason, String action) {
 		return this.method.invalid(reason, action);
 	}
 

@@ -22,15 +22,12 @@ import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Serializes commands, queries and their results. A command or query is encoded as its
- * name (a two-byte length, then UTF-8), followed by JSON, and possibly preceded by a
- * {@link CallEnvelope}. A result is a zero byte followed by JSON (omitted for
- * {@code null}) or a {@link Failure}. The JSON format is that of {@link ExactJson}.
+ * Serializes commands, queries and their results. A command or query is encoded as a
+ * {@link CallEnvelope}, its name (a two-byte length, then UTF-8) and JSON. A result is a
+ * zero byte followed by JSON (omitted for {@code null}) or a {@link Failure}. The JSON
+ * format is that of {@link ExactJson}.
  */
 public final class PayloadMapper {
-
-	/** The transmitted failure code with which a replica asks for a withheld envelope. */
-	static final String ENVELOPE_WANTED = "vr.envelope-wanted";
 
 	private static final byte SUCCEEDED = 0;
 
@@ -114,7 +111,7 @@ public final class PayloadMapper {
 	 * path and a fix
 	 */
 	public byte[] encode(String name, MessageType type, Object message) {
-		return encode(CallEnvelope.ABSENT, name, type, message);
+		return encode(CallEnvelope.EMPTY, name, type, message);
 	}
 
 	/**
@@ -145,7 +142,7 @@ public final class PayloadMapper {
 	 * Return the header that precedes the JSON of a command or query.
 	 */
 	public static byte[] header(String name) {
-		return header(CallEnvelope.ABSENT, name);
+		return header(CallEnvelope.EMPTY, name);
 	}
 
 	private static byte[] header(CallEnvelope envelope, String name) {
@@ -256,19 +253,19 @@ public final class PayloadMapper {
 	}
 
 	/**
+	 * Encode the failure of a call whose envelope is malformed.
+	 */
+	public byte[] encodeUnreadableEnvelope(HandlerKind kind) {
+		return encodeFailure("unreadable-" + kind, "The context of the %s cannot be read".formatted(kind));
+	}
+
+	/**
 	 * Return the failure that a result describes, or {@code null} if it is not a failure.
 	 */
 	public @Nullable CommandFailedException failureIn(byte[] result) {
 		Failure failure = Failure.in(result);
 		return (failure != null && FailureTranslator.toPlainException(failure) instanceof CommandFailedException failed)
 				? failed : null;
-	}
-
-	/**
-	 * Return whether a result asks the caller to repeat the call with its envelope.
-	 */
-	public boolean wantsEnvelope(byte[] result) {
-		return Failure.hasCode(result, ENVELOPE_WANTED);
 	}
 
 	/**

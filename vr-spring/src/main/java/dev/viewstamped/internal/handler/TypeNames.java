@@ -8,7 +8,7 @@ import org.springframework.util.Assert;
 /**
  * The names under which the classes of commands, queries and events are transmitted.
  */
-final class TypeNames {
+public final class TypeNames {
 
 	static final int MAX_LENGTH = 200;
 
@@ -19,7 +19,7 @@ final class TypeNames {
 	 * Return the {@link ReplicatedName} of a class, if it has one.
 	 * @throws IllegalArgumentException if the name is blank or too long
 	 */
-	static @Nullable String explicit(Class<?> type) {
+	public static @Nullable String explicit(Class<?> type) {
 		ReplicatedName name = type.getDeclaredAnnotation(ReplicatedName.class);
 		if (name == null) {
 			return null;
@@ -34,7 +34,7 @@ final class TypeNames {
 	 * Return the explicit name of a class, or else its simple name.
 	 * @throws IllegalArgumentException if it has neither
 	 */
-	static String of(Class<?> type) {
+	public static String of(Class<?> type) {
 		String explicit = explicit(type);
 		String name = (explicit != null) ? explicit : type.getSimpleName();
 		Assert.isTrue(!name.isEmpty(), () -> "'" + type.getName()

@@ -36,7 +36,7 @@ public final class JsonArguments implements MessageJson {
 	private static final int EXPECTED_BYTES = 256;
 
 	/** The empty value of each optional type. */
-	static final Map<Class<?>, Object> EMPTY = Map.of(Optional.class, Optional.empty(), OptionalInt.class,
+	public static final Map<Class<?>, Object> EMPTY = Map.of(Optional.class, Optional.empty(), OptionalInt.class,
 			OptionalInt.empty(), OptionalLong.class, OptionalLong.empty(), OptionalDouble.class,
 			OptionalDouble.empty());
 
@@ -72,7 +72,7 @@ public final class JsonArguments implements MessageJson {
 				() -> "two parameters have the name or alias '%s'".formatted(name));
 	}
 
-	List<Parameter> parameters() {
+	public List<Parameter> parameters() {
 		return this.arguments.stream().map(Argument::parameter).toList();
 	}
 

@@ -308,7 +308,7 @@ public final class RoundTripCheck {
 	/**
 	 * Return the accessible fields that hold the state of an application class.
 	 */
-	static List<Field> fieldsOf(Class<?> type) {
+	public static List<Field> fieldsOf(Class<?> type) {
 		return FIELDS.get(type).orElse(List.of());
 	}
 
@@ -333,7 +333,7 @@ public final class RoundTripCheck {
 		return complete ? Optional.of(fields) : Optional.empty();
 	}
 
-	static boolean isJdkClass(Class<?> type) {
+	public static boolean isJdkClass(Class<?> type) {
 		ClassLoader loader = type.getClassLoader();
 		return loader == null || loader == ClassLoader.getPlatformClassLoader();
 	}

@@ -128,7 +128,7 @@ final class LoopClient implements VrClient {
 	}
 
 	private <T> CompletableFuture<T> put(int bytes, Duration timeout, Start<T> start) {
-		PendingCall<T> call = new PendingCall<>(bytes, deadline(timeout), start);
+		QueuedCall<T> call = new QueuedCall<>(bytes, deadline(timeout), start);
 		if (!this.mailbox.test(call)) {
 			call.future.completeExceptionally(new CommandRejectedException(
 					"Too many calls are queued, so this call was not executed. Try again later", true));
@@ -159,7 +159,7 @@ final class LoopClient implements VrClient {
 	 *
 	 * @param <T> the type of the reply
 	 */
-	private final class PendingCall<T> implements LoopEvent.Call, Completion<T> {
+	private final class QueuedCall<T> implements LoopEvent.Call, Completion<T> {
 
 		private final int bytes;
 
@@ -171,7 +171,7 @@ final class LoopClient implements VrClient {
 
 		private final AtomicBoolean claimed = new AtomicBoolean();
 
-		PendingCall(int bytes, long deadlineNanos, Start<T> start) {
+		QueuedCall(int bytes, long deadlineNanos, Start<T> start) {
 			this.bytes = bytes;
 			this.deadlineNanos = deadlineNanos;
 

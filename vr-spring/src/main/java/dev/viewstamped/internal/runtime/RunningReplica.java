@@ -62,6 +62,7 @@ final class RunningReplica implements EventLoop.Handler {
 		this.loop = loop;
 		this.ownAddress = ownAddress;
 		this.stateMachine = stateMachine;
+		stateMachine.started(options.memberId());
 		this.membershipWatch = new MembershipWatch(options.memberId(), ownAddress, loop.mayJoin());
 		this.network = new ReplicaNetwork(context.transport());
 		this.background = new BackgroundThreads(context.mailbox(), context.threads());

@@ -3,10 +3,10 @@ package dev.viewstamped.internal.shard;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.internal.handler.execution.AttachedEntries;
+import dev.viewstamped.internal.handler.execution.AttachedEntries.StoredKey;
 import dev.viewstamped.internal.handler.execution.Deferral;
-import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
-import dev.viewstamped.internal.handler.execution.StoredKey;
-import dev.viewstamped.internal.handler.execution.TimerOwners;
+import dev.viewstamped.internal.handler.execution.Plugins;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.Ownership.Holder;
 import dev.viewstamped.internal.map.PartitionTree;
@@ -18,13 +18,13 @@ import dev.viewstamped.internal.shard.ShardMessage.Fetch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads entries of partitions for another group. A timer goes wherever its entry in
- * {@link TimerOwners} goes.
+ * Reads entries of partitions for another group. {@link AttachedEntries} go wherever
+ * their entry goes.
  *
  * @param state the state to read
- * @param service knows how timers are stored
+ * @param plugins knows the attached entries
  */
-record LockedEntries(ShardState state, ServiceStateMachine service) {
+record LockedEntries(ShardState state, Plugins plugins) {
 
 	/** The size of the slots that one move takes, unless a single slot is larger. */
 	private static final int MAX_MOVE_BYTES = 1024 * 1024;
@@ -75,7 +75,8 @@ record LockedEntries(ShardState state, ServiceStateMachine service) {
 	 * Return the keys in other trees that belong to an entry.
 	 */
 	List<StoredKey> attachedTo(String tree, byte[] key) {
-		return tree.equals(TimerOwners.MAP) ? this.service.keysOfTimer(key, this.state::tree) : List.of();
+		AttachedEntries attached = this.plugins.attachedTo(tree);
+		return (attached != null) ? attached.keysOf(key, this.state::tree) : List.of();
 	}
 
 	/**

@@ -59,8 +59,9 @@ final class Participant {
 			command.set(Ownership.LOCKED, prefix, holder.encode());
 			slotVersion = Math.max(slotVersion, ownership.version(Partition.slotOf(prefix)));
 		}
-		Excerpt excerpt = (lock.coordinator() == this.context.local().number()) ? Excerpt.EMPTY : Excerpt
-			.of(lock.locksSlots() ? List.of() : lock.prefixes(), new LockedEntries(head, this.context.service()));
+		Excerpt excerpt = (lock.coordinator() == this.context.local().number()) ? Excerpt.EMPTY
+				: Excerpt.of(lock.locksSlots() ? List.of() : lock.prefixes(),
+						new LockedEntries(head, this.context.service().plugins()));
 		StateQuota quota = command.quota();
 		return command
 			.reply(new Grant(holder.opNumber(), excerpt, quota.quotaBytes(), quota.used().toArray(), slotVersion));

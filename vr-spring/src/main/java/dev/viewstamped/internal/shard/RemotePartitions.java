@@ -7,9 +7,9 @@ import java.util.TreeMap;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.VrException;
+import dev.viewstamped.internal.handler.execution.AttachedEntries;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.QuotaRefusal;
-import dev.viewstamped.internal.handler.execution.TimerOwners;
 import dev.viewstamped.internal.map.MapIndex;
 import dev.viewstamped.internal.map.PartitionTree;
 import dev.viewstamped.internal.map.TypedMap;
@@ -83,12 +83,13 @@ final class RemotePartitions {
 
 	private void addTree(Excerpt.Part part, Snapshot excerpt) {
 		addTree(part, excerpt, part.omitted().stream().map(this.lock.prefixes()::get).toList());
-		if (part.tree().name().equals(TimerOwners.MAP) && !part.omitted().isEmpty()) {
-			// The keys of timers do not reveal their partition, so all of them are
-			// fetched
-			TimerOwners.TIMER_MAPS.forEach((map) -> addTree(
-					new Excerpt.Part(new PartitionTree(map, map, 0), part.size(), part.sizeBytes(), List.of()), excerpt,
-					List.of(KeyRange.MIN_KEY)));
+		AttachedEntries attached = this.context.service().plugins().attachedTo(part.tree().name());
+		if (attached != null && !part.omitted().isEmpty()) {
+			// Their keys do not reveal their partition, so all of them are fetched
+			attached.trees()
+				.forEach((map) -> addTree(
+						new Excerpt.Part(new PartitionTree(map, map, 0), part.size(), part.sizeBytes(), List.of()),
+						excerpt, List.of(KeyRange.MIN_KEY)));
 		}
 	}
 
@@ -144,7 +145,7 @@ final class RemotePartitions {
 		if (excess != null) {
 			throw new HandlerRefusal(
 					"In group %s: %s".formatted(this.group.number(),
-							new QuotaRefusal(quota, record.growth(), excess, null).message(this.lock.command())),
+							new QuotaRefusal(quota, record.growth(), excess).message(this.lock.command())),
 					CommandRejectedException.Reason.STATE_FULL);
 		}
 		byte[] encoded = changes.toByteArray();

@@ -419,7 +419,7 @@ public final class Router {
 					reason = deferral;
 				}
 				else {
-					// A failure
+					// The query has failed
 					this.result.complete(List.of(reply));
 					return;
 				}

@@ -54,7 +54,7 @@ public final class ShardMember implements Transactions {
 	/** The interval at which {@link #tick()} should be called. */
 	public static final Duration TICK_INTERVAL = Duration.ofMillis(10);
 
-	/** The number of bits that timer IDs have for an op-number. */
+	/** The number of bits that the IDs of scheduled commands have for an op-number. */
 	private static final int OP_NUMBER_BITS = 48;
 
 	private static final Log logger = LogFactory.getLog(ShardMember.class);
@@ -120,7 +120,7 @@ public final class ShardMember implements Transactions {
 		this.registrar = new Registrar(this.context, this.directory);
 		service.changes().watch(Ownership.SLOTS, (key) -> this.changed = true);
 		service.changes().watch(Directory.TREE, (key) -> this.changed = true);
-		service.setTransactions(this);
+		service.plugins().setTransactions(this);
 	}
 
 	public void exportBackupsWith(BackupExport export) {
@@ -171,9 +171,8 @@ public final class ShardMember implements Transactions {
 		return new ShardState(trees, this.context.local().number(), this.context.local().id(), this.cachedDirectory);
 	}
 
-	@Override
-	public int groupNumber() {
-		return this.context.local().number();
+	private boolean hasGlobalState() {
+		return this.context.local().number() == 0;
 	}
 
 	@Override
@@ -308,7 +307,7 @@ public final class ShardMember implements Transactions {
 			if (misdirected != null) {
 				return misdirected;
 			}
-			LockedEntries entries = new LockedEntries(state, this.context.service());
+			LockedEntries entries = new LockedEntries(state, this.context.service().plugins());
 			if (addressed.message() instanceof Fetch fetch) {
 				return entries.fetch(fetch);
 			}

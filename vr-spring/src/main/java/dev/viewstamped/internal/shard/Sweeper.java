@@ -67,7 +67,7 @@ final class Sweeper {
 	boolean remove(BitSet slots, ShardCommand command) {
 		command.movesEntries();
 		ShardState head = command.head();
-		LockedEntries entries = new LockedEntries(head, this.context.service());
+		LockedEntries entries = new LockedEntries(head, this.context.service().plugins());
 		int removed = 0;
 		int keyBytes = 0;
 		for (PartitionTree tree : PartitionTree.in(head::tree)) {

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.template;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -34,10 +33,8 @@ import dev.viewstamped.internal.handler.context.OutgoingCall;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.json.UnreadableJsonException;
-import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.shard.Router;
 import dev.viewstamped.internal.support.LocalQuery;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
@@ -56,10 +53,7 @@ public class VrTemplate implements VrOperations {
 	 */
 	private static final Duration MARGIN = Duration.ofSeconds(1);
 
-	/** The library's calls that use global state. */
-	private static final List<String> GLOBAL_PREFIXES = List.of("vr.lock.", "vr.session.");
-
-	private final VrClient client;
+	private final CallRouter router;
 
 	private final PayloadMapper mapper;
 
@@ -75,37 +69,29 @@ public class VrTemplate implements VrOperations {
 
 	private final ContextPropagation propagation;
 
-	private final CausalReads causalReads;
-
 	private final @Nullable LocalReads reads;
 
 	private final WaitingThreads threads = new WaitingThreads();
 
-	private volatile @Nullable CallValidator validator;
-
-	private volatile @Nullable VrClient firstGroup;
-
-	private volatile @Nullable Supplier<Router> routers;
-
-	/** The router, once this process has needed one. */
-	private volatile @Nullable Router router;
+	private final CallValidator validator;
 
 	/**
 	 * Create a template.
-	 * @param client the client of the group, normally an {@link EnvelopeClient}
+	 * @param router sends each call to its group
 	 * @param mapper encodes commands and queries, and decodes results
 	 * @param registry provides the names of commands and queries
 	 * @param insideHandler whether the calling thread is running a handler or a read
 	 * @param requestTimeout how long a call waits
 	 * @param maxCommandBytes the maximum size of a command or query
+	 * @param validator checks each call before it is sent
 	 * @param observer notified when a call completes
 	 * @param propagation provides the context of each call
 	 * @param snapshots the snapshots of the local replica, or {@code null} in client mode
 	 */
-	public VrTemplate(VrClient client, PayloadMapper mapper, HandlerRegistry registry, BooleanSupplier insideHandler,
-			Duration requestTimeout, int maxCommandBytes, CommandObserver observer, ContextPropagation propagation,
-			@Nullable LocalSnapshots snapshots) {
-		this.client = client;
+	public VrTemplate(CallRouter router, PayloadMapper mapper, HandlerRegistry registry, BooleanSupplier insideHandler,
+			Duration requestTimeout, int maxCommandBytes, CallValidator validator, CommandObserver observer,
+			ContextPropagation propagation, @Nullable LocalSnapshots snapshots) {
+		this.router = router;
 		this.mapper = mapper;
 		this.registry = registry;
 		this.insideHandler = insideHandler;
@@ -113,68 +99,12 @@ public class VrTemplate implements VrOperations {
 		this.maxCommandBytes = maxCommandBytes;
 		this.observer = observer;
 		this.propagation = propagation;
-		this.causalReads = new CausalReads(this.client, requestTimeout);
+		this.validator = validator;
 		this.reads = (snapshots != null) ? new LocalReads(snapshots, this::awaitReply, requestTimeout) : null;
 	}
 
-	/**
-	 * Set the validator. This is a separate step because its beans may depend on the
-	 * group.
-	 */
-	public void setValidator(CallValidator validator) {
-		this.validator = validator;
-	}
-
-	/**
-	 * Set the source of the router, which is asked at the first call with partition keys.
-	 * @param routers returns the same router each time
-	 */
-	public void routeWith(Supplier<Router> routers) {
-		this.routers = routers;
-	}
-
-	/**
-	 * Return the router. From now on, it also gets the application's calls without
-	 * partition keys if there are several groups.
-	 * @return the router
-	 */
-	public Router router() {
-		Router current = this.router;
-		if (current == null) {
-			current = Objects.requireNonNull(this.routers, "This template has no router").get();
-			this.router = current;
-		}
-		return current;
-	}
-
-	/**
-	 * Return whether a call needs the router. The library's calls do not.
-	 */
-	private boolean isRouted(Call call) {
-		Router current = this.router;
-		return (call.type().partitions().hasKeys() && this.routers != null) || (current != null
-				&& current.hasSeveralGroups() && !call.name().startsWith(HandlerRegistry.OWN_PREFIX));
-	}
-
-	/**
-	 * Make locks and HTTP sessions use group 0, which is not the group of the local
-	 * replica.
-	 * @param firstGroup the client of group 0
-	 */
-	public void setFirstGroup(VrClient firstGroup) {
-		this.firstGroup = firstGroup;
-	}
-
-	/**
-	 * Return the client for a call that does not need the router.
-	 */
-	private VrClient clientFor(String name) {
-		VrClient first = this.firstGroup;
-		return (first != null && GLOBAL_PREFIXES.stream().anyMatch(name::startsWith)) ? first : this.client;
-	}
-
 	public boolean validates() {
-		return this.validator != null;
+		return this.validator != CallValidator.NONE;
 	}
 
 	@Override
@@ -205,8 +135,9 @@ public class VrTemplate implements VrOperations {
 
 	@Override
 	public <R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options) {
-		QueryResult<R> local = (query instanceof LocalQuery) ? runLocally(query, options) : null;
-		return (local != null) ? local : awaitQuery(callOf(HandlerKind.QUERY, query), options);
+		Call call = callOf(HandlerKind.QUERY, query);
+		QueryResult<R> local = (query instanceof LocalQuery) ? runLocally(call, query, options) : null;
+		return (local != null) ? local : awaitQuery(call, options);
 	}
 
 	@Override
@@ -222,7 +153,7 @@ public class VrTemplate implements VrOperations {
 				() -> "'%s' has partition keys, so it cannot run on all partitions. Send it with query()"
 					.formatted(call.name()));
 		return this.<List<byte[]>, List<R>>start(call,
-				(payload, footprint) -> router().queryAll(payload, this.requestTimeout),
+				(payload, footprint) -> this.router.queryAll(payload, this.requestTimeout),
 				(results) -> results.stream().<R>map((result) -> queryValue(call.name(), call.type(), result)).toList())
 			.await(this.threads, this.requestTimeout.plus(MARGIN));
 	}
@@ -247,21 +178,18 @@ public class VrTemplate implements VrOperations {
 		return this.reads;
 	}
 
-	private <R extends @Nullable Object> @Nullable QueryResult<R> runLocally(Query<R> query, ReadOptions options) {
-		String name = this.registry.nameOf(query.getClass());
-		checkMaySend(name);
-		Handler handler = this.registry.query(name);
-		return (this.reads != null && handler != null && clientFor(name) == this.client)
+	private <R extends @Nullable Object> @Nullable QueryResult<R> runLocally(Call call, Query<R> query,
+			ReadOptions options) {
+		checkMaySend(call.name());
+		Handler handler = this.registry.query(call.name());
+		return (this.reads != null && handler != null && this.router.isLocal(call))
 				? this.reads.query(handler, query, options.consistency(), tokenOf(options)) : null;
 	}
 
 	private QueryReply awaitReply(String name, byte[] query, Consistency consistency, @Nullable ReadToken after,
 			Duration timeout) {
 		return new PendingCall<QueryReply, QueryReply>(HandlerKind.QUERY, name, this.observer, CallScope.NONE,
-				() -> (consistency == Consistency.CAUSAL && after != null) ? this.causalReads.read(name, query, after)
-						: this.client.waiting()
-							.query(query, consistency, (after != null) ? after.opNumber() : 0, timeout),
-				Function.identity())
+				() -> this.router.local().query(name, query, consistency, after, timeout, true), Function.identity())
 			.await(this.threads, timeout.plus(MARGIN));
 	}
 
@@ -289,9 +217,7 @@ public class VrTemplate implements VrOperations {
 	 * Validate a call that joins the running handler or read, and so is not sent.
 	 */
 	public void validate(HandlerSignature signature, Object target, @Nullable Object[] arguments) {
-		CallValidator constraints = this.validator;
-		RuntimeException invalid = (constraints != null)
-				? constraints.findViolations(callOf(signature, target, arguments)) : null;
+		RuntimeException invalid = this.validator.findViolations(callOf(signature, target, arguments));
 		if (invalid != null) {
 			throw invalid;
 		}
@@ -333,27 +259,15 @@ public class VrTemplate implements VrOperations {
 
 	private <R extends @Nullable Object> PendingCall<Reply, CommandResult<R>> send(boolean blocking, Call call,
 			Duration timeout) {
-		return start(call,
-				(payload, footprint) -> isRouted(call) ? router().submit(footprint, payload, timeout, blocking)
-						: client(call, blocking).submit(payload, timeout),
+		return start(call, (payload, footprint) -> this.router.submit(call, footprint, payload, timeout, blocking),
 				(reply) -> result(call.name(), call.type(), reply));
 	}
 
 	private <R extends @Nullable Object> PendingCall<QueryReply, QueryResult<R>> send(boolean blocking, Call call,
 			ReadOptions options) {
 		ReadToken token = tokenOf(options);
-		return start(call, (payload, footprint) -> {
-			if (isRouted(call)) {
-				return router().query(footprint, payload, options.consistency(), token, this.requestTimeout, blocking);
-			}
-			return (token != null) ? this.causalReads.read(call.name(), payload, token)
-					: client(call, blocking).query(payload, options.consistency(), 0, this.requestTimeout);
-		}, (reply) -> result(call.name(), call.type(), reply));
-	}
-
-	private VrClient client(Call call, boolean blocking) {
-		VrClient target = clientFor(call.name());
-		return blocking ? target.waiting() : target;
+		return start(call, (payload, footprint) -> this.router.query(call, footprint, payload, options.consistency(),
+				token, this.requestTimeout, blocking), (reply) -> result(call.name(), call.type(), reply));
 	}
 
 	/**
@@ -365,8 +279,7 @@ public class VrTemplate implements VrOperations {
 	private <A, T> PendingCall<A, T> start(Call call, BiFunction<byte[], Footprint, CompletableFuture<A>> transmit,
 			Function<A, T> result) {
 		checkMaySend(call.name());
-		CallValidator constraints = this.validator;
-		RuntimeException invalid = (constraints != null) ? constraints.findViolations(call) : null;
+		RuntimeException invalid = this.validator.findViolations(call);
 		if (invalid != null) {
 			return new PendingCall<>(call.kind(), call.name(), this.observer, CallScope.NONE,
 					() -> CompletableFuture.<A>failedFuture(invalid), result);
@@ -443,8 +356,7 @@ public class VrTemplate implements VrOperations {
 		if (!this.insideHandler.getAsBoolean()) {
 			return;
 		}
-		CallValidator constraints = this.validator;
-		if (constraints != null && constraints.isValidating()) {
+		if (this.validator.isValidating()) {
 			// A validator may cause the HTTP session to be loaded, to find the locale
 			Assert.state(name.startsWith(HandlerRegistry.OWN_PREFIX),
 					() -> "A validator cannot send '%s'. Check the state in the handler instead".formatted(name));

@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.handler;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -13,7 +12,6 @@ import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.CallerPrincipal.Authority;
 import dev.viewstamped.CallerPrincipal.Kind;
 import dev.viewstamped.Command;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.support.HandlerRefusal;
 import org.junit.jupiter.api.Test;
 
@@ -27,8 +25,6 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  */
 class CallEnvelopeTests {
 
-	private static final int AGREED = Versions.PROGRAMMING_MODEL_PROTOCOL;
-
 	private static final CallerPrincipal ANN = new CallerPrincipal(Kind.REMEMBERED, "än",
 			List.of(new Authority("R", null), new Authority("F", Instant.ofEpochSecond(2, 3))));
 
@@ -39,22 +35,22 @@ class CallEnvelopeTests {
 	private final MessageType type = this.mapper.typeOf(HandlerKind.COMMAND, Put.class);
 
 	@Test
-	void emptyEnvelopeIsASharedConstantOfTwoBytes() {
+	void emptyEnvelopeIsASharedConstantOfOneByte() {
 		assertThat(CallEnvelope.of(CallerPrincipal.NONE, Map.of(), Map.of())).isSameAs(CallEnvelope.EMPTY);
-		assertThat(payload(CallEnvelope.EMPTY)).hasSize(payload(CallEnvelope.ABSENT).length + 2);
-		assertThat(CallEnvelope.in(payload(CallEnvelope.EMPTY), AGREED)).isSameAs(CallEnvelope.EMPTY);
+		assertThat(CallEnvelope.EMPTY.encode()).containsExactly(0);
+		assertThat(CallEnvelope.in(payload(CallEnvelope.EMPTY))).isSameAs(CallEnvelope.EMPTY);
 	}
 
 	@Test
 	void formatStaysTheSame() {
-		assertThat(HexFormat.of().formatHex(FULL.encode())).isEqualTo("ff22" + "0115" + "0203c3a46e02" + "015200"
-				+ "014601000000000000000203" + "030401680131" + "0403017400");
+		assertThat(HexFormat.of().formatHex(FULL.encode())).isEqualTo(
+				"22" + "0115" + "0203c3a46e02" + "015200" + "014601000000000000000203" + "030401680131" + "0403017400");
 	}
 
 	@Test
 	void allPartsArriveAndThePayloadFollows() {
 		byte[] payload = payload(FULL);
-		CallEnvelope read = CallEnvelope.in(payload, AGREED);
+		CallEnvelope read = Objects.requireNonNull(CallEnvelope.in(payload));
 		assertThat(read.principal()).isEqualTo(ANN);
 		assertThat(read.headers()).isUnmodifiable().isEqualTo(Map.of("h", "1"));
 		assertThat(read.trace()).isEqualTo(Map.of("t", ""));
@@ -65,29 +61,17 @@ class CallEnvelopeTests {
 
 	@Test
 	void fieldOfALaterReleaseIsSkipped() {
-		CallEnvelope read = CallEnvelope.in(HexFormat.of().parseHex("ff0a" + "7f02abcd" + "030401680131"), AGREED);
-		assertThat(read.objection(this.mapper, HandlerKind.QUERY)).isNull();
+		CallEnvelope read = Objects
+			.requireNonNull(CallEnvelope.in(HexFormat.of().parseHex("0a" + "7f02abcd" + "030401680131")));
 		assertThat(read.headers()).isEqualTo(Map.of("h", "1"));
 	}
 
 	@Test
-	void withheldEnvelopeLeavesWhatOlderReleasesRead() {
-		byte[] plain = CallEnvelope.withhold(payload(FULL));
-		assertThat(new String(plain, StandardCharsets.UTF_8)).isEqualTo("\0\3put{\"value\":\"v\"}\t");
-		assertThat(this.mapper.decode(plain, this.type)).isEqualTo(new Put("v"));
-		assertThat(CallEnvelope.in(plain, AGREED - 1).isPresent()).isTrue();
-		assertThat(CallEnvelope.in(payload(CallEnvelope.ABSENT), AGREED - 1).isPresent()).isFalse();
-		assertThat(CallEnvelope.in(payload(CallEnvelope.ABSENT), AGREED).isPresent()).isFalse();
-	}
-
-	@Test
-	void truncatedEnvelopeIsAFailure() {
+	void truncatedEnvelopeIsMalformed() {
 		byte[] envelope = FULL.encode();
-		for (int length = 2; length < envelope.length; length++) {
+		for (int length = 0; length < envelope.length; length++) {
 			byte[] truncated = Arrays.copyOf(envelope, length);
-			byte[] objection = CallEnvelope.in(truncated, AGREED).objection(this.mapper, HandlerKind.COMMAND);
-			assertThat(Objects.requireNonNull(this.mapper.failureIn(Objects.requireNonNull(objection))).getCode())
-				.isEqualTo("unreadable-command");
+			assertThat(CallEnvelope.in(truncated)).isNull();
 			assertThat(this.mapper.nameIn(truncated)).isNull();
 		}
 	}
@@ -98,7 +82,7 @@ class CallEnvelopeTests {
 		assertThatNoException().isThrownBy(() -> IntStream.range(0, intact.length * 256).forEach((damage) -> {
 			byte[] damaged = intact.clone();
 			damaged[damage / 256] = (byte) damage;
-			CallEnvelope.in(damaged, AGREED);
+			CallEnvelope.in(damaged);
 			this.mapper.nameIn(damaged);
 		}));
 	}
@@ -106,9 +90,8 @@ class CallEnvelopeTests {
 	@Test
 	void principalThatIsTooLargeFailsOnlyAHandlerThatAsksForIt() {
 		String large = "x".repeat(CallEnvelope.MAX_FIELD_BYTES);
-		CallEnvelope read = CallEnvelope.in(payload(CallEnvelope.of(new CallerPrincipal(Kind.FULL, large, List.of()),
-				Map.of("h", "1"), Map.of("t", large))), AGREED);
-		assertThat(read.objection(this.mapper, HandlerKind.COMMAND)).isNull();
+		CallEnvelope read = Objects.requireNonNull(CallEnvelope.in(payload(CallEnvelope
+			.of(new CallerPrincipal(Kind.FULL, large, List.of()), Map.of("h", "1"), Map.of("t", large)))));
 		assertThat(read.headers()).containsKey("h");
 		assertThat(read.trace()).isEmpty();
 		assertThatExceptionOfType(HandlerRefusal.class).isThrownBy(read::principal)

@@ -35,12 +35,11 @@ class PayloadMapperTests {
 	private final PayloadMapper mapper = new PayloadMapper();
 
 	@Test
-	void commandIsNameAndJson() {
+	void commandIsEnvelopeNameAndJson() {
 		byte[] payload = this.mapper.encode("späße.put", commandType(Put.class), new Put("k", 7));
 		byte[] name = "späße.put".getBytes(StandardCharsets.UTF_8);
-		assertThat(payload[0]).isZero();
-		assertThat(payload[1]).isEqualTo((byte) name.length);
-		assertThat(new String(payload, 2, payload.length - 2, StandardCharsets.UTF_8))
+		assertThat(payload).startsWith(0, 0, name.length);
+		assertThat(new String(payload, 3, payload.length - 3, StandardCharsets.UTF_8))
 			.isEqualTo("späße.put{\"key\":\"k\",\"amount\":7}");
 		assertThat(this.mapper.nameIn(payload)).isEqualTo("späße.put");
 		assertThat(this.mapper.decode(payload, commandType(Put.class))).isEqualTo(new Put("k", 7));
@@ -110,9 +109,9 @@ class PayloadMapperTests {
 	void nameInTruncatedPayloadIsNull() {
 		assertThat(this.mapper.nameIn(new byte[0])).isNull();
 		assertThat(this.mapper.nameIn(new byte[] { 0 })).isNull();
-		assertThat(this.mapper.nameIn(new byte[] { 0, 2, 'a' })).isNull();
-		assertThat(this.mapper.nameIn(new byte[] { (byte) 0xff, (byte) 0xff, 'a' })).isNull();
-		assertThat(this.mapper.nameIn(new byte[] { 0, 1, 'a' })).isEqualTo("a");
+		assertThat(this.mapper.nameIn(new byte[] { 0, 0, 2, 'a' })).isNull();
+		assertThat(this.mapper.nameIn(new byte[] { 0, (byte) 0xff, (byte) 0xff, 'a' })).isNull();
+		assertThat(this.mapper.nameIn(new byte[] { 0, 0, 1, 'a' })).isEqualTo("a");
 	}
 
 	@Test
@@ -203,10 +202,7 @@ class PayloadMapperTests {
 	}
 
 	private static byte[] payload(String json) {
-		byte[] bytes = ("  x" + json).getBytes(StandardCharsets.UTF_8);
-		bytes[0] = 0;
-		bytes[1] = 1;
-		return bytes;
+		return ("\0\0\1x" + json).getBytes(StandardCharsets.UTF_8);
 	}
 
 	enum Color {

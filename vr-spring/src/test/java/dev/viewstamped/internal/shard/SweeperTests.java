@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.shard;
 
 import java.util.BitSet;
+import java.util.List;
 
+import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.key.Partition;
@@ -30,7 +32,8 @@ class SweeperTests {
 		ShardCommand command = new ShardCommand("sweep",
 				new Invocation(1, 0, null, 0, 0, false, 0, Versions.NEWEST_PROTOCOL, Long.MAX_VALUE, false),
 				new ShardState(state::entries, 0, null, null), null);
-		Sweeper sweeper = new Sweeper(new ShardContext(null, null, null, null, null, null, null, null, null));
+		Sweeper sweeper = new Sweeper(new ShardContext(ServiceReplica.of((maps) -> List.of()).service(), null, null,
+				null, null, null, null, null, null));
 		BitSet slots = new BitSet();
 		slots.set(0);
 		assertThatIllegalStateException().isThrownBy(() -> sweeper.remove(slots, command))

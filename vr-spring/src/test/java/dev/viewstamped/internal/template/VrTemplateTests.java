@@ -67,7 +67,8 @@ class VrTemplateTests {
 	private final VrTemplate template = template(Duration.ofSeconds(5));
 
 	private VrTemplate template(Duration timeout) {
-		return new VrTemplate(this.client, this.mapper, this.registry, this.handling::get, timeout, 1000,
+		return new VrTemplate(new CallRouter(this.client), this.mapper, this.registry, this.handling::get, timeout,
+				1000, CallValidator.NONE,
 				(command, outcome, nanos) -> this.observed.add(command + " " + outcome + " " + (nanos >= 0)),
 				new ContextPropagation(), null);
 	}
@@ -80,7 +81,7 @@ class VrTemplateTests {
 		assertThat(result.viewstamp()).isEqualTo(new Viewstamp(0, 1, 9));
 		assertThat(result.token()).isEqualTo(TOKEN);
 		assertThat(new String(this.client.commands.get(0), StandardCharsets.ISO_8859_1))
-			.isEqualTo("\377\0\0\3Put{\"key\":\"a\",\"value\":\"1\"}");
+			.isEqualTo("\0\0\3Put{\"key\":\"a\",\"value\":\"1\"}");
 		assertThat(this.observed).containsExactly("Put success true");
 	}
 
@@ -156,7 +157,7 @@ class VrTemplateTests {
 	void commandThatIsTooLargeIsRejectedBeforeItIsSent() {
 		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> this.template.execute(new Put("a", "x".repeat(1000))))
-			.withMessage("The command 'Put' has 1029 bytes, but at most 1000 are accepted."
+			.withMessage("The command 'Put' has 1028 bytes, but at most 1000 are accepted."
 					+ " Send less data at a time, or raise vr.limits.command-size on every instance")
 			.satisfies((ex) -> assertThat(ex.isRetryable()).isFalse())
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(CommandRejectedException.Reason.TOO_LARGE));
@@ -282,8 +283,8 @@ class VrTemplateTests {
 
 	@Test
 	void observerThatThrowsDoesNotBreakTheCall(CapturedOutput output) {
-		VrTemplate observedBadly = new VrTemplate(this.client, this.mapper, this.registry, this.handling::get,
-				Duration.ofSeconds(5), 1000, (command, outcome, nanos) -> {
+		VrTemplate observedBadly = new VrTemplate(new CallRouter(this.client), this.mapper, this.registry,
+				this.handling::get, Duration.ofSeconds(5), 1000, CallValidator.NONE, (command, outcome, nanos) -> {
 					throw new IllegalStateException("no meter");
 				}, new ContextPropagation(), null);
 		this.client.replies.add(CompletableFuture.completedFuture(FakeVrClient.reply(result("null"))));

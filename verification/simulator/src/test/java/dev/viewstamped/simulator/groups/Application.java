@@ -12,16 +12,19 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.event.EventPublisher;
+import dev.viewstamped.internal.feature.idempotency.IdempotencySettings;
+import dev.viewstamped.internal.feature.idempotency.IdempotencyStore;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RunBatch;
 import dev.viewstamped.internal.feature.maintenance.PendingJob;
 import dev.viewstamped.internal.feature.timer.TimerDispatcher;
+import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.MessageType;
 import dev.viewstamped.internal.handler.PayloadMapper;
-import dev.viewstamped.internal.handler.execution.IdempotencySettings;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
@@ -33,6 +36,8 @@ import dev.viewstamped.internal.shard.Router;
 import dev.viewstamped.internal.shard.ShardAdmin;
 import dev.viewstamped.internal.shard.ShardMember;
 import dev.viewstamped.internal.shard.Topology;
+import dev.viewstamped.internal.template.CallRouter;
+import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.VrTemplate;
 import dev.viewstamped.simulator.groups.Ledger.Scan;
 import dev.viewstamped.simulator.groups.Ledger.Seen;
@@ -90,9 +95,14 @@ final class Application {
 		this.random = process.splitRandom();
 		Release release = (member != null) ? member.group().release() : Release.LEDGER_ONLY;
 		HandlerRegistry registry = new HandlerRegistry(MAPPER, member != null);
-		this.service = new ServiceStateMachine(registry, MAPPER, this.maps, release.maxCommandBytes(),
-				StateShares.DEFAULT, MAX_PARKED_TIMERS, IdempotencySettings.DEFAULT, options.inlineHandlers(), nanoTime,
-				() -> deployment.fail("NOT-STOPPED", "node " + process.node() + " asks for a restart"));
+		this.service = new ServiceStateMachine(registry, MAPPER, this.maps,
+				(member != null) ? member.group().number() : 0, release.maxCommandBytes(), StateShares.DEFAULT,
+				options.inlineHandlers(), nanoTime);
+		this.service
+			.onFatalError(() -> deployment.fail("NOT-STOPPED", "node " + process.node() + " asks for a restart"));
+		Timers timers = Timers.plugInto(this.service, MAX_PARKED_TIMERS);
+		IdempotencyStore.plugInto(this.service, IdempotencySettings.DEFAULT);
+		EventPublisher.plugInto(this.service);
 		List<CandidateBean> beans = new ArrayList<>(release.beans().apply(this.maps));
 		beans.add(CandidateBean.of("ledger", new Ledger(this.maps)));
 		beans.add(CandidateBean.of("maintenance", new MaintenanceCommands(this.maps, Long.MAX_VALUE, nanoTime)));
@@ -101,12 +111,13 @@ final class Application {
 		this.topology = new Topology(this.links, nanoTime);
 		this.router = new Router(this.topology, this.links, (delay, task) -> process.after(delay.toNanos(), task),
 				nanoTime, this.random);
-		this.template = new VrTemplate(this.links.local().calls(), MAPPER, registry, this.service::isHandling,
-				this.timeout, GroupsOptions.MAX_COMMAND_BYTES, (command, outcome, nanos) -> {
+		this.template = new VrTemplate(
+				new CallRouter(this.links.local().calls(), this.links.local().calls(), new FollowedGroups(this.router)),
+				MAPPER, registry, this.service::isHandling, this.timeout, GroupsOptions.MAX_COMMAND_BYTES,
+				CallValidator.NONE, (command, outcome, nanos) -> {
 				}, this.service.propagation(), null);
-		this.template.routeWith(() -> this.router);
-		this.template.router();
-		this.memberWork = (member != null) ? new MemberWork(member, options.commandTimeout()) : null;
+
+		this.memberWork = (member != null) ? new MemberWork(member, timers, options.commandTimeout()) : null;
 	}
 
 	/**
@@ -176,6 +187,24 @@ final class Application {
 	}
 
 	/**
+	 * The groups, which a simulated process follows from its start.
+	 *
+	 * @param router the router of the process
+	 */
+	private record FollowedGroups(Router router) implements CallRouter.OtherGroups {
+
+		@Override
+		public boolean exist() {
+			return this.router.hasSeveralGroups();
+		}
+
+		@Override
+		public void follow() {
+		}
+
+	}
+
+	/**
 	 * What a member does besides serving requests: transactions, moves, timers, and the
 	 * jobs of the maps.
 	 */
@@ -193,13 +222,13 @@ final class Application {
 
 		private long correctionNanos;
 
-		MemberWork(SimulatedMember member, Duration commandTimeout) {
+		MemberWork(SimulatedMember member, Timers scheduled, Duration commandTimeout) {
 			this.member = member;
 			this.groupMember = new ShardMember(service(), this, links(), topology(), MAC, commandTimeout,
 					process().clock()::monotonicNanos, this.application.random);
 			this.timers = new TimerDispatcher(links().local().calls(), this.application.timeout, this::isPrimary,
 					this::groupTimeNanos);
-			service().onTimersChanged(this.timers);
+			scheduled.onChanged(this.timers);
 		}
 
 		void tick() {

@@ -9,7 +9,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.handler.execution.TimerOwners;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.shard.Directory;
@@ -101,7 +100,7 @@ record Settlement(Deployment deployment) {
 		if (group.size(Ledger.NOTES) != notes) {
 			return "has %d notes, of which only %d are meant to last".formatted(group.size(Ledger.NOTES), notes);
 		}
-		return Stream.concat(Stream.of(TimerOwners.MAP), TimerOwners.TIMER_MAPS.stream())
+		return Stream.of("vr.timers", "vr.timer.owners", "vr.timer.parked", "vr.timer.failures")
 			.filter((tree) -> group.size(tree) > 0)
 			.map((tree) -> "has entries in " + tree)
 			.findFirst()

@@ -155,8 +155,8 @@ class MutationTests {
 							"long opNumber = ClientReads.this.state.commitNumber(); byte[] immediateResult"),
 					"READ-VALUE", "READ-COMMITTED")
 				.from(59),
-			Mutation.of("reports a timed-out command as not applied", NaiveRule.replace(
-					"if (!isCertainlyNotLogged()) {", "if (false) {"), "DID-NOT-HAPPEN"),
+			Mutation.of("reports a timed-out command as not applied",
+					NaiveRule.replace("if (!isCertainlyNotLogged()) {", "if (false) {"), "DID-NOT-HAPPEN"),
 			Mutation
 				.of("upgrades without waiting for an unreachable member",
 						NaiveRule.replace("survey.silent() == null &&", ""), "ALL-CAN")
@@ -181,16 +181,16 @@ class MutationTests {
 							}
 							this.repliedNanos = now;"""), "ACKNOWLEDGED"),
 			Mutation
-				.of("keeps a timer that has run", NaiveRule.replace("this.context.consumeTimer();", ""), "TIMER-ONCE")
+				.of("keeps a timer that has run", NaiveRule.replace("this.origin.beforeHandler();", ""), "TIMER-ONCE")
 				.from(6),
-			Mutation
-				.of("runs timers a little early",
-						NaiveRule.replace("if (dueNanos(id) > nowNanos)", "if (dueNanos(id) > nowNanos + 100_000_000)"),
-						"TIMER-EARLY")
+			Mutation.of("runs timers a little early",
+					NaiveRule.replace("if (TimerQueue.dueNanos(id) > nowNanos)",
+							"if (TimerQueue.dueNanos(id) > nowNanos + 100_000_000)"),
+					"TIMER-EARLY")
 				.from(30),
 			Mutation
 				.of("repeats a timer whose command was aborted",
-						NaiveRule.replace("this.context.failTimer(cause, reply, record);", ""), "TIMER-ONCE")
+						NaiveRule.replace("this.origin.failed(cause, reply, record);", ""), "TIMER-ONCE")
 				.from(606),
 			Mutation
 				.of("expires lock leases early",
@@ -250,10 +250,10 @@ class MutationTests {
 						"L10-LIVENESS-EXPIRY")
 				.from(50),
 			Mutation.of("looks up an idempotency key in the applied state", NaiveRule.replace(": this.calls.get(id)))",
-					": this.applied.entries(MAP).contains(this.calls.keyCodec().encode(id)) ? this.calls.get(id) : null))")
-				.and("void measure(ChangeFeed changes, StateMaps applied) {", """
-						private StateMaps applied;
-						void measure(ChangeFeed changes, StateMaps applied) {
+					": this.applied.apply(MAP).contains(this.calls.keyCodec().encode(id)) ? this.calls.get(id) : null))")
+				.and("private void measure(ChangeFeed changes, Function<String, Tree> applied) {", """
+						private Function<String, Tree> applied;
+						private void measure(ChangeFeed changes, Function<String, Tree> applied) {
 							this.applied = applied;"""), "S23-ONCE-PER-KEY").from(76),
 			Mutation.of("resumes a migration at the start of the map",
 					NaiveRule.replace("KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(job.map()))",

@@ -143,6 +143,13 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Called when the replica starts, which a joining one does only once it has a member
+	 * ID.
+	 */
+	default void started(int memberId) {
+	}
+
+	/**
 	 * Called when the replica has stopped serving its state, at least until the next
 	 * {@link #restore}.
 	 */

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.internal.feature.event.OutboxOperations.CountEvents;
 import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
+import dev.viewstamped.internal.feature.timer.TimerOperations.CountTimers;
+import dev.viewstamped.internal.feature.timer.TimerOperations.TimerCounts;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.handler.execution.TimerOperations.CountTimers;
-import dev.viewstamped.internal.handler.execution.TimerOperations.TimerCounts;
 import org.jspecify.annotations.Nullable;
 
 /**

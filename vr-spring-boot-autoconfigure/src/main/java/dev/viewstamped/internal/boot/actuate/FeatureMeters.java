@@ -5,12 +5,14 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
+import dev.viewstamped.internal.feature.idempotency.IdempotencyExtension;
+import dev.viewstamped.internal.feature.idempotency.IdempotencyStore;
 import dev.viewstamped.internal.feature.session.SessionStore;
+import dev.viewstamped.internal.feature.timer.TimerExtension;
+import dev.viewstamped.internal.feature.timer.TimerOperations.TimerCounts;
+import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.handler.execution.FailedTimers;
-import dev.viewstamped.internal.handler.execution.IdempotencyStore;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
-import dev.viewstamped.internal.handler.execution.TimerOperations.TimerCounts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -38,16 +40,17 @@ public final class FeatureMeters implements MeterBinder {
 			PartitionMeters.bind(meters, this.group.partitioning());
 		}
 		ServiceStateMachine service = this.group.service();
-		meters.counter("vr.timers.failed", "Attempts of timers that failed while this replica was the primary",
-				service.failedTimers(), FailedTimers::failedAttempts);
+		Timers timers = this.group.extension(TimerExtension.class).orElseThrow().timers();
+		meters.counter("vr.timers.failed", "Attempts of timers that failed while this replica was the primary", timers,
+				Timers::failedAttempts);
 		this.group.extension(EventExtension.class)
 			.ifPresent((events) -> meters.counter("vr.events.missed",
 					"Changes that event listener beans missed because they were too slow", events,
 					EventExtension::missed));
 		if (this.group.hasReplica()) {
 			Backlog backlog = new Backlog(this.group);
-			bindTimers(meters, backlog);
-			bindIdempotency(meters, service.idempotency());
+			bindTimers(meters, timers, backlog);
+			bindIdempotency(meters, this.group.extension(IdempotencyExtension.class).orElseThrow().store());
 			this.group.extension(EventExtension.class)
 				.ifPresent((events) -> events
 					.forEachOutboxListener((listener, failures) -> bindOutbox(meters, backlog, listener, failures)));
@@ -61,10 +64,9 @@ public final class FeatureMeters implements MeterBinder {
 		}
 	}
 
-	private void bindTimers(Meters meters, Backlog backlog) {
+	private static void bindTimers(Meters meters, Timers timers, Backlog backlog) {
 		meters.counter("vr.timers.discarded",
-				"Failed timers that could not be parked while this replica was the primary",
-				this.group.service().failedTimers(), FailedTimers::discarded);
+				"Failed timers that could not be parked while this replica was the primary", timers, Timers::discarded);
 		meters.gauge("vr.timers.pending", "Timers that wait for their first attempt or for a retry",
 				() -> backlog.timers(TimerCounts::pending));
 		meters.gauge("vr.timers.parked", "Timers that have failed and wait for an operator",

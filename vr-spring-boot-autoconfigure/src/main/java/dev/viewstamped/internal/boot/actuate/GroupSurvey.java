@@ -65,7 +65,7 @@ final class GroupSurvey {
 		this.partitioning = group.partitioning();
 		this.ownNumber = group.settings().links().number();
 		Answer own = ask(null).join();
-		this.directory = directory(group, own.description());
+		this.directory = directory(own.description());
 		List<CompletableFuture<Answer>> asked = new ArrayList<>();
 		if (this.directory != null) {
 			this.directory.groups().forEach((entry) -> asked.add(ask(entry)));
@@ -81,7 +81,7 @@ final class GroupSurvey {
 	/**
 	 * A client follows the groups only once it has needed to.
 	 */
-	private @Nullable Directory directory(ReplicaGroup group, @Nullable ShardDescription own) {
+	private @Nullable Directory directory(@Nullable ShardDescription own) {
 		Directory known = this.partitioning.topology().directory();
 		if (known != null || own == null) {
 			return known;
@@ -90,7 +90,7 @@ final class GroupSurvey {
 		if (stored == null || !stored.complete() || !stored.lists(own.number(), own.id())) {
 			return null;
 		}
-		group.template().router();
+		this.partitioning.follow();
 		return stored;
 	}
 

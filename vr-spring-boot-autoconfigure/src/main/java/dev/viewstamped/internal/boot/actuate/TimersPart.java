@@ -4,11 +4,11 @@ import java.util.UUID;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.handler.execution.TimerOperations.CountTimers;
-import dev.viewstamped.internal.handler.execution.TimerOperations.DiscardTimer;
-import dev.viewstamped.internal.handler.execution.TimerOperations.ListTimers;
-import dev.viewstamped.internal.handler.execution.TimerOperations.ListedTimer;
-import dev.viewstamped.internal.handler.execution.TimerOperations.RetryTimer;
+import dev.viewstamped.internal.feature.timer.TimerOperations.CountTimers;
+import dev.viewstamped.internal.feature.timer.TimerOperations.DiscardTimer;
+import dev.viewstamped.internal.feature.timer.TimerOperations.ListTimers;
+import dev.viewstamped.internal.feature.timer.TimerOperations.ListedTimer;
+import dev.viewstamped.internal.feature.timer.TimerOperations.RetryTimer;
 import dev.viewstamped.internal.support.Listing;
 import dev.viewstamped.internal.support.OperatorOutcome;
 import org.jspecify.annotations.Nullable;

@@ -11,7 +11,6 @@ import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
-import dev.viewstamped.internal.handler.execution.IdempotencySettings;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.runtime.HeapBudget;
@@ -27,7 +26,6 @@ import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
-import org.springframework.util.unit.DataSize;
 
 /**
  * Decides from the properties whether this application is a client, a member of the
@@ -192,14 +190,7 @@ public final class GroupSettingsFactory {
 		return new GroupSettings(this.settings.client(), this.settings.transport(memberId, memberCount, this.processId),
 				addresses, this.settings.links(), timing.requestTimeout(), timing.viewChangeTimeout(),
 				new StateShares(shares.sessions(), shares.outbox(), shares.timers()), this.properties.limits().parked(),
-				idempotency(), this.heap, replica);
-	}
-
-	private IdempotencySettings idempotency() {
-		VrProperties.Idempotency idempotency = this.properties.idempotency();
-		DataSize maxSize = idempotency.maxSize();
-		return new IdempotencySettings(idempotency.retention(), (maxSize != null) ? maxSize.toBytes() : null,
-				idempotency.scopeHeaders());
+				this.heap, replica);
 	}
 
 	private void checkWeb(String what, boolean servletApplication) {

@@ -77,11 +77,11 @@ final class ChangePollers {
 
 	/**
 	 * A client that only listens learns from the changes that it has to look for further
-	 * groups, which is what the template's router does.
+	 * groups.
 	 */
 	private RemoteChanges changesOf(int number, VrOperations operations) {
 		return new RemoteChanges(this.recent.rings().of(number), this.recent.observed(), this.group.maps(), operations,
-				this.group.template()::router, System::nanoTime);
+				this.group.partitioning()::follow, System::nanoTime);
 	}
 
 	private void start(int number, Worker.Task polling) {

@@ -5,8 +5,6 @@ import java.util.List;
 
 import dev.viewstamped.EventContext;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
-import dev.viewstamped.internal.handler.execution.EventPublisher;
-import dev.viewstamped.internal.support.Publication;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -56,8 +56,8 @@ public final class EventExtension implements GroupExtension {
 		this.handlers.add(recent);
 		this.handlers.add(new RemoteSubscriptions(group.maps(), changes, recent));
 		Outbox outbox = group.hasReplica() ? new Outbox(group.maps(), group.settings().maxParked()) : null;
-		this.listeners = new EventListeners(group.maps(), group.service(), recent, outbox, group.operations(), locks,
-				() -> group.monitor().status().isPrimary(), group.threads());
+		this.listeners = new EventListeners(group.maps(), group.service(), EventPublisher.plugInto(group.service()),
+				recent, outbox, group.operations(), locks, () -> group.monitor().status().isPrimary(), group.threads());
 		this.pollers = new ChangePollers(group, recent);
 		this.group = group;
 		this.stopTimeout = stopTimeout;

@@ -21,7 +21,6 @@ import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
 import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.execution.ChangeListener;
-import dev.viewstamped.internal.handler.execution.EventPublisher;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.support.StartupException;
@@ -47,6 +46,8 @@ final class EventListeners {
 	private final ReplicatedMaps maps;
 
 	private final ServiceStateMachine service;
+
+	private final EventPublisher publisher;
 
 	private final RecentChanges recent;
 
@@ -80,10 +81,12 @@ final class EventListeners {
 	 * @param locks prevents two replicas from delivering to the same outbox listener
 	 * @param primary whether the local replica is the primary
 	 */
-	EventListeners(ReplicatedMaps maps, ServiceStateMachine service, RecentChanges recent, @Nullable Outbox outbox,
-			VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary, GroupThreads threads) {
+	EventListeners(ReplicatedMaps maps, ServiceStateMachine service, EventPublisher publisher, RecentChanges recent,
+			@Nullable Outbox outbox, VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary,
+			GroupThreads threads) {
 		this.maps = maps;
 		this.service = service;
+		this.publisher = publisher;
 		this.recent = recent;
 		this.outbox = outbox;
 		this.operations = operations;
@@ -122,7 +125,7 @@ final class EventListeners {
 		}
 		this.subscribers
 			.computeIfAbsent(method.beanName(),
-					(beanName) -> new Subscriber(beanName, this.recent.rings(), this.service.events(), this.missed,
+					(beanName) -> new Subscriber(beanName, this.recent.rings(), this.publisher, this.missed,
 							System::nanoTime))
 			.add(method);
 	}
@@ -140,7 +143,7 @@ final class EventListeners {
 
 	private void checkEvent(ListenerMethod method) {
 		try {
-			this.service.events().register(method.eventClass());
+			this.publisher.register(method.eventClass());
 		}
 		catch (IllegalArgumentException ex) {
 			throw method.invalid("its event type cannot be deserialized: " + ex.getMessage(),
@@ -154,7 +157,7 @@ final class EventListeners {
 					"Move the method to the application that runs the replicas, or remove 'delivery = "
 							+ "ONE_INSTANCE'");
 		}
-		OutboxDelivery delivery = new OutboxDelivery(method, this.service.changes().group(), this.service.events(),
+		OutboxDelivery delivery = new OutboxDelivery(method, this.service.changes().group(), this.publisher,
 				this.service.propagation(), this.operations, this.locks, this.primary, System::nanoTime);
 		if (this.deliveries.putIfAbsent(method.id(), delivery) != null) {
 			throw method.invalid("another listener already has the ID '%s'".formatted(method.id()),
@@ -167,9 +170,8 @@ final class EventListeners {
 	 * listeners. All instances have the same listeners, except during a deployment.
 	 */
 	private void connectOutbox(Outbox eventOutbox) {
-		EventPublisher publisher = this.service.events();
-		publisher.observe((command, publication, index) -> {
-			Class<?> type = publisher.classOf(publication.events().get(index));
+		this.publisher.observe((command, publication, index) -> {
+			Class<?> type = this.publisher.classOf(publication.events().get(index));
 			this.deliveries.forEach((id, delivery) -> {
 				if (delivery.accepts(type)) {
 					eventOutbox.store(id, command, publication, index);

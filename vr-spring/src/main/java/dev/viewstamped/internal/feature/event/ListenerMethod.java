@@ -15,7 +15,6 @@ import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.internal.feature.event.ChangeRecord.Published;
 import dev.viewstamped.internal.handler.BeanMethod;
-import dev.viewstamped.internal.handler.execution.EventPublisher;
 import dev.viewstamped.internal.support.StartupException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

@@ -17,11 +17,9 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.internal.handler.execution.EventPublisher;
 import dev.viewstamped.internal.handler.execution.InternalCommandContext;
 import dev.viewstamped.internal.support.FailedAttempt;
 import dev.viewstamped.internal.support.LocalQuery;
-import dev.viewstamped.internal.support.Publication;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

@@ -27,7 +27,6 @@ import dev.viewstamped.internal.feature.event.Outbox.Next;
 import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
-import dev.viewstamped.internal.handler.execution.EventPublisher;
 import dev.viewstamped.internal.support.FailedAttempt;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

@@ -11,7 +11,6 @@ import java.util.function.LongSupplier;
 
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.internal.feature.event.ChangeRecord.Published;
-import dev.viewstamped.internal.handler.execution.EventPublisher;
 import dev.viewstamped.internal.shard.Directory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

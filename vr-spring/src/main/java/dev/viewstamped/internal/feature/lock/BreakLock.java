@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.lock;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.UsesGlobalState;
 
 /**
  * Command with which an operator force-releases a distributed lock. Returns whether the
@@ -10,6 +11,7 @@ import dev.viewstamped.Command;
  * @param fencingToken the fencing token of the expected holder, so that a later holder is
  * not affected
  */
+@UsesGlobalState
 public record BreakLock(String lock, long fencingToken) implements Command<Boolean> {
 
 }

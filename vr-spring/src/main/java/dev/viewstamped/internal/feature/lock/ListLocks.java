@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 
 import dev.viewstamped.Query;
+import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.support.LocalQuery;
 
 /**
@@ -12,6 +13,7 @@ import dev.viewstamped.internal.support.LocalQuery;
  * @param from the name at which to start, or an empty string for the first page
  * @param limit the maximum number of locks to list
  */
+@UsesGlobalState
 public record ListLocks(String from, int limit) implements LocalQuery<List<ListLocks.ListedLock>> {
 
 	/**

@@ -5,6 +5,7 @@ import java.util.UUID;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.Query;
+import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.support.LongPoll;
 
 /**
@@ -25,6 +26,7 @@ final class LockCommands {
 	 * @param opens whether to create the session if it does not exist; otherwise the
 	 * result is {@code false} for an unknown session
 	 */
+	@UsesGlobalState
 	record RenewSession(UUID session, String process, long leaseMillis, boolean opens) implements Command<Boolean> {
 
 	}
@@ -37,6 +39,7 @@ final class LockCommands {
 	 * @param renewed the latest renewal that the sender knows of, so that a later renewal
 	 * voids this command, or 0 to expire the lease unconditionally
 	 */
+	@UsesGlobalState
 	record EndLease(LockRequestId id, long renewed) implements Command<Boolean> {
 
 	}
@@ -53,6 +56,7 @@ final class LockCommands {
 	 * @param leaseMillis the length of an explicit lease, or 0 if the lock lasts as long
 	 * as the session
 	 */
+	@UsesGlobalState
 	record ClaimLock(LockRequestId id, String lock, String owner, boolean waits, boolean keeps,
 			long leaseMillis) implements Command<LockResponse> {
 
@@ -63,6 +67,7 @@ final class LockCommands {
 	 *
 	 * @param id the request that holds the lock
 	 */
+	@UsesGlobalState
 	record UseLock(LockRequestId id) implements Command<Boolean> {
 
 	}
@@ -77,6 +82,7 @@ final class LockCommands {
 	 * @param leaseMillis the length of the lease
 	 * @param last whether the lock is released when this lease expires
 	 */
+	@UsesGlobalState
 	record RenewLock(LockRequestId id, long number, long leaseMillis, boolean last) implements Command<Boolean> {
 
 	}
@@ -88,6 +94,7 @@ final class LockCommands {
 	 *
 	 * @param id the ID of the lock request
 	 */
+	@UsesGlobalState
 	record ReleaseLock(LockRequestId id) implements Command<Boolean> {
 
 	}
@@ -98,6 +105,7 @@ final class LockCommands {
 	 *
 	 * @param ids the IDs of the lock requests
 	 */
+	@UsesGlobalState
 	record ReleaseLocks(List<LockRequestId> ids) implements Command<Integer> {
 
 	}
@@ -109,6 +117,7 @@ final class LockCommands {
 	 * @param waitMillis how long to delay the response while the request is still waiting
 	 * for its lock
 	 */
+	@UsesGlobalState
 	record FindClaim(LockRequestId id, long waitMillis) implements LongPoll<LockResponse> {
 
 		@Override
@@ -136,6 +145,7 @@ final class LockCommands {
 	 * @param known the sequence numbers that the process already knows of
 	 * @param waitMillis how long to delay the response while there are no new ones
 	 */
+	@UsesGlobalState
 	record FindAsked(UUID session, List<Long> known, long waitMillis) implements LongPoll<List<Long>> {
 
 		@Override
@@ -161,6 +171,7 @@ final class LockCommands {
 	 * @param from the ID at which to start
 	 * @param limit the maximum number of leases to list
 	 */
+	@UsesGlobalState
 	record ListLeases(LockRequestId from, int limit) implements Query<List<ListedLease>> {
 
 	}

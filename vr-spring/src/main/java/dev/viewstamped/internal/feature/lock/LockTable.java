@@ -248,7 +248,7 @@ public final class LockTable {
 	@ReplicatedCommand("vr.lock.end")
 	boolean end(EndLease command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
-		if (InternalCommandContext.of(context).isTimer() && this.timeShift.isMoved()) {
+		if (InternalCommandContext.of(context).isScheduled() && this.timeShift.isMoved()) {
 			// The timer may be early. LeaseWatch ends the lease in real time
 			return false;
 		}

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.session;
 import java.util.UUID;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.UsesGlobalState;
 
 /**
  * Command that expires an HTTP session if it has timed out. Normally sent by the
@@ -10,6 +11,7 @@ import dev.viewstamped.Command;
  *
  * @param session the session key
  */
+@UsesGlobalState
 public record ExpireSession(UUID session) implements Command<Void> {
 
 }

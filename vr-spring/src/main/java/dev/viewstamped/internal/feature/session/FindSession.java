@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.session;
 
 import dev.viewstamped.Query;
+import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.support.LocalQuery;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the session ID
  */
+@UsesGlobalState
 public record FindSession(String id) implements LocalQuery<@Nullable FoundSession> {
 
 }

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.session;
 import java.util.List;
 
 import dev.viewstamped.Query;
+import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.support.LocalQuery;
 
 /**
@@ -10,6 +11,7 @@ import dev.viewstamped.internal.support.LocalQuery;
  *
  * @param user the user name
  */
+@UsesGlobalState
 public record FindSessionsOfUser(String user) implements LocalQuery<List<String>> {
 
 }

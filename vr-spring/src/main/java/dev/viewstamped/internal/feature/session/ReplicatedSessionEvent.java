@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.feature.session;
 
-import dev.viewstamped.internal.support.LibraryEvent;
+import dev.viewstamped.internal.feature.event.LibraryEvent;
 
 /**
  * Replicated event that notifies every instance that an HTTP session was created, was

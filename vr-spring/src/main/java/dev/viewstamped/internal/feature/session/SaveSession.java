@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.UsesGlobalState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes the changed attributes in serialized form, with {@code null} values
  * for removed ones
  */
+@UsesGlobalState
 public record SaveSession(UUID session, @Nullable Instant createdAt, @Nullable String id, long idleMillis,
 		@Nullable Long timeoutMillis, @Nullable String user,
 		Map<String, byte @Nullable []> attributes) implements Command<Void> {

@@ -9,7 +9,6 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.handler.execution.TimerQueue;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -192,7 +191,7 @@ public final class TimerDispatcher implements LongConsumer {
 	 * @return a future that completes when the command has been executed
 	 */
 	public CompletableFuture<?> submit() {
-		return this.client.submit(TimerQueue.runCommand(), this.timeout);
+		return this.client.submit(Timers.runCommand(), this.timeout);
 	}
 
 }

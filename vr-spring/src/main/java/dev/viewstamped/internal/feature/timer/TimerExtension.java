@@ -5,7 +5,7 @@ import java.util.List;
 
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.handler.execution.TimerOperations;
+import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
@@ -15,30 +15,30 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Adds timers to a group: runs the {@link TimerDispatcher} of the local replica, and
- * provides the operations for operators.
+ * Adds timers to a group: plugs in the {@link Timers}, runs the {@link TimerDispatcher}
+ * of the local replica, and provides the operations for operators.
  */
 public final class TimerExtension implements GroupExtension {
 
 	private static final Log logger = LogFactory.getLog(TimerExtension.class);
 
-	private final TimerOperations operations;
+	private final Timers timers;
 
 	private final @Nullable TimerDispatcher dispatcher;
 
 	private final Worker worker;
 
 	public TimerExtension(ReplicaGroup group) {
-		this.operations = group.service().timerOperations();
+		this.timers = Timers.plugInto(group.service(), group.settings().maxParked());
 		this.dispatcher = group.hasReplica() ? createDispatcher(group) : null;
 		this.worker = new Worker(group.threads(), "timers");
 	}
 
-	private static TimerDispatcher createDispatcher(ReplicaGroup group) {
+	private TimerDispatcher createDispatcher(ReplicaGroup group) {
 		ReplicaRuntime replica = group.replica();
 		TimerDispatcher dispatcher = new TimerDispatcher(replica.client(), group.settings().requestTimeout(),
 				() -> group.monitor().status().isPrimary(), group::groupTimeNanos);
-		group.service().onTimersChanged(dispatcher);
+		this.timers.onChanged(dispatcher);
 		return dispatcher;
 	}
 
@@ -53,6 +53,10 @@ public final class TimerExtension implements GroupExtension {
 		return Duration.ofMillis(1);
 	}
 
+	public Timers timers() {
+		return this.timers;
+	}
+
 	/**
 	 * Return the dispatcher of the local replica.
 	 * @return the dispatcher
@@ -65,7 +69,12 @@ public final class TimerExtension implements GroupExtension {
 
 	@Override
 	public List<Object> handlers() {
-		return List.of(this.operations);
+		return List.of(this.timers.operations());
+	}
+
+	@Override
+	public void register(List<CandidateBean> beans) {
+		this.timers.checkHandlers();
 	}
 
 	@Override

@@ -51,7 +51,7 @@ public final class ContextPropagation {
 	 */
 	public OutgoingCall send(HandlerKind kind, String name) {
 		if (isOwn(name)) {
-			return OutgoingCall.OWN;
+			return OutgoingCall.PLAIN;
 		}
 		CallEnvelope caller = caller();
 		CallTracer tracer = this.sources.tracer();

@@ -10,9 +10,6 @@ import dev.viewstamped.internal.handler.CallEnvelope;
  */
 public record OutgoingCall(CallEnvelope envelope, CallScope scope) {
 
-	/** A call of the library itself. */
-	static final OutgoingCall OWN = new OutgoingCall(CallEnvelope.ABSENT, CallScope.NONE);
-
 	/** A call of the application that has no user, no headers and no trace. */
 	static final OutgoingCall PLAIN = new OutgoingCall(CallEnvelope.EMPTY, CallScope.NONE);
 

@@ -46,7 +46,7 @@ public final class ChangeFeed implements ChangeObserver {
 
 	private volatile long appliedNumber;
 
-	private volatile int group;
+	private final int group;
 
 	private boolean moving;
 
@@ -54,7 +54,8 @@ public final class ChangeFeed implements ChangeObserver {
 
 	private Versions versions = Versions.FIRST;
 
-	ChangeFeed(StateMaps applied) {
+	ChangeFeed(StateMaps applied, int group) {
+		this.group = group;
 		this.applied = applied;
 	}
 
@@ -64,10 +65,6 @@ public final class ChangeFeed implements ChangeObserver {
 	 */
 	public int group() {
 		return this.group;
-	}
-
-	void setGroup(int group) {
-		this.group = group;
 	}
 
 	/**

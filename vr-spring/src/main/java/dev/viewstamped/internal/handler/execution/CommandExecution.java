@@ -7,15 +7,19 @@ import java.util.function.LongSupplier;
 import dev.viewstamped.internal.handler.FailedCall;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerFailures;
-import dev.viewstamped.internal.handler.HandlerRegistry;
-import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.context.CallScope;
-import dev.viewstamped.internal.handler.context.ContextPropagation;
-import dev.viewstamped.internal.handler.execution.FailedTimers.Cause;
+import dev.viewstamped.internal.handler.execution.CommandOrigin.FailureCause;
+import dev.viewstamped.internal.handler.execution.CommandOrigin.Outcome;
 import dev.viewstamped.internal.handler.failure.FailureTranslator;
-import dev.viewstamped.internal.map.CurrentHandler;
+import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.SpeculativeState;
+import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.support.HandlerRefusal;
 import org.apache.commons.logging.Log;
@@ -23,16 +27,18 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One execution of a command on the primary. Calls the handler in a unit of work, and
- * serializes the changes and the result for the log entry. If the handler throws, the
- * record carries the failure as its reply, and its only changes concern the timer that
- * triggered the command, if any.
+ * One execution of a command on the primary, from its admission until its entry is
+ * appended. Calls the handler in a unit of work, and serializes the changes and the
+ * result for the log entry. If the handler throws, the entry carries the failure as its
+ * reply, and only the changes that the {@link CommandOrigin} adds.
  */
 final class CommandExecution {
 
 	private static final Log logger = LogFactory.getLog(ServiceStateMachine.class);
 
 	private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private final CommandOrigin origin;
 
 	private final Handler handler;
 
@@ -44,74 +50,88 @@ final class CommandExecution {
 
 	private final @Nullable Transaction transaction;
 
-	private final PayloadMapper mapper;
+	private final HandlerEnvironment environment;
 
 	private final HandlerFailures failures;
 
-	private final CurrentHandler handlers;
-
-	private final ContextPropagation propagation;
-
-	private final IdempotencyStore idempotency;
-
-	private final int maxReplyBytes;
+	private final boolean inline;
 
 	private @Nullable Thread thread;
 
-	private boolean aborted;
+	private volatile boolean aborted;
 
 	private volatile boolean interrupted;
-
-	private volatile @Nullable QuotaRefusal refusal;
 
 	/** Kept for the thread that aborts the command. */
 	private volatile @Nullable String traceId;
 
-	private volatile @Nullable HandlerRefusal handlerRefusal;
+	private volatile Outcome outcome = Outcome.COMPLETED;
 
-	CommandExecution(DecodedCall call, CallContext context, UnitOfWork work, @Nullable Transaction transaction,
-			PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers, ContextPropagation propagation,
-			IdempotencyStore idempotency, int maxReplyBytes) {
-		this.handler = call.handler();
+	/**
+	 * Prepare a command that has been admitted.
+	 * @param transaction its locks in other groups, if it has any
+	 * @param head the state that the whole log produces
+	 * @param quota the quota, with the size of that state
+	 */
+	CommandExecution(CommandOrigin origin, DecodedCall call, Invocation invocation, @Nullable Transaction transaction,
+			StateMaps head, StateQuota quota, HandlerEnvironment environment) {
+		this.origin = origin;
+		this.handler = origin.handler();
 		this.call = call;
-		this.context = context;
-		this.work = work;
 		this.transaction = transaction;
-		this.mapper = mapper;
-		this.failures = failures;
-		this.handlers = handlers;
-		this.propagation = propagation;
-		this.idempotency = idempotency;
-		this.maxReplyBytes = maxReplyBytes;
+		this.environment = environment;
+		this.failures = environment.failures();
+		this.inline = environment.mayRunInline(this.handler) && !origin.isSuspicious()
+				&& (transaction == null || !transaction.mayFetch());
+		UnitOfWork work = new UnitOfWork(this.inline ? head::entries : head.snapshot()::map,
+				invocation.timestampNanos(), new Versions(invocation.protocol(), invocation.level()));
+		this.work = work;
+		this.context = new CallContext(origin, invocation, work, quota, environment);
+		if (this.handler.type().kind() == HandlerKind.QUERY) {
+			work.makeReadOnly();
+		}
+		work.calledBy(work.isReadOnly() ? origin.envelope() : this.context, this.handler.name());
+		work.restrictTo(
+				(transaction != null) ? Scope.of(call.footprint(), (partition) -> transaction.workOf(partition, work))
+						: Scope.of(call.footprint()));
+	}
+
+	/**
+	 * Return whether the command must run on the loop, because it reads the head of the
+	 * state without a snapshot.
+	 */
+	boolean isInline() {
+		return this.inline;
+	}
+
+	boolean isTransaction() {
+		return this.transaction != null;
 	}
 
 	/**
 	 * Run the handler on the calling thread.
 	 * @return the payload for the log entry, which must be ignored after {@link #abort}
 	 */
-	byte[] run(LongSupplier nanoTime) {
+	byte[] run() {
 		if (!attachThread()) {
 			return new byte[0];
 		}
+		LongSupplier nanoTime = this.environment.nanoTime();
 		long startNanos = nanoTime.getAsLong();
 		CallScope scope = CallScope.NONE;
 		try {
-			scope = this.context.open(this.propagation, this.handler.name());
+			scope = this.origin.openScope(this.environment.propagation());
 			if (scope != CallScope.NONE) {
-				this.traceId = this.propagation.traceId();
+				this.traceId = this.environment.propagation().traceId();
 			}
-			byte[] reply = this.handlers.run(this.work, () -> {
-				this.context.consumeTimer();
-				return IdempotencyStore.appliesTo(this.handler, this.context)
-						? this.idempotency.execute(this.handler, this.call.message(), this.context, this.work)
-						: this.call.invoke(this.context);
-			});
+			byte[] reply = this.environment.handlers().run(this.work, this::invoke);
 			if (hasFailedFetch()) {
 				return defer();
 			}
-			if (reply.length > this.maxReplyBytes) {
-				return failureRecord(this.failures.resultTooLarge(failedCall(), reply.length, this.maxReplyBytes),
-						Cause.EXCEPTION);
+			int maxReplyBytes = this.environment.maxReplyBytes();
+			if (reply.length > maxReplyBytes) {
+				return failureRecord(this.failures.resultTooLarge(failedCall(), reply.length, maxReplyBytes),
+						FailureCause.EXCEPTION);
 			}
 			WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
 			this.work.addTo(record);
@@ -121,7 +141,7 @@ final class CommandExecution {
 			}
 			if (record.length() > Entry.MAX_PAYLOAD_BYTES) {
 				return failureRecord(this.failures.tooLarge(failedCall(), record.changes(), record.length()),
-						Cause.EXCEPTION);
+						FailureCause.EXCEPTION);
 			}
 			return (refused != null) ? refuse(refused) : record.toByteArray();
 		}
@@ -131,7 +151,7 @@ final class CommandExecution {
 			if (hasFailedFetch()) {
 				return defer();
 			}
-			Throwable failure = this.context.envelope().refusalOr(ex);
+			Throwable failure = this.origin.envelope().refusalOr(ex);
 			scope.failed(failure);
 			return failureRecord(this.failures.of(failedCall(), failure), failure);
 		}
@@ -142,17 +162,30 @@ final class CommandExecution {
 		}
 	}
 
-	boolean hasFailedFetch() {
+	/**
+	 * The key of a scheduled command does not count, because it has no caller whose scope
+	 * the key could belong to, and runs once anyway.
+	 */
+	private byte[] invoke() throws Throwable {
+		this.origin.beforeHandler();
+		boolean keyed = this.handler.type().key() != null || this.origin.envelope().hasKey();
+		return (keyed && !this.origin.isScheduled())
+				? this.environment.plugins().deduplicator().execute(this.handler, this.call.message(), this.context)
+				: this.call.invoke(this.context);
+	}
+
+	private boolean hasFailedFetch() {
 		return this.transaction != null && this.transaction.deferral() != null;
 	}
 
 	/**
 	 * Discard the outcome of a handler that could not read its partitions, whatever it
-	 * has made of the exception. The command's timer stays in place.
+	 * has made of the exception.
 	 */
 	private byte[] defer() {
+		this.outcome = Outcome.FAILED_FETCH;
 		Deferral deferral = Objects.requireNonNull(Objects.requireNonNull(this.transaction).deferral());
-		return new WriteSetWriter(this.handler.name(), deferral.with(this.context.firstRequest()).encode())
+		return new WriteSetWriter(this.handler.name(), deferral.with(this.origin.firstRequest()).encode())
 			.toByteArray();
 	}
 
@@ -168,54 +201,32 @@ final class CommandExecution {
 		Thread.interrupted();
 	}
 
-	/**
-	 * Unlike a failure, a refusal leaves the command's timer in place.
-	 */
 	private byte[] refuse(QuotaRefusal refused) {
-		this.refusal = refused;
-		byte[] reply = this.mapper.encodeFailure(FailureTranslator.STATE_FULL, refused.message(this.handler.name()));
+		this.outcome = new Outcome(refused, null, false);
+		byte[] reply = this.environment.mapper()
+			.encodeFailure(FailureTranslator.STATE_FULL, refused.message(this.handler.name()));
 		return new WriteSetWriter(this.handler.name(), reply).toByteArray();
 	}
 
-	/**
-	 * Return why the quota refused the command.
-	 * @return the refusal, or {@code null} if the command was not refused
-	 */
-	@Nullable QuotaRefusal refusal() {
-		return this.refusal;
-	}
-
-	Transactions.@Nullable Claim reservation() {
-		return this.context.reservation();
-	}
-
 	private FailedCall failedCall() {
-		return new FailedCall(this.handler, this.context.envelope().isPresent(), this.traceId);
-	}
-
-	/**
-	 * Return why the command could not be served yet.
-	 * @return the refusal, or {@code null} if the handler did not throw one
-	 */
-	@Nullable HandlerRefusal handlerRefusal() {
-		return this.handlerRefusal;
+		return new FailedCall(this.handler, !this.origin.isScheduled() && !this.handler.isOwn(), this.traceId);
 	}
 
 	private byte[] failureRecord(byte[] reply, Throwable failure) {
 		if (failure instanceof HandlerRefusal refused) {
-			this.handlerRefusal = refused;
+			this.outcome = new Outcome(null, refused, false);
 			return new WriteSetWriter(this.handler.name(), reply).toByteArray();
 		}
 		if (failure instanceof Error) {
-			return failureRecord(reply, Cause.ERROR);
+			return failureRecord(reply, FailureCause.ERROR);
 		}
 		// A command on the loop cannot be aborted, and times out through an interrupt
-		return failureRecord(reply, this.interrupted ? Cause.TIMEOUT : Cause.EXCEPTION);
+		return failureRecord(reply, this.interrupted ? FailureCause.TIMEOUT : FailureCause.EXCEPTION);
 	}
 
-	private byte[] failureRecord(byte[] reply, Cause cause) {
+	private byte[] failureRecord(byte[] reply, FailureCause cause) {
 		WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
-		this.context.failTimer(cause, reply, record);
+		this.origin.failed(cause, reply, record);
 		return record.toByteArray();
 	}
 
@@ -230,7 +241,26 @@ final class CommandExecution {
 			this.aborted = true;
 		}
 		interrupt();
-		return failureRecord(this.failures.timedOut(failedCall()), Cause.TIMEOUT);
+		return failureRecord(this.failures.timedOut(failedCall()), FailureCause.TIMEOUT);
+	}
+
+	/**
+	 * Tell everybody who has a part in this execution that its entry is in the log.
+	 * @param head supplies the state after that entry
+	 * @return the outcome that the entry records
+	 */
+	Outcome appended(long opNumber, byte[] entry, SpeculativeState head) {
+		if (this.transaction != null) {
+			this.transaction.appended(opNumber);
+		}
+		// Whatever an aborted handler has done since, the entry says that it has failed
+		Outcome logged = this.aborted ? Outcome.COMPLETED : this.outcome;
+		this.origin.appended(opNumber, entry, logged);
+		Transactions.Claim reservation = this.aborted ? null : this.context.reservation();
+		if (reservation != null) {
+			this.environment.plugins().transactions().reserve(reservation, head.maps());
+		}
+		return logged;
 	}
 
 	synchronized boolean isRunning() {
@@ -261,7 +291,7 @@ final class CommandExecution {
 		if (!this.context.isReplayed()) {
 			this.handler.cost().record(nanos);
 		}
-		if (nanos > SLOW_NANOS && !this.handler.name().startsWith(HandlerRegistry.OWN_PREFIX)) {
+		if (nanos > SLOW_NANOS && !this.handler.isOwn()) {
 			logger.warn("The command '%s' took %s ms in %s and delayed other commands. Keep handlers short"
 				.formatted(this.handler.name(), TimeUnit.NANOSECONDS.toMillis(nanos), this.handler));
 		}

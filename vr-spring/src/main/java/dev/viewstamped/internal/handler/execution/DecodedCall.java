@@ -1,13 +1,8 @@
 package dev.viewstamped.internal.handler.execution;
 
-import dev.viewstamped.internal.handler.CallEnvelope;
-import dev.viewstamped.internal.handler.CallRouting;
 import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.Handler;
-import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
-import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,20 +25,17 @@ final class DecodedCall {
 	/** Why the partition keys are unknown, which is reported as the call's failure. */
 	private @Nullable Throwable failure;
 
-	DecodedCall(Handler handler, byte[] payload, PayloadMapper mapper, int protocol) {
+	DecodedCall(Handler handler, byte[] payload, PayloadMapper mapper) {
 		this.handler = handler;
 		this.payload = payload;
 		this.mapper = mapper;
 		if (handler.type().partitions().hasKeys()) {
-			decode(protocol);
+			decode();
 		}
 	}
 
-	private void decode(int protocol) {
+	private void decode() {
 		try {
-			if (protocol < Versions.PARTITIONS_PROTOCOL) {
-				throw HandlerRefusal.upgradePending("A call with partition keys", Versions.PARTITIONS_PROTOCOL);
-			}
 			Object decoded = this.mapper.decode(this.payload, this.handler.type());
 			this.footprint = this.handler.type().partitions().footprintOf(this.handler.name(), decoded);
 			this.message = decoded;
@@ -77,16 +69,6 @@ final class DecodedCall {
 	 */
 	byte[] invoke(@Nullable CallContext context) throws Throwable {
 		return this.mapper.encodeResult(this.handler.type(), this.handler.invoke(message(), context));
-	}
-
-	/**
-	 * Return whether the call can run without asking the {@link Transactions}. The
-	 * library's own calls use the state of the group that receives them.
-	 * @param used the footprint, with the partition of the timer that caused the call
-	 */
-	boolean isUnrestricted(Footprint used, CallEnvelope envelope, Transactions transactions) {
-		return used == Footprint.NONE || (used == Footprint.GLOBAL && envelope.routing() == CallRouting.NONE
-				&& (transactions.hasGlobalState() || this.handler.name().startsWith(HandlerRegistry.OWN_PREFIX)));
 	}
 
 }

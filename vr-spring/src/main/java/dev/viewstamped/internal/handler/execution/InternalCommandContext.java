@@ -18,16 +18,15 @@ public interface InternalCommandContext extends CommandContext {
 	int protocol();
 
 	/**
-	 * Return whether a timer triggered this command.
+	 * Return whether this command was scheduled.
 	 * @return {@code false} if a client sent the command
 	 */
-	boolean isTimer();
+	boolean isScheduled();
 
 	/**
 	 * Return what to store with work that this command leaves for later, so that the
 	 * trace of that work can link to this command.
-	 * @return a reference to the current span, or {@code null} if there is none or the
-	 * group has not agreed on a protocol version that stores one
+	 * @return a reference to the current span, or {@code null} if there is none
 	 */
 	@Nullable String cause();
 

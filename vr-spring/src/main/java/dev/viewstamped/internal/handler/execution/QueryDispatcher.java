@@ -1,8 +1,6 @@
 package dev.viewstamped.internal.handler.execution;
 
 import java.util.BitSet;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.handler.CallEnvelope;
@@ -10,7 +8,6 @@ import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
-import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.Scope;
@@ -26,34 +23,31 @@ import org.jspecify.annotations.Nullable;
  * so that it cannot miss a change.
  *
  * @param registry the handlers
- * @param mapper decodes queries
  * @param maps the replicated maps of the handlers
  * @param changes signals the changes that long polls wait for
  * @param snapshots answers the requests of local reads
  * @param views returns a view of the applied state
- * @param readers creates what runs a handler on a view
- * @param mayRunInline whether a handler may run on the loop
+ * @param environment what the handlers run in
  */
-record QueryDispatcher(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, ChangeFeed changes,
-		LocalSnapshots snapshots, Supplier<StateView> views, BiFunction<CallEnvelope, StateView, ServiceReader> readers,
-		Predicate<Handler> mayRunInline) {
+record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed changes, LocalSnapshots snapshots,
+		Supplier<StateView> views, HandlerEnvironment environment) {
 
 	/** How long a query waits for a lock before its caller has to send it again. */
 	private static final long LOCK_WAIT_MILLIS = 1000;
 
-	boolean answers(byte[] query, Transactions transactions) {
-		String name = this.mapper.nameIn(query);
-		return this.registry.query(name) != null || CallEnvelope.PROBE.equals(name) || LocalSnapshots.QUERY.equals(name)
-				|| transactions.handles(name);
+	boolean answers(byte[] query) {
+		String name = this.environment.mapper().nameIn(query);
+		return this.registry.query(name) != null || LocalSnapshots.QUERY.equals(name)
+				|| this.environment.plugins().transactions().handles(name);
 	}
 
-	HandlerResult answer(byte[] query, long sinceOpNumber, int protocol, Transactions transactions) {
-		CallEnvelope envelope = CallEnvelope.in(query, protocol);
-		byte[] objection = envelope.objection(this.mapper, HandlerKind.QUERY);
-		if (objection != null) {
-			return HandlerResult.of(objection);
+	HandlerResult answer(byte[] query, long sinceOpNumber) {
+		CallEnvelope envelope = CallEnvelope.in(query);
+		if (envelope == null) {
+			return HandlerResult.of(this.environment.mapper().encodeUnreadableEnvelope(HandlerKind.QUERY));
 		}
-		String name = this.mapper.nameIn(query);
+		Transactions transactions = this.environment.plugins().transactions();
+		String name = this.environment.mapper().nameIn(query);
 		Handler handler = this.registry.query(name);
 		if (handler == null && name != null && transactions.handles(name)) {
 			return transactions.answer(name, query, this.views.get());
@@ -63,10 +57,10 @@ record QueryDispatcher(HandlerRegistry registry, PayloadMapper mapper, Replicate
 			byte[] captured = this.snapshots.answer(query);
 			return HandlerResult.of((captured != null) ? captured : unknown(name));
 		}
-		DecodedCall call = new DecodedCall(handler, query, this.mapper, protocol);
+		DecodedCall call = new DecodedCall(handler, query, this.environment.mapper());
 		BitSet slots = envelope.routing().slots();
 		StateView view = this.views.get();
-		Admission admission = call.isUnrestricted(call.footprint(), envelope, transactions) ? Admission.LOCAL
+		Admission admission = this.environment.isUnrestricted(handler, call.footprint(), envelope) ? Admission.LOCAL
 				: transactions.admit((slots != null) ? Footprint.NONE : call.footprint(), envelope.routing().groupId(),
 						slots, view, sinceOpNumber);
 		Deferral deferral = admission.deferral();
@@ -76,7 +70,7 @@ record QueryDispatcher(HandlerRegistry registry, PayloadMapper mapper, Replicate
 					: HandlerResult.of(deferral.encode());
 		}
 		view.restrictTo((slots != null) ? Scope.ofSlots(slots) : Scope.of(call.footprint()));
-		ServiceReader reader = this.readers.apply(envelope, view);
+		ServiceReader reader = new ServiceReader(view, envelope, this.environment);
 		if (slots != null) {
 			return HandlerResult.deferred(() -> new PartialResult(slots, reader.runQuery(call)).encode());
 		}
@@ -84,7 +78,7 @@ record QueryDispatcher(HandlerRegistry registry, PayloadMapper mapper, Replicate
 		if (poll != null) {
 			return reader.runQuery(handler, poll, () -> signalFor(poll));
 		}
-		return this.mayRunInline.test(handler) ? HandlerResult.of(reader.runQuery(call))
+		return this.environment.mayRunInline(handler) ? HandlerResult.of(reader.runQuery(call))
 				: HandlerResult.deferred(() -> reader.runQuery(call));
 	}
 
@@ -95,7 +89,7 @@ record QueryDispatcher(HandlerRegistry registry, PayloadMapper mapper, Replicate
 	@SuppressWarnings("unchecked")
 	private @Nullable LongPoll<Object> longPoll(Handler handler, byte[] query) {
 		try {
-			LongPoll<Object> poll = (LongPoll<Object>) this.mapper.decode(query, handler.type());
+			LongPoll<Object> poll = (LongPoll<Object>) this.environment.mapper().decode(query, handler.type());
 			return (poll.waitMillis() > 0) ? poll : null;
 		}
 		catch (UnreadableJsonException ex) {
@@ -112,8 +106,9 @@ record QueryDispatcher(HandlerRegistry registry, PayloadMapper mapper, Replicate
 	}
 
 	private byte[] unknown(@Nullable String name) {
-		return this.mapper.encodeFailure("unknown-query",
-				"No @ReplicatedQuery method of the replica handles the query '%s'".formatted(name));
+		return this.environment.mapper()
+			.encodeFailure("unknown-query",
+					"No @ReplicatedQuery method of the replica handles the query '%s'".formatted(name));
 	}
 
 }

@@ -3,7 +3,6 @@ package dev.viewstamped.internal.handler.execution;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateGrowth;
 import dev.viewstamped.internal.protocol.state.StateQuota;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The refusal of a command whose changes do not fit into the state quota.
@@ -11,9 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param quota the quota, with the size of the state before the command
  * @param growth the effect that the command would have had
  * @param excess the limit that the command would have exceeded
- * @param timer the timer that triggered the command, or {@code null} if a client sent it
  */
-public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Excess excess, @Nullable DueTimer timer) {
+public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Excess excess) {
 
 	/**
 	 * Describe the refusal and the remedy.

@@ -1,17 +1,13 @@
 package dev.viewstamped.internal.handler.execution;
 
 import java.util.Objects;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.FailedCall;
 import dev.viewstamped.internal.handler.Handler;
-import dev.viewstamped.internal.handler.HandlerFailures;
 import dev.viewstamped.internal.handler.HandlerKind;
-import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.context.CallScope;
-import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.map.CurrentHandler;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
@@ -25,30 +21,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServiceReader {
 
-	private final PayloadMapper mapper;
-
-	private final HandlerFailures failures;
-
-	private final CurrentHandler handlers;
-
 	private final StateView state;
 
-	private final LongSupplier nanoTime;
-
-	private final ContextPropagation propagation;
+	private final HandlerEnvironment environment;
 
 	private final CallEnvelope envelope;
 
-	ServiceReader(PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers, StateView state,
-			LongSupplier nanoTime, ContextPropagation propagation, CallEnvelope envelope) {
-		this.propagation = propagation;
-		this.envelope = envelope;
-
-		this.mapper = mapper;
-		this.failures = failures;
-		this.handlers = handlers;
+	ServiceReader(StateView state, CallEnvelope envelope, HandlerEnvironment environment) {
 		this.state = state;
-		this.nanoTime = nanoTime;
+		this.environment = environment;
+		this.envelope = envelope;
 	}
 
 	/**
@@ -59,14 +41,14 @@ final class ServiceReader {
 		CallScope scope = CallScope.NONE;
 		String traceId = null;
 		try {
-			scope = this.propagation.receive(HandlerKind.QUERY, handler.name(), this.envelope);
-			traceId = (scope != CallScope.NONE) ? this.propagation.traceId() : null;
+			scope = this.environment.propagation().receive(HandlerKind.QUERY, handler.name(), this.envelope);
+			traceId = (scope != CallScope.NONE) ? this.environment.propagation().traceId() : null;
 			return call(handler, () -> query.invoke(null));
 		}
 		catch (Throwable ex) {
 			Throwable failure = this.envelope.refusalOr(ex);
 			scope.failed(failure);
-			return this.failures.of(new FailedCall(handler, this.envelope.isPresent(), traceId), failure);
+			return this.environment.failures().of(new FailedCall(handler, !handler.isOwn(), traceId), failure);
 		}
 		finally {
 			scope.close();
@@ -82,24 +64,24 @@ final class ServiceReader {
 		try {
 			return call(handler, () -> {
 				Object value = Objects.requireNonNull(handler.invoke(poll, null));
-				byte[] result = this.mapper.encodeResult(handler.type(), value);
+				byte[] result = this.environment.mapper().encodeResult(handler.type(), value);
 				return poll.isReady(value) ? HandlerResult.of(result)
 						: HandlerResult.provisional(result, signal.get(), poll.waitMillis());
 			});
 		}
 		catch (Throwable ex) {
-			return HandlerResult.of(this.failures.of(new FailedCall(handler, false, null), ex));
+			return HandlerResult.of(this.environment.failures().of(new FailedCall(handler, false, null), ex));
 		}
 	}
 
 	private <T extends @Nullable Object> T call(Handler handler, CurrentHandler.Call<T> call) throws Throwable {
-		long startNanos = this.nanoTime.getAsLong();
+		long startNanos = this.environment.nanoTime().getAsLong();
 		try {
 			this.state.calledBy(this.envelope, handler.name());
-			return this.handlers.run(this.state, call);
+			return this.environment.handlers().run(this.state, call);
 		}
 		finally {
-			handler.cost().record(this.nanoTime.getAsLong() - startNanos);
+			handler.cost().record(this.environment.nanoTime().getAsLong() - startNanos);
 		}
 	}
 

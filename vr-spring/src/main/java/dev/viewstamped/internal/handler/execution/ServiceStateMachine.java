@@ -1,18 +1,14 @@
 package dev.viewstamped.internal.handler.execution;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
-import java.util.function.IntSupplier;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.handler.CallEnvelope;
-import dev.viewstamped.internal.handler.CallRouting;
 import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerFailures;
@@ -24,9 +20,7 @@ import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.StateView;
-import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -38,7 +32,6 @@ import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
-import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,19 +39,10 @@ import org.jspecify.annotations.Nullable;
  * executes once, on the primary, before the command is replicated (VR Revisited §4.4).
  * The log entry carries the handler's changes and result, and every replica applies
  * those. Handlers therefore need not be deterministic.
+ * <p>
+ * Features add to the execution of a command through the {@link Plugins}.
  */
 public final class ServiceStateMachine implements StateMachine {
-
-	/**
-	 * The number of times that {@link #watch()} must be called per command time limit.
-	 */
-	public static final int CHECKS_PER_TIME_LIMIT = 20;
-
-	/**
-	 * The maximum number of aborted commands that may still be running. Each one holds a
-	 * thread and the data that it has read.
-	 */
-	private static final int MAX_ABORTED = 4;
 
 	private final HandlerRegistry registry;
 
@@ -66,68 +50,37 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private final ReplicatedMaps maps;
 
-	private final EventPublisher events;
+	private final HandlerEnvironment environment;
 
-	private final HandlerFailures failures;
+	private final CommandWatchdog watchdog;
 
-	private final int maxReplyBytes;
+	private final Plugins plugins = new Plugins();
+
+	private final List<Runnable> fatalErrorListeners = new CopyOnWriteArrayList<>();
 
 	private final StateShares shares;
-
-	private final boolean inlineHandlers;
-
-	private final LongSupplier nanoTime;
 
 	private final ContextPropagation propagation = new ContextPropagation();
 
 	private final StateMaps applied = new StateMaps();
 
-	private final ChangeFeed changes = new ChangeFeed(this.applied);
+	private final ChangeFeed changes;
 
-	private final SpeculativeState speculative = new SpeculativeState(this.applied, this.changes);
-
-	private final TimerQueue timers;
-
-	private final IdempotencyStore idempotency;
+	private final SpeculativeState speculative;
 
 	private final LocalSnapshots snapshots;
 
 	private final QueryDispatcher queries;
 
-	private volatile IntSupplier memberId = () -> 0;
-
-	private volatile Transactions transactions = Transactions.NONE;
-
-	/**
-	 * The protocol version that the group has agreed on, according to the applied state.
-	 */
-	private volatile int protocol = Versions.OLDEST_PROTOCOL;
-
-	/** The command that is running on another thread. */
-	private @Nullable CommandExecution running;
+	private volatile int memberId;
 
 	/** The command whose entry is appended next. */
-	private @Nullable CommandExecution latest;
+	private @Nullable CommandExecution execution;
 
-	/** The timer whose entry is appended next. */
-	private @Nullable DueTimer latestTimer;
-
-	/** The transaction whose entry is appended next. */
-	private @Nullable Transaction latestTransaction;
+	/** The op-number of the last transaction that this replica has coordinated. */
+	private long lastTransactionNumber;
 
 	private final AtomicLong refusals = new AtomicLong();
-
-	/** Commands that were aborted but are still running. */
-	private final List<CommandExecution> aborted = new ArrayList<>();
-
-	/** The command that is running on the loop. */
-	private volatile @Nullable CommandExecution onLoop;
-
-	/** The command that the previous call to {@link #watch()} found on the loop. */
-	private @Nullable CommandExecution watched;
-
-	/** The number of subsequent checks that found the same command. */
-	private int checks;
 
 	/**
 	 * Cached snapshot of the applied state, or {@code null} if none has been requested
@@ -137,98 +90,39 @@ public final class ServiceStateMachine implements StateMachine {
 
 	/**
 	 * Create a service.
-	 * @param registry the handlers
-	 * @param mapper encodes and decodes commands, queries and results
-	 * @param maps the replicated maps of the handlers
+	 * @param groupNumber the number of this group among those of the application
 	 * @param maxReplyBytes the maximum size of a command's result
 	 * @param shares the parts of the state quota that features may use
-	 * @param maxParkedTimers the maximum number of parked timers
-	 * @param idempotency the settings for idempotency keys
 	 * @param inlineHandlers whether fast handlers may run on the event loop
 	 * @param nanoTime the clock that measures how long handlers take
-	 * @param onFatalError called on any thread when the process should be restarted,
-	 * because a handler ran out of memory or because timed-out handlers ignore interrupts
 	 */
-	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int maxReplyBytes,
-			StateShares shares, int maxParkedTimers, IdempotencySettings idempotency, boolean inlineHandlers,
-			LongSupplier nanoTime, Runnable onFatalError) {
-		this.shares = shares;
-		this.inlineHandlers = inlineHandlers;
-		this.maxReplyBytes = maxReplyBytes;
+	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int groupNumber,
+			int maxReplyBytes, StateShares shares, boolean inlineHandlers, LongSupplier nanoTime) {
 		this.registry = registry;
 		this.mapper = mapper;
 		this.maps = maps;
-		this.events = new EventPublisher(maps, mapper);
-		this.nanoTime = nanoTime;
-		this.failures = new HandlerFailures(mapper.failures(), () -> this.memberId.getAsInt(), onFatalError);
-		this.timers = new TimerQueue(maps, registry, mapper, maxReplyBytes, maxParkedTimers);
-		this.idempotency = new IdempotencyStore(maps, mapper, idempotency);
-		this.idempotency.measure(this.changes, this.applied);
+		this.shares = shares;
+		this.changes = new ChangeFeed(this.applied, groupNumber);
+		this.speculative = new SpeculativeState(this.applied, this.changes);
+		HandlerFailures failures = new HandlerFailures(mapper.failures(), () -> this.memberId,
+				() -> this.fatalErrorListeners.forEach(Runnable::run));
+		this.environment = new HandlerEnvironment(mapper, failures, maps.handlers(), this.propagation, this.plugins,
+				nanoTime, maxReplyBytes, inlineHandlers, groupNumber == 0);
+		this.watchdog = new CommandWatchdog(failures);
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
-		this.queries = new QueryDispatcher(registry, mapper, maps, this.changes, this.snapshots, this::view,
-				(envelope, view) -> new ServiceReader(mapper, this.failures, maps.handlers(), view, nanoTime,
-						this.propagation, envelope),
-				this::mayRunInline);
+		this.queries = new QueryDispatcher(registry, maps, this.changes, this.snapshots, this::view, this.environment);
 		Runnable listed = () -> maps.onPartitionedMaps(this.applied.entries(PartitionedMaps.TREE));
 		this.changes.watch(PartitionedMaps.TREE, (key) -> listed.run());
 		this.changes.onReplaced(listed);
 	}
 
 	/**
-	 * Enforce the time limit of a command that runs on the loop, where it cannot be
-	 * aborted. The command is interrupted when it exceeds the limit, and the process is
-	 * reported as broken when it exceeds twice the limit.
-	 * <p>
-	 * Call this method from a single thread other than the loop,
-	 * {@value #CHECKS_PER_TIME_LIMIT} times per time limit with a fixed delay. Time is
-	 * measured in calls, so that a process pause of any length counts as a single
-	 * interval.
+	 * Add a listener that is called on any thread when the process should be restarted,
+	 * because a handler ran out of memory or because timed-out handlers ignore
+	 * interrupts.
 	 */
-	public void watch() {
-		CommandExecution current = this.onLoop;
-		if (current == null || current != this.watched) {
-			this.watched = current;
-			this.checks = 0;
-		}
-		else if (++this.checks % CHECKS_PER_TIME_LIMIT == 0) {
-			current.interrupt();
-			if (this.checks > CHECKS_PER_TIME_LIMIT) {
-				this.failures.reportFatalError();
-			}
-		}
-	}
-
-	/**
-	 * Return the part of the timer queue that deals with failures.
-	 * @return the failed timers
-	 */
-	public FailedTimers failedTimers() {
-		return this.timers.failed();
-	}
-
-	/**
-	 * Check that this release can execute a stored timer. May be called on any thread.
-	 * @param stored a value of any map; others than timers are ignored
-	 * @throws IllegalArgumentException if it cannot
-	 */
-	public void checkReadable(Object stored) {
-		this.timers.checkReadable(stored);
-	}
-
-	/**
-	 * Return the store of idempotency keys.
-	 * @return the store
-	 */
-	public IdempotencyStore idempotency() {
-		return this.idempotency;
-	}
-
-	/**
-	 * Create the handlers with which operators manage timers.
-	 * @return the handlers
-	 */
-	public TimerOperations timerOperations() {
-		return this.timers.operations();
+	public void onFatalError(Runnable listener) {
+		this.fatalErrorListeners.add(listener);
 	}
 
 	/**
@@ -253,32 +147,20 @@ public final class ServiceStateMachine implements StateMachine {
 		return this.changes;
 	}
 
-	/**
-	 * Register a listener that learns when to send {@link TimerQueue#runCommand()}. Must
-	 * be called before the replica starts.
-	 * @param listener called on the replica's loop whenever the timers change. It
-	 * receives the due time of the next timer in nanoseconds since the Unix epoch, or
-	 * {@link Long#MAX_VALUE} if there is none
-	 */
-	public void onTimersChanged(LongConsumer listener) {
-		this.timers.listen(this.changes, this.applied, listener);
+	public Plugins plugins() {
+		return this.plugins;
 	}
 
-	/**
-	 * Set the member ID that callers are told when a handler fails.
-	 * @param memberId supplies the ID, which a joining replica learns only later
-	 */
-	public void setMemberId(IntSupplier memberId) {
-		this.memberId = memberId;
+	public CommandWatchdog watchdog() {
+		return this.watchdog;
 	}
 
-	/**
-	 * Let this replica work with other groups. Must be called before it starts.
-	 * @param transactions decides when calls can use their partitions
-	 */
-	public void setTransactions(Transactions transactions) {
-		this.transactions = transactions;
-		this.changes.setGroup(transactions.groupNumber());
+	public HandlerRegistry registry() {
+		return this.registry;
+	}
+
+	public PayloadMapper mapper() {
+		return this.mapper;
 	}
 
 	public ReplicatedMaps maps() {
@@ -294,7 +176,7 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	public int maxCommandBytes() {
-		return this.maxReplyBytes;
+		return this.environment.maxReplyBytes();
 	}
 
 	/**
@@ -307,14 +189,11 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Return the keys under which a timer of a partition may be stored. May be called on
-	 * any thread.
-	 * @param key the timer's key in {@link TimerOwners}
-	 * @param state returns a tree by its name
-	 * @return the keys
+	 * Variant of {@link #appliedTree} for the state that the whole log produces, which
+	 * the next command sees.
 	 */
-	public List<StoredKey> keysOfTimer(byte[] key, Function<String, Tree> state) {
-		return this.timers.keysOf(key, state);
+	public Tree headTree(String name) {
+		return this.speculative.maps().entries(name);
 	}
 
 	/**
@@ -326,30 +205,16 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Return the publisher for the events of commands.
-	 * @return the event publisher
-	 */
-	public EventPublisher events() {
-		return this.events;
-	}
-
-	/**
-	 * Interrupt the command that is running on the loop, if any. May be called on any
-	 * thread.
-	 */
-	public void interrupt() {
-		CommandExecution current = this.onLoop;
-		if (current != null) {
-			current.interruptThread();
-		}
-	}
-
-	/**
 	 * Return the source of snapshots for reads on other threads.
 	 * @return the snapshots
 	 */
 	public LocalSnapshots snapshots() {
 		return this.snapshots;
+	}
+
+	@Override
+	public void started(int ownMemberId) {
+		this.memberId = ownMemberId;
 	}
 
 	@Override
@@ -364,15 +229,6 @@ public final class ServiceStateMachine implements StateMachine {
 	 */
 	public boolean isHandling() {
 		return this.maps.handlers().isRunning();
-	}
-
-	/**
-	 * Return whether the group is known to have agreed on a protocol version that has the
-	 * {@link CallEnvelope}. May be called on any thread.
-	 * @return {@code false} if it has not, or if this replica does not know it yet
-	 */
-	public boolean readsEnvelopes() {
-		return this.protocol >= Versions.PROGRAMMING_MODEL_PROTOCOL;
 	}
 
 	@Override
@@ -391,7 +247,7 @@ public final class ServiceStateMachine implements StateMachine {
 	 */
 	public StateView view() {
 		StateView view = this.changes.viewOf(snapshot());
-		view.restrictTo(this.transactions.hasGlobalState() ? Scope.GLOBAL : Scope.NONE);
+		view.restrictTo(this.environment.hasGlobalState() ? Scope.GLOBAL : Scope.NONE);
 		return view;
 	}
 
@@ -400,16 +256,13 @@ public final class ServiceStateMachine implements StateMachine {
 		// Entries expire by this time, even if no command has changed them
 		this.snapshots.invalidate();
 		this.changes.reached(timestampNanos, versions);
-		if (this.protocol != versions.protocol()) {
-			this.protocol = versions.protocol();
-		}
 	}
 
 	@Override
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.maps.seal();
 		this.speculative.forget();
-		this.transactions.reset();
+		this.plugins.transactions().reset();
 		this.snapshots.invalidate();
 		this.applied.restore(snapshot);
 		this.cachedSnapshot = null;
@@ -419,7 +272,11 @@ public final class ServiceStateMachine implements StateMachine {
 	@Override
 	public boolean knows(byte[] command) {
 		String name = this.mapper.nameIn(command);
-		return handlerOf(name, command) != null || TimerQueue.RUN.equals(name) || this.transactions.handles(name);
+		return handlerOf(name, command) != null || isPluggedIn(name);
+	}
+
+	private boolean isPluggedIn(@Nullable String name) {
+		return this.plugins.isTrigger(name) || this.plugins.transactions().handles(name);
 	}
 
 	/**
@@ -434,187 +291,110 @@ public final class ServiceStateMachine implements StateMachine {
 		String name = this.mapper.nameIn(command);
 		Handler handler = handlerOf(name, command);
 		if (handler == null) {
-			return TimerQueue.RUN.equals(name) || this.transactions.handles(name);
+			return isPluggedIn(name);
 		}
-		boolean ignoresKey = handler.type().key() == null && CallEnvelope.in(command, this.protocol).hasKey();
+		CallEnvelope envelope = CallEnvelope.in(command);
+		boolean ignoresKey = handler.type().key() == null && envelope != null && envelope.hasKey();
 		return !ignoresKey && this.mapper.readsAll(command, handler.type());
 	}
 
 	@Override
 	public boolean answers(byte[] query) {
-		return this.queries.answers(query, this.transactions);
+		return this.queries.answers(query);
 	}
 
 	/**
 	 * {@inheritDoc} Command types that are known to be fast run on the calling thread,
-	 * and all others on another thread. Retransmitted commands, and timers that were due
-	 * before this view started, always run on another thread, because they may have
-	 * caused an earlier primary to fail. {@link TimerQueue#runCommand()} is replaced by
-	 * the command of the next due timer.
+	 * and all others on another thread. So does every command that may have caused an
+	 * earlier primary to fail.
 	 */
 	@Override
 	public HandlerResult execute(Invocation invocation, byte[] command) {
 		this.maps.seal();
-		this.latestTransaction = null;
+		this.execution = null;
 		String name = this.mapper.nameIn(command);
 		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), this.shares, this.speculative.maps().size());
-		if (TimerQueue.RUN.equals(name)) {
-			DueTimer due = this.timers.next(this.speculative.maps(), invocation, quota);
-			return (due != null) ? execute(due.handler(), due.command(), invocation, due, quota)
-					: withoutChanges(TimerQueue.RUN, this.mapper.encodeVoid());
-		}
 		Handler handler = handlerOf(name, command);
-		if (handler == null && name != null && this.transactions.handles(name)) {
-			return this.transactions.execute(name, command, invocation, this.speculative.maps(), quota);
+		if (handler != null) {
+			CallEnvelope envelope = CallEnvelope.in(command);
+			return (envelope != null)
+					? execute(new ClientRequest(handler, command, envelope, invocation), invocation, quota)
+					: withoutChanges(handler.name(), this.mapper.encodeUnreadableEnvelope(HandlerKind.COMMAND));
 		}
-		if (handler == null) {
+		if (name == null || !isPluggedIn(name)) {
 			throw new IllegalStateException("No @ReplicatedCommand method handles the command '%s'".formatted(name));
 		}
-		return execute(handler, command, invocation, null, quota);
+		if (this.plugins.isTrigger(name)) {
+			CommandOrigin due = this.plugins.scheduler().next(invocation, quota);
+			return (due != null) ? execute(due, invocation, quota) : withoutChanges(name, this.mapper.encodeVoid());
+		}
+		return this.plugins.transactions().execute(name, command, invocation, this.speculative.maps(), quota);
 	}
 
-	private HandlerResult execute(Handler handler, byte[] command, Invocation invocation, @Nullable DueTimer timer,
-			StateQuota quota) {
-		CallEnvelope envelope = (timer != null) ? CallEnvelope.ABSENT : CallEnvelope.in(command, invocation.protocol());
-		byte[] objection = envelope.objection(this.mapper, HandlerKind.COMMAND);
-		if (objection != null) {
-			return withoutChanges(handler.name(), objection);
-		}
-		DecodedCall call = new DecodedCall(handler, command, this.mapper, invocation.protocol());
-		Admission admission = admit(call, envelope, invocation, timer);
+	private HandlerResult execute(CommandOrigin origin, Invocation invocation, StateQuota quota) {
+		DecodedCall call = new DecodedCall(origin.handler(), origin.payload(), this.mapper);
+		Admission admission = admit(origin, origin.footprint(call.footprint()), invocation);
 		if (!admission.isGranted()) {
-			return defer(admission, handler, CallContext.firstRequest(invocation, envelope), timer);
+			return origin.defer(admission);
 		}
-		Transaction transaction = admission.transaction();
-		boolean suspicious = (timer != null) ? timer.suspicious() : invocation.repeated();
-		boolean inline = mayRunInline(handler) && !suspicious && (transaction == null || !transaction.mayFetch());
-		StateMaps state = this.speculative.maps();
-		UnitOfWork work = new UnitOfWork(inline ? state::entries : state.snapshot()::map, invocation.timestampNanos(),
-				new Versions(invocation.protocol(), invocation.level()));
-		if (handler.type().kind() == HandlerKind.QUERY) {
-			work.makeReadOnly();
-		}
-		work.restrictTo(
-				(transaction != null) ? Scope.of(call.footprint(), (partition) -> transaction.workOf(partition, work))
-						: Scope.of(call.footprint()));
-		CallContext context = new CallContext(invocation, envelope, this.timers, this.events, timer, work, quota,
-				this.transactions.opNumberOffset());
-		CommandExecution run = new CommandExecution(call, context, work, transaction, this.mapper, this.failures,
-				this.maps.handlers(), this.propagation, this.idempotency, this.maxReplyBytes);
-		this.latest = run;
-		this.latestTimer = timer;
-		this.latestTransaction = transaction;
-		if (timer != null) {
-			this.timers.started(timer);
-		}
-		if (inline) {
-			this.onLoop = run;
-			byte[] payload = run.run(this.nanoTime);
-			this.onLoop = null;
-			return HandlerResult.of(payload);
-		}
-
-		this.running = run;
-		return HandlerResult.deferred(() -> run.run(this.nanoTime));
+		origin.admitted();
+		CommandExecution started = new CommandExecution(origin, call, invocation, admission.transaction(),
+				this.speculative.maps(), quota, this.environment);
+		this.execution = started;
+		return started.isInline() ? HandlerResult.of(this.watchdog.runOnLoop(started))
+				: HandlerResult.deferred(started::run);
 	}
 
 	/**
 	 * Ask whether a command can use the state that it declares.
 	 */
-	private Admission admit(DecodedCall call, CallEnvelope envelope, Invocation invocation, @Nullable DueTimer timer) {
-		Footprint footprint = (timer != null) ? call.footprint().with(timer.owner()) : call.footprint();
-		if (call.isUnrestricted(footprint, envelope, this.transactions)) {
+	private Admission admit(CommandOrigin origin, Footprint footprint, Invocation invocation) {
+		if (this.environment.isUnrestricted(origin.handler(), footprint, origin.envelope())) {
 			return Admission.LOCAL;
 		}
-		long sinceNanos = (timer != null) ? TimerQueue.dueNanos(timer.position())
-				: CallContext.firstRequest(invocation, envelope).sinceNanos();
-		return this.transactions
-			.admit(new Transactions.Claim((timer != null) ? timer.position() : CallContext.requestId(invocation),
-					call.handler().name(), footprint, envelope.routing().groupId(), sinceNanos,
-					invocation.timestampNanos()), this.speculative.maps());
+		Transactions.Claim claim = new Transactions.Claim(origin.claimKey(), origin.handler().name(), footprint,
+				origin.envelope().routing().groupId(), origin.firstRequest().sinceNanos(), invocation.timestampNanos());
+		return this.plugins.transactions().admit(claim, this.speculative.maps());
 	}
 
-	private HandlerResult defer(Admission admission, Handler handler, CallRouting.Retry first,
-			@Nullable DueTimer timer) {
-		ChangeSignal signal = admission.signal();
-		if (timer != null) {
-			this.timers.defer(timer, admission);
-			return withoutChanges(TimerQueue.RUN, this.mapper.encodeVoid());
-		}
-		return (signal != null) ? HandlerResult.parked(signal)
-				: withoutChanges(handler.name(), Objects.requireNonNull(admission.deferral()).with(first).encode());
-	}
-
-	private static HandlerResult withoutChanges(String name, byte[] reply) {
+	/**
+	 * Return an entry that has a reply, and changes nothing.
+	 */
+	public static HandlerResult withoutChanges(String name, byte[] reply) {
 		return HandlerResult.of(new WriteSetWriter(name, reply).toByteArray());
-	}
-
-	private boolean mayRunInline(Handler handler) {
-		return this.inlineHandlers && handler.cost().isFast();
 	}
 
 	@Override
 	public byte[] abort() {
-		CommandExecution execution = this.running;
-		if (execution == null) {
+		CommandExecution running = this.execution;
+		if (running == null || running.isInline()) {
 			throw new IllegalStateException("No command is running on another thread");
 		}
-		this.running = null;
-		this.latest = null;
-		byte[] payload = execution.abort();
-		this.aborted.removeIf((run) -> !run.isRunning());
-		this.aborted.add(execution);
-		if (this.aborted.size() > MAX_ABORTED) {
-			this.failures.reportFatalError();
-		}
+		byte[] payload = running.abort();
+		this.watchdog.aborted(running);
 		return payload;
 	}
 
 	@Override
 	public void appended(long opNumber, byte[] payload) {
-		this.running = null;
 		this.speculative.appended(opNumber, payload);
-		if (this.latestTransaction != null) {
-			this.latestTransaction.appended(opNumber);
-			this.latestTransaction = null;
+		CommandExecution finished = this.execution;
+		if (finished == null) {
+			return;
 		}
-		DueTimer timer = this.latestTimer;
-		if (timer != null) {
-			this.latestTimer = null;
-			timerAppended(timer, opNumber, payload);
+		this.execution = null;
+		if (finished.isTransaction()) {
+			this.lastTransactionNumber = opNumber;
 		}
-		Transactions.Claim reservation = (this.latest != null) ? this.latest.reservation() : null;
-		if (reservation != null) {
-			this.transactions.reserve(reservation, this.speculative.maps());
-		}
-		QuotaRefusal refusal = (this.latest != null) ? this.latest.refusal() : null;
-		this.latest = null;
-		if (refusal != null) {
+		if (finished.appended(opNumber, payload, this.speculative).quotaRefusal() != null) {
 			this.refusals.incrementAndGet();
-			this.timers.onRefused(refusal);
-		}
-	}
-
-	private void timerAppended(DueTimer timer, long opNumber, byte[] payload) {
-		HandlerRefusal refusal = (this.latest != null) ? this.latest.handlerRefusal() : null;
-		if (refusal != null) {
-			this.timers.postpone(timer, refusal);
-		}
-		else if (this.latest != null && this.latest.hasFailedFetch()) {
-			this.timers.await(timer, null);
-		}
-		else {
-			failedTimers().report(timer, opNumber, WriteSet.decode(payload).reply(), this.speculative.maps());
 		}
 	}
 
 	@Override
 	public void forgetAppended() {
-		this.latestTimer = null;
-		this.latest = null;
-		this.latestTransaction = null;
-		this.transactions.reset();
-		this.timers.reset();
+		this.execution = null;
+		this.plugins.reset();
 		this.speculative.forget();
 	}
 
@@ -626,8 +406,10 @@ public final class ServiceStateMachine implements StateMachine {
 		this.cachedSnapshot = null;
 
 		this.changes.applied(writeSet);
-		this.transactions.applied(viewstamp.opNumber());
-		if (this.failures.isTimeout(writeSet.reply())) {
+		if (viewstamp.opNumber() <= this.lastTransactionNumber) {
+			this.plugins.transactions().applied(viewstamp.opNumber());
+		}
+		if (this.environment.failures().isTimeout(writeSet.reply())) {
 			Handler handler = this.registry.command(writeSet.command());
 			if (handler != null) {
 				handler.cost().markSlow();
@@ -650,7 +432,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public HandlerResult answer(byte[] query, long sinceOpNumber) {
-		return this.queries.answer(query, sinceOpNumber, this.protocol, this.transactions);
+		return this.queries.answer(query, sinceOpNumber);
 	}
 
 }

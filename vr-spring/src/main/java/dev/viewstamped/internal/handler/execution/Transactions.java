@@ -29,22 +29,6 @@ public interface Transactions {
 	String MOVED_ENTRIES = PREFIX + "move";
 
 	/**
-	 * Return the number of this group. May be called on any thread.
-	 * @return the number
-	 */
-	default int groupNumber() {
-		return 0;
-	}
-
-	/**
-	 * Return whether this group has the global state. May be called on any thread.
-	 * @return {@code true} in group 0
-	 */
-	default boolean hasGlobalState() {
-		return groupNumber() == 0;
-	}
-
-	/**
 	 * Return what to add to op-numbers, so that IDs which derive from them differ between
 	 * groups. May be called on any thread.
 	 * @return the offset
@@ -123,7 +107,8 @@ public interface Transactions {
 	}
 
 	/**
-	 * Called after a command's entry has been applied.
+	 * Called after a command's entry has been applied, as long as the entry of a
+	 * {@link Transaction} may be waiting for that.
 	 * @param opNumber its op-number
 	 */
 	default void applied(long opNumber) {

@@ -57,7 +57,11 @@ public final class BeanCallValidator implements CallValidator {
 		this.validator = validator;
 		this.registry = registry;
 		this.handlers = handlers;
-		for (Handler handler : registry.applicationHandlers()) {
+	}
+
+	@Override
+	public void checkHandlers() {
+		for (Handler handler : this.registry.applicationHandlers()) {
 			try {
 				inspect(handler);
 			}

@@ -26,7 +26,6 @@ import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
 import dev.viewstamped.internal.handler.execution.EncodedChange;
-import dev.viewstamped.internal.handler.execution.IdempotencySettings;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -63,9 +62,7 @@ class EventListenersTests {
 	private final PayloadMapper mapper = new PayloadMapper();
 
 	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.mapper, false),
-			this.mapper, this.maps, 1 << 20, StateShares.DEFAULT, 1, IdempotencySettings.DEFAULT, true,
-			System::nanoTime, () -> {
-			});
+			this.mapper, this.maps, 0, 1 << 20, StateShares.DEFAULT, true, System::nanoTime);
 
 	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), 16 << 20,
 			System::nanoTime);
@@ -76,8 +73,9 @@ class EventListenersTests {
 
 	private volatile boolean primary;
 
-	private final EventListeners listeners = new EventListeners(this.maps, this.service, this.recent,
-			new Outbox(this.maps, 1), this.operations, this.locks, () -> this.primary, new GroupThreads());
+	private final EventListeners listeners = new EventListeners(this.maps, this.service,
+			EventPublisher.plugInto(this.service), this.recent, new Outbox(this.maps, 1), this.operations, this.locks,
+			() -> this.primary, new GroupThreads());
 
 	@AfterEach
 	void stop() {

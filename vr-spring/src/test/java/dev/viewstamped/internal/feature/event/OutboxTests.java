@@ -23,7 +23,6 @@ import dev.viewstamped.internal.feature.event.OutboxOperations.RetryEvent;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateSize;
-import dev.viewstamped.internal.support.Publication;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -33,8 +33,8 @@ class SubscriberTests {
 
 	private long nowNanos;
 
-	private final Subscriber subscriber = new Subscriber("bean", this.rings, this.replica.service().events(),
-			new LongAdder(), () -> this.nowNanos);
+	private final Subscriber subscriber = new Subscriber("bean", this.rings, this.replica.events(), new LongAdder(),
+			() -> this.nowNanos);
 
 	SubscriberTests() {
 		BeanMethod

@@ -12,6 +12,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandOutcomeUnknownException;
@@ -235,6 +236,16 @@ final class LockWorld {
 				return new QueryResult<>(old, 0, "");
 			}
 			return new QueryResult<>(LockWorld.this.query(query), LockWorld.this.opNumber, "");
+		}
+
+		@Override
+		public <R extends @Nullable Object> List<R> queryAll(Query<R> query) {
+			throw new UnsupportedOperationException("Locks only send commands and queries");
+		}
+
+		@Override
+		public <T extends @Nullable Object> QueryResult<T> readForResult(ReadOptions options, Supplier<T> read) {
+			throw new UnsupportedOperationException("Locks only send commands and queries");
 		}
 
 		@Override

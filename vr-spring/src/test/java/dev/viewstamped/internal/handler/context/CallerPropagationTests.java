@@ -16,22 +16,15 @@ import dev.viewstamped.CallerPrincipal.Kind;
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.CommandFailedException;
-import dev.viewstamped.CommandRejectedException;
-import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.Query;
-import dev.viewstamped.ReadOptions;
-import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.handler.CallEnvelope;
-import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.CurrentContext;
 import dev.viewstamped.internal.handler.execution.ServiceConnection;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
-import dev.viewstamped.internal.protocol.model.Versions;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,7 +81,6 @@ class CallerPropagationTests {
 
 	@BeforeEach
 	void agree() {
-		this.replica.protocol = Versions.PROGRAMMING_MODEL_PROTOCOL;
 		intercept();
 	}
 
@@ -190,7 +182,7 @@ class CallerPropagationTests {
 		SecurityContextHolder.setDeferredContext(() -> fail("The user was loaded"));
 		intercept((headers) -> fail("The interceptor was called"));
 		assertThat(this.vr.execute(new Own())).isEqualTo(CallerPrincipal.NONE);
-		assertThat(this.connection.sent).singleElement().matches((sent) -> !CallEnvelope.precedes(sent));
+		assertThat(this.connection.sent).singleElement().matches((sent) -> CallEnvelope.in(sent) == CallEnvelope.EMPTY);
 	}
 
 	@Test
@@ -202,10 +194,8 @@ class CallerPropagationTests {
 		assertThat(this.vr.execute(new Headers())).isEqualTo(Map.of("inner", "{}"));
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = { Versions.OLDEST_PROTOCOL, Versions.PROGRAMMING_MODEL_PROTOCOL })
-	void timerHasNoUser(int protocol) {
-		this.replica.protocol = protocol;
+	@Test
+	void timerHasNoUser() {
 		logIn("ann");
 		this.vr.execute(new WhoLater());
 		this.connection.runTimer();
@@ -220,73 +210,23 @@ class CallerPropagationTests {
 	}
 
 	@Test
-	void onlyTheFirstCallOfAProcessIsSentTwiceAndItRunsOnce() {
+	void firstCallOfAProcessIsSentOnce() {
 		logIn("ann");
-		this.vr.execute(new Who());
-		this.vr.submit(new Who()).join();
-		assertThat(this.connection.sent).map(CallEnvelope::precedes).containsExactly(false, true, true);
-		assertThat(this.handlers.principals).map(CallerPrincipal::name).containsExactly("ann", "ann");
-	}
-
-	@Test
-	void beforeTheAgreementAHandlerThatIgnoresTheUserRuns() {
-		this.replica.protocol--;
-		logIn("ann");
-		assertThat(this.vr.execute(new Headers())).isEmpty();
-		assertThat(this.vr.query(new HeadersOfQuery())).isEmpty();
-		assertThat(this.connection.sent).map(CallEnvelope::precedes).containsExactly(false, false);
-	}
-
-	@Test
-	void beforeTheAgreementAHandlerThatAsksForTheUserIsRefused() {
-		this.replica.protocol--;
-		logIn("ann");
-		assertUpgradePending(() -> this.vr.execute(new Who()), "principal");
-		assertUpgradePending(() -> this.vr.query(new WhoAsks()), "principal");
-		assertUpgradePending(() -> this.vr.query(new NameInToken()), "principal");
-		// An older caller may have a user too
-		assertUpgradePending(() -> queryAsOlderCaller(), "principal");
-		this.replica.protocol++;
-		assertThat(this.vr.query(new NameInToken())).isEqualTo("ann");
-		assertThat(queryAsOlderCaller()).isEqualTo(CallerPrincipal.NONE);
-	}
-
-	@Test
-	void beforeTheAgreementACallWithHeadersIsNotSent() {
-		this.replica.protocol--;
-		intercept((headers) -> headers.put("tenant", "a"));
-		assertUpgradePending(() -> this.vr.execute(new Headers()), "headers [tenant]");
-		assertUpgradePending(() -> this.vr.query(new HeadersOfQuery(), ReadOptions.stale()), "headers [tenant]");
-		assertThat(this.connection.sent).map(new PayloadMapper()::nameIn).containsOnly(CallEnvelope.PROBE);
-		this.replica.protocol++;
-		assertThat(this.vr.execute(new Headers())).containsEntry("tenant", "a");
+		assertThat(this.vr.execute(new Who()).name()).isEqualTo("ann");
+		assertThat(this.connection.sent).hasSize(1);
 	}
 
 	@Test
 	void malformedEnvelopeFailsTheCallWithoutRunningIt() {
 		this.vr.execute(new Who());
-		byte[] payload = this.connection.sent.get(1);
+		byte[] payload = this.connection.sent.get(0);
 		byte[] damaged = new byte[payload.length + 1];
 		System.arraycopy(payload, 0, damaged, 1, payload.length);
 		// One field that has a tag but no length
-		System.arraycopy(new byte[] { payload[0], 1, 1 }, 0, damaged, 0, 3);
+		System.arraycopy(new byte[] { 1, 1 }, 0, damaged, 0, 2);
 		byte[] result = this.connection.submit(damaged, Duration.ZERO).join().result();
 		assertThat(new PayloadMapper().failureIn(result).getCode()).isEqualTo("unreadable-command");
 		assertThat(this.handlers.principals).hasSize(1);
-	}
-
-	private CallerPrincipal queryAsOlderCaller() {
-		byte[] result = this.connection.query(this.replica.payload(new WhoAsks()), Consistency.STALE, 0, Duration.ZERO)
-			.join()
-			.result();
-		PayloadMapper mapper = new PayloadMapper();
-		return (CallerPrincipal) mapper.decodeResult(result, mapper.typeOf(HandlerKind.QUERY, WhoAsks.class));
-	}
-
-	private static void assertUpgradePending(ThrowingCallable call, String subject) {
-		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(call)
-			.withMessageContaining(subject + " needs protocol version 13")
-			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.UPGRADE_PENDING));
 	}
 
 	private void intercept(CallInterceptor... interceptors) {

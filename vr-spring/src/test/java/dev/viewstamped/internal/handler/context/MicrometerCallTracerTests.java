@@ -16,7 +16,6 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.handler.HandlerFailures;
 import dev.viewstamped.internal.handler.execution.ServiceConnection;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
-import dev.viewstamped.internal.protocol.model.Versions;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
@@ -147,17 +146,6 @@ class MicrometerCallTracerTests {
 		assertThat(this.spans).isEmpty();
 	}
 
-	@Test
-	void beforeTheAgreementTheTraceIsDroppedInSilence() {
-		install(Bridge.OPEN_TELEMETRY);
-		this.replica.protocol--;
-		this.vr.execute(new PutLater());
-		this.connection.runTimer();
-		assertThat(span("command later", Span.Kind.SERVER).getTraceId())
-			.isNotEqualTo(span("command later", Span.Kind.CLIENT).getTraceId());
-		assertThat(span("timer put", Span.Kind.CONSUMER).getLinks()).isEmpty();
-	}
-
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void observationHandlerThatFailsDoesNotAffectTheCall(boolean onStart) {
@@ -185,7 +173,6 @@ class MicrometerCallTracerTests {
 	}
 
 	private void install(Bridge bridge) {
-		this.replica.protocol = Versions.PROGRAMMING_MODEL_PROTOCOL;
 		this.propagation.configure(null, List.of(),
 				new MicrometerCallTracer(this.registry, bridge.install(this.registry, this.spans::add)));
 	}

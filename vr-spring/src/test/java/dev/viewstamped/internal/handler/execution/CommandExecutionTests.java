@@ -145,7 +145,8 @@ class CommandExecutionTests {
 
 	private void assertFails(Command<?> command, String code, String message) {
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.group.execute(command))
-			.withMessage(message)
+			.withMessage("The command 'Fail' failed on member 0 (code %s)%s", code,
+					message.isEmpty() ? "" : ": " + message)
 			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo(code));
 	}
 

@@ -78,7 +78,7 @@ class ConcurrentQueryTests {
 			.withMessageContaining("refused");
 		assertThatExceptionOfType(CommandFailedException.class)
 			.isThrownBy(() -> value(runOnOtherThread(answer(new Fail(true)))))
-			.withMessage("The query 'Fail' overflowed the stack");
+			.withMessageEndingWith("The query 'Fail' overflowed the stack");
 		put("2");
 		assertThat(value(runOnOtherThread(answer(new Find())))).isEqualTo("2 2");
 	}

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandResult;
@@ -79,6 +80,16 @@ public final class LocalOperations implements VrOperations {
 	@Override
 	public <R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options) {
 		return new QueryResult<>(this.queryTarget.query(query), this.opNumber, "token");
+	}
+
+	@Override
+	public <R extends @Nullable Object> List<R> queryAll(Query<R> query) {
+		throw new UnsupportedOperationException("These operations only send commands and queries");
+	}
+
+	@Override
+	public <T extends @Nullable Object> QueryResult<T> readForResult(ReadOptions options, Supplier<T> read) {
+		throw new UnsupportedOperationException("These operations only send commands and queries");
 	}
 
 	@Override

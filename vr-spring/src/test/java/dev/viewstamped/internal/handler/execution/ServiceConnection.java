@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
@@ -50,7 +51,7 @@ public final class ServiceConnection implements VrClient, AutoCloseable {
 	 * Run the first timer that is due.
 	 */
 	public void runTimer() {
-		submit(TimerQueue.runCommand(), Duration.ZERO).join();
+		submit(Timers.runCommand(), Duration.ZERO).join();
 	}
 
 	public <T> T onReplicaThread(Supplier<T> task) {

@@ -39,7 +39,7 @@ public final class ServiceGroup {
 	 * primary
 	 * @param second a factory for the handler bean of the second replica
 	 */
-	ServiceGroup(Function<ReplicatedState, Object> first, Function<ReplicatedState, Object> second) {
+	public ServiceGroup(Function<ReplicatedState, Object> first, Function<ReplicatedState, Object> second) {
 		this.replicas.add(new ServiceReplica(first));
 		this.replicas.add(new ServiceReplica(second));
 	}
@@ -47,7 +47,7 @@ public final class ServiceGroup {
 	/**
 	 * Make the given replica execute subsequent commands.
 	 */
-	void makePrimary(int replica) {
+	public void makePrimary(int replica) {
 		replica(replica).service().forgetAppended();
 		this.primary = replica;
 	}
@@ -56,7 +56,7 @@ public final class ServiceGroup {
 	 * Restart a replica and restore its state from the other one.
 	 * @param release a factory for the handler bean
 	 */
-	void restart(int replica, Function<ReplicatedState, Object> release) {
+	public void restart(int replica, Function<ReplicatedState, Object> release) {
 		Snapshot state = replica(1 - replica).checkpoint().snapshot();
 		this.replicas.set(replica, new ServiceReplica(release));
 		replica(replica).service().restore(this.opNumber, state);
@@ -65,11 +65,11 @@ public final class ServiceGroup {
 	/**
 	 * Advance time by one microsecond per op-number.
 	 */
-	void advance(long opNumbers) {
+	public void advance(long opNumbers) {
 		this.opNumber += opNumbers;
 	}
 
-	ServiceReplica replica(int replica) {
+	public ServiceReplica replica(int replica) {
 		return this.replicas.get(replica);
 	}
 
@@ -82,7 +82,7 @@ public final class ServiceGroup {
 	 * Execute a command in the encoded form that clients send.
 	 * @return the reply for the client
 	 */
-	byte[] execute(byte[] command) {
+	public byte[] execute(byte[] command) {
 		byte[] payload = replica(this.primary).execute(++this.opNumber, command);
 		List<byte[]> replies = this.replicas.stream().map((replica) -> replica.apply(this.opNumber, payload)).toList();
 		assertThat(replies).allSatisfy((reply) -> assertThat(reply).isEqualTo(replies.get(0)));
@@ -93,7 +93,7 @@ public final class ServiceGroup {
 	/**
 	 * Run a query on all replicas and verify that the results are equal.
 	 */
-	<R> @Nullable R query(Query<R> query) {
+	public <R> @Nullable R query(Query<R> query) {
 		R result = replica(0).query(query);
 		assertThat(replica(1).query(query)).isEqualTo(result);
 		return result;

@@ -14,6 +14,10 @@ import dev.viewstamped.Command;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.feature.event.EventPublisher;
+import dev.viewstamped.internal.feature.idempotency.IdempotencySettings;
+import dev.viewstamped.internal.feature.idempotency.IdempotencyStore;
+import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
@@ -26,7 +30,8 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateShares;
-import dev.viewstamped.internal.template.EnvelopeClient;
+import dev.viewstamped.internal.template.CallRouter;
+import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.VrTemplate;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceReplica {
 
 	/** The maximum number of parked timers. */
-	static final int MAX_PARKED = 3;
+	public static final int MAX_PARKED = 3;
 
 	private static final UUID CLIENT = new UUID(0xC11E47, 1);
 
@@ -49,15 +54,21 @@ public final class ServiceReplica {
 
 	private final ServiceStateMachine service;
 
+	private final Timers timers;
+
+	private final IdempotencyStore idempotency;
+
+	private final EventPublisher events;
+
 	private Viewstamp last = Viewstamp.ZERO;
 
 	/**
 	 * Whether another replica runs a newer release and is about to become the primary.
 	 */
-	boolean newerElsewhere;
+	public boolean newerElsewhere;
 
 	/** The protocol version that the group has agreed on. */
-	public int protocol = Versions.OLDEST_PROTOCOL;
+	public int protocol = Versions.NEWEST_PROTOCOL;
 
 	/** The state quota of the group. */
 	public long quotaBytes = Long.MAX_VALUE;
@@ -84,7 +95,7 @@ public final class ServiceReplica {
 	 * @param release a factory for the handler bean
 	 * @param nanoTime the clock that measures handler duration
 	 */
-	ServiceReplica(Function<ReplicatedState, Object> release, LongSupplier nanoTime) {
+	public ServiceReplica(Function<ReplicatedState, Object> release, LongSupplier nanoTime) {
 		this(true, nanoTime, IdempotencySettings.DEFAULT, (replica) -> List.of(release.apply(replica.maps)));
 	}
 
@@ -92,13 +103,18 @@ public final class ServiceReplica {
 			Function<ServiceReplica, List<Object>> release) {
 
 		this.registry = new HandlerRegistry(this.mapper, false);
-		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 1 << 20, StateShares.DEFAULT,
-				MAX_PARKED, idempotency, inlineHandlers, nanoTime, this.fatalErrors::incrementAndGet);
+		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 0, 1 << 20, StateShares.DEFAULT,
+				inlineHandlers, nanoTime);
+		this.service.onFatalError(this.fatalErrors::incrementAndGet);
+		this.timers = Timers.plugInto(this.service, MAX_PARKED);
+		this.idempotency = IdempotencyStore.plugInto(this.service, idempotency);
+		this.events = EventPublisher.plugInto(this.service);
 		List<CandidateBean> beans = new ArrayList<>();
 		for (Object bean : release.apply(this)) {
 			beans.add(CandidateBean.of(beans.isEmpty() ? "bean" : "bean" + beans.size(), bean));
 		}
 		this.registry.register(beans);
+		this.timers.checkHandlers();
 	}
 
 	/**
@@ -130,7 +146,7 @@ public final class ServiceReplica {
 	 * Create a replica whose handlers are fast, but must not run on the event loop.
 	 * @param release creates the bean with the handlers
 	 */
-	static ServiceReplica withPooledHandlers(Function<ReplicatedState, Object> release) {
+	public static ServiceReplica withPooledHandlers(Function<ReplicatedState, Object> release) {
 		return new ServiceReplica(false, () -> 0, IdempotencySettings.DEFAULT,
 				(replica) -> List.of(release.apply(replica.maps)));
 	}
@@ -148,13 +164,25 @@ public final class ServiceReplica {
 	 * Create a template that may read this replica's state on the caller's thread.
 	 */
 	public VrTemplate template(VrClient client, Duration timeout, boolean readsLocally) {
-		return new VrTemplate(new EnvelopeClient(client, this.mapper, () -> false, () -> 0), this.mapper, this.registry,
-				this.service::isHandling, timeout, 1 << 20, (command, outcome, nanos) -> {
+		return new VrTemplate(new CallRouter(client), this.mapper, this.registry, this.service::isHandling, timeout,
+				1 << 20, CallValidator.NONE, (command, outcome, nanos) -> {
 				}, this.service.propagation(), readsLocally ? this.service.snapshots() : null);
 	}
 
 	public ServiceStateMachine service() {
 		return this.service;
+	}
+
+	public Timers timers() {
+		return this.timers;
+	}
+
+	public IdempotencyStore idempotency() {
+		return this.idempotency;
+	}
+
+	public EventPublisher events() {
+		return this.events;
 	}
 
 	public PayloadMapper mapper() {
@@ -186,34 +214,34 @@ public final class ServiceReplica {
 	 * @param opNumber the op-number, which is also the replicated time in microseconds
 	 */
 	public void runTimer(long opNumber) {
-		apply(opNumber, execute(opNumber, TimerQueue.runCommand()));
+		apply(opNumber, execute(opNumber, Timers.runCommand()));
 	}
 
 	/**
 	 * Execute a command as the primary, without committing its entry.
 	 * @return the entry's payload
 	 */
-	byte[] execute(long opNumber, Command<?> command) {
+	public byte[] execute(long opNumber, Command<?> command) {
 		return execute(opNumber, payload(command));
 	}
 
-	byte[] execute(long opNumber, byte[] command) {
+	public byte[] execute(long opNumber, byte[] command) {
 		byte[] payload = result(this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos,
 				CLIENT, 1, opNumber, false, 3, this.protocol, this.quotaBytes, this.newerElsewhere), command));
 		this.service.appended(opNumber, payload);
 		return payload;
 	}
 
-	static Invocation invocation(long opNumber, boolean repeated) {
+	public static Invocation invocation(long opNumber, boolean repeated) {
 
-		return new Invocation(opNumber, opNumber * 1000, CLIENT, 1, opNumber, repeated, 3, Versions.OLDEST_PROTOCOL,
+		return new Invocation(opNumber, opNumber * 1000, CLIENT, 1, opNumber, repeated, 3, Versions.NEWEST_PROTOCOL,
 				Long.MAX_VALUE, false);
 	}
 
 	/**
 	 * Return the bytes of a handler result, computing them on this thread if necessary.
 	 */
-	static byte[] result(HandlerResult answer) {
+	public static byte[] result(HandlerResult answer) {
 		byte[] result = answer.result();
 		return (result != null) ? result : Objects.requireNonNull(answer.work()).get();
 	}
@@ -222,7 +250,7 @@ public final class ServiceReplica {
 	 * Apply a committed entry.
 	 * @return the reply for the client
 	 */
-	byte[] apply(long opNumber, byte[] payload) {
+	public byte[] apply(long opNumber, byte[] payload) {
 		this.last = new Viewstamp(0, 0, opNumber);
 		byte[] reply = this.service.apply(this.last, opNumber * 1000, payload);
 		reach(opNumber);
@@ -232,17 +260,17 @@ public final class ServiceReplica {
 	/**
 	 * Tell the service the time and the agreed versions as of an entry.
 	 */
-	void reach(long opNumber) {
+	public void reach(long opNumber) {
 		this.service.reached(opNumber * 1000 + this.clockOffsetNanos, new Versions(this.protocol, 3));
 	}
 
-	byte[] payload(Command<?> command) {
+	public byte[] payload(Command<?> command) {
 		MessageType type = this.mapper.typeOf(HandlerKind.COMMAND, command.getClass());
 		return this.mapper.encode(this.registry.nameOf(command.getClass()), type, command);
 	}
 
 	@SuppressWarnings("unchecked")
-	<R> @Nullable R decode(Command<R> command, byte[] reply) {
+	public <R> @Nullable R decode(Command<R> command, byte[] reply) {
 		return (R) this.mapper.decodeResult(reply, this.mapper.typeOf(HandlerKind.COMMAND, command.getClass()));
 	}
 
@@ -252,7 +280,7 @@ public final class ServiceReplica {
 	}
 
 	@SuppressWarnings("unchecked")
-	<R> @Nullable R decode(Query<R> query, byte[] answer) {
+	public <R> @Nullable R decode(Query<R> query, byte[] answer) {
 		return (R) this.mapper.decodeResult(answer, this.mapper.typeOf(HandlerKind.QUERY, query.getClass()));
 	}
 
@@ -261,7 +289,7 @@ public final class ServiceReplica {
 		return decode(query, this.service.query(payload(query)));
 	}
 
-	Checkpoint checkpoint() {
+	public Checkpoint checkpoint() {
 		return Checkpoint.take(this.last, this.service.snapshot());
 	}
 

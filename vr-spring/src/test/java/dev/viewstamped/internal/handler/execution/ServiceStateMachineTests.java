@@ -107,19 +107,19 @@ class ServiceStateMachineTests {
 		byte[] reply = this.replica.apply(1, this.replica.execute(1, payload));
 		assertThatExceptionOfType(CommandFailedException.class)
 			.isThrownBy(() -> this.replica.decode(new Put("a", "1"), reply))
-			.withMessageStartingWith("The command 'store.put' cannot be read: Put cannot be read from JSON")
+			.withMessageContaining("The command 'store.put' cannot be read: Put cannot be read from JSON")
 			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo("unreadable-command"));
 	}
 
 	@Test
 	void unknownCommandIsNotKnown() {
-		assertThat(this.replica.service().knows(new byte[] { 0, 2, 'n', 'o', '{', '}' })).isFalse();
+		assertThat(this.replica.service().knows(new byte[] { 0, 0, 2, 'n', 'o', '{', '}' })).isFalse();
 		assertThat(this.replica.service().knows(new byte[0])).isFalse();
 	}
 
 	@Test
 	void unknownQueryReturnsFailureResult() {
-		byte[] result = this.replica.service().query(new byte[] { 0, 2, 'n', 'o', '{', '}' });
+		byte[] result = this.replica.service().query(new byte[] { 0, 0, 2, 'n', 'o', '{', '}' });
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.replica.decode(new All(), result))
 			.withMessage("No @ReplicatedQuery method of the replica handles the query 'no'");
 	}
@@ -208,7 +208,7 @@ class ServiceStateMachineTests {
 		this.store.duringPut = () -> {
 			for (int check = 0; check <= 40; check++) {
 				assertThat(fatalErrors).hasValue(0);
-				this.replica.service().watch();
+				this.replica.service().watchdog().watch();
 				if (Thread.interrupted()) {
 					interruptedAt.add(check);
 				}
@@ -232,7 +232,8 @@ class ServiceStateMachineTests {
 
 	private void assertFails(Command<?> command, String code, String message) {
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> execute(command))
-			.withMessage(message)
+			.withMessage("The command 'Fail' failed on member 0 (code %s)%s", code,
+					message.isEmpty() ? "" : ": " + message)
 			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo(code));
 	}
 

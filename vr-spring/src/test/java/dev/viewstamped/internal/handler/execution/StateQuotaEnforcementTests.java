@@ -134,7 +134,7 @@ class StateQuotaEnforcementTests {
 		runTimer();
 		assertThat(this.replica.query(new Names())).contains("waiting");
 		assertThat(used().bytes(StateArea.TIMERS)).isZero();
-		assertThat(this.replica.service().failedTimers().failedAttempts()).isZero();
+		assertThat(this.replica.timers().failedAttempts()).isZero();
 	}
 
 	@Test

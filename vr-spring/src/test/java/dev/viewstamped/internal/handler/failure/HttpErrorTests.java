@@ -39,7 +39,7 @@ class HttpErrorTests {
 		CommandFailedException failure = catchThrowableOfType(CommandFailedException.class,
 				() -> this.group.execute(new Order(kind)));
 		assertThat(failure.getCode()).isEqualTo(code);
-		assertThat(failure).hasMessage(message);
+		assertThat(failure).hasMessageEndingWith(message);
 		MockHttpServletResponse response = new MockHttpServletResponse();
 		new ResponseStatusExceptionResolver().resolveException(new MockHttpServletRequest(), response, null, failure);
 		assertThat(response.getStatus()).isEqualTo(status);

@@ -1,0 +1,60 @@
+package dev.viewstamped.internal.feature.idempotency;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+
+/**
+ * Computes SHA-256 digests of sequences, so that different sequences have different
+ * digests even if their concatenations are equal. The digests are stored, so the format
+ * must never change.
+ */
+final class Digests {
+
+	/** The size of a digest. */
+	static final int BYTES = 32;
+
+	private final MessageDigest sha256;
+
+	/**
+	 * Create an instance, for use by one thread.
+	 */
+	Digests() {
+		try {
+			this.sha256 = MessageDigest.getInstance("SHA-256");
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("Every Java platform must support SHA-256", ex);
+		}
+	}
+
+	/**
+	 * Return the digest of a sequence of strings.
+	 */
+	byte[] ofStrings(List<String> parts) {
+		return of(parts.stream().map(Digests::bytesOf).toList());
+	}
+
+	byte[] of(List<byte[]> parts) {
+		for (byte[] part : parts) {
+			this.sha256.update(bytesOf(part.length));
+			this.sha256.update(part);
+		}
+		return this.sha256.digest();
+	}
+
+	static byte[] bytesOf(int number) {
+		return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
+	}
+
+	/**
+	 * Unlike a charset, this does not replace unpaired surrogates.
+	 */
+	static byte[] bytesOf(String text) {
+		ByteBuffer bytes = ByteBuffer.allocate(text.length() * Character.BYTES);
+		bytes.asCharBuffer().put(text);
+		return bytes.array();
+	}
+
+}

@@ -1,0 +1,361 @@
+package dev.viewstamped.internal.feature.idempotency;
+
+import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.viewstamped.internal.json.JsonArguments;
+import dev.viewstamped.internal.json.JsonType;
+import dev.viewstamped.internal.json.MessageJson;
+import dev.viewstamped.internal.json.RoundTripCheck;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyName;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.type.TypeFactory;
+
+import org.springframework.util.Assert;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Computes fingerprints that tell whether two calls have the same arguments. The order of
+ * sets, maps and properties makes no difference, and neither do properties that are
+ * {@code null}. A fingerprint covers the decoded objects, field by field as in
+ * {@link RoundTripCheck}, because a module may write other JSON each time.
+ * <p>
+ * Another release may know a property or an enum constant by another name. The digest
+ * therefore contains a <em>label</em> instead of each name, and is followed by a table
+ * with the label of each name and alias. The comparing release takes its labels from that
+ * table, so it is enough that the two releases have one name in common.
+ * <p>
+ * Fingerprints are stored, so the format must never change.
+ */
+final class Fingerprints {
+
+	/** Bounds the work for a graph in which many paths lead to the same objects. */
+	private static final int MAX_REVISITS = 100_000;
+
+	private static final JavaType UNKNOWN = TypeFactory.unknownType();
+
+	private static final byte[] NULL = {};
+
+	private final JsonMapper plainMapper;
+
+	private final JsonMapper applicationMapper;
+
+	private final Map<JavaType, List<Property>> properties = new ConcurrentHashMap<>();
+
+	private final Map<Enum<?>, List<String>> constants = new ConcurrentHashMap<>();
+
+	/**
+	 * Create an instance.
+	 * @param plainMapper the mapper without the application's modules
+	 * @param applicationMapper the mapper that decodes the arguments
+	 */
+	Fingerprints(JsonMapper plainMapper, JsonMapper applicationMapper) {
+		this.plainMapper = plainMapper;
+		this.applicationMapper = applicationMapper;
+	}
+
+	/**
+	 * Return the fingerprint of a message.
+	 * @param message the command object, or the arguments as an {@code Object[]}
+	 */
+	byte[] of(MessageJson codec, Object message) {
+		Traversal traversal = new Traversal(Map.of());
+		byte[] digest = traversal.digest(codec, message);
+		ByteBuffer fingerprint = ByteBuffer.allocate(digest.length + traversal.labels.size() * 2 * Integer.BYTES);
+		fingerprint.put(digest);
+		traversal.labels.forEach((name, label) -> fingerprint.putInt(name).putInt(label));
+		return fingerprint.array();
+	}
+
+	/**
+	 * Return whether a message equals the one from which this or another release has
+	 * computed a fingerprint.
+	 */
+	boolean matches(byte[] fingerprint, MessageJson codec, Object message) {
+		Map<Integer, Integer> labels = new HashMap<>();
+		for (ByteBuffer table = ByteBuffer.wrap(fingerprint).position(Digests.BYTES); table.hasRemaining();) {
+			labels.put(table.getInt(), table.getInt());
+		}
+		return Arrays.equals(new Traversal(labels).digest(codec, message), Arrays.copyOf(fingerprint, Digests.BYTES));
+	}
+
+	private List<Property> findProperties(JavaType type) {
+		List<Field> fields = RoundTripCheck.fieldsOf(type.getRawClass());
+		Map<String, List<String>> names = fields.isEmpty() ? Map.of() : findJsonNames(type);
+		return fields.stream()
+			.map((field) -> new Property(field, names.getOrDefault(field.getName(), List.of(field.getName())),
+					this.applicationMapper.getTypeFactory()
+						.resolveMemberType(field.getGenericType(),
+								type.findSuperType(field.getDeclaringClass()).getBindings())))
+			.toList();
+	}
+
+	/**
+	 * Return the JSON name and the aliases for each Java name.
+	 */
+	private Map<String, List<String>> findJsonNames(JavaType type) {
+		DeserializationConfig config = this.applicationMapper.deserializationConfig();
+		ClassIntrospector introspector = config.classIntrospectorInstance();
+		Map<String, List<String>> found = new HashMap<>();
+		for (BeanPropertyDefinition property : introspector
+			.introspectForDeserialization(type, introspector.introspectClassAnnotations(type))
+			.findProperties()) {
+			List<String> names = new ArrayList<>(List.of(property.getName()));
+			AnnotatedMember member = property.getPrimaryMember();
+			List<PropertyName> aliases = (member != null)
+					? config.getAnnotationIntrospector().findPropertyAliases(config, member) : null;
+			if (aliases != null) {
+				aliases.forEach((alias) -> names.add(alias.getSimpleName()));
+			}
+			found.put(property.getInternalName(), names);
+		}
+		return found;
+	}
+
+	private static List<String> findNames(Enum<?> constant) {
+		Field field = Objects.requireNonNull(ReflectionUtils.findField(constant.getDeclaringClass(), constant.name()));
+		JsonProperty property = field.getAnnotation(JsonProperty.class);
+		JsonAlias alias = field.getAnnotation(JsonAlias.class);
+		return Stream
+			.concat(Stream.of((property != null && !property.value().isEmpty()) ? property.value() : constant.name()),
+					(alias != null) ? Stream.of(alias.value()) : Stream.empty())
+			.toList();
+	}
+
+	private static String nameOfSubtype(Class<?> subtype, Class<?> declared) {
+		JsonTypeName explicit = subtype.getAnnotation(JsonTypeName.class);
+		if (explicit != null && !explicit.value().isEmpty()) {
+			return explicit.value();
+		}
+		return declared.isSealed() ? subtype.getSimpleName() : subtype.getName();
+	}
+
+	/**
+	 * Return the JSON of a value whose fields are hidden, such as a time. The
+	 * application's modules are used only if they are needed.
+	 */
+	private byte[] jsonOf(Object value) {
+		try {
+			byte[] json = this.plainMapper.writeValueAsBytes(value);
+			return (json[0] != '{') ? json : this.applicationMapper.writeValueAsBytes(value);
+		}
+		catch (JacksonException ex) {
+			return this.applicationMapper.writeValueAsBytes(value);
+		}
+	}
+
+	private static JavaType orUnknown(@Nullable JavaType type) {
+		return (type != null) ? type : UNKNOWN;
+	}
+
+	private record Property(Field field, List<String> names, JavaType type) {
+	}
+
+	/**
+	 * One pass over a message. Each method returns the canonical form of a value, which
+	 * is a tag followed by the value itself or by the digest of its parts. The parameter
+	 * {@code place} is the label of the property that contains the value.
+	 */
+	private final class Traversal {
+
+		private static final int LEFT = -1;
+
+		private final Digests digests = new Digests();
+
+		private final Map<Integer, Integer> earlierLabels;
+
+		private final Map<Integer, Integer> labels = new TreeMap<>();
+
+		/** The depth of each enclosing object, and {@link #LEFT} for earlier objects. */
+		private final Map<Object, Integer> depths = new IdentityHashMap<>();
+
+		private int depth;
+
+		private int revisits;
+
+		Traversal(Map<Integer, Integer> earlierLabels) {
+			this.earlierLabels = earlierLabels;
+		}
+
+		byte[] digest(MessageJson codec, Object message) {
+			if (!(codec instanceof JsonArguments arguments)) {
+				return this.digests.of(List.of(form(message, ((JsonType) codec).type(), 0)));
+			}
+			List<byte[]> parts = new ArrayList<>();
+			List<JsonArguments.Parameter> parameters = arguments.parameters();
+			for (int i = 0; i < parameters.size(); i++) {
+				JsonArguments.Parameter parameter = parameters.get(i);
+				addProperty(parts, Stream.concat(Stream.of(parameter.name()), parameter.aliases().stream()).toList(),
+						((@Nullable Object[]) message)[i], parameter.type(), 0);
+			}
+			return this.digests.of(List.of(unordered('o', parts)));
+		}
+
+		private byte[] form(@Nullable Object value, JavaType declared, int place) {
+			if (value == null || isEmpty(value)) {
+				return NULL;
+			}
+			if (value instanceof String || value instanceof UUID) {
+				return tagged('s', Digests.bytesOf(value.toString()));
+			}
+			if (value instanceof Integer || value instanceof Long || value instanceof Boolean) {
+				return tagged('v', value.toString().getBytes(StandardCharsets.US_ASCII));
+			}
+			if (value instanceof Enum<?> constant) {
+				return tagged('e', Digests.bytesOf(
+						label(Fingerprints.this.constants.computeIfAbsent(constant, Fingerprints::findNames), place)));
+			}
+			JavaType content = orUnknown(declared.getContentType());
+			if (value instanceof Optional<?> optional) {
+				return form(optional.orElse(null), content, place);
+			}
+			if (value instanceof AtomicReference<?> reference) {
+				return form(reference.get(), content, place);
+			}
+			if (value instanceof Map<?, ?> map) {
+				return entries(map.entrySet(), orUnknown(declared.getKeyType()), content, place);
+			}
+			if (value instanceof Map.Entry<?, ?> entry) {
+				return ordered('l', elements(Arrays.asList(entry.getKey(), entry.getValue()), UNKNOWN, place));
+			}
+			if (value instanceof Set<?> set) {
+				return unordered('u', elements(set, content, place));
+			}
+			if (value instanceof Collection<?> collection) {
+				return ordered('l', elements(collection, content, place));
+			}
+			if (value instanceof Object[] array) {
+				return ordered('l', elements(Arrays.asList(array), content, place));
+			}
+			if (value instanceof JsonNode node && node.isContainer()) {
+				return node.isObject() ? entries(node.properties(), UNKNOWN, UNKNOWN, place)
+						: ordered('l', elements(node, UNKNOWN, place));
+			}
+			Class<?> type = value.getClass();
+			if (RoundTripCheck.isJdkClass(type) || value instanceof JsonNode) {
+				return tagged('v', jsonOf(value));
+			}
+			if (declared.hasRawClass(type)) {
+				return object(value, declared, place);
+			}
+			return ordered('t', List.of(Digests.bytesOf(nameOfSubtype(type, declared.getRawClass())),
+					object(value, Fingerprints.this.applicationMapper.constructType(type), place)));
+		}
+
+		private byte[] object(Object value, JavaType type, int place) {
+			List<Property> all = Fingerprints.this.properties.computeIfAbsent(type, Fingerprints.this::findProperties);
+			if (all.isEmpty()) {
+				return type.isRecordType() ? unordered('o', new ArrayList<>()) : tagged('v', jsonOf(value));
+			}
+			Integer known = this.depths.get(value);
+			if (known != null && known != LEFT) {
+				return tagged('r', Digests.bytesOf(known));
+			}
+			Assert.isTrue(known == null || ++this.revisits <= MAX_REVISITS,
+					"The arguments refer to the same objects too often to be compared. Refer to objects by their IDs");
+			this.depths.put(value, this.depth++);
+			List<byte[]> parts = new ArrayList<>();
+			for (Property property : all) {
+				addProperty(parts, property.names(), ReflectionUtils.getField(property.field(), value), property.type(),
+						place);
+			}
+			this.depth--;
+			this.depths.put(value, LEFT);
+			return unordered('o', parts);
+		}
+
+		private void addProperty(List<byte[]> parts, List<String> names, @Nullable Object value, JavaType type,
+				int place) {
+			if (value != null && !isEmpty(value)) {
+				int label = label(names, place);
+				parts.add(this.digests.of(List.of(Digests.bytesOf(label), form(value, type, label))));
+			}
+		}
+
+		private byte[] entries(Set<? extends Map.Entry<?, ?>> entries, JavaType keys, JavaType values, int place) {
+			List<byte[]> parts = new ArrayList<>();
+			for (Map.Entry<?, ?> entry : entries) {
+				byte[] value = form(entry.getValue(), values, place);
+				if (value != NULL) {
+					parts.add(this.digests.of(List.of(form(entry.getKey(), keys, place), value)));
+				}
+			}
+			return unordered('m', parts);
+		}
+
+		private List<byte[]> elements(Iterable<?> elements, JavaType type, int place) {
+			List<byte[]> parts = new ArrayList<>();
+			for (Object element : elements) {
+				parts.add(form(element, type, place));
+			}
+			return parts;
+		}
+
+		/**
+		 * Return the label of a property or constant, and enter it into the table.
+		 * @param names the name, followed by the aliases
+		 */
+		private int label(List<String> names, int place) {
+			List<Integer> hashes = names.stream()
+				.map((name) -> ByteBuffer.wrap(this.digests.of(List.of(Digests.bytesOf(place), Digests.bytesOf(name))))
+					.getInt())
+				.toList();
+			int label = hashes.stream()
+				.map(this.earlierLabels::get)
+				.filter(Objects::nonNull)
+				.findFirst()
+				.orElse(hashes.get(0));
+			// A name takes precedence over the same alias of another property
+			hashes.forEach((hash) -> this.labels.putIfAbsent(hash, label));
+			this.labels.put(hashes.get(0), label);
+			return label;
+		}
+
+		private byte[] unordered(char tag, List<byte[]> parts) {
+			parts.sort(Arrays::compare);
+			return ordered(tag, parts);
+		}
+
+		private byte[] ordered(char tag, List<byte[]> parts) {
+			return tagged(tag, this.digests.of(parts));
+		}
+
+		private static byte[] tagged(char tag, byte[] content) {
+			return ByteBuffer.allocate(1 + content.length).put((byte) tag).put(content).array();
+		}
+
+		private static boolean isEmpty(Object value) {
+			Object empty = JsonArguments.EMPTY.get(value.getClass());
+			return (empty != null && empty.equals(value)) || (value instanceof JsonNode node && node.isNull());
+		}
+
+	}
+
+}

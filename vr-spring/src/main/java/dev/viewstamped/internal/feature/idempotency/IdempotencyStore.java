@@ -1,0 +1,262 @@
+package dev.viewstamped.internal.feature.idempotency;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+import dev.viewstamped.CallerContext;
+import dev.viewstamped.CallerPrincipal;
+import dev.viewstamped.CommandRejectedException.Reason;
+import dev.viewstamped.IdempotencyKey;
+import dev.viewstamped.IdempotencyKeyReusedException;
+import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.handler.KeyDeclaration;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.execution.CallContext;
+import dev.viewstamped.internal.handler.execution.CallIds;
+import dev.viewstamped.internal.handler.execution.ChangeFeed;
+import dev.viewstamped.internal.handler.execution.Deduplicator;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.map.ExpiryTimes;
+import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.map.UnitOfWork;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.support.HandlerRefusal;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the commands that have an {@link IdempotencyKey}, and remembers their results in a
+ * replicated map with a time to live.
+ * <p>
+ * The lookup and the update are part of the command's own unit of work. A result is
+ * therefore committed if and only if the handler's changes are. A concurrent duplicate
+ * finds the result in the speculative state, and its own entry, which changes nothing,
+ * can be committed only after the first one.
+ */
+public final class IdempotencyStore implements Deduplicator {
+
+	/** The name of the replicated map. */
+	public static final String MAP = "vr.idempotency";
+
+	/** The calls that have partition keys, which belong to their first partition. */
+	private static final String PARTITIONED_MAP = MAP + ".partitioned";
+
+	private static final List<String> TREES = List.of(MAP, ExpiryTimes.treeName(MAP), PARTITIONED_MAP,
+			ExpiryTimes.treeName(PARTITIONED_MAP));
+
+	private static final Log logger = LogFactory.getLog(IdempotencyStore.class);
+
+	private final TypedMap<UUID, RememberedCall> calls;
+
+	private final TypedMap<PartitionedId, RememberedCall> partitionedCalls;
+
+	private final PayloadMapper mapper;
+
+	private final Fingerprints fingerprints;
+
+	private final IdempotencySettings settings;
+
+	private final AtomicLong replays = new AtomicLong();
+
+	private final AtomicLong refusals = new AtomicLong();
+
+	/** When a full store was last logged, in replicated time. */
+	private volatile Instant warned = Instant.MIN;
+
+	private volatile long keys;
+
+	private volatile long sizeBytes;
+
+	private IdempotencyStore(ReplicatedMaps maps, PayloadMapper mapper, IdempotencySettings settings) {
+		this.calls = maps.createMap(MAP, UUID.class, RememberedCall.class);
+		this.partitionedCalls = maps.createMap(PARTITIONED_MAP, PartitionedId.class, RememberedCall.class);
+		this.mapper = mapper;
+		this.fingerprints = new Fingerprints(mapper.json(), mapper.applicationJson());
+		this.settings = settings;
+	}
+
+	/**
+	 * Add idempotency keys to a service that has not started.
+	 */
+	public static IdempotencyStore plugInto(ServiceStateMachine service, IdempotencySettings settings) {
+		IdempotencyStore store = new IdempotencyStore(service.maps(), service.mapper(), settings);
+		store.measure(service.changes(), service::appliedTree);
+		service.plugins().setDeduplicator(store);
+		return store;
+	}
+
+	@Override
+	public byte[] execute(Handler handler, Object message, CallContext context) throws Throwable {
+		KeyDeclaration declaration = handler.type().key();
+		String key = (declaration != null) ? declaration.keyIn(handler.name(), message) : null;
+		if (declaration == null || key == null) {
+			checkNoKeyIsIgnored(handler, context);
+			return invoke(handler, message, context);
+		}
+		UnitOfWork work = context.work();
+		Partition owner = work.scope().footprint().first();
+		UUID id = idOf(handler.name(), key, declaration, context, owner);
+		StateView view = (owner != null) ? work.scope().viewOf(owner, PARTITIONED_MAP, work) : work;
+		RememberedCall first = this.calls.handlers()
+			.read(view,
+					() -> Optional.ofNullable((owner != null) ? this.partitionedCalls.get(new PartitionedId(owner, id))
+							: this.calls.get(id)))
+			.orElse(null);
+		if (first != null) {
+			return replay(first, handler, message, context);
+		}
+		checkCapacity(view, context);
+		// The handler may modify its arguments
+		byte[] fingerprint = this.fingerprints.of(handler.type().message(), message);
+		context.identifyBy(id);
+		byte[] reply = invoke(handler, message, context);
+		RememberedCall call = new RememberedCall(fingerprint, reply);
+		return this.calls.handlers().read(view, () -> {
+			if (owner != null) {
+				this.partitionedCalls.put(new PartitionedId(owner, id), call, this.settings.retention());
+			}
+			else {
+				this.calls.put(id, call, this.settings.retention());
+			}
+			return reply;
+		});
+	}
+
+	private byte[] invoke(Handler handler, Object message, CallContext context) throws Throwable {
+		return this.mapper.encodeResult(handler.type(), handler.invoke(message, context));
+	}
+
+	private byte[] replay(RememberedCall first, Handler handler, Object message, CallContext context) {
+		if (!this.fingerprints.matches(first.fingerprint(), handler.type().message(), message)) {
+			throw new IdempotencyKeyReusedException(("The idempotency key of the command '%s' was already used with "
+					+ "other arguments. Use a new key for a new request")
+				.formatted(handler.name()));
+		}
+		context.markReplayed();
+		this.replays.incrementAndGet();
+		return first.reply();
+	}
+
+	private static void checkNoKeyIsIgnored(Handler handler, CallContext context) {
+		if (context.envelope().hasKey()) {
+			throw new HandlerRefusal(("The command '%s' has an idempotency key that the primary's release does not "
+					+ "declare. Finish deploying the release that has the @IdempotencyKey")
+				.formatted(handler.name()), Reason.UNKNOWN_COMMAND);
+		}
+	}
+
+	/**
+	 * Derive the ID of a call from its scope and key. A header that is absent contributes
+	 * nothing, so declaring it does not affect the callers that never send it.
+	 */
+	private UUID idOf(String command, String key, KeyDeclaration declaration, CallerContext caller,
+			@Nullable Partition owner) {
+		CallerPrincipal principal = caller.principal();
+		// A remembered user who logs in is still the same user
+		String kind = principal.isAuthenticated() ? "USER" : principal.kind().name();
+		List<String> parts = new ArrayList<>(List.of(command, key, kind, principal.name()));
+		new TreeMap<>(caller.headers()).forEach((name, value) -> {
+			if (declaration.scopeHeaders().contains(name) || this.settings.scopeHeaders().contains(name)) {
+				parts.addAll(List.of(name, value));
+			}
+		});
+		if (owner != null) {
+			// The same key is another call in another partition, so it needs another ID
+			parts.add(HexFormat.of().formatHex(owner.prefix()));
+		}
+		ByteBuffer digest = ByteBuffer.wrap(new Digests().ofStrings(parts));
+		return CallIds.uuid(digest.getLong(), digest.getLong());
+	}
+
+	private void checkCapacity(StateView view, CallContext context) {
+		long usedBytes = sizeBytes(view::tree);
+		long limitBytes = this.settings.limitBytes(context.quota().quotaBytes());
+		if (usedBytes < limitBytes) {
+			return;
+		}
+		String message = ("New idempotency keys are refused until older ones expire, because the remembered calls "
+				+ "have %s bytes and the limit is %s. Raise vr.idempotency.max-size, or shorten vr.idempotency.retention")
+			.formatted(usedBytes, limitBytes);
+		if (context.time().minus(Duration.ofMinutes(1)).isAfter(this.warned)) {
+			this.warned = context.time();
+			logger.warn(message);
+		}
+		this.refusals.incrementAndGet();
+		throw new HandlerRefusal(message, Reason.BUSY);
+	}
+
+	private static long sizeBytes(Function<String, Tree> state) {
+		long bytes = 0;
+		for (String tree : TREES) {
+			bytes += state.apply(tree).sizeBytes();
+		}
+		return bytes;
+	}
+
+	/**
+	 * Keep {@link #keys()} and {@link #sizeBytes()} in step with the applied state.
+	 */
+	private void measure(ChangeFeed changes, Function<String, Tree> applied) {
+		Runnable update = () -> {
+			this.keys = applied.apply(MAP).size() + applied.apply(PARTITIONED_MAP).size();
+			this.sizeBytes = sizeBytes(applied);
+		};
+		changes.watch(MAP, (key) -> update.run());
+		changes.watch(PARTITIONED_MAP, (key) -> update.run());
+		changes.onReplaced(update);
+	}
+
+	/**
+	 * Return the number of remembered calls. May be called on any thread.
+	 */
+	public long keys() {
+		return this.keys;
+	}
+
+	/**
+	 * Return the size of the remembered calls. May be called on any thread.
+	 */
+	public long sizeBytes() {
+		return this.sizeBytes;
+	}
+
+	/**
+	 * Return how many calls this replica has answered with a remembered result.
+	 */
+	public long replays() {
+		return this.replays.get();
+	}
+
+	/**
+	 * Return how many new keys this replica has refused because the store was full.
+	 */
+	public long refusals() {
+		return this.refusals.get();
+	}
+
+	/**
+	 * A call that has succeeded.
+	 *
+	 * @param fingerprint the fingerprint of its arguments
+	 * @param reply its encoded result
+	 */
+	record RememberedCall(byte[] fingerprint, byte[] reply) {
+	}
+
+	private record PartitionedId(Partition owner, UUID id) {
+	}
+
+}

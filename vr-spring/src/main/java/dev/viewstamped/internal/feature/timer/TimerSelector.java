@@ -1,0 +1,360 @@
+package dev.viewstamped.internal.feature.timer;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.execution.Admission;
+import dev.viewstamped.internal.handler.execution.ChangeListener;
+import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.handler.execution.QuotaRefusal;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.StateGrowth;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.support.HandlerRefusal;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects the timer that the primary runs next: the first one in the {@link TimerQueue}
+ * that is due and that it has no reason to skip. The reasons exist only in memory, and
+ * end with the view. Used on the loop.
+ * <p>
+ * A timer is skipped if the state quota refuses its command, if the command cannot be
+ * served yet, if its partitions are locked or belong to another group, or if this release
+ * cannot read it. Later timers overtake it, because they may remove the obstacle.
+ */
+final class TimerSelector {
+
+	private static final long RESCAN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/**
+	 * Refused timers are retried at this interval even if they still appear not to fit.
+	 */
+	private static final long REFUSED_RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+	/** The maximum number of timers to skip per call, so that the loop is not held up. */
+	private static final int MAX_SKIPPED = 100;
+
+	private static final Log logger = LogFactory.getLog(Timers.class);
+
+	private final TypedMap<UUID, ScheduledCommand> timers;
+
+	private final FailedTimers failed;
+
+	private final ServiceStateMachine service;
+
+	private final HandlerRegistry registry;
+
+	private final PayloadMapper mapper;
+
+	/**
+	 * The key at which the scan resumes. The timers before it were skipped because this
+	 * process cannot execute them now. A new timer sorts before this key only if it comes
+	 * from another group, because the skipped timers were already due when it was
+	 * created.
+	 */
+	private byte @Nullable [] start;
+
+	private final Set<@Nullable String> unknown = new HashSet<>();
+
+	/**
+	 * When to rescan the skipped timers. For example, the newer release that they were
+	 * left for may be gone.
+	 */
+	private long rescanNanos = Long.MAX_VALUE;
+
+	/**
+	 * The time of the first scan in this view. Timers that were due by then may have
+	 * caused an earlier primary to fail.
+	 */
+	private long viewStartNanos = Long.MAX_VALUE;
+
+	/** The pending timers that the quota has refused in this view. */
+	private final Map<UUID, Refusal> refusals = new HashMap<>();
+
+	/** The pending timers whose commands could not be served yet in this view. */
+	private final Map<UUID, Postponement> postponements = new HashMap<>();
+
+	private final WaitingTimers waiting = new WaitingTimers();
+
+	/** When {@link #start} was last reset. */
+	private long rewoundNanos;
+
+	/** The time of the latest call to {@link #next}. */
+	private long lastNanos;
+
+	private Runnable onNextChanged = () -> {
+	};
+
+	/** The due time of the next timer, as last reported to the listener. */
+	private long nextNanos = Long.MAX_VALUE;
+
+	TimerSelector(TimerQueue queue, ServiceStateMachine service) {
+		this.timers = queue.pending();
+		this.failed = queue.failed();
+		this.service = service;
+		this.registry = service.registry();
+		this.mapper = service.mapper();
+	}
+
+	/**
+	 * Return the first due timer that this process can execute.
+	 * @param invocation the invocation of the trigger command
+	 * @param quota the quota, with the size of the state that the command will see
+	 */
+	@Nullable DueTimer next(Invocation invocation, StateQuota quota) {
+		long nowNanos = invocation.timestampNanos();
+		this.lastNanos = nowNanos;
+		this.viewStartNanos = Math.min(this.viewStartNanos, nowNanos);
+		Tree queue = this.service.headTree(this.timers.name());
+		if (nowNanos >= this.rescanNanos && isPassComplete(queue)) {
+			rewind();
+		}
+		Cursor cursor = queue.cursor(this.start, null);
+		for (int skipped = 0; skipped < MAX_SKIPPED && cursor.next(); skipped++) {
+			UUID id = this.timers.keyCodec().decode(cursor.key());
+			if (TimerQueue.dueNanos(id) > nowNanos) {
+				return null;
+			}
+			if (isStillRefused(id, quota)) {
+				skipUntil(cursor.key(), nowNanos);
+				continue;
+			}
+			Postponement postponement = this.postponements.get(id);
+			if (postponement != null && nowNanos < postponement.untilNanos()) {
+				skipUntil(cursor.key(), postponement.untilNanos());
+				continue;
+			}
+			ScheduledCommand scheduled = this.timers.valueCodec().decode(cursor.value());
+			byte[] command = scheduled.command();
+			Partition owner = scheduled.owner();
+			if (this.waiting.holdsBack(id, owner, nowNanos)) {
+				skipUntil(cursor.key(), nowNanos);
+				continue;
+			}
+			if (owner != null && Ownership.in(this.service::headTree).isForeign(owner)) {
+				// The timer is on its way in, or is a leftover that will be removed
+				this.waiting.add(id, owner, 0);
+				skipUntil(cursor.key(), nowNanos);
+				continue;
+			}
+			Handler handler = this.registry.command(this.mapper.nameIn(command));
+			if (handler != null && this.mapper.canDecode(command, handler.type())) {
+				if (!invocation.newerElsewhere() || this.mapper.readsAll(command, handler.type())) {
+					return new DueTimer(id, scheduled, cursor.value(), handler,
+							TimerQueue.dueNanos(id) <= this.viewStartNanos,
+							this.failed.historyOf(id, this.service::headTree));
+				}
+				// Postpone the rescan until all such timers are skipped, because
+				// executable ones may follow them
+				this.rescanNanos = nowNanos + RESCAN_NANOS;
+			}
+			this.waiting.remove(id);
+			skip(cursor.key(), this.mapper.nameIn(command));
+		}
+		return null;
+	}
+
+	/**
+	 * Return whether all timers that were due at the last rewind have been examined.
+	 * Rewinding earlier could starve them.
+	 */
+	private boolean isPassComplete(Tree queue) {
+		Cursor cursor = queue.cursor(this.start, null);
+		return !cursor.next() || TimerQueue.dueNanos(this.timers.keyCodec().decode(cursor.key())) > this.rewoundNanos;
+	}
+
+	/**
+	 * Return whether the quota would refuse a timer again. The handler may behave
+	 * differently by now, so a refusal is trusted only for a limited time.
+	 */
+	private boolean isStillRefused(UUID timer, StateQuota quota) {
+		Refusal refusal = this.refusals.get(timer);
+		return refusal != null && this.lastNanos - refusal.atNanos() < REFUSED_RETRY_NANOS
+				&& quota.check(refusal.growth(), false) != null;
+	}
+
+	/**
+	 * Skip the timer whose command the quota refused.
+	 */
+	void onRefused(DueTimer timer, QuotaRefusal refusal) {
+		if (this.refusals.isEmpty()) {
+			logger.warn("Timer %s is due but is delayed until the state has capacity for its changes. %s"
+				.formatted(timer.id(), refusal.message(timer.handler().name())));
+		}
+		this.refusals.put(timer.position(), new Refusal(refusal.growth(), this.lastNanos));
+		skipUntil(this.timers.keyCodec().encode(timer.position()), this.lastNanos);
+	}
+
+	/**
+	 * Skip a timer whose command cannot be served yet, for twice as long as the last
+	 * time.
+	 */
+	void postpone(DueTimer timer, HandlerRefusal refusal) {
+		if (this.postponements.isEmpty()) {
+			logger.warn("Timer %s is due but is delayed until its command '%s' can be served. %s".formatted(timer.id(),
+					timer.handler().name(), refusal.getMessage()));
+		}
+		Postponement earlier = this.postponements.get(timer.position());
+		long delayNanos = (earlier != null) ? Math.min(2 * earlier.delayNanos(), REFUSED_RETRY_NANOS) : RESCAN_NANOS;
+		this.postponements.put(timer.position(), new Postponement(delayNanos, this.lastNanos + delayNanos));
+		skipUntil(this.timers.keyCodec().encode(timer.position()), this.lastNanos + delayNanos);
+	}
+
+	/**
+	 * Skip a timer until a rescan, which happens no earlier than the given time requires,
+	 * and at most once a second.
+	 */
+	private void skipUntil(byte[] key, long untilNanos) {
+		this.start = Arrays.copyOf(key, key.length + 1);
+		this.rescanNanos = Math.min(this.rescanNanos, Math.max(untilNanos, this.lastNanos + RESCAN_NANOS));
+		this.onNextChanged.run();
+	}
+
+	/**
+	 * Skip a timer that was not admitted. One that this group cannot run at all must not
+	 * hold back the others of its partition.
+	 */
+	void defer(DueTimer timer, Admission admission) {
+		Deferral deferral = admission.deferral();
+		if (deferral == null || deferral.kind() != Deferral.Kind.NEEDS_GROUP_ZERO) {
+			await(timer, admission.signal());
+			return;
+		}
+		this.waiting.remove(timer.position());
+		postpone(timer,
+				new HandlerRefusal(
+						"The timer belongs to a partition outside group 0, but this release's "
+								+ "handler uses the global state. Deploy a handler that does not, or discard the timer",
+						CommandRejectedException.Reason.BUSY));
+	}
+
+	/**
+	 * Skip a timer whose partitions are not available, until a signal or the next rescan.
+	 */
+	void await(DueTimer timer, @Nullable ChangeSignal signal) {
+		UUID position = timer.position();
+		this.waiting.add(position, timer.owner(), this.lastNanos + RESCAN_NANOS);
+		skipUntil(this.timers.keyCodec().encode(position), this.lastNanos);
+		if (signal != null) {
+			signal.subscribe(() -> {
+				if (this.waiting.wake(position)) {
+					resumeAt(position);
+				}
+			});
+		}
+	}
+
+	/**
+	 * Called when a timer's command is about to run, so that it holds back no others.
+	 */
+	void started(DueTimer timer) {
+		this.waiting.remove(timer.position());
+	}
+
+	private void resumeAt(UUID position) {
+		byte[] key = this.timers.keyCodec().encode(position);
+		if (this.start != null && Arrays.compareUnsigned(key, this.start) < 0) {
+			this.start = key;
+			this.onNextChanged.run();
+		}
+	}
+
+	private void skip(byte[] key, @Nullable String command) {
+		this.start = Arrays.copyOf(key, key.length + 1);
+		if (this.unknown.add(command)) {
+			logger.warn(("The scheduled command '%s' is due, but this release of the application has no handler "
+					+ "that can read it completely. It is delayed until a primary runs a release that can")
+				.formatted(command));
+		}
+		this.onNextChanged.run();
+	}
+
+	/**
+	 * Reset the scan at the start of a view, so that all timers are examined again.
+	 */
+	void reset() {
+		this.refusals.clear();
+		this.postponements.clear();
+		this.waiting.clear();
+		this.viewStartNanos = Long.MAX_VALUE;
+		rewind();
+	}
+
+	private void rewind() {
+		this.start = null;
+		this.rewoundNanos = this.lastNanos;
+		this.rescanNanos = Long.MAX_VALUE;
+		this.onNextChanged.run();
+	}
+
+	/**
+	 * Register a listener that receives the due time of the next timer whenever it may
+	 * have changed.
+	 */
+	void listen(LongConsumer listener) {
+		this.onNextChanged = () -> {
+			Cursor cursor = this.service.appliedTree(this.timers.name()).cursor(this.start, null);
+			long dueNanos = cursor.next() ? TimerQueue.dueNanos(this.timers.keyCodec().decode(cursor.key()))
+					: Long.MAX_VALUE;
+			this.nextNanos = Math.min(dueNanos, this.rescanNanos);
+			listener.accept(this.nextNanos);
+		};
+		this.service.changes().listen(this.timers, new ChangeListener<>() {
+
+			@Override
+			public void onChange(Change<UUID, ScheduledCommand> change) {
+				if (!TimerSelector.this.refusals.isEmpty()) {
+					TimerSelector.this.refusals.remove(change.key());
+				}
+				TimerSelector.this.postponements.remove(change.key());
+				if (!change.isRemoval() || TimerSelector.this.waiting.remove(change.key())) {
+					resumeAt(change.key());
+				}
+				if (TimerQueue.dueNanos(change.key()) <= TimerSelector.this.nextNanos) {
+					TimerSelector.this.onNextChanged.run();
+				}
+			}
+
+			@Override
+			public void onRestore() {
+				TimerSelector.this.onNextChanged.run();
+			}
+
+		});
+	}
+
+	/**
+	 * The effect that a timer's command would have had, and the time at which the quota
+	 * refused it.
+	 */
+	private record Refusal(StateGrowth growth, long atNanos) {
+
+	}
+
+	/**
+	 * For how long, and until when, a timer is skipped.
+	 */
+	private record Postponement(long delayNanos, long untilNanos) {
+
+	}
+
+}

@@ -1,0 +1,100 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.viewstamped.internal.handler.HandlerFailures;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deals with the commands that cannot be stopped: the one that runs on the loop, and
+ * those that go on although they were aborted.
+ */
+public final class CommandWatchdog {
+
+	/**
+	 * The number of times that {@link #watch()} must be called per command time limit.
+	 */
+	public static final int CHECKS_PER_TIME_LIMIT = 20;
+
+	/**
+	 * The maximum number of aborted commands that may still be running. Each one holds a
+	 * thread and the data that it has read.
+	 */
+	private static final int MAX_ABORTED = 4;
+
+	private final HandlerFailures failures;
+
+	/** Commands that were aborted but are still running. */
+	private final List<CommandExecution> aborted = new ArrayList<>();
+
+	/** The command that is running on the loop. */
+	private volatile @Nullable CommandExecution onLoop;
+
+	/** The command that the previous call to {@link #watch()} found on the loop. */
+	private @Nullable CommandExecution watched;
+
+	/** The number of subsequent checks that found the same command. */
+	private int checks;
+
+	CommandWatchdog(HandlerFailures failures) {
+		this.failures = failures;
+	}
+
+	/**
+	 * Run a command on the calling thread, which is the loop.
+	 */
+	byte[] runOnLoop(CommandExecution execution) {
+		this.onLoop = execution;
+		byte[] payload = execution.run();
+		this.onLoop = null;
+		return payload;
+	}
+
+	/**
+	 * Count an aborted command for as long as it is running. Must be called on the loop.
+	 */
+	void aborted(CommandExecution execution) {
+		this.aborted.removeIf((run) -> !run.isRunning());
+		this.aborted.add(execution);
+		if (this.aborted.size() > MAX_ABORTED) {
+			this.failures.reportFatalError();
+		}
+	}
+
+	/**
+	 * Enforce the time limit of a command that runs on the loop, where it cannot be
+	 * aborted. The command is interrupted when it exceeds the limit, and the process is
+	 * reported as broken when it exceeds twice the limit.
+	 * <p>
+	 * Call this method from a single thread other than the loop,
+	 * {@value #CHECKS_PER_TIME_LIMIT} times per time limit with a fixed delay. Time is
+	 * measured in calls, so that a process pause of any length counts as a single
+	 * interval.
+	 */
+	public void watch() {
+		CommandExecution current = this.onLoop;
+		if (current == null || current != this.watched) {
+			this.watched = current;
+			this.checks = 0;
+		}
+		else if (++this.checks % CHECKS_PER_TIME_LIMIT == 0) {
+			current.interrupt();
+			if (this.checks > CHECKS_PER_TIME_LIMIT) {
+				this.failures.reportFatalError();
+			}
+		}
+	}
+
+	/**
+	 * Interrupt the command that is running on the loop, if any. May be called on any
+	 * thread.
+	 */
+	public void interrupt() {
+		CommandExecution current = this.onLoop;
+		if (current != null) {
+			current.interruptThread();
+		}
+	}
+
+}

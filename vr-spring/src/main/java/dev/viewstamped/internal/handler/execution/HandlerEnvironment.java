@@ -1,0 +1,44 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.internal.handler.CallEnvelope;
+import dev.viewstamped.internal.handler.CallRouting;
+import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.handler.HandlerFailures;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.context.ContextPropagation;
+import dev.viewstamped.internal.map.CurrentHandler;
+
+/**
+ * What all executions of a replica's commands and queries share.
+ *
+ * @param mapper decodes calls and encodes results
+ * @param failures converts exceptions to results
+ * @param handlers binds the state to the thread of a handler
+ * @param propagation carries the context of calls to the handlers
+ * @param plugins what features add to a command
+ * @param nanoTime the clock that measures how long handlers take
+ * @param maxReplyBytes the maximum size of a command's result
+ * @param inlineHandlers whether fast handlers may run on the event loop
+ * @param hasGlobalState whether this is group 0
+ */
+record HandlerEnvironment(PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers,
+		ContextPropagation propagation, Plugins plugins, LongSupplier nanoTime, int maxReplyBytes,
+		boolean inlineHandlers, boolean hasGlobalState) {
+
+	boolean mayRunInline(Handler handler) {
+		return this.inlineHandlers && handler.cost().isFast();
+	}
+
+	/**
+	 * Return whether a call can run without asking the {@link Transactions}. The
+	 * library's own calls use the state of the group that receives them.
+	 */
+	boolean isUnrestricted(Handler handler, Footprint footprint, CallEnvelope envelope) {
+		return footprint == Footprint.NONE || (footprint == Footprint.GLOBAL && envelope.routing() == CallRouting.NONE
+				&& (this.hasGlobalState || handler.isOwn()));
+	}
+
+}

@@ -1,0 +1,96 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What features have plugged into a {@link ServiceStateMachine}, which they do before the
+ * replica starts. A plug-in is called only for the commands that use it.
+ */
+public final class Plugins {
+
+	private final Map<String, AttachedEntries> attached = new ConcurrentHashMap<>();
+
+	private volatile Transactions transactions = Transactions.NONE;
+
+	private volatile @Nullable CommandScheduler scheduler;
+
+	private volatile @Nullable Deduplicator deduplicator;
+
+	private volatile @Nullable Publisher publisher;
+
+	Plugins() {
+	}
+
+	public void setTransactions(Transactions transactions) {
+		this.transactions = transactions;
+	}
+
+	public void setScheduler(CommandScheduler scheduler) {
+		this.scheduler = scheduler;
+	}
+
+	public void setDeduplicator(Deduplicator deduplicator) {
+		this.deduplicator = deduplicator;
+	}
+
+	public void setPublisher(Publisher publisher) {
+		this.publisher = publisher;
+	}
+
+	/**
+	 * Make entries follow those of a partitioned tree.
+	 */
+	public void attach(String tree, AttachedEntries entries) {
+		this.attached.put(tree, entries);
+	}
+
+	/**
+	 * Return what is attached to the entries of a partitioned tree, if anything.
+	 */
+	public @Nullable AttachedEntries attachedTo(String tree) {
+		return this.attached.get(tree);
+	}
+
+	Transactions transactions() {
+		return this.transactions;
+	}
+
+	CommandScheduler scheduler() {
+		return require(this.scheduler, CommandScheduler.class);
+	}
+
+	Deduplicator deduplicator() {
+		return require(this.deduplicator, Deduplicator.class);
+	}
+
+	Publisher publisher() {
+		return require(this.publisher, Publisher.class);
+	}
+
+	boolean isTrigger(@Nullable String command) {
+		CommandScheduler current = this.scheduler;
+		return current != null && current.triggerName().equals(command);
+	}
+
+	/**
+	 * Make the plug-ins forget everything that is not in the log.
+	 */
+	void reset() {
+		this.transactions.reset();
+		CommandScheduler current = this.scheduler;
+		if (current != null) {
+			current.reset();
+		}
+	}
+
+	private static <T> T require(@Nullable T plugin, Class<T> type) {
+		if (plugin == null) {
+			throw new IllegalStateException("No extension of this group provides a " + type.getSimpleName());
+		}
+		return plugin;
+	}
+
+}

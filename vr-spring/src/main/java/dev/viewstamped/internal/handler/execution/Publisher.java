@@ -1,0 +1,17 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.util.function.Consumer;
+
+/**
+ * Takes the objects that handlers pass to {@link CommandContext#publish}.
+ */
+@FunctionalInterface
+public interface Publisher {
+
+	/**
+	 * Called when a command publishes for the first time.
+	 * @return what takes all objects of that command, as part of its unit of work
+	 */
+	Consumer<Object> open(CallContext command);
+
+}

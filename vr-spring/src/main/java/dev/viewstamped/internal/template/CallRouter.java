@@ -1,0 +1,113 @@
+package dev.viewstamped.internal.template;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReadToken;
+import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.shard.Router;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+/**
+ * Decides which group receives a call. A call of the application goes to the owners of
+ * its partitions. A call of the library goes to the local group, or to group 0 if it is
+ * declared with {@link UsesGlobalState}.
+ */
+public final class CallRouter {
+
+	private final GroupClient local;
+
+	private final GroupClient first;
+
+	private final @Nullable OtherGroups others;
+
+	/**
+	 * Create a router that sends every call to the same group.
+	 */
+	public CallRouter(VrClient group) {
+		this(group, group, null);
+	}
+
+	/**
+	 * Create a router for an application that may have several groups.
+	 * @param local the client of the group of this process
+	 * @param first the client of group 0, which may be the same
+	 */
+	public CallRouter(VrClient local, VrClient first, @Nullable OtherGroups others) {
+		this.local = new GroupClient(local);
+		this.first = (first != local) ? new GroupClient(first) : this.local;
+		this.others = others;
+	}
+
+	CompletableFuture<Reply> submit(Call call, Footprint footprint, byte[] payload, Duration timeout,
+			boolean blocking) {
+		return dependsOnPartitions(call) ? byPartition().submit(footprint, payload, timeout, blocking)
+				: groupOf(call).submit(payload, timeout, blocking);
+	}
+
+	CompletableFuture<QueryReply> query(Call call, Footprint footprint, byte[] payload, Consistency consistency,
+			@Nullable ReadToken after, Duration timeout, boolean blocking) {
+		return dependsOnPartitions(call)
+				? byPartition().query(footprint, payload, consistency, after, timeout, blocking)
+				: groupOf(call).query(call.name(), payload, consistency, after, timeout, blocking);
+	}
+
+	CompletableFuture<List<byte[]>> queryAll(byte[] payload, Duration timeout) {
+		return byPartition().queryAll(payload, timeout);
+	}
+
+	GroupClient local() {
+		return this.local;
+	}
+
+	/**
+	 * Return whether a call of the library goes to the group of this process.
+	 */
+	boolean isLocal(Call call) {
+		return groupOf(call) == this.local;
+	}
+
+	private boolean dependsOnPartitions(Call call) {
+		return this.others != null && (call.type().partitions().hasKeys()
+				|| (this.others.exist() && !call.name().startsWith(HandlerRegistry.OWN_PREFIX)));
+	}
+
+	private GroupClient groupOf(Call call) {
+		return call.type().partitions().usesGlobalState() ? this.first : this.local;
+	}
+
+	private Router byPartition() {
+		Assert.state(this.others != null, "These operations reach only one group");
+		this.others.follow();
+		return this.others.router();
+	}
+
+	/**
+	 * The other groups that the application may have. A process learns of them only once
+	 * it follows them.
+	 */
+	public interface OtherGroups {
+
+		/**
+		 * Return whether this process follows the groups, and knows of several.
+		 */
+		boolean exist();
+
+		/**
+		 * Keep track of the groups and their partitions from now on.
+		 */
+		void follow();
+
+		Router router();
+
+	}
+
+}

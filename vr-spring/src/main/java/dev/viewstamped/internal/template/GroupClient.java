@@ -1,0 +1,90 @@
+package dev.viewstamped.internal.template;
+
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReadToken;
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.shard.Topology;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends calls to one group. A causal read (VR Revisited §6.3.2) is sent with the
+ * op-number from the caller's token, so that the result is at least that recent.
+ * Op-numbers from another group are meaningless, so the group's ID is checked first,
+ * unless it is already known to match the token. If the application has several groups,
+ * its reads with another group's token are linearizable.
+ */
+final class GroupClient {
+
+	private final VrClient client;
+
+	private volatile @Nullable UUID knownGroup;
+
+	GroupClient(VrClient client) {
+		this.client = client;
+	}
+
+	/**
+	 * Send a command.
+	 * @param blocking whether the caller only blocks on the future
+	 */
+	CompletableFuture<Reply> submit(byte[] command, Duration timeout, boolean blocking) {
+		return client(blocking).submit(command, timeout);
+	}
+
+	/**
+	 * Send a query.
+	 * @param name the name of the query. The library's own queries follow one group, and
+	 * must learn if it is replaced
+	 * @param after the position that the replica must have reached, if any
+	 * @param blocking whether the caller only blocks on the future
+	 */
+	CompletableFuture<QueryReply> query(String name, byte[] query, Consistency consistency, @Nullable ReadToken after,
+			Duration timeout, boolean blocking) {
+		if (consistency == Consistency.CAUSAL && after != null) {
+			return read(name, query, after, after.groupId().equals(this.knownGroup) ? after.opNumber() : 0, timeout);
+		}
+		return client(blocking).query(query, consistency, (after != null) ? after.opNumber() : 0, timeout);
+	}
+
+	private VrClient client(boolean blocking) {
+		return blocking ? this.client.waiting() : this.client;
+	}
+
+	private CompletableFuture<QueryReply> read(String name, byte[] query, ReadToken token, long afterOpNumber,
+			Duration timeout) {
+		return send(query, afterOpNumber, timeout).thenCompose((response) -> {
+			if (!isComparable(response, token)) {
+				boolean own = name.startsWith(HandlerRegistry.OWN_PREFIX) && !name.equals(LocalReads.NAME);
+				return (own ? CompletableFuture.completedFuture(false) : Topology.isOneOfSeveral(this.client))
+					.thenCompose((several) -> several ? this.client.query(query, Consistency.LINEARIZABLE, 0, timeout)
+							: CompletableFuture.failedFuture(otherGroup(response, token)));
+			}
+			return (Math.max(afterOpNumber, response.opNumber()) >= token.opNumber())
+					? CompletableFuture.completedFuture(response) : read(name, query, token, token.opNumber(), timeout);
+		});
+	}
+
+	private CompletableFuture<QueryReply> send(byte[] query, long afterOpNumber, Duration timeout) {
+		return this.client.query(query, Consistency.CAUSAL, afterOpNumber, timeout)
+			.whenComplete((response, failure) -> this.knownGroup = (response != null) ? response.groupId() : null);
+	}
+
+	private static boolean isComparable(QueryReply response, ReadToken token) {
+		return token.equals(ReadToken.NOTHING_SEEN) || response.groupId().equals(token.groupId());
+	}
+
+	private static IllegalArgumentException otherGroup(QueryReply response, ReadToken token) {
+		return new IllegalArgumentException(("The read token belongs to group %s, but group %s responded. "
+				+ "The group was recreated after the token was issued. Read without the token")
+			.formatted(Header.format(token.groupId()), Header.format(response.groupId())));
+	}
+
+}
