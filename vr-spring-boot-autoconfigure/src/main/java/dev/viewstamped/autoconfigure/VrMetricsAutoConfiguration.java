@@ -7,6 +7,7 @@ import dev.viewstamped.internal.boot.actuate.FeatureMeters;
 import dev.viewstamped.internal.boot.actuate.MapMeters;
 import dev.viewstamped.internal.boot.actuate.VrMeterBinder;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.StandardLayout;
 import dev.viewstamped.internal.runtime.GroupControllers;
 import dev.viewstamped.internal.runtime.VrNode;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -34,8 +35,11 @@ public final class VrMetricsAutoConfiguration {
 	}
 
 	@Bean
-	VrMeterBinder vrMeterBinder(VrNode node, ObjectProvider<GroupControllers> controllers) {
-		return new VrMeterBinder(node, controllers.getIfAvailable(() -> List::of));
+	VrMeterBinder vrMeterBinder(VrNode node, ObjectProvider<GroupControllers> controllers,
+			ObjectProvider<ReplicaGroup> group) {
+		ReplicaGroup own = group.getIfAvailable();
+		return new VrMeterBinder(node, controllers.getIfAvailable(() -> List::of),
+				(own != null) ? own.settings().layout() : StandardLayout.DEFAULT);
 	}
 
 	@Bean

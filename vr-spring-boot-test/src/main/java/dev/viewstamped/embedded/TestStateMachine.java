@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
@@ -170,6 +171,11 @@ final class TestStateMachine implements StateMachine {
 	@Override
 	public HandlerResult answer(byte[] query, long sinceOpNumber) {
 		return this.service.answer(query, sinceOpNumber);
+	}
+
+	@Override
+	public StateLayout layout() {
+		return this.service.layout();
 	}
 
 	@Override

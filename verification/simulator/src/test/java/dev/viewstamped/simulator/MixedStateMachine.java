@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.SnapshotParts;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +133,11 @@ final class MixedStateMachine implements StateMachine {
 	@Override
 	public HandlerResult answer(byte[] query) {
 		return of(query).answer(query);
+	}
+
+	@Override
+	public StateLayout layout() {
+		return this.service.layout();
 	}
 
 	@Override

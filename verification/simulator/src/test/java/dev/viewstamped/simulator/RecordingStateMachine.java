@@ -22,10 +22,10 @@ import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.SpeculativeState;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
-import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +136,7 @@ public final class RecordingStateMachine implements StateMachine {
 
 	@Override
 	public StateQuota quota(long quotaBytes) {
-		return new StateQuota(quotaBytes, StateShares.DEFAULT, this.maps.size());
+		return new StateQuota(quotaBytes, StateLayout.UNDIVIDED, this.maps.size());
 	}
 
 	/**

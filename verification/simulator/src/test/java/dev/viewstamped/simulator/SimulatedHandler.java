@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateQuota;
-import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import org.jspecify.annotations.Nullable;
@@ -67,9 +67,9 @@ record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, l
 		};
 		WriteSetWriter trial = new WriteSetWriter(command, key);
 		changes.accept(trial);
-		StateQuota quota = new StateQuota(this.invocation.stateQuotaBytes(), StateShares.DEFAULT, this.used);
-		return (quota.check(trial.growth(), false) == null) ? completed(command, Value.result(before, after), changes)
-				: unchanged(command, STATE_FULL);
+		StateQuota quota = new StateQuota(this.invocation.stateQuotaBytes(), StateLayout.UNDIVIDED, this.used);
+		return (quota.check(trial.growth(quota.layout()), false) == null)
+				? completed(command, Value.result(before, after), changes) : unchanged(command, STATE_FULL);
 	}
 
 	/**

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
-import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
 import dev.viewstamped.internal.runtime.StorageSettings;
@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param links the settings for reaching the other groups of the application
  * @param requestTimeout how long a call waits before it fails with an unknown outcome
  * @param viewChangeTimeout how long the primary may be silent before it is suspected
- * @param shares the shares of the state quota that features may use
+ * @param layout the areas of the state, with their shares of the quota
  * @param maxParked the maximum number of parked timers, and of parked events for each
  * listener
  * @param heap the share of the heap that this group may use
  * @param replica the settings of the local replica, or {@code null} in client mode
  */
 public record GroupSettings(ClientOptions client, TransportSettings transport, MemberAddresses addresses,
-		LinkSettings links, Duration requestTimeout, Duration viewChangeTimeout, StateShares shares, int maxParked,
+		LinkSettings links, Duration requestTimeout, Duration viewChangeTimeout, StateLayout layout, int maxParked,
 		HeapBudget heap, @Nullable LocalReplica replica) {
 
 	/**

@@ -120,7 +120,7 @@ public final class ReplicaGroup implements AutoCloseable {
 		this.validator = settings.isWitness() ? CallValidator.NONE
 				: validators.create(this.handlers, this.maps.handlers());
 		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, settings.links().number(),
-				settings.transport().maxCommandBytes(), settings.shares(), replica != null && replica.inlineHandlers(),
+				settings.transport().maxCommandBytes(), settings.layout(), replica != null && replica.inlineHandlers(),
 				System::nanoTime);
 		this.runtime = (replica != null)
 				? createReplica(replica, bootstrapPolicy.apply(replica.options()), onFatalError) : createClient();

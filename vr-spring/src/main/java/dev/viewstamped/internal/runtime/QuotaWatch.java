@@ -45,11 +45,8 @@ final class QuotaWatch {
 			return "Once the quota is reached, commands that grow the state are rejected. "
 					+ "Remove entries, or increase the heap or vr.limits.state-size on all replicas";
 		}
-		String consequence = (share == StateArea.SESSIONS)
-				? "anonymous sessions are evicted, and new sessions are rejected if there are none to evict"
-				: "commands that add to this share are rejected";
 		return "Once the limit is reached, %s. To add capacity, increase vr.limits.state-shares.%s or the quota"
-			.formatted(consequence, share.label());
+			.formatted(share.consequence(), share.label());
 	}
 
 }

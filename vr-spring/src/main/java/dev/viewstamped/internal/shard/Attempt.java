@@ -209,7 +209,7 @@ final class Attempt implements Transaction {
 	@Override
 	public void decide(WriteSetWriter record, StateQuota quota) {
 		for (RemotePartitions remote : this.remotes) {
-			Decision decision = remote.decide(quota.shares());
+			Decision decision = remote.decide(quota.layout());
 			if (decision != null) {
 				record.put(ShardState.DECISIONS, decision.key(), ShardJson.write(decision), null);
 			}

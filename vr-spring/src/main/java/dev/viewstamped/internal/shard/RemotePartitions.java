@@ -16,8 +16,9 @@ import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateGrowth;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateQuota;
-import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
@@ -123,7 +124,7 @@ final class RemotePartitions {
 	 * everything that could make it fail is checked here.
 	 * @return the decision, or {@code null} if the handler has changed nothing there
 	 */
-	@Nullable Decision decide(StateShares shares) {
+	@Nullable Decision decide(StateLayout layout) {
 		if (this.work == null) {
 			return null;
 		}
@@ -140,12 +141,13 @@ final class RemotePartitions {
 							+ "the executing one is %s. Split it into several commands")
 						.formatted(changes.length(), this.group.number(), MAX_CHANGES_BYTES));
 		}
-		StateQuota quota = new StateQuota(this.grant.quotaBytes(), shares, StateSize.of(this.grant.usedBytes()));
-		StateQuota.Excess excess = quota.check(record.growth(), false);
+		StateQuota quota = new StateQuota(this.grant.quotaBytes(), layout, StateSize.of(this.grant.usedBytes()));
+		StateGrowth growth = record.growth(layout);
+		StateQuota.Excess excess = quota.check(growth, false);
 		if (excess != null) {
 			throw new HandlerRefusal(
 					"In group %s: %s".formatted(this.group.number(),
-							new QuotaRefusal(quota, record.growth(), excess).message(this.lock.command())),
+							new QuotaRefusal(quota, growth, excess).message(this.lock.command())),
 					CommandRejectedException.Reason.STATE_FULL);
 		}
 		byte[] encoded = changes.toByteArray();

@@ -66,7 +66,7 @@ final class ShardCommand {
 	}
 
 	boolean fitsIntoQuota() {
-		return this.quota.check(record(true).growth(), false) == null;
+		return this.quota.check(record(true).growth(this.quota.layout()), false) == null;
 	}
 
 	HandlerResult reply(Object reply) {

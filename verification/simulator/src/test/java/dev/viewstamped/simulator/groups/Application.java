@@ -20,6 +20,7 @@ import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RunBatch
 import dev.viewstamped.internal.feature.maintenance.PendingJob;
 import dev.viewstamped.internal.feature.timer.TimerDispatcher;
 import dev.viewstamped.internal.feature.timer.Timers;
+import dev.viewstamped.internal.group.StandardLayout;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
@@ -30,7 +31,6 @@ import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.shard.LocalGroup;
 import dev.viewstamped.internal.shard.Router;
 import dev.viewstamped.internal.shard.ShardAdmin;
@@ -96,7 +96,7 @@ final class Application {
 		Release release = (member != null) ? member.group().release() : Release.LEDGER_ONLY;
 		HandlerRegistry registry = new HandlerRegistry(MAPPER, member != null);
 		this.service = new ServiceStateMachine(registry, MAPPER, this.maps,
-				(member != null) ? member.group().number() : 0, release.maxCommandBytes(), StateShares.DEFAULT,
+				(member != null) ? member.group().number() : 0, release.maxCommandBytes(), StandardLayout.DEFAULT,
 				options.inlineHandlers(), nanoTime);
 		this.service
 			.onFatalError(() -> deployment.fail("NOT-STOPPED", "node " + process.node() + " asks for a restart"));

@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSet;
@@ -99,6 +100,11 @@ record ObservedService(ServiceStateMachine service, SimulatedMember member,
 	@Override
 	public StateQuota quota(long quotaBytes) {
 		return this.service.quota(quotaBytes);
+	}
+
+	@Override
+	public StateLayout layout() {
+		return this.service.layout();
 	}
 
 	@Override

@@ -97,7 +97,8 @@ class MutationTests {
 			Mutation.of("keeps the speculative state across a view change",
 					NaiveRule.replace("this.stateMachine.forgetAppended();", ""), "HEAD"),
 			Mutation.of("serves queries and takes checkpoints from the speculative state",
-					NaiveRule.replace("current = new StateMaps(); current.restore(this.applied.snapshot());",
+					NaiveRule.replace(
+							"current = new StateMaps(this.applied.layout()); current.restore(this.applied.snapshot());",
 							"current = this.applied;"),
 					"SAME-STATE", "READ-VALUE", "SAME-CHECKPOINT", "RESTORED-STATE", "HEAD", "STATE-SIZE"),
 			Mutation.of("takes a backup of the head",

@@ -148,7 +148,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.standbyLifecycle = new StandbyLifecycle(state, this.transitions, this.failureDetector);
 		this.restart = new Restart(state, this.checkpoints, this.applier, this.viewChange, this.epochs,
 				this.transitions);
-		this.restore = new Restore(state, background);
+		this.restore = new Restore(state, stateMachine.layout(), background);
 		this.bootstrap = new Bootstrap(state, this.transitions, this.checkpoints, this.restore);
 		this.recovery = new CrashRecovery(state, this.transitions, this.stateTransfer);
 		this.fence = new GroupFence(state, this.failureDetector);

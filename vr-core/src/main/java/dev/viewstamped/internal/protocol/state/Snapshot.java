@@ -75,13 +75,13 @@ public final class Snapshot {
 	}
 
 	/**
-	 * Return a copy of this snapshot without its sections and without the lock table. The
-	 * last fencing token remains.
+	 * Return a copy of this snapshot without its sections and without the maps that a
+	 * restore discards.
 	 * @return the state that a restored group starts with
 	 */
-	public Snapshot forRestore() {
+	public Snapshot forRestore(StateLayout layout) {
 		SortedMap<String, PageTree> kept = new TreeMap<>();
-		mapNames().stream().filter((name) -> !StateArea.isLockTable(name)).forEach((name) -> kept.put(name, map(name)));
+		mapNames().stream().filter(layout::survivesRestore).forEach((name) -> kept.put(name, map(name)));
 		return of(kept);
 	}
 

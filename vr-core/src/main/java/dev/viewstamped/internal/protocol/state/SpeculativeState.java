@@ -54,7 +54,7 @@ public final class SpeculativeState {
 	public StateMaps maps() {
 		StateMaps current = this.maps;
 		if (current == null) {
-			current = new StateMaps();
+			current = new StateMaps(this.applied.layout());
 			current.restore(this.applied.snapshot());
 			for (Appended entry : this.pending) {
 				entry.writeSet.applyTo(current);

@@ -1,70 +1,28 @@
 package dev.viewstamped.internal.protocol.state;
 
-import java.util.Locale;
-
-import org.jspecify.annotations.Nullable;
-
 /**
- * The parts of the replicated state that the quota accounts for separately. The name of a
- * map determines its area, so a replica can account for maps that its release does not
- * declare.
+ * A part of the replicated state that the quota accounts for separately.
+ *
+ * @param index the position of the area in its {@link StateLayout}
+ * @param label the name for messages, meters and properties
+ * @param percent the share of the quota that the area may use
+ * @param reserve when the area may grow although the quota is full
+ * @param auxiliary whether the area is exempt in a command that changes an area with its
+ * {@linkplain Reserve#ALWAYS own reserve}, because that already bounds its growth
+ * @param consequence what happens once the share is full, as a clause
+ * @param remedy what an operator can do about a full share, as the start of a sentence
  */
-public enum StateArea {
-
-	/** The maps and values of the application. */
-	APPLICATION,
-
-	/** HTTP sessions. */
-	SESSIONS,
-
-	/** Events that are waiting for a listener that runs on one instance. */
-	OUTBOX,
-
-	/** Scheduled commands. */
-	TIMERS,
-
-	/** Locks and their leases. */
-	LOCKS;
-
-	/** The name of the value that holds the last fencing token. */
-	public static final String FENCING_TOKEN = "vr.lock.token";
+public record StateArea(int index, String label, int percent, Reserve reserve, boolean auxiliary, String consequence,
+		String remedy) {
 
 	/**
-	 * Return the name for messages, meters and properties.
-	 * @return the name in lower case
+	 * When an area that is smaller than the reserve may grow, even if the rest of the
+	 * state has filled the quota.
 	 */
-	public String label() {
-		return name().toLowerCase(Locale.ROOT);
-	}
+	public enum Reserve {
 
-	/**
-	 * Return whether a map holds lock requests or leases.
-	 */
-	static boolean isLockTable(String map) {
-		return of(map) == LOCKS && !map.equals(FENCING_TOKEN);
-	}
+		NEVER, ON_REMOVAL, ALWAYS
 
-	/**
-	 * Return the area of a map.
-	 * @return the area, or {@code null} for the events of the latest command, which the
-	 * next publishing command replaces
-	 */
-	static @Nullable StateArea of(String map) {
-		if (!map.startsWith("vr.")) {
-			return APPLICATION;
-		}
-		if (map.equals("vr.sessions") || map.startsWith("vr.session.")) {
-			return SESSIONS;
-		}
-		if (map.equals("vr.locks") || map.startsWith("vr.lock.")) {
-			return LOCKS;
-		}
-		return switch (map) {
-			case "vr.events" -> null;
-			case "vr.outbox", "vr.outbox.parked" -> OUTBOX;
-			case "vr.timers", "vr.timer.failures", "vr.timer.parked", "vr.timer.owners" -> TIMERS;
-			default -> APPLICATION;
-		};
 	}
 
 }

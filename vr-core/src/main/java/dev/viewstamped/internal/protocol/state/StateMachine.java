@@ -157,6 +157,13 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Return what the service's maps mean to the quota and to a restore.
+	 */
+	default StateLayout layout() {
+		return StateLayout.UNDIVIDED;
+	}
+
+	/**
 	 * Return how much of a quota the applied state uses, for reports.
 	 * @param quotaBytes the state quota of the group
 	 * @return the usage, or {@link StateQuota#NONE} if the service enforces no quota

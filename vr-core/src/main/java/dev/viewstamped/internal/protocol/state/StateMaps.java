@@ -18,10 +18,21 @@ public final class StateMaps {
 	/** The maps that count towards the quota. */
 	private final List<CountedMap> counted = new ArrayList<>();
 
+	private final StateLayout layout;
+
 	/**
-	 * Create a state without maps.
+	 * Create a state without maps, all of which will belong to the application.
 	 */
 	public StateMaps() {
+		this(StateLayout.UNDIVIDED);
+	}
+
+	public StateMaps(StateLayout layout) {
+		this.layout = layout;
+	}
+
+	public StateLayout layout() {
+		return this.layout;
 	}
 
 	/**
@@ -37,7 +48,7 @@ public final class StateMaps {
 	private StateMap create(String name) {
 		StateMap map = new StateMap();
 		this.maps.put(name, map);
-		StateArea area = StateArea.of(name);
+		StateArea area = this.layout.areaOf(name);
 		if (area != null) {
 			this.counted.add(new CountedMap(area, map));
 		}
@@ -59,9 +70,9 @@ public final class StateMaps {
 	 * @return the size
 	 */
 	public StateSize size() {
-		long[] bytes = StateSize.emptyAreas();
+		long[] bytes = new long[this.layout.areas().size()];
 		for (CountedMap each : this.counted) {
-			bytes[each.area.ordinal()] += each.map.sizeBytes();
+			bytes[each.area.index()] += each.map.sizeBytes();
 		}
 		return new StateSize(bytes);
 	}

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.state;
 import java.util.ArrayList;
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,23 +13,20 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>An area may grow only within its share, and the state only within the quota. A
  * command that grows neither always fits, however large the state already is.</li>
- * <li>A command that removes entries may exceed both limits by the reserve, so that the
- * events, timers and audit entries that it records cannot prevent it from freeing
- * space.</li>
- * <li>Locks, HTTP sessions and the records of a removal fit as long as their area is
- * smaller than the reserve, even if the application has filled the quota.</li>
+ * <li>A command that removes entries may exceed both limits by the reserve, so that what
+ * it records about the removal cannot prevent it from freeing space.</li>
+ * <li>An area with a {@link Reserve} of its own fits as long as it is smaller than the
+ * reserve, even if the application has filled the quota.</li>
  * </ul>
  *
  * @param quotaBytes the maximum size of the state
- * @param shares the shares of the quota that the library's features may use
+ * @param layout the areas of the state
  * @param used the size of the state before the command
  */
-public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
+public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 
 	/** An empty state without a quota. */
-	public static final StateQuota NONE = new StateQuota(Long.MAX_VALUE, StateShares.DEFAULT, StateSize.ZERO);
-
-	private static final StateArea[] AREAS = StateArea.values();
+	public static final StateQuota NONE = new StateQuota(Long.MAX_VALUE, StateLayout.UNDIVIDED, StateSize.ZERO);
 
 	private static final int QUOTA_PER_RESERVE = 16;
 
@@ -48,7 +46,7 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 	 * @return the limit in bytes
 	 */
 	public long limitBytes(StateArea area) {
-		int percent = this.shares.percent(area);
+		int percent = area.percent();
 		return (percent == 100) ? this.quotaBytes : (long) (this.quotaBytes / 100.0 * percent);
 	}
 
@@ -67,7 +65,7 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 	public List<Usage> usages() {
 		List<Usage> usages = new ArrayList<>();
 		usages.add(new Usage(null, this.used.totalBytes(), this.quotaBytes));
-		for (StateArea area : AREAS) {
+		for (StateArea area : this.layout.areas()) {
 			if (limitBytes(area) < this.quotaBytes) {
 				usages.add(new Usage(area, this.used.bytes(area), limitBytes(area)));
 			}
@@ -86,14 +84,12 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 		StateSize size = growth.size();
 		boolean reserved = mayUseReserve || growth.removesEntries();
 		long extraBytes = reserved ? reserveBytes() : 0;
-		// Timers that expire sessions or leases are already bounded by the number of
-		// sessions or leases
-		boolean ownTimers = size.bytes(StateArea.SESSIONS) != 0 || size.bytes(StateArea.LOCKS) != 0;
 		boolean withinReserve = true;
 		Excess worst = null;
-		for (StateArea area : AREAS) {
-			if (size.bytes(area) > 0 && !(area == StateArea.TIMERS && ownTimers)) {
-				withinReserve &= hasOwnReserve(area, reserved)
+		for (StateArea area : this.layout.areas()) {
+			if (size.bytes(area) > 0 && !(area.auxiliary() && changesAreaWithOwnReserve(size))) {
+				withinReserve &= (area.reserve() == Reserve.ALWAYS
+						|| (area.reserve() == Reserve.ON_REMOVAL && reserved))
 						&& this.used.bytes(area) + size.bytes(area) <= reserveBytes();
 				if (limitBytes(area) < this.quotaBytes && !shrinksOversizedState(growth, area)) {
 					worst = worse(worst, area,
@@ -103,6 +99,12 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 		}
 		return withinReserve ? worst : worse(worst, null,
 				excessBytes(countedBytes(reserved), size.totalBytes(), this.quotaBytes, extraBytes));
+	}
+
+	private boolean changesAreaWithOwnReserve(StateSize growth) {
+		return this.layout.areas()
+			.stream()
+			.anyMatch((area) -> area.reserve() == Reserve.ALWAYS && growth.bytes(area) != 0);
 	}
 
 	/**
@@ -115,21 +117,16 @@ public record StateQuota(long quotaBytes, StateShares shares, StateSize used) {
 	}
 
 	/**
-	 * Sessions and locks have their own reserves, and must not consume the reserve for
-	 * removals.
+	 * Areas with their own reserves must not consume the reserve for removals.
 	 */
 	private long countedBytes(boolean reserved) {
-		long ownReserveBytes = Math.min(this.used.bytes(StateArea.SESSIONS), reserveBytes())
-				+ Math.min(this.used.bytes(StateArea.LOCKS), reserveBytes());
-		return this.used.totalBytes() - (reserved ? ownReserveBytes : 0);
-	}
-
-	private static boolean hasOwnReserve(StateArea area, boolean reserved) {
-		return switch (area) {
-			case SESSIONS, LOCKS -> true;
-			case OUTBOX, TIMERS -> reserved;
-			case APPLICATION -> false;
-		};
+		long bytes = this.used.totalBytes();
+		if (reserved) {
+			for (StateArea area : this.layout.areas()) {
+				bytes -= (area.reserve() == Reserve.ALWAYS) ? Math.min(this.used.bytes(area), reserveBytes()) : 0;
+			}
+		}
+		return bytes;
 	}
 
 	/** Any excess that existed before the command does not count against it. */

@@ -15,10 +15,8 @@ public final class StateSize {
 	/** The heap overhead of an entry, in addition to its key and value. */
 	public static final int ENTRY_OVERHEAD_BYTES = 32;
 
-	private static final int AREAS = StateArea.values().length;
-
 	/** The size of an empty state. */
-	public static final StateSize ZERO = new StateSize(emptyAreas());
+	public static final StateSize ZERO = new StateSize(new long[0]);
 
 	private final long[] bytes;
 
@@ -32,15 +30,11 @@ public final class StateSize {
 	 * @return the size
 	 */
 	public static StateSize of(long[] bytes) {
-		return new StateSize(Arrays.copyOf(bytes, AREAS));
+		return new StateSize(bytes.clone());
 	}
 
 	public long[] toArray() {
 		return this.bytes.clone();
-	}
-
-	static long[] emptyAreas() {
-		return new long[AREAS];
 	}
 
 	/**
@@ -57,7 +51,7 @@ public final class StateSize {
 	 * @return the size in bytes, which is negative for an area that a command shrinks
 	 */
 	public long bytes(StateArea area) {
-		return this.bytes[area.ordinal()];
+		return (area.index() < this.bytes.length) ? this.bytes[area.index()] : 0;
 	}
 
 	/**

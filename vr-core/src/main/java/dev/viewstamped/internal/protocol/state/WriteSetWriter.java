@@ -34,13 +34,9 @@ public final class WriteSetWriter {
 
 	private final ByteWriter out = new ByteWriter(INITIAL_BYTES);
 
-	private @Nullable String map;
+	private @Nullable Run run;
 
 	private int changes;
-
-	private @Nullable StateArea area;
-
-	private final long[] growthBytes = StateSize.emptyAreas();
 
 	private boolean removesEntries;
 
@@ -65,11 +61,10 @@ public final class WriteSetWriter {
 	 * @param before the previous value, or {@code null} if there was none
 	 */
 	public void put(String mapName, byte[] key, byte[] value, byte @Nullable [] before) {
-		writeKey(mapName, key);
+		writeKey(mapName, key, StateSize.ofEntry(key, value) - StateSize.ofEntry(key, before));
 		if (this.observer != null) {
 			this.observer.onChange(mapName, key, before, value);
 		}
-		count(StateSize.ofEntry(key, value) - StateSize.ofEntry(key, before));
 		if (before != null && value.length >= LARGE_VALUE_BYTES) {
 			int prefix = commonPrefix(value, before);
 			int suffix = commonSuffix(value, before, Math.min(value.length, before.length) - prefix);
@@ -92,13 +87,12 @@ public final class WriteSetWriter {
 	 * @param before the removed value
 	 */
 	public void remove(String mapName, byte[] key, byte[] before) {
-		writeKey(mapName, key);
+		writeKey(mapName, key, -StateSize.ofEntry(key, before));
 		if (this.observer != null) {
 			this.observer.onChange(mapName, key, before, null);
 		}
-		count(-StateSize.ofEntry(key, before));
 		// An update also removes entries from indexes, but frees no space
-		this.removesEntries |= this.area == StateArea.APPLICATION && !mapName.startsWith("vr.");
+		this.removesEntries |= !mapName.startsWith("vr.");
 		this.out.writeNumber(REMOVED);
 	}
 
@@ -131,18 +125,19 @@ public final class WriteSetWriter {
 		this.observer = changes;
 	}
 
-	private void count(long bytes) {
-		if (this.area != null) {
-			this.growthBytes[this.area.ordinal()] += bytes;
-		}
-	}
-
 	/**
 	 * Return the effect of the changes on the size of the state.
 	 * @return the growth
 	 */
-	public StateGrowth growth() {
-		return new StateGrowth(new StateSize(this.growthBytes.clone()), this.removesEntries);
+	public StateGrowth growth(StateLayout layout) {
+		long[] bytes = new long[layout.areas().size()];
+		for (Run each = this.run; each != null; each = each.previous) {
+			StateArea area = layout.areaOf(each.map);
+			if (area != null) {
+				bytes[area.index()] += each.growthBytes;
+			}
+		}
+		return new StateGrowth(new StateSize(bytes), this.removesEntries);
 	}
 
 	/**
@@ -173,10 +168,15 @@ public final class WriteSetWriter {
 	 * Write the map name and key of a change. An empty name stands for the same map as in
 	 * the previous change.
 	 */
-	private void writeKey(String mapName, byte[] key) {
-		byte[] name = mapName.equals(this.map) ? new byte[0] : mapName.getBytes(StandardCharsets.UTF_8);
-		this.area = (name.length > 0) ? StateArea.of(mapName) : this.area;
-		this.map = mapName;
+	private void writeKey(String mapName, byte[] key, long growthBytes) {
+		Run current = this.run;
+		byte[] name = new byte[0];
+		if (current == null || !current.map.equals(mapName)) {
+			current = new Run(mapName, current);
+			name = mapName.getBytes(StandardCharsets.UTF_8);
+			this.run = current;
+		}
+		current.growthBytes += growthBytes;
 		this.changes++;
 		this.out.writeBytes(name);
 		this.out.writeBytes(key);
@@ -197,6 +197,24 @@ public final class WriteSetWriter {
 			length++;
 		}
 		return length;
+	}
+
+	/**
+	 * Consecutive changes to one map, of which only the first names it.
+	 */
+	private static final class Run {
+
+		private final String map;
+
+		private final @Nullable Run previous;
+
+		private long growthBytes;
+
+		Run(String map, @Nullable Run previous) {
+			this.map = map;
+			this.previous = previous;
+		}
+
 	}
 
 }

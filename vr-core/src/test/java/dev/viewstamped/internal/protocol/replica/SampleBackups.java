@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 
 /**
  * Creates and restores backups without a running group.
@@ -42,8 +43,8 @@ public final class SampleBackups {
 	/**
 	 * Return the founding checkpoint of a group of one that restores a backup.
 	 */
-	public static Checkpoint restore(BackupFile backup, long nowNanos) {
-		RestorableState state = new RestorableState(backup);
+	public static Checkpoint restore(BackupFile backup, StateLayout layout, long nowNanos) {
+		RestorableState state = new RestorableState(backup, layout);
 		return state.checkpoint(state.foundingAt(nowNanos), new Configuration(0, List.of(new Member(0, "new:8080"))));
 	}
 

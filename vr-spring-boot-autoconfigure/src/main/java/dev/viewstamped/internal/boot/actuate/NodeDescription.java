@@ -71,7 +71,7 @@ final class NodeDescription {
 			return null;
 		}
 		JsonObject areas = new JsonObject();
-		for (StateArea area : StateArea.values()) {
+		for (StateArea area : quota.layout().areas()) {
 			areas.with(area.label(), new JsonObject().with("sizeBytes", quota.used().bytes(area))
 				.with("limitBytes", quota.limitBytes(area)));
 		}

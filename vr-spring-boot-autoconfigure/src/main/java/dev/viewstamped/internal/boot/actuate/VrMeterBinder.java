@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.runtime.GroupControllers;
 import dev.viewstamped.internal.runtime.NodeReport;
 import dev.viewstamped.internal.runtime.VrNode;
@@ -31,14 +32,17 @@ public class VrMeterBinder implements MeterBinder {
 
 	private final GroupControllers controllers;
 
+	private final StateLayout layout;
+
 	/**
 	 * Create a new binder.
 	 * @param node the local replica or client
 	 * @param controllers the controllers that change the group automatically
 	 */
-	public VrMeterBinder(VrNode node, GroupControllers controllers) {
+	public VrMeterBinder(VrNode node, GroupControllers controllers, StateLayout layout) {
 		this.node = node;
 		this.controllers = controllers;
+		this.layout = layout;
 	}
 
 	@Override
@@ -136,7 +140,7 @@ public class VrMeterBinder implements MeterBinder {
 		gauge(meters.in(BaseUnits.BYTES), "vr.state.quota",
 				"State size above which commands that grow the state are rejected",
 				(replica) -> limit(replica, replica.statistics().quota().quotaBytes()));
-		for (StateArea area : StateArea.values()) {
+		for (StateArea area : this.layout.areas()) {
 			Meters ofArea = meters.in(BaseUnits.BYTES).tagged("area", area.label());
 			gauge(ofArea, "vr.state.area.size", "Size of an area of the replicated state",
 					(replica) -> replica.statistics().quota().used().bytes(area));

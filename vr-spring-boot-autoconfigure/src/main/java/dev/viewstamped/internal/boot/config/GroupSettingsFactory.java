@@ -11,8 +11,8 @@ import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
+import dev.viewstamped.internal.group.StandardLayout;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
-import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
 import dev.viewstamped.internal.support.StartupException;
@@ -189,8 +189,8 @@ public final class GroupSettingsFactory {
 		VrProperties.Limits.StateShares shares = this.properties.limits().stateShares();
 		return new GroupSettings(this.settings.client(), this.settings.transport(memberId, memberCount, this.processId),
 				addresses, this.settings.links(), timing.requestTimeout(), timing.viewChangeTimeout(),
-				new StateShares(shares.sessions(), shares.outbox(), shares.timers()), this.properties.limits().parked(),
-				this.heap, replica);
+				new StandardLayout(shares.sessions(), shares.outbox(), shares.timers()),
+				this.properties.limits().parked(), this.heap, replica);
 	}
 
 	private void checkWeb(String what, boolean servletApplication) {

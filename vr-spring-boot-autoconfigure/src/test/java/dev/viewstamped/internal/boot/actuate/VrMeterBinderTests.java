@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import dev.viewstamped.internal.group.StandardLayout;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.runtime.ControllerReport;
 import dev.viewstamped.internal.runtime.ControllerReport.Blocked;
@@ -30,7 +31,7 @@ class VrMeterBinderTests {
 
 	@Test
 	void metersOfReplicaReadItsReport() {
-		new VrMeterBinder(Reports::primary, List::of).bindTo(this.registry);
+		new VrMeterBinder(Reports::primary, List::of, StandardLayout.DEFAULT).bindTo(this.registry);
 		assertThat(gauge("vr.view")).isEqualTo(6);
 		assertThat(gauge("vr.epoch")).isZero();
 		assertThat(gauge("vr.op")).isEqualTo(128);
@@ -57,7 +58,7 @@ class VrMeterBinderTests {
 	@Test
 	void quorumMetersDistinguishCommitsFromViewChanges() {
 		VrNode node = () -> Reports.withLimit(new QuorumReport(2, 4, 3, true));
-		new VrMeterBinder(node, List::of).bindTo(this.registry);
+		new VrMeterBinder(node, List::of, StandardLayout.DEFAULT).bindTo(this.registry);
 		assertThat(gauge("vr.quorum.needed")).isEqualTo(4);
 		assertThat(gauge("vr.quorum.replication")).isEqualTo(2);
 		Reference.reachabilityFence(node);
@@ -65,7 +66,7 @@ class VrMeterBinderTests {
 
 	@Test
 	void metersOfClocksReadTheReport() {
-		new VrMeterBinder(Reports::withFastClock, List::of).bindTo(this.registry);
+		new VrMeterBinder(Reports::withFastClock, List::of, StandardLayout.DEFAULT).bindTo(this.registry);
 		assertThat(gauge("vr.clock.error")).isEqualTo(0.0241);
 		assertThat(gauge("vr.peer.clock.offset", "peer", "1")).isEqualTo(3.5);
 		assertThat(gauge("vr.peer.clock.ahead", "peer", "1")).isEqualTo(3.499);
@@ -77,7 +78,7 @@ class VrMeterBinderTests {
 
 	@Test
 	void metersOfTheGroupReadTheReport() {
-		new VrMeterBinder(Reports::reconfigured, List::of).bindTo(this.registry);
+		new VrMeterBinder(Reports::reconfigured, List::of, StandardLayout.DEFAULT).bindTo(this.registry);
 		assertThat(gauge("vr.epoch")).isEqualTo(1);
 		assertThat(gauge("vr.members")).isEqualTo(3);
 		assertThat(gauge("vr.standbys")).isEqualTo(1);
@@ -90,7 +91,7 @@ class VrMeterBinderTests {
 
 	@Test
 	void groupMetersAreUndefinedForJoiningReplica() {
-		new VrMeterBinder(Reports::joining, List::of).bindTo(this.registry);
+		new VrMeterBinder(Reports::joining, List::of, StandardLayout.DEFAULT).bindTo(this.registry);
 		assertThat(gauge("vr.epoch")).isNaN();
 		assertThat(gauge("vr.members")).isNaN();
 		assertThat(gauge("vr.peers")).isZero();
@@ -101,7 +102,7 @@ class VrMeterBinderTests {
 	void metersOfPeersFollowTheGroup() {
 		OperatedNode node = new OperatedNode();
 		node.setReport(Reports.primary());
-		new VrMeterBinder(node, List::of).bindTo(this.registry);
+		new VrMeterBinder(node, List::of, StandardLayout.DEFAULT).bindTo(this.registry);
 		assertThat(gauge("vr.peers")).isEqualTo(2);
 		node.setReport(Reports.reconfigured());
 		assertThat(gauge("vr.peers")).isEqualTo(3);
@@ -113,7 +114,7 @@ class VrMeterBinderTests {
 
 	@Test
 	void metersOfMemoryAndDiskReadTheReport() {
-		new VrMeterBinder(Reports::durable, List::of).bindTo(this.registry);
+		new VrMeterBinder(Reports::durable, List::of, StandardLayout.DEFAULT).bindTo(this.registry);
 		assertThat(gauge("vr.log.entries")).isEqualTo(100);
 		assertThat(gauge("vr.checkpoint.op")).isEqualTo(100);
 		assertThat(gauge("vr.checkpoint.age")).isEqualTo(2.5);
@@ -129,7 +130,7 @@ class VrMeterBinderTests {
 
 	@Test
 	void memoryModeHasNoJournal() {
-		new VrMeterBinder(Reports::primary, List::of).bindTo(this.registry);
+		new VrMeterBinder(Reports::primary, List::of, StandardLayout.DEFAULT).bindTo(this.registry);
 		assertThat(this.registry.find("vr.journal.size").gauge()).isNull();
 		assertThat(gauge("vr.checkpoint.op")).isZero();
 		assertThat(gauge("vr.checkpoint.age")).isNaN();
@@ -138,7 +139,7 @@ class VrMeterBinderTests {
 
 	@Test
 	void clientHasNoMetersOfAReplica() {
-		new VrMeterBinder(() -> Reports.client(0), List::of).bindTo(this.registry);
+		new VrMeterBinder(() -> Reports.client(0), List::of, StandardLayout.DEFAULT).bindTo(this.registry);
 		assertThat(this.registry.find("vr.view").gauge()).isNull();
 		assertThat(gauge("vr.peer.connected", "peer", "1")).isEqualTo(1);
 		assertThat(counter("vr.transport.sent")).isEqualTo(11);
@@ -161,7 +162,7 @@ class VrMeterBinderTests {
 		List<ControllerReport> reports = new ArrayList<>(
 				List.of(new ControllerReport("membership", null, new Blocked("size-even", "use 3 or 5")),
 						new ControllerReport("rollout", "evicted pod vr-2", null)));
-		new VrMeterBinder(Reports::primary, () -> reports).bindTo(this.registry);
+		new VrMeterBinder(Reports::primary, () -> reports, StandardLayout.DEFAULT).bindTo(this.registry);
 		assertThat(gauge("vr.controller.blocked", "controller", "membership")).isEqualTo(1);
 		assertThat(gauge("vr.controller.blocked", "controller", "rollout")).isZero();
 		reports.clear();

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
-import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.group.StandardLayout;
 
 /**
  * Issues the fencing tokens for lock grants. A token is the replicated time of the grant
@@ -18,7 +18,7 @@ final class FencingTokens {
 	private final ReplicatedValue<Long> last;
 
 	FencingTokens(ReplicatedState state) {
-		this.last = state.value(StateArea.FENCING_TOKEN, Long.class, 0L);
+		this.last = state.value(StandardLayout.FENCING_TOKEN, Long.class, 0L);
 	}
 
 	long next(CommandContext context) {

@@ -145,7 +145,8 @@ final class FailedTimers {
 	private FailedAttempt describe(byte[] reply, Instant now, StateQuota quota) {
 		CommandFailedException failure = Objects.requireNonNull(this.mapper.failureIn(reply));
 		// The messages of very many timers could take several times the timers' share
-		boolean fits = quota.used().bytes(StateArea.TIMERS) < quota.limitBytes(StateArea.TIMERS);
+		StateArea area = Objects.requireNonNull(quota.layout().areaOf(this.failures.name()));
+		boolean fits = quota.used().bytes(area) < quota.limitBytes(area);
 		return new FailedAttempt(now, failure.getCode(), fits ? FailedAttempt.abbreviate(failure.getMessage()) : "");
 	}
 

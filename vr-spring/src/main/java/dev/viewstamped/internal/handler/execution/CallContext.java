@@ -156,7 +156,7 @@ public final class CallContext implements InternalCommandContext {
 	public long quotaExcessBytes() {
 		WriteSetWriter changes = new WriteSetWriter("", new byte[0]);
 		this.work.addTo(changes);
-		QuotaRefusal refusal = checkQuota(changes.growth());
+		QuotaRefusal refusal = checkQuota(changes);
 		return (refusal != null) ? refusal.excess().bytes() : 0;
 	}
 
@@ -164,7 +164,8 @@ public final class CallContext implements InternalCommandContext {
 	 * Check this command's changes against the quota.
 	 * @return the refusal, or {@code null} if the changes fit
 	 */
-	@Nullable QuotaRefusal checkQuota(StateGrowth growth) {
+	@Nullable QuotaRefusal checkQuota(WriteSetWriter changes) {
+		StateGrowth growth = changes.growth(this.quota.layout());
 		StateQuota.Excess excess = this.exempt ? null : this.quota.check(growth, this.mayUseReserve);
 		return (excess != null) ? new QuotaRefusal(this.quota, growth, excess) : null;
 	}

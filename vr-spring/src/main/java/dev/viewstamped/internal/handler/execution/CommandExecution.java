@@ -135,7 +135,7 @@ final class CommandExecution {
 			}
 			WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
 			this.work.addTo(record);
-			QuotaRefusal refused = this.context.checkQuota(record.growth());
+			QuotaRefusal refused = this.context.checkQuota(record);
 			if (this.transaction != null && refused == null) {
 				this.transaction.decide(record, this.context.quota());
 			}

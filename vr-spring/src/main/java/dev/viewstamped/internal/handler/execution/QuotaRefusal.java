@@ -31,16 +31,7 @@ public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Exce
 				+ "%3$s bytes, its limit is %4$s, and the command would add %5$s. Nothing was changed. "
 				+ "%6$s, or increase vr.limits.state-shares.%2$s or the quota")
 			.formatted(command, share.label(), this.quota.used().bytes(share), this.quota.limitBytes(share),
-					this.growth.size().bytes(share), remedy(share));
-	}
-
-	private static String remedy(StateArea share) {
-		return switch (share) {
-			case SESSIONS -> "Store less data in sessions, shorten their timeout";
-			case OUTBOX -> "Fix the listener that is failing or falling behind, retry or discard parked events";
-			case TIMERS -> "Cancel timers, retry or discard parked ones";
-			case APPLICATION, LOCKS -> "Remove entries";
-		};
+					this.growth.size().bytes(share), share.remedy());
 	}
 
 }

@@ -25,10 +25,10 @@ import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.SpeculativeState;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
-import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
@@ -58,11 +58,9 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private final List<Runnable> fatalErrorListeners = new CopyOnWriteArrayList<>();
 
-	private final StateShares shares;
-
 	private final ContextPropagation propagation = new ContextPropagation();
 
-	private final StateMaps applied = new StateMaps();
+	private final StateMaps applied;
 
 	private final ChangeFeed changes;
 
@@ -92,16 +90,16 @@ public final class ServiceStateMachine implements StateMachine {
 	 * Create a service.
 	 * @param groupNumber the number of this group among those of the application
 	 * @param maxReplyBytes the maximum size of a command's result
-	 * @param shares the parts of the state quota that features may use
+	 * @param layout the areas of the state
 	 * @param inlineHandlers whether fast handlers may run on the event loop
 	 * @param nanoTime the clock that measures how long handlers take
 	 */
 	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int groupNumber,
-			int maxReplyBytes, StateShares shares, boolean inlineHandlers, LongSupplier nanoTime) {
+			int maxReplyBytes, StateLayout layout, boolean inlineHandlers, LongSupplier nanoTime) {
 		this.registry = registry;
 		this.mapper = mapper;
 		this.maps = maps;
-		this.shares = shares;
+		this.applied = new StateMaps(layout);
 		this.changes = new ChangeFeed(this.applied, groupNumber);
 		this.speculative = new SpeculativeState(this.applied, this.changes);
 		HandlerFailures failures = new HandlerFailures(mapper.failures(), () -> this.memberId,
@@ -135,8 +133,13 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	@Override
+	public StateLayout layout() {
+		return this.applied.layout();
+	}
+
+	@Override
 	public StateQuota quota(long quotaBytes) {
-		return new StateQuota(quotaBytes, this.shares, this.applied.size());
+		return new StateQuota(quotaBytes, layout(), this.applied.size());
 	}
 
 	/**
@@ -313,7 +316,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.maps.seal();
 		this.execution = null;
 		String name = this.mapper.nameIn(command);
-		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), this.shares, this.speculative.maps().size());
+		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), layout(), this.speculative.maps().size());
 		Handler handler = handlerOf(name, command);
 		if (handler != null) {
 			CallEnvelope envelope = CallEnvelope.in(command);

@@ -21,6 +21,7 @@ import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.group.StandardLayout;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
@@ -29,7 +30,6 @@ import dev.viewstamped.internal.handler.execution.EncodedChange;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.state.Snapshot;
-import dev.viewstamped.internal.protocol.state.StateShares;
 import dev.viewstamped.internal.support.StartupException;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +62,7 @@ class EventListenersTests {
 	private final PayloadMapper mapper = new PayloadMapper();
 
 	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.mapper, false),
-			this.mapper, this.maps, 0, 1 << 20, StateShares.DEFAULT, true, System::nanoTime);
+			this.mapper, this.maps, 0, 1 << 20, StandardLayout.DEFAULT, true, System::nanoTime);
 
 	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), 16 << 20,
 			System::nanoTime);

@@ -21,7 +21,6 @@ import dev.viewstamped.internal.feature.event.OutboxOperations.DiscardEvent;
 import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
 import dev.viewstamped.internal.feature.event.OutboxOperations.RetryEvent;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
-import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +60,7 @@ class OutboxTests {
 		assertThat(this.group.query(new CountEvents()))
 			.containsExactly(new EventCounts("mails", 1, 1, Instant.EPOCH, 3));
 		StateSize used = this.group.service().quota(Long.MAX_VALUE).used();
-		assertThat(used.bytes(StateArea.OUTBOX)).isEqualTo(used.totalBytes());
+		assertThat(used.bytes(ServiceReplica.areaOf("vr.outbox"))).isEqualTo(used.totalBytes());
 		this.group.run(6, new DiscardEvent(key(1).toText()));
 		assertThat(this.group.run(7, lastAttempt(2))).isEqualTo(Consequence.PARKED);
 	}

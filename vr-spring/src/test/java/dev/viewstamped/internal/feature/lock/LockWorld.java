@@ -27,6 +27,7 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.lock.LockCommands.ListLeases;
+import dev.viewstamped.internal.group.StandardLayout;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -79,7 +80,7 @@ final class LockWorld {
 	 * Replace the group with one that is restored from a backup. The processes live on.
 	 */
 	synchronized void restore(BackupFile backup) {
-		Checkpoint founding = SampleBackups.restore(backup, 0);
+		Checkpoint founding = SampleBackups.restore(backup, StandardLayout.DEFAULT, 0);
 		this.opNumber = founding.opNumber();
 		this.group.service().restore(founding.opNumber(), founding.snapshot());
 	}

@@ -49,14 +49,14 @@ class SessionQuotaTests {
 		List<UUID> left = visitors.stream().filter(this::exists).toList();
 		assertThat(left).hasSizeBetween(35, 45).isEqualTo(visitors.subList(200 - left.size(), 200));
 		assertThat(exists(user)).isTrue();
-		assertThat(usedBytes(StateArea.SESSIONS)).isLessThanOrEqualTo(QUOTA_BYTES / 4);
+		assertThat(usedBytes(ServiceReplica.areaOf("vr.sessions"))).isLessThanOrEqualTo(QUOTA_BYTES / 4);
 	}
 
 	@Test
 	void largeSessionEvictsManySmallOnes() {
 		createMany(1500, "", 10);
 		assertThat(exists(create("ann", 200 * KB))).isTrue();
-		assertThat(usedBytes(StateArea.SESSIONS)).isBetween(QUOTA_BYTES / 8L, QUOTA_BYTES / 4L);
+		assertThat(usedBytes(ServiceReplica.areaOf("vr.sessions"))).isBetween(QUOTA_BYTES / 8L, QUOTA_BYTES / 4L);
 	}
 
 	@Test

@@ -21,7 +21,6 @@ import dev.viewstamped.internal.handler.execution.CommandWatchdog;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.protocol.state.Invocation;
-import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.support.HandlerRefusal;
 import dev.viewstamped.internal.support.Listing;
@@ -85,7 +84,7 @@ class FailedTimersTests {
 			.asString()
 			.contains("WARN", "is parked");
 		StateSize used = this.replica.service().quota(Long.MAX_VALUE).used();
-		assertThat(used.bytes(StateArea.TIMERS)).isPositive().isEqualTo(used.totalBytes());
+		assertThat(used.bytes(ServiceReplica.areaOf("vr.timers"))).isPositive().isEqualTo(used.totalBytes());
 	}
 
 	@Test

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.feature.event.EventPublisher;
 import dev.viewstamped.internal.feature.idempotency.IdempotencySettings;
 import dev.viewstamped.internal.feature.idempotency.IdempotencyStore;
 import dev.viewstamped.internal.feature.timer.Timers;
+import dev.viewstamped.internal.group.StandardLayout;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
@@ -29,7 +30,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
-import dev.viewstamped.internal.protocol.state.StateShares;
+import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.template.CallRouter;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.VrTemplate;
@@ -103,8 +104,8 @@ public final class ServiceReplica {
 			Function<ServiceReplica, List<Object>> release) {
 
 		this.registry = new HandlerRegistry(this.mapper, false);
-		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 0, 1 << 20, StateShares.DEFAULT,
-				inlineHandlers, nanoTime);
+		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 0, 1 << 20,
+				StandardLayout.DEFAULT, inlineHandlers, nanoTime);
 		this.service.onFatalError(this.fatalErrors::incrementAndGet);
 		this.timers = Timers.plugInto(this.service, MAX_PARKED);
 		this.idempotency = IdempotencyStore.plugInto(this.service, idempotency);
@@ -167,6 +168,10 @@ public final class ServiceReplica {
 		return new VrTemplate(new CallRouter(client), this.mapper, this.registry, this.service::isHandling, timeout,
 				1 << 20, CallValidator.NONE, (command, outcome, nanos) -> {
 				}, this.service.propagation(), readsLocally ? this.service.snapshots() : null);
+	}
+
+	public static StateArea areaOf(String map) {
+		return Objects.requireNonNull(StandardLayout.DEFAULT.areaOf(map));
 	}
 
 	public ServiceStateMachine service() {

@@ -17,7 +17,7 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
-import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import org.assertj.core.api.ThrowableAssertAlternative;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +86,7 @@ class StateQuotaEnforcementTests {
 		fill();
 		run(new Edit("small", "audit", KB, KB, Edit.put("later", 1)));
 		assertThat(used().totalBytes()).isGreaterThan(QUOTA_BYTES);
-		assertThat(used().bytes(StateArea.OUTBOX)).isPositive();
+		assertThat(used().bytes(ServiceReplica.areaOf("vr.outbox"))).isPositive();
 	}
 
 	@Test
@@ -117,7 +117,7 @@ class StateQuotaEnforcementTests {
 				.forEach((i) -> run(Edit.put("a", 1).scheduling(Edit.put("x".repeat(16 * KB), 1)))))
 			.withMessageContaining("vr.limits.state-shares.timers");
 		fill();
-		assertThat(used().bytes(StateArea.APPLICATION)).isGreaterThan(QUOTA_BYTES * 74L / 100);
+		assertThat(used().bytes(StateLayout.APPLICATION)).isGreaterThan(QUOTA_BYTES * 74L / 100);
 	}
 
 	@Test
@@ -133,7 +133,7 @@ class StateQuotaEnforcementTests {
 		this.replica.clockOffsetNanos += TimeUnit.SECONDS.toNanos(1);
 		runTimer();
 		assertThat(this.replica.query(new Names())).contains("waiting");
-		assertThat(used().bytes(StateArea.TIMERS)).isZero();
+		assertThat(used().bytes(ServiceReplica.areaOf("vr.timers"))).isZero();
 		assertThat(this.replica.timers().failedAttempts()).isZero();
 	}
 

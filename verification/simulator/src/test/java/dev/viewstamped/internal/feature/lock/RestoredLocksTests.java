@@ -38,7 +38,7 @@ class RestoredLocksTests {
 
 	@Test
 	void restoringTheLockTableIsCaught() {
-		NaiveRule.replace("!StateArea.isLockTable(name)", "true")
+		NaiveRule.replace("areaOf(map) != LOCKS", "true")
 			.isCaughtBy(getClass(), "lockThatWasAcquiredAfterTheBackupIsLost", "two holders");
 	}
 

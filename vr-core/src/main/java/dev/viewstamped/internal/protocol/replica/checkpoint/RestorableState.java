@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,12 +52,12 @@ public final class RestorableState {
 	 * Take the state from a backup.
 	 * @throws IllegalArgumentException if the protocol's section cannot be read
 	 */
-	public RestorableState(BackupFile backup) {
+	public RestorableState(BackupFile backup, StateLayout layout) {
 		// Founders compare only the digest, so nothing may depend on the header
 		ProtocolSection section = Checkpoints.section(backup.checkpoint());
 		this.header = backup.header();
 		this.id = Checkpoints.idOf(backup.checkpoint());
-		this.maps = backup.checkpoint().snapshot().forRestore();
+		this.maps = backup.checkpoint().snapshot().forRestore(layout);
 		this.timestampNanos = section.timestampNanos();
 		this.versions = section.membership().versions();
 	}

@@ -25,6 +25,7 @@ import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase
 import dev.viewstamped.internal.protocol.replica.port.RestoreReport;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,8 @@ public final class Restore {
 
 	private final ReplicaState state;
 
+	private final StateLayout layout;
+
 	private final BackgroundExecutor background;
 
 	private @Nullable RestorableState verified;
@@ -52,8 +55,9 @@ public final class Restore {
 
 	private long nextReadNanos;
 
-	public Restore(ReplicaState state, BackgroundExecutor background) {
+	public Restore(ReplicaState state, StateLayout layout, BackgroundExecutor background) {
 		this.state = state;
+		this.layout = layout;
 		this.background = background;
 		this.nextReadNanos = state.nowNanos();
 	}
@@ -84,9 +88,9 @@ public final class Restore {
 		}
 	}
 
-	private static RestorableState read(BackupSource source) {
+	private RestorableState read(BackupSource source) {
 		try {
-			return new RestorableState(source.read());
+			return new RestorableState(source.read(), this.layout);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex.getMessage(), ex);

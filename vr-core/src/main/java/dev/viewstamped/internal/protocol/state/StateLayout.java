@@ -1,0 +1,41 @@
+package dev.viewstamped.internal.protocol.state;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the maps of a service mean to the quota and to a restore. The answers depend only
+ * on the name of a map, so they are the same at a witness, and at a replica whose release
+ * does not declare the map. Implementations are immutable.
+ */
+public interface StateLayout {
+
+	/** The area of the application's own maps, which may use the whole quota. */
+	StateArea APPLICATION = new StateArea(0, "application", 100, StateArea.Reserve.NEVER, false,
+			"commands are rejected", "Remove entries");
+
+	/** The layout in which all maps belong to the application. */
+	StateLayout UNDIVIDED = () -> List.of(APPLICATION);
+
+	/**
+	 * Return all areas, in the order of their indexes.
+	 */
+	List<StateArea> areas();
+
+	/**
+	 * Return the area of a map, or {@code null} if the map does not count towards the
+	 * quota.
+	 */
+	default @Nullable StateArea areaOf(String map) {
+		return APPLICATION;
+	}
+
+	/**
+	 * Return whether a group that is restored from a backup takes over a map.
+	 */
+	default boolean survivesRestore(String map) {
+		return true;
+	}
+
+}
