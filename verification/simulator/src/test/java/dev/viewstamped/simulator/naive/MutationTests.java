@@ -224,7 +224,7 @@ class MutationTests {
 				.from(128),
 			Mutation
 				.of("accepts new values while a unique index is incomplete",
-						NaiveRule.replace("throw index.refusal(this.view);", ""), "S21-UNIQUE", "S21-INDEX")
+						NaiveRule.replace("throw index.refusal();", ""), "S21-UNIQUE", "S21-INDEX")
 				.from(128),
 			Mutation
 				.of("never rebuilds a stale index",
