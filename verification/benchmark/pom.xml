@@ -9,7 +9,7 @@
 	<version>0.2.0-SNAPSHOT</version>
 	<packaging>pom</packaging>
 	<name>Viewstamped Replication for Spring Boot: benchmark</name>
-	<description>Measures this library, comparable systems and the physical floor side by side</description>
+	<description>Measures this library and comparable systems side by side</description>
 
 	<modules>
 		<module>load</module>
@@ -18,10 +18,8 @@
 		<module>ours</module>
 		<module>sofajraft</module>
 		<module>jgroups-raft</module>
-		<module>aeron</module>
 		<module>ratis</module>
 		<module>etcd</module>
-		<module>locks</module>
 		<module>micro</module>
 		<module>run</module>
 	</modules>

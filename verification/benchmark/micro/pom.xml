@@ -10,7 +10,7 @@
 	</parent>
 
 	<artifactId>vr-benchmark-micro</artifactId>
-	<name>Viewstamped Replication for Spring Boot: benchmark, JMH</name>
+	<name>Viewstamped Replication for Spring Boot: benchmark, costs in one JVM</name>
 
 	<dependencyManagement>
 		<dependencies>
@@ -28,23 +28,17 @@
 		<bench.calls.skip>true</bench.calls.skip>
 		<bench.callers>16</bench.callers>
 		<bench.keys>100000</bench.keys>
-		<bench.jmh.skip>true</bench.jmh.skip>
-		<bench.jmh.arguments>-f 1 -wi 3 -w 1 -i 5 -r 1</bench.jmh.arguments>
 	</properties>
 
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
-			<artifactId>vr-spring-boot-autoconfigure</artifactId>
+			<artifactId>vr-spring-boot-test</artifactId>
+			<version>${vr.version}</version>
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped.benchmark</groupId>
 			<artifactId>vr-benchmark-application</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>org.openjdk.jmh</groupId>
-			<artifactId>jmh-core</artifactId>
-			<version>1.37</version>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -55,35 +49,10 @@
 	<build>
 		<plugins>
 			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-compiler-plugin</artifactId>
-				<configuration>
-					<annotationProcessorPaths>
-						<path>
-							<groupId>org.openjdk.jmh</groupId>
-							<artifactId>jmh-generator-annprocess</artifactId>
-							<version>1.37</version>
-						</path>
-					</annotationProcessorPaths>
-				</configuration>
-			</plugin>
-			<plugin>
 				<groupId>org.codehaus.mojo</groupId>
 				<artifactId>exec-maven-plugin</artifactId>
 				<version>3.6.2</version>
 				<executions>
-					<execution>
-						<id>jmh</id>
-						<phase>verify</phase>
-						<goals>
-							<goal>exec</goal>
-						</goals>
-						<configuration>
-							<skip>${bench.jmh.skip}</skip>
-							<executable>${java.home}/bin/java</executable>
-							<commandlineArgs>-classpath %classpath org.openjdk.jmh.Main ${bench.jmh.arguments}</commandlineArgs>
-						</configuration>
-					</execution>
 					<execution>
 						<id>calls</id>
 						<phase>verify</phase>

@@ -10,7 +10,7 @@
 	</parent>
 
 	<artifactId>vr-benchmark-ours</artifactId>
-	<name>Viewstamped Replication for Spring Boot: benchmark, this system and its floor</name>
+	<name>Viewstamped Replication for Spring Boot: benchmark, this library</name>
 
 	<dependencyManagement>
 		<dependencies>

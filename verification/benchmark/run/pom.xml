@@ -68,7 +68,7 @@
 						<configuration>
 							<skip>${bench.skip}</skip>
 							<executable>${java.home}/bin/java</executable>
-							<workingDirectory>${project.basedir}/../..</workingDirectory>
+							<workingDirectory>${project.basedir}/../../..</workingDirectory>
 							<arguments>
 								<argument>-Djava.awt.headless=true</argument>
 								<argument>-Dbench.rows=${bench.rows}</argument>

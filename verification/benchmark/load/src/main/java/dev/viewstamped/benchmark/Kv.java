@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A system under test, as seen by the load generator. An implementation that runs in the
- * load generator's process must have a public constructor that takes the number of lanes.
- * A lane is a closed-loop client with at most one operation in flight.
+ * A system under test, as seen by the load generator. An implementation must have a
+ * public constructor that takes the number of lanes. A lane is a closed-loop client with
+ * at most one operation in flight.
  */
 public interface Kv extends AutoCloseable {
 
@@ -24,15 +24,6 @@ public interface Kv extends AutoCloseable {
 	 * @return the number of earlier puts of that key
 	 */
 	CompletableFuture<Long> put(Operation operation);
-
-	/**
-	 * Read a value.
-	 * @param operation the key
-	 * @return the number of puts of that key that the read observed
-	 */
-	default CompletableFuture<Long> read(Operation operation) {
-		throw new UnsupportedOperationException("The benchmark does not measure reads for this system");
-	}
 
 	/**
 	 * Return whether this instance stays open for later loads, which then continue with

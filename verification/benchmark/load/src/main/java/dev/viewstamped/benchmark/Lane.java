@@ -66,7 +66,7 @@ final class Lane {
 	private boolean done(Long version, Throwable failure) {
 		int index = this.operation.index();
 		if (version == null) {
-			this.expected[index] = this.load.reads() ? this.expected[index] : UNKNOWN;
+			this.expected[index] = UNKNOWN;
 			this.load.failed((failure instanceof CompletionException) ? failure.getCause() : failure);
 			PAUSE.execute(this::run);
 			return false;
@@ -74,7 +74,7 @@ final class Lane {
 		long wanted = this.expected[index];
 		long nowNanos = System.nanoTime();
 		this.load.acknowledged(this.operation.lane(), this.sentNanos, nowNanos, wanted == UNKNOWN || wanted == version);
-		this.expected[index] = this.load.reads() ? wanted : version + 1;
+		this.expected[index] = version + 1;
 		// The next operation follows immediately
 		this.sentNanos = nowNanos;
 		return true;

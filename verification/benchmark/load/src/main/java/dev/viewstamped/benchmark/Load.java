@@ -71,17 +71,13 @@ final class Load {
 				acknowledgements.gap());
 	}
 
-	boolean reads() {
-		return this.spec.reads();
-	}
-
 	boolean isStopping() {
 		return this.stopping;
 	}
 
 	CompletableFuture<Long> call(Operation operation) {
 		try {
-			return this.spec.reads() ? this.kv.read(operation) : this.kv.put(operation);
+			return this.kv.put(operation);
 		}
 		catch (RuntimeException ex) {
 			return CompletableFuture.failedFuture(ex);

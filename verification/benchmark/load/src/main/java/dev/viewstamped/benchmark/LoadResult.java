@@ -1,7 +1,6 @@
 package dev.viewstamped.benchmark;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -62,29 +61,6 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 	}
 
 	/**
-	 * Merge the results of loads that ran concurrently.
-	 * @param results the results, at least one
-	 * @return the combined result
-	 */
-	public static LoadResult merge(List<LoadResult> results) {
-		Histogram latency = emptyHistogram();
-		results.forEach((result) -> latency.add(result.latency()));
-		double seconds = results.stream().mapToDouble(LoadResult::seconds).average().orElseThrow();
-		List<Long> perSecond = new ArrayList<>();
-		int common = results.stream().mapToInt((result) -> result.perSecond().size()).min().orElseThrow();
-		for (int i = 0; i < common; i++) {
-			int second = i;
-			perSecond.add(results.stream().mapToLong((result) -> result.perSecond().get(second)).sum());
-		}
-		Gap gap = results.stream().map(LoadResult::gap).reduce(Gap.NONE, Gap::longer);
-		return new LoadResult(latency, seconds, results.stream().mapToDouble(LoadResult::replicaCpuSeconds).sum(),
-				results.stream().mapToDouble(LoadResult::loadCpuSeconds).sum(),
-				results.stream().mapToLong(LoadResult::errors).sum(),
-				results.stream().mapToLong(LoadResult::violations).sum(),
-				results.stream().allMatch(LoadResult::drained), perSecond, gap);
-	}
-
-	/**
 	 * Format this result as a single line.
 	 * @return the line
 	 */
@@ -142,10 +118,6 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 		 */
 		public double millis() {
 			return (this.endMicros - this.startMicros) / 1e3;
-		}
-
-		private Gap longer(Gap other) {
-			return (other.millis() > millis()) ? other : this;
 		}
 
 	}

@@ -8,20 +8,16 @@ import java.util.stream.Collectors;
 /**
  * The specification of one load. Passed between processes as a line of text.
  *
- * @param kv the {@link Kv} to use
+ * @param kv the name of the {@link Kv} class to use
  * @param run an eight-character key prefix that is unique to this load
- * @param firstLane the number of the first lane
  * @param lanes the number of lanes
- * @param valueBytes the length of the values
  * @param keys the number of keys over which the lanes spread at random, or 0 for a few
  * keys per lane
- * @param reads whether to read instead of write
  * @param warmupSeconds the duration of the warm-up
  * @param seconds the duration of the measurement
  * @param pids the processes whose CPU time is attributed to the replicas
  */
-public record LoadSpec(String kv, String run, int firstLane, int lanes, int valueBytes, int keys, boolean reads,
-		int warmupSeconds, int seconds, List<Long> pids) {
+public record LoadSpec(String kv, String run, int lanes, int keys, int warmupSeconds, int seconds, List<Long> pids) {
 
 	/**
 	 * Parse a specification.
@@ -34,8 +30,7 @@ public record LoadSpec(String kv, String run, int firstLane, int lanes, int valu
 			.filter((pid) -> !pid.isEmpty())
 			.map(Long::valueOf)
 			.toList();
-		return new LoadSpec(fields.get("kv"), fields.get("run"), number(fields, "firstLane"), number(fields, "lanes"),
-				number(fields, "valueBytes"), number(fields, "keys"), Boolean.parseBoolean(fields.get("reads")),
+		return new LoadSpec(fields.get("kv"), fields.get("run"), number(fields, "lanes"), number(fields, "keys"),
 				number(fields, "warmupSeconds"), number(fields, "seconds"), pids);
 	}
 
@@ -45,16 +40,15 @@ public record LoadSpec(String kv, String run, int firstLane, int lanes, int valu
 	 */
 	public String format() {
 		String joined = this.pids.stream().map(String::valueOf).collect(Collectors.joining(","));
-		return "kv=%s run=%s firstLane=%d lanes=%d valueBytes=%d keys=%d reads=%b warmupSeconds=%d seconds=%d pids=%s"
-			.formatted(this.kv, this.run, this.firstLane, this.lanes, this.valueBytes, this.keys, this.reads,
-					this.warmupSeconds, this.seconds, joined);
+		return "kv=%s run=%s lanes=%d keys=%d warmupSeconds=%d seconds=%d pids=%s".formatted(this.kv, this.run,
+				this.lanes, this.keys, this.warmupSeconds, this.seconds, joined);
 	}
 
 	/**
 	 * Return a text that is equal for loads that can continue with each other's keys.
 	 */
 	String workload() {
-		return "%s %d %d %b".formatted(this.kv, this.valueBytes, this.keys, this.reads);
+		return this.kv + " " + this.keys;
 	}
 
 	static Map<String, String> fields(String line) {

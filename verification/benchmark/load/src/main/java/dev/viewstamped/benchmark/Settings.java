@@ -16,6 +16,11 @@ public final class Settings {
 	 */
 	public static final int CONNECTIONS = 4;
 
+	/**
+	 * The number of replicas of every system.
+	 */
+	public static final int REPLICAS = 3;
+
 	private Settings() {
 	}
 
@@ -38,19 +43,11 @@ public final class Settings {
 	}
 
 	/**
-	 * Return the number of replicas of the system under test.
-	 * @return the number of replicas
-	 */
-	public static int replicas() {
-		return Integer.getInteger("bench.replicas", 3);
-	}
-
-	/**
 	 * Return the addresses of the replicas, ordered by ID.
 	 * @return the host and port of each replica
 	 */
 	public static List<String> addresses() {
-		return IntStream.range(0, replicas()).mapToObj(Settings::address).toList();
+		return IntStream.range(0, REPLICAS).mapToObj(Settings::address).toList();
 	}
 
 	/**

@@ -18,7 +18,7 @@ final class Workload {
 
 	private static final long READY_NANOS = TimeUnit.SECONDS.toNanos(180);
 
-	private static final long REPLICATION_MILLIS = 1000;
+	private static final String VALUE = "v".repeat(128);
 
 	private static final int PROBE_LANE = 0xFFFF;
 
@@ -27,8 +27,6 @@ final class Workload {
 	private final Kv kv;
 
 	private final String run;
-
-	private final String value;
 
 	private final Map<Integer, Keys> few = new HashMap<>();
 
@@ -39,7 +37,6 @@ final class Workload {
 	Workload(Kv kv, LoadSpec first) {
 		this.kv = kv;
 		this.run = first.run();
-		this.value = "v".repeat(first.valueBytes());
 		this.manyPuts = new long[first.keys()];
 	}
 
@@ -59,21 +56,16 @@ final class Workload {
 				fill();
 			}
 			return IntStream.range(0, spec.lanes())
-				.<Keys>mapToObj((lane) -> new Keys.Share(this.run, lane, spec.lanes(), this.value, this.manyPuts))
+				.<Keys>mapToObj((lane) -> new Keys.Share(this.run, lane, spec.lanes(), VALUE, this.manyPuts))
 				.toList();
 		}
-		int known = this.few.size();
-		List<Keys> keys = IntStream.range(spec.firstLane(), spec.firstLane() + spec.lanes())
-			.mapToObj((lane) -> this.few.computeIfAbsent(lane, (absent) -> few(lane, spec.reads())))
+		return IntStream.range(0, spec.lanes())
+			.mapToObj((lane) -> this.few.computeIfAbsent(lane, (absent) -> new Keys.Few(this.run, lane, VALUE)))
 			.toList();
-		if (spec.reads() && this.few.size() > known) {
-			Thread.sleep(REPLICATION_MILLIS);
-		}
-		return keys;
 	}
 
 	private void awaitReady() throws Exception {
-		Operation own = Operation.of(this.run, PROBE_LANE, 0, this.value);
+		Operation own = Operation.of(this.run, PROBE_LANE, 0, VALUE);
 		Operation probe = new Operation(0, 0, own.key(), own.value(), own.keyBytes(), own.valueBytes());
 		long deadline = System.nanoTime() + READY_NANOS;
 		while (true) {
@@ -95,17 +87,8 @@ final class Workload {
 		}
 	}
 
-	private Keys few(int lane, boolean written) {
-		Keys keys = new Keys.Few(this.run, lane, this.value);
-		for (int i = 0; written && i < Keys.Few.COUNT; i++) {
-			this.kv.put(keys.next()).join();
-			keys.puts()[i] = 1;
-		}
-		return keys;
-	}
-
 	private void fill() {
-		Keys.Share all = new Keys.Share(this.run, 0, 1, this.value, this.manyPuts);
+		Keys.Share all = new Keys.Share(this.run, 0, 1, VALUE, this.manyPuts);
 		Queue<CompletableFuture<Long>> pending = new ArrayDeque<>();
 		for (int index = 0; index < this.manyPuts.length; index++) {
 			pending.add(this.kv.put(all.at(index)));

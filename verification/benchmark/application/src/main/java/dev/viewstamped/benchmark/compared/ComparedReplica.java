@@ -2,18 +2,14 @@ package dev.viewstamped.benchmark.compared;
 
 import java.io.IOException;
 
-import dev.viewstamped.VrOperations;
-import dev.viewstamped.benchmark.LoadAgent;
 import dev.viewstamped.benchmark.ours.GroupMember;
-import dev.viewstamped.benchmark.ours.OperationsKv;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * A replica of either version under comparison, with the Actuator endpoints exposed.
  */
-@SpringBootApplication(scanBasePackageClasses = { ComparedReplica.class, OperationsKv.class })
+@SpringBootApplication(scanBasePackageClasses = { ComparedReplica.class, GroupMember.class })
 public class ComparedReplica {
 
 	/**
@@ -23,13 +19,7 @@ public class ComparedReplica {
 	 */
 	public static void main(String[] args) throws IOException {
 		System.setProperty("management.endpoints.web.exposure.include", "health,vr");
-		ConfigurableApplicationContext application = GroupMember.start(ComparedReplica.class, args);
-		VrOperations operations = application.getBean(VrOperations.class);
-		new LoadAgent(
-				(name, lanes) -> name.contains("ScanKv") ? new ScanKv(operations, name)
-						: new OperationsKv(operations, OperationsKv.consistency(name)),
-				() -> GroupMember.role(application))
-			.run();
+		GroupMember.run(ComparedReplica.class, args);
 	}
 
 }

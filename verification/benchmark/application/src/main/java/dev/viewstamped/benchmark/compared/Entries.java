@@ -40,14 +40,6 @@ class Entries {
 	}
 
 	@ReplicatedQuery
-	long scan(ScanEntries query) {
-		return this.entries.range(key(query.first()), key(query.first() + query.count()))
-			.entries()
-			.filter((entry) -> entry.getValue().length() == VALUE_LENGTH && entry.getValue().startsWith(entry.getKey()))
-			.count();
-	}
-
-	@ReplicatedQuery
 	long count(CountEntries query) {
 		return this.entries.size();
 	}
@@ -71,16 +63,6 @@ class Entries {
 						.mapToObj((index) -> key(first + index * step).repeat(VALUE_LENGTH / KEY_LENGTH))
 						.collect(Collectors.joining()));
 		}
-
-	}
-
-	/**
-	 * Query that counts the entries in a range that have the expected value.
-	 *
-	 * @param first the number of the first entry
-	 * @param count the size of the range
-	 */
-	record ScanEntries(long first, int count) implements Query<Long> {
 
 	}
 

@@ -3,7 +3,7 @@ package dev.viewstamped.benchmark.ours;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.CommandResult;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.benchmark.Kv;
 import dev.viewstamped.benchmark.Operation;
@@ -27,11 +27,8 @@ public class ClientKv implements Kv {
 	 * @param lanes the number of lanes
 	 */
 	public ClientKv(int lanes) {
-		this(Consistency.LINEARIZABLE);
-	}
-
-	private ClientKv(Consistency consistency) {
-		this((operations) -> new OperationsKv(operations, consistency));
+		this((operations) -> (operation) -> operations.submit(new Put(operation.key(), operation.value()))
+			.thenApply(CommandResult::value));
 	}
 
 	/**
@@ -45,11 +42,6 @@ public class ClientKv implements Kv {
 	@Override
 	public CompletableFuture<Long> put(Operation operation) {
 		return this.operations.put(operation);
-	}
-
-	@Override
-	public CompletableFuture<Long> read(Operation operation) {
-		return this.operations.read(operation);
 	}
 
 	@Override
@@ -71,45 +63,6 @@ public class ClientKv implements Kv {
 
 	@EnableAutoConfiguration
 	static class Client {
-
-	}
-
-	/** A variant with lease reads. */
-	public static final class Lease extends ClientKv {
-
-		/**
-		 * Start a client.
-		 * @param lanes the number of lanes
-		 */
-		public Lease(int lanes) {
-			super(Consistency.LEASE);
-		}
-
-	}
-
-	/** A variant with causal reads. */
-	public static final class Causal extends ClientKv {
-
-		/**
-		 * Start a client.
-		 * @param lanes the number of lanes
-		 */
-		public Causal(int lanes) {
-			super(Consistency.CAUSAL);
-		}
-
-	}
-
-	/** A variant with stale reads. */
-	public static final class Stale extends ClientKv {
-
-		/**
-		 * Start a client.
-		 * @param lanes the number of lanes
-		 */
-		public Stale(int lanes) {
-			super(Consistency.STALE);
-		}
 
 	}
 

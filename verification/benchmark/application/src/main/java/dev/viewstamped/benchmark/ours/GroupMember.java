@@ -1,11 +1,15 @@
 package dev.viewstamped.benchmark.ours;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.benchmark.LoadAgent;
 import dev.viewstamped.benchmark.Settings;
 
 import org.springframework.boot.SpringApplication;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.expression.spel.standard.SpelExpressionParser;
-import org.springframework.util.ClassUtils;
 
 /**
  * A replica of the benchmark's group, as a Spring Boot application.
@@ -14,20 +18,17 @@ public final class GroupMember {
 
 	static final String GROUP = "benchmark";
 
-	private static final String MONITOR = "dev.viewstamped.GroupMonitor";
-
-	private static final String EARLIER_MONITOR = "dev.viewstamped.runtime.VrNode";
-
 	private GroupMember() {
 	}
 
 	/**
-	 * Start a replica.
+	 * Run a replica, and answer each line of the input with its role. Halt the process
+	 * when the input ends.
 	 * @param application the application class
 	 * @param args the member ID, followed by Spring Boot command-line properties
-	 * @return the application context
+	 * @throws IOException if the input cannot be read
 	 */
-	public static ConfigurableApplicationContext start(Class<?> application, String[] args) {
+	public static void run(Class<?> application, String[] args) throws IOException {
 		int id = Integer.parseInt(args[0]);
 		System.setProperty("server.port", Integer.toString(Settings.port(id)));
 		System.setProperty("server.address", "127.0.0.1");
@@ -39,20 +40,12 @@ public final class GroupMember {
 		System.setProperty("vr.members", String.join(",", Settings.addresses()));
 		System.setProperty("vr.member-id", Integer.toString(id));
 		System.setProperty("vr.storage.directory", Settings.data().resolve("member-" + id).toString());
-		return SpringApplication.run(application, args);
-	}
-
-	/**
-	 * Return the role of an application's replica.
-	 * @param application the application context
-	 * @return the role, in upper case
-	 */
-	public static String role(ConfigurableApplicationContext application) {
-		// This class also runs with earlier builds, which have no GroupMonitor
-		boolean hasMonitor = ClassUtils.isPresent(MONITOR, null);
-		Object bean = application.getBean(ClassUtils.resolveClassName(hasMonitor ? MONITOR : EARLIER_MONITOR, null));
-		return new SpelExpressionParser().parseExpression(hasMonitor ? "status().role()" : "report().replica().role()")
-			.getValue(bean, String.class);
+		GroupMonitor group = SpringApplication.run(application, args).getBean(GroupMonitor.class);
+		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+		while (in.readLine() != null) {
+			System.out.println(LoadAgent.PREFIX + "role " + group.status().role());
+		}
+		Runtime.getRuntime().halt(0);
 	}
 
 }

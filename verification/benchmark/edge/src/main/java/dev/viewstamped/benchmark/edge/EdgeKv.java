@@ -47,7 +47,7 @@ public final class EdgeKv implements Kv {
 
 	@Override
 	public void connect() throws InterruptedException {
-		this.replica = (this.replica + 1) % Settings.replicas();
+		this.replica = (this.replica + 1) % Settings.REPLICAS;
 		for (int i = 0; i < this.channels.length; i++) {
 			if (this.channels[i] != null) {
 				this.channels[i].close();

@@ -3,9 +3,6 @@ package dev.viewstamped.benchmark.edge;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-import dev.viewstamped.benchmark.Parent;
-import dev.viewstamped.benchmark.Settings;
-import dev.viewstamped.benchmark.Store;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -38,16 +35,6 @@ public final class EdgeServer {
 	private static final int MAX_FRAME_BYTES = 1 << 18;
 
 	private EdgeServer() {
-	}
-
-	/**
-	 * Serve an unreplicated map, to measure the overhead of the server itself.
-	 * @param args not used
-	 */
-	public static void main(String[] args) {
-		Parent.follow();
-		Store store = new Store();
-		start(Settings.port(0), (command) -> CompletableFuture.completedFuture(store.put(command, 0, command.length)));
 	}
 
 	/**

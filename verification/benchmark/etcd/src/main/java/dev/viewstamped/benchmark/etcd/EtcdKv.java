@@ -42,7 +42,7 @@ public final class EtcdKv implements Kv {
 	}
 
 	private static String leader() throws Exception {
-		for (int id = 0; id < Settings.replicas(); id++) {
+		for (int id = 0; id < Settings.REPLICAS; id++) {
 			String url = EtcdReplica.clientUrl(id);
 			try (Client client = Client.builder().endpoints(url).build()) {
 				StatusResponse status = client.getMaintenanceClient()

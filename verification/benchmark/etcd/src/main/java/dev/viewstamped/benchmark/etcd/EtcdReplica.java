@@ -32,7 +32,7 @@ public final class EtcdReplica {
 	 */
 	public static void main(String[] args) throws Exception {
 		int id = Integer.parseInt(args[0]);
-		String members = IntStream.range(0, Settings.replicas())
+		String members = IntStream.range(0, Settings.REPLICAS)
 			.mapToObj((member) -> "n" + member + "=" + peerUrl(member))
 			.collect(Collectors.joining(","));
 		Program.run("etcd", "--name=n" + id, "--data-dir=" + Settings.data().resolve("member-" + id),

@@ -2,17 +2,13 @@ package dev.viewstamped.benchmark.ours;
 
 import java.io.IOException;
 
-import dev.viewstamped.VrOperations;
-import dev.viewstamped.benchmark.FreeLocks;
-import dev.viewstamped.benchmark.LoadAgent;
 import dev.viewstamped.benchmark.orders.OrderBook;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 
 /**
- * A replica that can also generate load in its own process on request.
+ * A replica of this library.
  */
 @SpringBootApplication
 @Import(OrderBook.class)
@@ -24,14 +20,7 @@ public class BenchmarkReplica {
 	 * @throws IOException if the benchmark's instructions cannot be read
 	 */
 	public static void main(String[] args) throws IOException {
-		ConfigurableApplicationContext application = GroupMember.start(BenchmarkReplica.class, args);
-		VrOperations operations = application.getBean(VrOperations.class);
-		new LoadAgent((name, lanes) -> switch (name.substring(name.lastIndexOf('.') + 1)) {
-			case "OurLocks" -> new FreeLocks(OurLocks.of(application, true));
-			case "OurLocks-uncached" -> new FreeLocks(OurLocks.withNewNames(OurLocks.of(application, true)));
-			case "OurLocks-leased" -> new FreeLocks(OurLocks.of(application, false));
-			default -> new OperationsKv(operations, OperationsKv.consistency(name));
-		}, () -> GroupMember.role(application)).run();
+		GroupMember.run(BenchmarkReplica.class, args);
 	}
 
 }

@@ -3,8 +3,6 @@ package dev.viewstamped.benchmark.ours;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 import dev.viewstamped.CommandResult;
 import dev.viewstamped.VrOperations;
@@ -15,7 +13,6 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -23,19 +20,14 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Exposes the store over REST in three controller styles, plus no-op endpoints. In the
- * blocking variants, a web server thread waits for another thread.
+ * Exposes the store over REST in three controller styles.
  */
 @RestController
-class ValueController implements DisposableBean {
+class ValueController {
 
 	private static final Log logger = LogFactory.getLog(ValueController.class);
 
-	private static final String NOTHING = "0";
-
 	private final VrOperations operations;
-
-	private final ExecutorService other = Executors.newSingleThreadExecutor();
 
 	ValueController(VrOperations operations) {
 		this.operations = operations;
@@ -72,16 +64,6 @@ class ValueController implements DisposableBean {
 		return Long.toString(this.operations.execute(new Put(key, value)));
 	}
 
-	@PutMapping("/empty/{key}")
-	String empty(@PathVariable String key, @RequestBody String value) {
-		return NOTHING;
-	}
-
-	@PutMapping("/empty-blocking/{key}")
-	String emptyBlocking(@PathVariable String key, @RequestBody String value) {
-		return CompletableFuture.supplyAsync(() -> NOTHING, this.other).join();
-	}
-
 	private CompletableFuture<Long> putLater(String key, String value) {
 		return this.operations.submit(new Put(key, value)).thenApply(CommandResult::value);
 	}
@@ -101,11 +83,6 @@ class ValueController implements DisposableBean {
 			// The client disconnected and records the error itself
 			logger.debug("Failed to write a response", ex);
 		}
-	}
-
-	@Override
-	public void destroy() {
-		this.other.shutdown();
 	}
 
 }

@@ -1,5 +1,4 @@
 /**
- * Benchmarks for this library, and for the latency floor and throughput ceilings of its
- * transport.
+ * The replicas and workloads of this library.
  */
 package dev.viewstamped.benchmark.ours;

@@ -26,7 +26,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * A Ratis server that uses gRPC.
+ * A Ratis server that uses gRPC, and a segmented log that syncs.
  */
 public final class RatisReplica {
 
@@ -35,15 +35,14 @@ public final class RatisReplica {
 
 	static RaftGroup group() {
 		return RaftGroup.valueOf(RaftGroupId.valueOf(new UUID(1, 1)),
-				IntStream.range(0, Settings.replicas())
+				IntStream.range(0, Settings.REPLICAS)
 					.mapToObj((id) -> RaftPeer.newBuilder().setId("n" + id).setAddress(Settings.address(id)).build())
 					.toList());
 	}
 
 	/**
 	 * Start a server.
-	 * @param args the server ID, optionally followed by {@code durable} for the segmented
-	 * log, which syncs, instead of a log in memory
+	 * @param args the server ID
 	 * @throws IOException if the server cannot start
 	 */
 	public static void main(String[] args) throws IOException {
@@ -52,7 +51,6 @@ public final class RatisReplica {
 		RaftProperties properties = new RaftProperties();
 		GrpcConfigKeys.Server.setPort(properties, Settings.port(id));
 		RaftServerConfigKeys.setStorageDir(properties, List.of(Settings.data().resolve("member-" + id).toFile()));
-		RaftServerConfigKeys.Log.setUseMemory(properties, !List.of(args).contains("durable"));
 		// Otherwise every advance of the commit index is another entry to replicate and
 		// sync
 		RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);

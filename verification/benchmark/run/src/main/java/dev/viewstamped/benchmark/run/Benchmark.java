@@ -65,7 +65,7 @@ public final class Benchmark {
 			System.exit(1);
 		}
 		if (Boolean.getBoolean("bench.publish")) {
-			Path images = Files.createDirectories(options.systems().resolve("../docs/images/benchmark"));
+			Path images = Files.createDirectories(options.systems().resolve("../../docs/images/benchmark"));
 			for (Path file : files) {
 				Files.copy(file, images.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
 			}
@@ -141,7 +141,7 @@ public final class Benchmark {
 	private void measureFault(Row row, int round) throws IOException, InterruptedException {
 		try (Cluster cluster = new Cluster(row, this.options)) {
 			cluster.burnIn(List.of(FAULT_CLIENTS));
-			Child primary = cluster.find(Place.PRIMARY);
+			Child primary = cluster.findPrimary();
 			long[] faultMicros = new long[1];
 			LoadResult result = cluster.load(FAULT_CLIENTS, this.options.warmupSeconds(),
 					Math.max(FAULT_SECONDS, this.options.seconds()), () -> {

@@ -22,8 +22,6 @@ import dev.viewstamped.benchmark.LoadAgent;
  */
 final class Child implements AutoCloseable {
 
-	static final String READY = "ready";
-
 	private static final String ENDED = "ended";
 
 	private final Process process;
@@ -69,10 +67,6 @@ final class Child implements AutoCloseable {
 		}
 	}
 
-	Path log() {
-		return this.log;
-	}
-
 	long pid() {
 		return this.process.pid();
 	}
@@ -96,7 +90,7 @@ final class Child implements AutoCloseable {
 	}
 
 	/**
-	 * Wait for a line of output, skipping the ready line unless that is the expected one.
+	 * Wait for a line of output.
 	 * @param word the expected start of the line
 	 * @param timeoutSeconds how long to wait
 	 * @return the rest of the line
@@ -113,8 +107,7 @@ final class Child implements AutoCloseable {
 		String line = null;
 		for (int second = 0; line == null && second < timeoutSeconds; second++) {
 			line = this.said.poll(1, TimeUnit.SECONDS);
-			if (line == null || READY.equals(line) && !word.equals(READY)) {
-				line = null;
+			if (line == null) {
 				check.run();
 			}
 		}
@@ -146,12 +139,6 @@ final class Child implements AutoCloseable {
 
 	void terminate() {
 		this.process.toHandle().destroy();
-	}
-
-	void awaitEnd(int timeoutSeconds) throws InterruptedException {
-		if (!this.process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
-			throw new IllegalStateException("Process %d did not exit; its log is %s".formatted(pid(), this.log));
-		}
 	}
 
 	@Override

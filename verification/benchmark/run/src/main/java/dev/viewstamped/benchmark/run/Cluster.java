@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,9 +12,10 @@ import dev.viewstamped.benchmark.CpuTime;
 import dev.viewstamped.benchmark.LoadAgent;
 import dev.viewstamped.benchmark.LoadResult;
 import dev.viewstamped.benchmark.LoadSpec;
+import dev.viewstamped.benchmark.Settings;
 
 /**
- * The processes of one system: freshly started replicas and the load generators.
+ * The processes of one system: freshly started replicas and the load generator.
  */
 final class Cluster implements AutoCloseable {
 
@@ -54,7 +54,8 @@ final class Cluster implements AutoCloseable {
 
 	private final List<Child> replicas = new ArrayList<>();
 
-	private final List<Child> loads = new ArrayList<>();
+	/** The load generator, or {@code null} if the row has none. */
+	private Child generator;
 
 	private final List<String> flags = new ArrayList<>();
 
@@ -78,22 +79,14 @@ final class Cluster implements AutoCloseable {
 		if (this.row.isTls()) {
 			this.flags.addAll(Tls.flags(this.data));
 		}
-		for (int id = 0; id < this.row.replicas(); id++) {
+		for (int id = 0; id < Settings.REPLICAS; id++) {
 			this.replicas.add(startReplica(id, "replica-" + id));
 		}
-		if (this.row.place() == Place.LOAD) {
+		if (this.row.hasLoadGenerator()) {
 			List<String> command = command(List.of());
 			command.add(LoadAgent.class.getName());
-			this.loads.add(new Child(command, log("load")));
-		}
-		else {
-			this.loads.addAll(this.replicas);
-		}
-		for (Child load : this.loads) {
-			load.await(Child.READY, START_SECONDS);
-		}
-		if (this.row.place() == Place.PRIMARY || this.row.place() == Place.BACKUP) {
-			this.loads.retainAll(List.of(find(this.row.place())));
+			this.generator = new Child(command, log("load"));
+			this.generator.await("ready", START_SECONDS);
 		}
 	}
 
@@ -112,7 +105,6 @@ final class Cluster implements AutoCloseable {
 	 */
 	Child restart(int id) throws IOException {
 		Child replica = startReplica(id, "replica-" + id + "-again");
-		Collections.replaceAll(this.loads, this.replicas.get(id), replica);
 		this.replicas.set(id, replica);
 		return replica;
 	}
@@ -140,8 +132,7 @@ final class Cluster implements AutoCloseable {
 		List<String> command = Jvm.command(this.options.systems().resolve(this.row.module()));
 		command.addAll(this.flags);
 		command.addAll(extraFlags);
-		command.addAll(List.of("-Dbench.port=" + this.options.port(), "-Dbench.replicas=" + this.row.replicas(),
-				"-Dbench.data=" + this.data));
+		command.addAll(List.of("-Dbench.port=" + this.options.port(), "-Dbench.data=" + this.data));
 		return command;
 	}
 
@@ -173,7 +164,6 @@ final class Cluster implements AutoCloseable {
 		int least = (this.runs == 0) ? BURN_IN_PARTS : LATER_BURN_IN_PARTS;
 		int most = least + (this.options.maxBurnInSeconds() - this.options.burnInSeconds()) / seconds;
 		List<Integer> numbers = Stream.concat(clients.stream(), Stream.of(FEW_CLIENTS))
-			.map((number) -> Math.min(number, this.row.maxClients()))
 			.distinct()
 			.sorted(Comparator.reverseOrder())
 			.toList();
@@ -213,7 +203,7 @@ final class Cluster implements AutoCloseable {
 	}
 
 	private Stream<Child> processes() {
-		return Stream.concat(this.replicas.stream(), this.loads.stream()).distinct();
+		return Stream.concat(this.replicas.stream(), Stream.ofNullable(this.generator));
 	}
 
 	LoadResult load(int clients, int warmupSeconds, int seconds) throws InterruptedException {
@@ -229,56 +219,36 @@ final class Cluster implements AutoCloseable {
 	 * @param meanwhile an action to run once the measurement has started
 	 */
 	LoadResult load(int clients, int warmupSeconds, int seconds, Meanwhile meanwhile) throws InterruptedException {
-		List<Child> used = this.loads.subList(0, Math.min(clients, this.loads.size()));
-		int first = 0;
-		for (int i = 0; i < used.size(); i++) {
-			int lanes = (clients - first) / (used.size() - i);
-			String run = "%08x".formatted(++this.runs);
-			LoadSpec spec = new LoadSpec(this.row.kv(), run, first, lanes, this.row.valueBytes(), this.row.keys(),
-					this.row.isReads(), warmupSeconds, seconds, replicaPids(i));
-			used.get(i).tell(spec.format());
-			first += lanes;
-		}
-		for (Child load : used) {
-			load.await("measuring", MARGIN_SECONDS + warmupSeconds, this::checkAlive);
-		}
+		List<Long> replicaPids = this.replicas.stream().flatMap(Child::pids).toList();
+		this.generator.tell(new LoadSpec(this.row.kv(), "%08x".formatted(++this.runs), clients, this.row.keys(),
+				warmupSeconds, seconds, replicaPids)
+			.format());
+		this.generator.await("measuring", MARGIN_SECONDS + warmupSeconds, this::checkAlive);
 		meanwhile.run();
-		List<LoadResult> results = new ArrayList<>();
-		for (Child load : used) {
-			results.add(LoadResult.parse(load.await("result", MARGIN_SECONDS + seconds)));
-		}
-		return LoadResult.merge(results);
+		return LoadResult.parse(this.generator.await("result", MARGIN_SECONDS + seconds));
 	}
 
 	/**
-	 * Return the processes whose CPU time a load generator reports. If the generators run
-	 * inside the replicas, the first one reports for all.
+	 * Wait for a primary and return it. Only this library's replicas report their role.
 	 */
-	private List<Long> replicaPids(int load) {
-		return (load == 0) ? this.replicas.stream().flatMap(Child::pids).toList() : List.of();
-	}
-
-	/**
-	 * Wait for a replica with the given role and return it. Only this library's replicas
-	 * report their role.
-	 * @param role primary or backup
-	 */
-	Child find(Place role) throws InterruptedException {
+	Child findPrimary() throws InterruptedException {
 		for (int second = 0; second < START_SECONDS; second++) {
 			for (Child replica : this.replicas) {
 				replica.tell("role");
-				if (replica.await("role", START_SECONDS).equals(role.name())) {
+				if (replica.await("role", START_SECONDS).equals("PRIMARY")) {
 					return replica;
 				}
 			}
 			Thread.sleep(1000);
 		}
-		throw new IllegalStateException("No replica of '" + this.row.name() + "' is " + role);
+		throw new IllegalStateException("'" + this.row.name() + "' has no primary");
 	}
 
 	@Override
 	public void close() throws IOException {
-		this.loads.forEach(Child::close);
+		if (this.generator != null) {
+			this.generator.close();
+		}
 		this.replicas.forEach(Child::close);
 		try (Stream<Path> files = Files.walk(this.data)) {
 			for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

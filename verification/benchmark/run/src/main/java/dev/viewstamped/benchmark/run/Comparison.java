@@ -48,7 +48,7 @@ public final class Comparison {
 		Map<String, Trial> found = this.trials.find(this.options.rows());
 		long seconds = found.keySet()
 			.stream()
-			.mapToLong((name) -> this.trials.seconds(name, this.options) * rounds(name) * builds(name).size())
+			.mapToLong((name) -> this.trials.seconds(name, this.options) * this.options.rounds() * builds().size())
 			.sum();
 		System.out.printf("This takes about %d minutes, or longer on a busy machine%n",
 				1 + TimeUnit.SECONDS.toMinutes(seconds));
@@ -59,20 +59,15 @@ public final class Comparison {
 		}
 	}
 
-	private int rounds(String name) {
-		return name.equals(Trials.MOST_ENTRIES) ? 1 : this.options.rounds();
-	}
-
-	private List<Build> builds(String name) {
+	private List<Build> builds() {
 		return Arrays.stream(Build.values())
 			.filter((build) -> System.getProperty("bench.builds").contains(build.label()))
-			.filter((build) -> build == Build.AFTER || !List.of(Trials.MOST_ENTRIES, BackupCost.NAME).contains(name))
 			.toList();
 	}
 
 	private void run(String name, Trial trial) {
 		try {
-			for (int round = 1; round <= rounds(name); round++) {
+			for (int round = 1; round <= this.options.rounds(); round++) {
 				measure(name, trial, round);
 			}
 		}
@@ -87,7 +82,7 @@ public final class Comparison {
 	private void measure(String name, Trial trial, int round) throws Exception {
 		System.out.printf("%s, round %d%n", name, round);
 		Map<Build, Options> builds = new EnumMap<>(Build.class);
-		for (Build build : builds(name)) {
+		for (Build build : builds()) {
 			builds.put(build, this.options.at(Path.of(System.getProperty("bench." + build.label())),
 					this.options.output().resolve(build.label() + "-" + round)));
 		}

@@ -45,25 +45,6 @@ record Endpoint(int port) {
 		return number(call("POST", path));
 	}
 
-	/**
-	 * Send a POST request and wait for the response, ignoring its status.
-	 */
-	void answers(String path) throws IOException, InterruptedException {
-		call("POST", path);
-	}
-
-	/**
-	 * Download a backup and discard it.
-	 * @return its length in bytes
-	 */
-	long downloadBackup() throws IOException, InterruptedException {
-		HttpResponse<Void> response = call("POST", "/actuator/vr/backup", BodyHandlers.discarding());
-		if (response.statusCode() != 200) {
-			throw new IOException("%s returned %d".formatted(response.uri(), response.statusCode()));
-		}
-		return response.headers().firstValueAsLong("Content-Length").orElseThrow();
-	}
-
 	private long number(HttpResponse<String> response) throws IOException {
 		if (response.statusCode() != 200) {
 			throw new IOException(
@@ -73,16 +54,11 @@ record Endpoint(int port) {
 	}
 
 	private HttpResponse<String> call(String method, String path) throws IOException, InterruptedException {
-		return call(method, path, BodyHandlers.ofString());
-	}
-
-	private <T> HttpResponse<T> call(String method, String path, HttpResponse.BodyHandler<T> body)
-			throws IOException, InterruptedException {
 		HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + this.port + path))
 			.method(method, BodyPublishers.noBody())
 			.timeout(TIMEOUT)
 			.build();
-		return CLIENT.send(request, body);
+		return CLIENT.send(request, BodyHandlers.ofString());
 	}
 
 }

@@ -1,7 +1,6 @@
 package dev.viewstamped.benchmark.run;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,11 +9,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.benchmark.CpuTime;
+import dev.viewstamped.benchmark.Settings;
 
 /**
  * A group whose state has many entries.
@@ -35,15 +33,11 @@ final class LargeGroup implements AutoCloseable {
 
 	private static final double NANOS_PER_SECOND = 1e9;
 
-	private static final Pattern PAUSE = Pattern.compile("Safepoint .*Total: +(\\d+) ns");
-
 	private final Cluster cluster;
 
 	private final List<Endpoint> endpoints;
 
 	private final long entries;
-
-	private double longestPut;
 
 	private long writes;
 
@@ -52,13 +46,12 @@ final class LargeGroup implements AutoCloseable {
 	 * @param options the build and its location
 	 * @param name the name of its log files
 	 * @param entries the number of entries that it will hold
-	 * @param arguments the properties of the replicas
 	 */
-	LargeGroup(Options options, String name, long entries, String... arguments) throws Exception {
-		Row row = Trials.row(name, "", "").place(Place.REPLICAS).arguments(arguments);
+	LargeGroup(Options options, String name, long entries) throws Exception {
+		Row row = Trials.row(name, "");
 		this.entries = entries;
 		this.cluster = new Cluster(row, options);
-		this.endpoints = IntStream.range(0, row.replicas())
+		this.endpoints = IntStream.range(0, Settings.REPLICAS)
 			.mapToObj((id) -> new Endpoint(options.port() + id))
 			.toList();
 		try {
@@ -81,10 +74,10 @@ final class LargeGroup implements AutoCloseable {
 		Collections.shuffle(order, new Random(1));
 		ExecutorService writers = Executors.newFixedThreadPool(WRITERS);
 		try {
-			ExecutorCompletionService<Double> puts = new ExecutorCompletionService<>(writers);
+			ExecutorCompletionService<Void> puts = new ExecutorCompletionService<>(writers);
 			order.forEach((first) -> puts.submit(() -> put(first, commands)));
 			for (int i = 0; i < commands; i++) {
-				this.longestPut = Math.max(this.longestPut, puts.take().get());
+				puts.take().get();
 			}
 		}
 		finally {
@@ -93,12 +86,11 @@ final class LargeGroup implements AutoCloseable {
 		check("entries", this.entries, writer().get("/entries"));
 	}
 
-	private double put(int first, int step) throws Exception {
+	private Void put(int first, int step) throws Exception {
 		long count = (this.entries - first + step - 1) / step;
-		long start = System.nanoTime();
 		// Retry if the group is busy
 		await(() -> writer().post("/entries?first=%d&step=%d&count=%d".formatted(first, step, count)) > 0);
-		return secondsSince(start);
+		return null;
 	}
 
 	/**
@@ -132,7 +124,7 @@ final class LargeGroup implements AutoCloseable {
 	 * @param role the role, in lower case
 	 * @return the replica ID
 	 */
-	int find(String role) throws IOException, InterruptedException {
+	private int find(String role) throws IOException, InterruptedException {
 		for (int id = this.endpoints.size() - 1; id >= 0; id--) {
 			if (this.endpoints.get(id).field("role").equals(role)) {
 				return id;
@@ -160,29 +152,6 @@ final class LargeGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Return the longest duration of a command that inserted entries.
-	 * @return the duration in seconds
-	 */
-	double longestPut() {
-		return this.longestPut;
-	}
-
-	/**
-	 * Return the longest pause of any JVM.
-	 * @return the duration in seconds
-	 */
-	double longestPause() throws IOException {
-		double longest = 0;
-		for (int id = 0; id < this.endpoints.size(); id++) {
-			Matcher pause = PAUSE.matcher(Files.readString(this.cluster.replica(id).log()));
-			while (pause.find()) {
-				longest = Math.max(longest, Long.parseLong(pause.group(1)) / NANOS_PER_SECOND);
-			}
-		}
-		return longest;
-	}
-
-	/**
 	 * Kill a backup and restart it while the group handles a few writes.
 	 * @return the time that it took to become ready
 	 */
@@ -201,49 +170,6 @@ final class LargeGroup implements AutoCloseable {
 		await(() -> endpoint.get("/writes") == this.writes);
 		check("entries", present, endpoint.get("/entries"));
 		return taken;
-	}
-
-	Cluster cluster() {
-		return this.cluster;
-	}
-
-	Endpoint endpoint(int id) {
-		return this.endpoints.get(id);
-	}
-
-	void stop(int id, int timeoutSeconds) throws InterruptedException {
-		this.cluster.replica(id).terminate();
-		this.cluster.replica(id).awaitEnd(timeoutSeconds);
-	}
-
-	/**
-	 * Restart a replica and wait until it is ready.
-	 */
-	void start(int id) throws Exception {
-		this.cluster.restart(id);
-		await(this.endpoints.get(id)::isReady);
-	}
-
-	/**
-	 * Kill all replicas without warning and restart them.
-	 * @return the seconds until they serve a linearizable read
-	 */
-	double crashAndRestart() throws Exception {
-		for (int id = 0; id < this.endpoints.size(); id++) {
-			this.cluster.replica(id).kill();
-		}
-		for (int id = 0; id < this.endpoints.size(); id++) {
-			this.cluster.replica(id).awaitEnd(TIMEOUT_SECONDS);
-		}
-		long start = System.nanoTime();
-		for (int id = 0; id < this.endpoints.size(); id++) {
-			this.cluster.restart(id);
-		}
-		await(() -> {
-			check("entries", this.entries, writer().get("/entries"));
-			return true;
-		});
-		return secondsSince(start);
 	}
 
 	/**

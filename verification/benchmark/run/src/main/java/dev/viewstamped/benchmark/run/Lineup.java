@@ -18,7 +18,7 @@ record Lineup(String name, Map<Row, List<Integer>> clients) {
 	}
 
 	Lineup with(Row row, List<Integer> numbers) {
-		this.clients.put(row, row.supported(numbers));
+		this.clients.put(row, numbers);
 		return this;
 	}
 

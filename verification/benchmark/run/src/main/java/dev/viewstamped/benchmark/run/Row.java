@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One workload for one system. By default, a separate process writes 128-byte values to
- * three replicas.
+ * One workload for one system. A separate process writes 128-byte values to three
+ * replicas.
  */
 final class Row {
 
 	private static final String ROOT = "dev.viewstamped.benchmark.";
-
-	private static final int VALUE_BYTES = 128;
 
 	private final String name;
 
@@ -26,25 +24,15 @@ final class Row {
 
 	private final String settings;
 
-	private int replicas = 3;
-
-	private Place place = Place.LOAD;
-
 	private boolean onDisk;
 
 	private boolean tls;
-
-	private boolean reads;
 
 	private int keys;
 
 	private String program = "";
 
 	private String debianPackage = "";
-
-	private int valueBytes = VALUE_BYTES;
-
-	private int maxClients = Integer.MAX_VALUE;
 
 	private List<String> arguments = List.of();
 
@@ -57,14 +45,15 @@ final class Row {
 	 * @param name the name of the row
 	 * @param module the directory of the system's module
 	 * @param replica the main class of a replica, relative to the root package
-	 * @param kv the class that the load generator uses, relative to the root package
+	 * @param kv the class that the load generator uses, relative to the root package, or
+	 * an empty string for no load generator
 	 * @param settings a description of the settings for the result table
 	 */
 	Row(String name, String module, String replica, String kv, String settings) {
 		this.name = name;
 		this.module = module;
 		this.replica = ROOT + replica;
-		this.kv = ROOT + kv;
+		this.kv = kv;
 		this.settings = settings;
 	}
 
@@ -81,29 +70,15 @@ final class Row {
 	}
 
 	String kv() {
-		return this.kv;
+		return ROOT + this.kv;
+	}
+
+	boolean hasLoadGenerator() {
+		return !this.kv.isEmpty();
 	}
 
 	String settings() {
 		return this.settings;
-	}
-
-	int replicas() {
-		return this.replicas;
-	}
-
-	Row replicas(int number) {
-		this.replicas = number;
-		return this;
-	}
-
-	Place place() {
-		return this.place;
-	}
-
-	Row place(Place value) {
-		this.place = value;
-		return this;
 	}
 
 	boolean isOnDisk() {
@@ -167,45 +142,7 @@ final class Row {
 	 * Return a value that is equal for rows that can use the same processes.
 	 */
 	Object setup() {
-		return List.of(this.module, this.replica, this.replicas, this.place, this.onDisk, this.tls, this.keys,
-				this.arguments, this.flags);
-	}
-
-	/**
-	 * Return those numbers of clients that this row supports.
-	 */
-	List<Integer> supported(List<Integer> clients) {
-		return clients.stream().filter((number) -> number <= this.maxClients).toList();
-	}
-
-	boolean isReads() {
-		return this.reads;
-	}
-
-	/**
-	 * Measure reads instead of writes.
-	 */
-	Row reads() {
-		this.reads = true;
-		return this;
-	}
-
-	int valueBytes() {
-		return this.valueBytes;
-	}
-
-	Row valueBytes(int bytes) {
-		this.valueBytes = bytes;
-		return this;
-	}
-
-	int maxClients() {
-		return this.maxClients;
-	}
-
-	Row maxClients(int number) {
-		this.maxClients = number;
-		return this;
+		return List.of(this.module, this.replica, this.onDisk, this.tls, this.keys, this.arguments, this.flags);
 	}
 
 	List<String> arguments() {

@@ -15,47 +15,18 @@ import dev.viewstamped.benchmark.run.Turns.Turn;
  */
 final class Trials {
 
-	/** Measured only for the new build. */
-	static final String MOST_ENTRIES = "heap-10m";
-
-	private static final int LARGE = 64 << 10;
-
-	/**
-	 * Caller counts: a load that a replica handles well, four times that, a severe
-	 * overload, and a normal load again.
-	 */
-	private static final int[] STORM = { 64, 256, 4096, 65 };
-
-	private static final int STORM_SECONDS = 5;
-
-	private static final int STOPS = 50;
-
-	private static final int STOP_SECONDS = 6;
-
-	private static final int CLIENTS = 64;
-
 	private static final long START_SECONDS = 20;
 
 	private static final long ENTRIES_IN_SECOND = 25_000;
 
 	private final long entries = Long.getLong("bench.entries");
 
-	private final long mostEntries = Long.getLong("bench.most-entries");
-
 	private final Map<String, Trial> trials = new LinkedHashMap<>();
 
 	Trials() {
-		this.trials.put("heap", Trial.ofEach(this::heap));
-		this.trials.put(MOST_ENTRIES, Trial.ofEach(this::mostEntries));
-		this.trials.put("restart", Trial.ofEach(this::restart));
-		this.trials.put("durable-start", Trial.ofEach(this::durableStart));
 		this.trials.put("commands", this::commands);
-		this.trials.put(BackupCost.NAME, Trial.ofEach(BackupCost::measure));
-		this.trials.put("large-value", this::largeValue);
-		this.trials.put("scan", this::scan);
-		this.trials.put("reads", this::reads);
-		this.trials.put("storm", Trial.ofEach(this::storm));
-		this.trials.put("stops", Trial.ofEach(this::stops));
+		this.trials.put("heap", Trial.ofEach(this::heap));
+		this.trials.put("restart", Trial.ofEach(this::restart));
 	}
 
 	/**
@@ -87,20 +58,9 @@ final class Trials {
 	 */
 	long seconds(String name, Options options) {
 		long burnIn = START_SECONDS + options.maxBurnInSeconds();
-		long laterBurnIn = options.maxBurnInSeconds() / 2;
 		long load = options.warmupSeconds() + options.seconds();
-		return switch (name) {
-			case MOST_ENTRIES -> START_SECONDS + this.mostEntries / ENTRIES_IN_SECOND;
-			case "commands" -> burnIn + options.turns() * options.clients().size() * load;
-			case BackupCost.NAME -> burnIn + BackupCost.ENTRIES / ENTRIES_IN_SECOND
-					+ 2L * BackupCost.TURNS * (options.warmupSeconds() + BackupCost.SECONDS);
-			case "large-value" -> burnIn + laterBurnIn + 2 * options.turns() * load;
-			case "scan" -> burnIn + options.turns() * load;
-			case "reads" -> burnIn + 3 * laterBurnIn + 4 * options.turns() * load;
-			case "stops" -> START_SECONDS + STOPS * STOP_SECONDS;
-			case "storm" -> burnIn + STORM.length * STORM_SECONDS;
-			default -> 2 * START_SECONDS + this.entries / ENTRIES_IN_SECOND;
-		};
+		return name.equals("commands") ? burnIn + options.turns() * options.clients().size() * load
+				: 2 * START_SECONDS + this.entries / ENTRIES_IN_SECOND;
 	}
 
 	private void heap(Options options, Figures figures) throws Exception {
@@ -121,16 +81,6 @@ final class Trials {
 				Limit.NONE);
 	}
 
-	private void mostEntries(Options options, Figures figures) throws Exception {
-		try (LargeGroup group = new LargeGroup(options, MOST_ENTRIES, this.mostEntries)) {
-			group.fill();
-			group.awaitCheckpoint();
-			figures.add("entries held", this.mostEntries, Limit.NONE);
-			figures.add("longest pause of a JVM, s", group.longestPause(), Limit.NONE);
-			figures.add("longest command, s", group.longestPut(), Limit.NONE);
-		}
-	}
-
 	private void restart(Options options, Figures figures) throws Exception {
 		try (LargeGroup group = new LargeGroup(options, "restart", this.entries)) {
 			Taken empty = group.restartBackup();
@@ -143,144 +93,42 @@ final class Trials {
 		}
 	}
 
-	private void durableStart(Options options, Figures figures) throws Exception {
-		try (LargeGroup group = new LargeGroup(options, "durable-start", this.entries, "--vr.storage.mode=durable")) {
-			group.fill();
-			figures.add("s", group.crashAndRestart(), Limit.atMost(1));
-		}
-	}
-
+	/**
+	 * Start a group of each build, and let the groups take turns under load.
+	 */
 	private void commands(Map<Build, Options> builds, Function<Build, Figures> figures) throws Exception {
-		inTurns(builds, List.of(row("commands", "ours.ClientKv", "")), builds.values().iterator().next().clients(),
-				(build, row, turn) -> {
-					String clients = "clients: " + turn.clients();
-					figures.apply(build).add(clients + ", ops/s", turn.result().throughput(), Limit.atLeast(1));
-					figures.apply(build).add(clients + ", p50 us", turn.result().micros(50), Limit.atMost(1));
-					figures.apply(build)
-						.add(clients + ", replica CPU ms/1,000", turn.result().replicaCpuMillisPerThousand(),
-								Limit.atMost(1));
-				});
-	}
-
-	private void largeValue(Map<Build, Options> builds, Function<Build, Figures> figures) throws Exception {
-		Row edit = row("large-value", "compared.TextKv$Edits", "edit").valueBytes(LARGE);
-		Row whole = row("large-value", "compared.TextKv", "whole text").valueBytes(LARGE);
-		inTurns(builds, List.of(edit, whole), List.of(CLIENTS), (build, row, turn) -> {
-			figures.apply(build)
-				.add(row.settings() + ", ops/s", turn.result().throughput(), Limit.atLeast((row == edit) ? 2 : 1));
-			figures.apply(build)
-				.add(row.settings() + ", replica CPU ms/1,000", turn.result().replicaCpuMillisPerThousand(),
-						Limit.NONE);
-		});
-	}
-
-	private void scan(Map<Build, Options> builds, Function<Build, Figures> figures) throws Exception {
-		inTurns(builds, List.of(row("scan", "compared.ScanKv", "").reads().place(Place.REPLICAS)), List.of(CLIENTS),
-				(build, row, turn) -> figures.apply(build)
-					.add("1,000 entries, ops/s", turn.result().throughput(), Limit.atLeast(2)));
-	}
-
-	private void reads(Map<Build, Options> builds, Function<Build, Figures> figures) throws Exception {
-		List<Row> rows = List.of(row("reads", "ours.OperationsKv-stale", "128 characters, stale"),
-				row("reads", "ours.OperationsKv-linearizable", "128 characters, linearizable"),
-				row("reads", "ours.OperationsKv-stale", "64 KB, stale").valueBytes(LARGE),
-				row("reads", "ours.OperationsKv-linearizable", "64 KB, linearizable").valueBytes(LARGE));
-		rows.forEach((row) -> row.reads().place(Place.REPLICAS));
-		inTurns(builds, rows, List.of(CLIENTS), (build, row, turn) -> figures.apply(build)
-			.add(row.settings() + ", ops/s", turn.result().throughput(), Limit.NONE));
-	}
-
-	/**
-	 * Have a growing number of callers list entries on one replica. The last step
-	 * measures whether the overload affects later callers.
-	 */
-	private void storm(Options options, Figures figures) throws Exception {
-		Row row = row("storm", "compared.ScanKv-all", "").reads()
-			.place(Place.BACKUP)
-			.flags("-Xmx3g", "-XX:+ExitOnOutOfMemoryError", "-Dvr.timing.request-timeout=5s",
-					"-Dvr.limits.state-size=2500MB");
-		try (Cluster cluster = new Cluster(row, options)) {
-			cluster.burnIn(List.of(CLIENTS));
-			double few = 0;
-			for (int callers : STORM) {
-				LoadResult result = cluster.load(callers, 0, Math.max(STORM_SECONDS, options.seconds()));
-				cluster.checkAlive();
-				few = (few != 0) ? few : result.throughput();
-				figures.add(callers + " callers, lists/s", result.throughput(), Limit.atLeast(1));
-				figures.add(callers + " callers, throughput relative to the first", result.throughput() / few,
-						Limit.NONE);
-				figures.add(callers + " callers, failures", result.errors(), Limit.NONE);
-			}
-		}
-	}
-
-	private void stops(Options options, Figures figures) throws Exception {
-		try (LargeGroup group = new LargeGroup(options, "stops", 0)) {
-			Stops stops = new Stops(group);
-			int unanswered = 0;
-			for (int i = 0; i < STOPS; i++) {
-				unanswered += stops.stop(i % 3);
-			}
-			figures.add(STOPS + " stops, writes without a response", unanswered, Limit.atMost(1));
-		}
-	}
-
-	/**
-	 * Create a row for the replicas of either build. The request timeout is long enough
-	 * for callers to learn the outcome of their commands even on a busy machine.
-	 * @param name the name of the trial
-	 * @param kv the class that the load generator uses, if any
-	 * @param settings a description of the workload for the result table
-	 */
-	static Row row(String name, String kv, String settings) {
-		return new Row(name, "application", "compared.ComparedReplica", kv, settings).flags("-Xmx3g",
-				"-XX:+ExitOnOutOfMemoryError", "-Xlog:safepoint", "-Dvr.timing.request-timeout=60s",
-				"-Dvr.limits.state-size=2500MB");
-	}
-
-	/**
-	 * Start a group of each build, and let the groups take turns with each workload.
-	 */
-	private static void inTurns(Map<Build, Options> builds, List<Row> rows, List<Integer> clients, TurnResults results)
-			throws Exception {
+		Options options = builds.values().iterator().next();
+		Row row = row("commands", "ours.ClientKv");
 		try (Clusters clusters = new Clusters()) {
-			Turns turns = new Turns(builds.values().iterator().next());
-			for (Row row : rows) {
-				for (Build build : builds.keySet()) {
-					turns.add(clusters.warm(row, builds.get(build), clients), row, clients, (turn) -> {
-						check(turn.result(), turn.clients());
-						results.add(build, row, turn);
-					});
-				}
+			Turns turns = new Turns(options);
+			for (Build build : builds.keySet()) {
+				turns.add(clusters.warm(row, builds.get(build), options.clients()), row, options.clients(),
+						(turn) -> record(turn, figures.apply(build)));
 			}
 			turns.take();
 		}
 	}
 
-	/**
-	 * Generate load and measure it.
-	 * @throws IllegalStateException if any operation did not return the correct result
-	 */
-	static LoadResult checkedLoad(Cluster cluster, int clients, int warmupSeconds, int seconds)
-			throws InterruptedException {
-		LoadResult result = cluster.load(clients, warmupSeconds, seconds);
-		cluster.checkAlive();
-		check(result, clients);
-		return result;
-	}
-
-	private static void check(LoadResult result, int clients) {
+	private static void record(Turn turn, Figures figures) {
+		LoadResult result = turn.result();
 		if (result.errors() + result.violations() > 0 || !result.drained()) {
 			throw new IllegalStateException("%d errors, %d wrong results%s, with %d clients".formatted(result.errors(),
-					result.violations(), result.drained() ? "" : ", some without a result", clients));
+					result.violations(), result.drained() ? "" : ", some without a result", turn.clients()));
 		}
+		String clients = "clients: " + turn.clients();
+		figures.add(clients + ", ops/s", result.throughput(), Limit.atLeast(1));
+		figures.add(clients + ", p50 us", result.micros(50), Limit.atMost(1));
+		figures.add(clients + ", replica CPU ms/1,000", result.replicaCpuMillisPerThousand(), Limit.atMost(1));
 	}
 
-	@FunctionalInterface
-	private interface TurnResults {
-
-		void add(Build build, Row row, Turn turn);
-
+	/**
+	 * Create a row for the replicas of either build. The request timeout is long enough
+	 * for callers to learn the outcome of their commands even on a busy machine.
+	 * @param kv the class that the load generator uses, or an empty string for none
+	 */
+	static Row row(String name, String kv) {
+		return new Row(name, "application", "compared.ComparedReplica", kv, "").flags("-Xmx3g",
+				"-XX:+ExitOnOutOfMemoryError", "-Dvr.timing.request-timeout=60s", "-Dvr.limits.state-size=2500MB");
 	}
 
 }

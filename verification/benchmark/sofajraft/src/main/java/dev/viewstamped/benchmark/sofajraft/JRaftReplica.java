@@ -42,8 +42,8 @@ public final class JRaftReplica {
 
 	/**
 	 * Start a node.
-	 * @param args the node ID, optionally followed by {@code rocksdb} to store the log in
-	 * RocksDB instead of in memory, and by {@code sync} to sync it
+	 * @param args the node ID, optionally followed by {@code durable} for a log in
+	 * RocksDB that syncs, instead of one in memory
 	 * @throws IOException if the node's directory cannot be created
 	 */
 	public static void main(String[] args) throws IOException {
@@ -51,7 +51,7 @@ public final class JRaftReplica {
 		int id = Integer.parseInt(args[0]);
 		Path data = Files.createDirectories(Settings.data().resolve("member-" + id));
 		PeerId self = PeerId.parsePeer(Settings.address(id));
-		NodeOptions options = options(data, List.of(args).contains("rocksdb"), List.of(args).contains("sync"));
+		NodeOptions options = options(data, List.of(args).contains("durable"));
 		RpcServer server = RaftRpcServerFactory.createRaftRpcServer(self.getEndpoint());
 		RaftGroupService group = new RaftGroupService(GROUP, self, options, server);
 		Processor processor = new Processor();
@@ -59,9 +59,9 @@ public final class JRaftReplica {
 		processor.node = group.start();
 	}
 
-	private static NodeOptions options(Path data, boolean rocksdb, boolean sync) {
+	private static NodeOptions options(Path data, boolean durable) {
 		RaftOptions raft = new RaftOptions();
-		raft.setSync(sync);
+		raft.setSync(durable);
 		NodeOptions options = new NodeOptions();
 		options.setRaftOptions(raft);
 		options.setElectionTimeoutMs(ELECTION_MILLIS);
@@ -69,7 +69,7 @@ public final class JRaftReplica {
 		options.setFsm(new StoreMachine());
 		options.setLogUri(data.resolve("log").toString());
 		options.setRaftMetaUri(data.resolve("meta").toString());
-		if (!rocksdb) {
+		if (!durable) {
 			options.setServiceFactory(new DefaultJRaftServiceFactory() {
 
 				@Override
