@@ -13,9 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-import dev.viewstamped.internal.feature.session.FoundSession;
-import dev.viewstamped.internal.feature.session.SaveSession;
 import dev.viewstamped.internal.feature.session.SessionAttribute;
+import dev.viewstamped.internal.feature.session.SessionCommands.FoundSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
 import dev.viewstamped.internal.feature.session.StoredSession;
 import org.jspecify.annotations.Nullable;
 

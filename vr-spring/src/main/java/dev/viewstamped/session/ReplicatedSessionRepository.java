@@ -12,13 +12,13 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.session.AttributeSerializer;
-import dev.viewstamped.internal.feature.session.DeleteSession;
-import dev.viewstamped.internal.feature.session.ExpireSession;
-import dev.viewstamped.internal.feature.session.FindSession;
-import dev.viewstamped.internal.feature.session.FindSessionsOfUser;
-import dev.viewstamped.internal.feature.session.FoundSession;
 import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent;
 import dev.viewstamped.internal.feature.session.SessionAttribute;
+import dev.viewstamped.internal.feature.session.SessionCommands.DeleteSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.ExpireSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.FindSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.FindSessionsOfUser;
+import dev.viewstamped.internal.feature.session.SessionCommands.FoundSession;
 import dev.viewstamped.internal.feature.session.SessionRequest;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.session;
 
 import dev.viewstamped.internal.feature.event.LibraryEvent;
+import dev.viewstamped.internal.feature.session.SessionCommands.FoundSession;
 
 /**
  * Replicated event that notifies every instance that an HTTP session was created, was

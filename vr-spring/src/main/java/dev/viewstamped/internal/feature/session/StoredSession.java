@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 
+import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
 import org.jspecify.annotations.Nullable;
 
 /**

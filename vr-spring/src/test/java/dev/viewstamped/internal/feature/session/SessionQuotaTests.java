@@ -13,6 +13,8 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.feature.session.SessionCommands.FindSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import org.junit.jupiter.api.BeforeEach;
