@@ -188,7 +188,8 @@ final class DirectoryCommands {
 	boolean mayRetire(ShardState state) {
 		return state.obstacleToTransactions() == null
 				&& Objects.requireNonNull(state.listing().entry(this.context.local().number())).draining()
-				&& state.tree(ShardState.DECISIONS).size() == 0 && state.undeliveredEvents() == 0
+				&& state.tree(ShardState.DECISIONS).size() == 0
+				&& this.context.service().plugins().backlogSize(state::tree) == 0
 				&& state.ownership().owned().isEmpty();
 	}
 

@@ -32,18 +32,18 @@ import org.jspecify.annotations.Nullable;
  * @param oldestLocks the oldest of these locks
  * @param moves the locks on slots that are moving away
  * @param decisions the number of decisions that a participant has yet to acknowledge
- * @param undeliveredEvents the number of events in its outbox, including parked ones
+ * @param backlog the number of items that only this group can work off
  * @param obstacle why no slot can move to or from the group, as a clause
  * @param pausedFor the ID of the backup for which the group is paused, if any
  * @param retired whether the group has been drained and has retired
  */
 public record ShardDescription(int number, @Nullable UUID id, @Nullable Directory directory, long[] slotVersions,
-		long entries, long locks, List<LockSummary> oldestLocks, List<LockSummary> moves, long decisions,
-		long undeliveredEvents, @Nullable String obstacle, @Nullable UUID pausedFor, boolean retired) {
+		long entries, long locks, List<LockSummary> oldestLocks, List<LockSummary> moves, long decisions, long backlog,
+		@Nullable String obstacle, @Nullable UUID pausedFor, boolean retired) {
 
 	private static final int LISTED_LOCKS = 10;
 
-	static ShardDescription of(ShardState state, int number) {
+	static ShardDescription of(ShardState state, int number, long backlog) {
 		long entries = PartitionedMaps.in(state.tree(PartitionedMaps.TREE))
 			.keySet()
 			.stream()
@@ -60,8 +60,7 @@ public record ShardDescription(int number, @Nullable UUID id, @Nullable Director
 		return new ShardDescription(number, state.id(), state.directory(),
 				(state.obstacle() == null) ? state.ownership().versions() : new long[Partition.SLOTS], entries,
 				state.tree(ShardState.LOCKS).size(), oldest, moves(state), state.tree(ShardState.DECISIONS).size(),
-				state.undeliveredEvents(), obstacleToMoves(state, number), (pause != null) ? pause.cut() : null,
-				state.isRetired());
+				backlog, obstacleToMoves(state, number), (pause != null) ? pause.cut() : null, state.isRetired());
 	}
 
 	private static List<LockSummary> moves(ShardState state) {

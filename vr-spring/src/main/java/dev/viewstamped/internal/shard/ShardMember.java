@@ -315,7 +315,8 @@ public final class ShardMember implements Transactions {
 				return entries.measure(measure.slots());
 			}
 			if (addressed.message() instanceof Describe) {
-				return ShardDescription.of(state, this.context.local().number());
+				return ShardDescription.of(state, this.context.local().number(),
+						this.context.service().plugins().backlogSize(state::tree));
 			}
 			BackupQueries backupQueries = this.backups;
 			return (backupQueries != null) ? backupQueries.answer(addressed.message(), state)

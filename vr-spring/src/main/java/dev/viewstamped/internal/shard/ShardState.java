@@ -37,9 +37,6 @@ final class ShardState {
 	/** Has an entry once the group has retired. */
 	static final String RETIRED = "vr.group.retired";
 
-	/** The events that a group has published, and that only it can deliver. */
-	private static final List<String> OUTBOX = List.of("vr.outbox", "vr.outbox.parked");
-
 	private final Function<String, Tree> trees;
 
 	private final int number;
@@ -155,10 +152,6 @@ final class ShardState {
 	 */
 	boolean hasGlobalEntries(String map) {
 		return tree(map).size() > 0 && !PartitionedMaps.in(tree(PartitionedMaps.TREE)).containsKey(map);
-	}
-
-	long undeliveredEvents() {
-		return OUTBOX.stream().mapToLong((map) -> tree(map).size()).sum();
 	}
 
 	@Nullable Pause pause() {

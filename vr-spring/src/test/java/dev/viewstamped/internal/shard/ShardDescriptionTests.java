@@ -27,7 +27,7 @@ class ShardDescriptionTests {
 			grant(opNumber, "transfer", List.of(Partition.of("account" + opNumber).prefix()));
 		}
 		grant(13, "vr.move", List.of(Partition.slotPrefix(1), Partition.slotPrefix(2)));
-		ShardDescription description = ShardDescription.of(new ShardState(this.trees::entries, 0, null, null), 0);
+		ShardDescription description = ShardDescription.of(new ShardState(this.trees::entries, 0, null, null), 0, 0);
 		assertThat(description.locks()).isEqualTo(13);
 		assertThat(description.oldestLocks()).hasSize(10)
 			.first()

@@ -210,9 +210,9 @@ final class GroupSurvey {
 			return "%s slots to move to the other groups".formatted(description.slots())
 					+ (obstacles.isEmpty() ? "" : ", but " + String.join(", and ", obstacles));
 		}
-		if (description.undeliveredEvents() > 0) {
+		if (description.backlog() > 0) {
 			return "the delivery of %s pending or parked events. See /actuator/vr/events at a member of group %s"
-				.formatted(description.undeliveredEvents(), number);
+				.formatted(description.backlog(), number);
 		}
 		if (description.decisions() > 0) {
 			return "other groups to acknowledge %s transactions".formatted(description.decisions());

@@ -62,6 +62,8 @@ public final class EventExtension implements GroupExtension {
 		this.group = group;
 		this.stopTimeout = stopTimeout;
 		if (outbox != null) {
+			group.service().plugins().addBacklog(outbox.events().name());
+			group.service().plugins().addBacklog(outbox.parked().name());
 			this.handlers.add(outbox);
 			this.handlers.add(new OutboxOperations(outbox));
 			group.monitor().addListener(this::statusChanged);

@@ -1,8 +1,12 @@
 package dev.viewstamped.internal.handler.execution;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
+import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class Plugins {
 
 	private final Map<String, AttachedEntries> attached = new ConcurrentHashMap<>();
+
+	private final List<String> backlogs = new CopyOnWriteArrayList<>();
 
 	private volatile Transactions transactions = Transactions.NONE;
 
@@ -52,6 +58,22 @@ public final class Plugins {
 	 */
 	public @Nullable AttachedEntries attachedTo(String tree) {
 		return this.attached.get(tree);
+	}
+
+	/**
+	 * Declare a tree of work that only this group can do, so that the group does not
+	 * retire until the tree is empty.
+	 */
+	public void addBacklog(String tree) {
+		this.backlogs.add(tree);
+	}
+
+	/**
+	 * Return the number of entries in all backlogs.
+	 * @param state returns a tree by its name
+	 */
+	public long backlogSize(Function<String, Tree> state) {
+		return this.backlogs.stream().mapToLong((tree) -> state.apply(tree).size()).sum();
 	}
 
 	Transactions transactions() {

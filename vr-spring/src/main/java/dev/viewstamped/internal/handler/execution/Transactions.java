@@ -124,7 +124,7 @@ public interface Transactions {
 	/**
 	 * A command's claim to the state that it declares.
 	 *
-	 * @param key identifies the request or timer each time it asks
+	 * @param key identifies the command each time it asks
 	 * @param command the name of the command
 	 * @param footprint what it declares
 	 * @param groupId the ID that the caller expects this group to have, if any
