@@ -85,6 +85,16 @@ class ArchitectureTests {
 	}
 
 	@Test
+	void callsOfLocksAndHttpSessionsGoToGroupZero() {
+		classes().that()
+			.resideInAnyPackage("..feature.lock", "..feature.session")
+			.and(assignableTo(Command.class).or(assignableTo(Query.class)))
+			.should()
+			.beAnnotatedWith(UsesGlobalState.class)
+			.check(CLASSES);
+	}
+
+	@Test
 	void eachPackageBelongsToALayer() {
 		assertThat(CLASSES.stream()
 			.filter((type) -> !type.getSimpleName().equals("package-info"))
