@@ -175,10 +175,6 @@
 		</profile>
 		<profile>
 			<id>processes</id>
-			<properties>
-				<from>caca2246</from>
-				<to/>
-			</properties>
 			<build>
 				<plugins>
 					<plugin>
@@ -193,8 +189,6 @@
 										<include>**/upgrade/*Verification.java</include>
 									</includes>
 									<systemPropertyVariables>
-										<upgrade.from>${from}</upgrade.from>
-										<upgrade.to>${to}</upgrade.to>
 										<upgrade.maven>${maven.home}/bin/mvn</upgrade.maven>
 									</systemPropertyVariables>
 								</configuration>

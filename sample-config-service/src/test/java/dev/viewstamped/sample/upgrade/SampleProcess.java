@@ -27,9 +27,6 @@ final class SampleProcess {
 	/** Longer than {@code vr.drain.timeout} plus Spring's grace period for requests. */
 	private static final long GRACE_SECONDS = 60;
 
-	/** Longer than an in-flight probe plus a request. */
-	private static final long WITHDRAWAL_MILLIS = 500;
-
 	private static final HttpClient HTTP = HttpClient.newBuilder()
 		.version(HttpClient.Version.HTTP_1_1)
 		.connectTimeout(TIMEOUT)
@@ -44,8 +41,6 @@ final class SampleProcess {
 	private final Process process;
 
 	private volatile boolean ready;
-
-	private volatile boolean withdrawn;
 
 	SampleProcess(SampleJar jar, int port, Path log, List<String> arguments) throws IOException {
 		this.jar = jar;
@@ -67,15 +62,11 @@ final class SampleProcess {
 		return URI.create(this.url).getAuthority();
 	}
 
-	SampleJar jar() {
-		return this.jar;
-	}
-
 	/**
 	 * Probe whether the process is ready.
 	 */
 	void probe() {
-		this.ready = !this.withdrawn && this.process.isAlive() && !get("/actuator/health/readiness").isMissingNode();
+		this.ready = this.process.isAlive() && !get("/actuator/health/readiness").isMissingNode();
 	}
 
 	/**
@@ -124,15 +115,6 @@ final class SampleProcess {
 	 */
 	String output() throws IOException {
 		return Files.readString(this.log);
-	}
-
-	/**
-	 * Stop routing requests to the process, and wait for in-flight requests to arrive.
-	 */
-	void withdraw() throws InterruptedException {
-		this.withdrawn = true;
-		this.ready = false;
-		TimeUnit.MILLISECONDS.sleep(WITHDRAWAL_MILLIS);
 	}
 
 	/**

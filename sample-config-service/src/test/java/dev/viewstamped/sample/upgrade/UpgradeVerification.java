@@ -21,9 +21,10 @@ import org.springframework.util.FileSystemUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Upgrades a group from one build to another, rolls it back, and upgrades it again, while
- * clients write and read. The group then gains a witness and a smaller replication
- * quorum. See {@code CONTRIBUTING.md}.
+ * Upgrades a group from the current sources to an {@linkplain NextRelease invented next
+ * release}, rolls it back, and upgrades it again, while clients write and read. The group
+ * in memory then gains a witness and a smaller replication quorum. See
+ * {@code CONTRIBUTING.md}.
  */
 class UpgradeVerification {
 
@@ -40,18 +41,15 @@ class UpgradeVerification {
 
 	private static final long PAUSE_MILLIS = 100;
 
-	/** The protocol version that introduced witnesses and smaller quorums. */
-	private static final int WITNESS_PROTOCOL = 15;
-
 	private static final int FULL_MEMBERS_BESIDE_WITNESS = 4;
 
 	private static final String EARLY_ENTRY = "/api/v1/configs/early/prod/paths%5B%2Fapi%2F**%5D";
 
 	private static final String RECONFIGURATION = "/actuator/vr/reconfiguration";
 
-	private static SampleJar from = SampleJar.current();
+	private static final SampleJar CURRENT = SampleJar.current();
 
-	private static SampleJar to = SampleJar.current();
+	private static SampleJar next = CURRENT;
 
 	private final WriteGaps gaps = new WriteGaps();
 
@@ -61,49 +59,44 @@ class UpgradeVerification {
 
 	@BeforeAll
 	static void build() throws IOException, InterruptedException {
-		from = SampleJar.of(System.getProperty("upgrade.from"));
-		String commit = System.getProperty("upgrade.to", "");
-		to = commit.isEmpty() ? SampleJar.current() : SampleJar.of(commit);
+		next = SampleJar.next();
 	}
 
 	@Test
 	void upgradesInMemory() throws Exception {
-		upgrade("memory", "primary-last", false);
+		upgrade("memory", "primary-last", false, true);
 	}
 
 	@Test
 	void upgradesOnDisk() throws Exception {
-		upgrade("durable", "primary-first", true);
+		upgrade("durable", "primary-first", true, false);
 	}
 
-	private void upgrade(String mode, String order, boolean crash) throws Exception {
+	private void upgrade(String mode, String order, boolean crash, boolean grow) throws Exception {
 		Path folder = Path.of("target", "upgrade", mode).toAbsolutePath();
 		FileSystemUtils.deleteRecursively(folder);
 		try (Deployment group = new Deployment(folder, PORT, MEMBERS, mode.equals("durable"));
 				Clients clients = new Clients(group::urls, this.history, this.gaps, CLIENT_TIMEOUT, PAUSE_MILLIS)) {
-			group.start(from);
-			group.startClient(from);
+			group.start(CURRENT);
+			group.startClient(CURRENT);
 			JsonNode early = Http.json(new Http(group.member(0).url()).putBody(EARLY_ENTRY,
 					"{\"value\":\"été\\n\",\"comment\":\"before the upgrade\"}"));
 			clients.start(WRITERS);
 			group.await("the first writes", () -> this.gaps.acknowledgedSoFar() > 10 * WRITERS);
 			step("nothing", () -> TimeUnit.SECONDS.sleep(2));
-			JsonNode before = group.awaitSame("/build/protocol");
-			roll(group, order, to, crash, "--vr.upgrade.soak=never");
-			boolean hasWitnesses = group.awaitSame("/build/protocol").asInt(0) >= WITNESS_PROTOCOL;
-			if (hasWitnesses && before.asInt(0) < WITNESS_PROTOCOL) {
-				verifyRefused(group, group.members(), 2, "POST /actuator/vr/upgrade");
-			}
-			roll(group, order, from, false);
-			roll(group, order, to, false, "--vr.upgrade.soak=0s");
-			JsonNode after = group.awaitSame("/build/protocol");
-			if (!after.equals(before)) {
-				step("upgrade to protocol version " + after, () -> group.awaitAgreement(after));
-				verifyOldBuildIsRejected(group,
-						mode.equals("durable") ? "was written in format" : "is not compatible with this group");
-			}
+			int current = group.awaitSame("/versions/protocol").asInt();
+			roll(group, order, next, crash, "--vr.upgrade.soak=never");
+			JsonNode supported = group.awaitSame("/build/protocol");
+			assertThat(supported.asInt()).isEqualTo(current + 1);
+			assertThat(group.awaitSame("/versions/protocol").asInt()).isEqualTo(current);
+			roll(group, order, CURRENT, false);
+			roll(group, order, next, false, "--vr.upgrade.soak=0s");
+			step("upgrade to protocol version " + supported, () -> group.awaitAgreement(supported));
+			assertThat(group.member(0).output()).contains("Received a message of the next protocol version");
+			verifyOldBuildIsRejected(group,
+					mode.equals("durable") ? "was written in format" : "is not compatible with this group");
 			verifyEarlyEntry(new Http(group.member(1).url()), early);
-			if (hasWitnesses) {
+			if (grow) {
 				addWitnessAndLimitQuorum(group);
 			}
 			// While writes continue, all members take the same checkpoints
@@ -127,24 +120,24 @@ class UpgradeVerification {
 	private void addWitnessAndLimitQuorum(Deployment group) throws Exception {
 		List<SampleProcess> added = new ArrayList<>();
 		while (MEMBERS + added.size() < FULL_MEMBERS_BESIDE_WITNESS) {
-			step("a standby joins", () -> added.add(group.join(to)));
+			step("a standby joins", () -> added.add(group.join(next)));
 		}
-		List<SampleProcess> next = new ArrayList<>(group.members());
-		next.addAll(added);
-		step("a witness joins", () -> next.add(group.join(to, "--vr.mode=witness")));
-		SampleProcess witness = next.get(next.size() - 1);
+		List<SampleProcess> members = new ArrayList<>(group.members());
+		members.addAll(added);
+		step("a witness joins", () -> members.add(group.join(next, "--vr.mode=witness")));
+		SampleProcess witness = members.get(members.size() - 1);
 		step("refuse two witnesses and a quorum of one", () -> {
-			SampleProcess second = group.join(to, "--vr.mode=witness");
-			verifyRefused(group, Stream.concat(next.stream(), Stream.of(second)).toList(), 2, "one witness");
+			SampleProcess second = group.join(next, "--vr.mode=witness");
+			verifyRefused(group, Stream.concat(members.stream(), Stream.of(second)).toList(), 2, "one witness");
 			second.stop();
-			verifyRefused(group, next, 1, "at least 2");
+			verifyRefused(group, members, 1, "at least 2");
 		});
 		step("add a witness, limit the quorum to 2", () -> {
-			HttpResponse<String> response = reconfigure(group, next, 2);
+			HttpResponse<String> response = reconfigure(group, members, 2);
 			assertThat(response.statusCode()).as(response.body()).isEqualTo(202);
 			added.forEach(group::promote);
 			group.await("the new epoch",
-					() -> next.stream()
+					() -> members.stream()
 						.map(SampleProcess::node)
 						.allMatch((node) -> node.path("epoch").asInt(0) == 1
 								&& node.path("status").asString("").equals("normal")));
@@ -153,7 +146,7 @@ class UpgradeVerification {
 		});
 		assertThat(witness.node().path("role").asString("")).isEqualTo("witness");
 		assertThat(group.awaitSame("/quorum/replication").asInt(0)).isEqualTo(2);
-		assertThat(group.awaitSame("/quorum/viewChange").asInt(0)).isEqualTo(next.size() - 1);
+		assertThat(group.awaitSame("/quorum/viewChange").asInt(0)).isEqualTo(members.size() - 1);
 	}
 
 	/**
@@ -206,10 +199,6 @@ class UpgradeVerification {
 					group.member(id).kill();
 				}
 				else {
-					if (group.member(id).jar().equals(from)) {
-						// Early builds drop requests that arrive during shutdown
-						group.member(id).withdraw();
-					}
 					group.member(id).stop();
 				}
 				group.restart(id, jar, settings);
@@ -225,14 +214,14 @@ class UpgradeVerification {
 	 */
 	private void verifyOldBuildIsRejected(Deployment group, String reason) throws Exception {
 		int id = (group.primary() + 1) % MEMBERS;
-		step("stop " + id + ", fail to start " + from, () -> {
+		step("stop " + id + ", fail to start " + CURRENT, () -> {
 			group.member(id).stop();
-			SampleProcess refused = group.restart(id, from);
+			SampleProcess refused = group.restart(id, CURRENT);
 			group.await("refusal of " + refused, () -> refused.output().contains(reason));
 			refused.output().lines().filter((line) -> line.contains(reason)).limit(1).forEach(System.out::println);
 			assertThat(refused.isReady()).isFalse();
 			refused.kill();
-			group.restart(id, to);
+			group.restart(id, next);
 			group.awaitReady();
 		});
 	}
