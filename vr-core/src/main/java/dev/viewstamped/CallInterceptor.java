@@ -10,9 +10,6 @@ import java.util.Map;
  * Interceptors run in the order of their beans, on the caller's thread, before each call.
  * The library's own calls pass no interceptor. A call that an interceptor makes itself
  * has neither headers nor a principal.
- * <p>
- * While the group is being upgraded from a release without headers, a call that has any
- * is rejected with {@link CommandRejectedException.Reason#UPGRADE_PENDING}.
  */
 @FunctionalInterface
 public interface CallInterceptor {

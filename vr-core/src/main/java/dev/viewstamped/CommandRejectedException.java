@@ -32,12 +32,12 @@ public class CommandRejectedException extends VrException {
 
 	/**
 	 * Return whether the same command may succeed later.
-	 * @return {@code true} if the group was busy, or if the command may succeed once an
-	 * upgrade or an index is complete; {@code false} if a retry alone will not help
+	 * @return {@code true} if the group was busy, or if the command may succeed once a
+	 * deployment or an index is complete; {@code false} if a retry alone will not help
 	 */
 	public boolean isRetryable() {
 		return switch (this.reason) {
-			case BUSY, UNKNOWN_COMMAND, UPGRADE_PENDING, INDEX_INCOMPLETE -> true;
+			case BUSY, UNKNOWN_COMMAND, INDEX_INCOMPLETE -> true;
 			case TOO_LARGE, OTHER, STATE_FULL -> false;
 		};
 	}
@@ -77,12 +77,6 @@ public class CommandRejectedException extends VrException {
 		 * entries are removed or the quota is raised.
 		 */
 		STATE_FULL,
-
-		/**
-		 * The call needs a feature that the group can use only after all replicas have
-		 * been upgraded and have agreed on the new protocol version.
-		 */
-		UPGRADE_PENDING,
 
 		/**
 		 * The call needs an index that is still being built. The same call can succeed

@@ -10,7 +10,6 @@ import java.util.Locale;
  * @param unreachable the addresses of the members that this instance is waiting for and
  * cannot reach
  * @param message an explanation for operators, with the remedy if there is one
- * @since 0.2.0
  */
 public record GroupCondition(Code code, List<String> unreachable, String message) {
 

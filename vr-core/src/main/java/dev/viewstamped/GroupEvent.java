@@ -12,8 +12,6 @@ package dev.viewstamped;
  * </pre>
  *
  * One change of status can cause several events. They share the same two snapshots.
- *
- * @since 0.2.0
  */
 public sealed interface GroupEvent {
 

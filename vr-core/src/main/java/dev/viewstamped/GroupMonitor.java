@@ -5,8 +5,6 @@ import java.util.function.Consumer;
 /**
  * Provides the status of the replica group and notifies listeners of its changes. A bean
  * of this type is available in replica mode and in client mode. It is thread-safe.
- *
- * @since 0.2.0
  */
 public interface GroupMonitor {
 

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param condition the reason why this instance cannot serve or is not up to date, or
  * {@code null} if none is known
  * @param replica the local replica, or {@code null} in client mode
- * @since 0.2.0
  * @see GroupMonitor
  */
 public record GroupStatus(String group, boolean available, @Nullable GroupCondition condition,

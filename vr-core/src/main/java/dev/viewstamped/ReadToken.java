@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param groupId the ID of the group
  * @param epoch the epoch in which the state was observed
  * @param opNumber the op-number of the last command in that state
- * @since 0.2.0
  */
 public record ReadToken(UUID groupId, long epoch, long opNumber) implements Comparable<ReadToken> {
 

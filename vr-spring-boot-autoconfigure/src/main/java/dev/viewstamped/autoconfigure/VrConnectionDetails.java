@@ -23,7 +23,6 @@ public interface VrConnectionDetails extends ConnectionDetails {
 	 * They have the same form as those of {@link #getMembers()}, and their number must
 	 * not change.
 	 * @return the addresses, or an empty list to use {@code vr.groups.first}
-	 * @since 0.2.0
 	 */
 	default List<String> getFirstGroupMembers() {
 		return List.of();

@@ -18,8 +18,6 @@ import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the console.
- *
- * @since 0.2.0
  */
 @AutoConfiguration(after = VrEndpointAutoConfiguration.class)
 @ConditionalOnBooleanProperty("vr.console.enabled")

@@ -14,7 +14,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * default, there is no link.
  * @param notice Text that the console shows on every page, such as the name of the
  * environment. Empty by default.
- * @since 0.2.0
  */
 @ConfigurationProperties("vr.console")
 public record VrConsoleProperties(@DefaultValue("false") boolean enabled, @Nullable String homeUrl,

@@ -98,7 +98,6 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	/**
 	 * Return the number of groups, including those that were added, drained or stopped.
 	 * @return the number of groups
-	 * @since 0.2.0
 	 */
 	public int groups() {
 		return this.groups.size();
@@ -109,7 +108,6 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @param number the number of the group, from 0
 	 * @return the group
 	 * @throws IllegalArgumentException if there is no such group
-	 * @since 0.2.0
 	 */
 	public EmbeddedVrGroup group(int number) {
 		Assert.isTrue(number >= 0 && number < groups(),
@@ -141,7 +139,6 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @return the new group
 	 * @throws IllegalStateException if the cluster has 16 groups, or if its timeout
 	 * elapses first
-	 * @since 0.2.0
 	 * @see #awaitBalanced()
 	 */
 	public EmbeddedVrGroup addGroup() {
@@ -158,7 +155,6 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * Wait until every group with running members has registered and owns its share of
 	 * the slots, and all members know that. Returns at once if there is only one group.
 	 * @throws IllegalStateException if the cluster's timeout elapses first
-	 * @since 0.2.0
 	 */
 	public void awaitBalanced() {
 		if (groups() > 1) {
@@ -377,7 +373,6 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		 * declare a partitioned map.
 		 * @param groups the number of groups, from 1 to 16
 		 * @return this builder
-		 * @since 0.2.0
 		 */
 		public Builder groups(int groups) {
 			Assert.isTrue(groups > 0 && groups <= Directory.MAX_GROUPS,

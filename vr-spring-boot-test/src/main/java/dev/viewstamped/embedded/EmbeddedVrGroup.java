@@ -30,7 +30,6 @@ import org.springframework.util.Assert;
  * the cluster's method of the same name does for group 0. Member IDs start at 0 in every
  * group. This class is not thread-safe.
  *
- * @since 0.2.0
  * @see EmbeddedVrCluster#group(int)
  */
 public final class EmbeddedVrGroup {

@@ -35,12 +35,6 @@ public final class ReplicatedSession implements Session {
 
 	private static final PrincipalNameIndexResolver<Session> PRINCIPAL_RESOLVER = new PrincipalNameIndexResolver<>();
 
-	/**
-	 * The stored form of a zero timeout, which means no expiry. Older releases in the
-	 * same group would immediately expire a session with a stored zero.
-	 */
-	private static final long ZERO_TIMEOUT_MILLIS = -1;
-
 	/** An access is recorded at least this often, regardless of the timeout. */
 	private static final Duration MAX_ACCESS_INTERVAL = Duration.ofMinutes(3);
 
@@ -87,8 +81,7 @@ public final class ReplicatedSession implements Session {
 		this.createdAt = found.createdAt();
 		this.id = id;
 		this.usedAt = found.usedAt();
-		this.timeout = (found.timeoutMillis() == ZERO_TIMEOUT_MILLIS) ? Duration.ZERO
-				: Duration.ofMillis(found.timeoutMillis());
+		this.timeout = Duration.ofMillis(found.timeoutMillis());
 		found.attributes().forEach((name, bytes) -> this.attributes.put(name, repository.attribute(name, bytes)));
 		this.saved = new Saved(id, this.usedAt, this.timeout, found.superseded());
 	}
@@ -224,7 +217,7 @@ public final class ReplicatedSession implements Session {
 	private record Saved(String id, Instant usedAt, Duration timeout, boolean superseded) {
 
 		private long timeoutMillis() {
-			return this.timeout.isZero() ? ZERO_TIMEOUT_MILLIS : this.timeout.toMillis();
+			return this.timeout.toMillis();
 		}
 
 		/**

@@ -315,8 +315,8 @@ class ErrorsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "BUSY, 429, busy, 1", "UNKNOWN_COMMAND, 503, unknown-command, 1",
-			"UPGRADE_PENDING, 503, upgrade-pending, 1", "INDEX_INCOMPLETE, 503, index-incomplete, 1",
-			"TOO_LARGE, 413, too-large,", "STATE_FULL, 507, state-full,", "OTHER, 500, rejected," })
+			"INDEX_INCOMPLETE, 503, index-incomplete, 1", "TOO_LARGE, 413, too-large,", "STATE_FULL, 507, state-full,",
+			"OTHER, 500, rejected," })
 	void rejectionIsAProblemDetail(CommandRejectedException.Reason reason, int status, String code, String retryAfter) {
 		assertProblem(new CommandRejectedException("secret", reason), status, code, retryAfter);
 	}

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * A command or query that has failed.
  *
  * @param handler its handler
- * @param detailed whether its caller reads the detailed form of a failure
+ * @param detailed whether its caller is the application, which rebuilds the exception
+ * from the details of a failure
  * @param traceId the ID of its trace, if there is one
  */
 public record FailedCall(Handler handler, boolean detailed, @Nullable String traceId) {

@@ -74,7 +74,7 @@ public record Problem(HttpStatus status, String code, String detail) {
 		String code = reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
 		return switch (reason) {
 			case BUSY -> new Problem(HttpStatus.TOO_MANY_REQUESTS, code, "The service is busy. Try again later.");
-			case UNKNOWN_COMMAND, UPGRADE_PENDING, INDEX_INCOMPLETE -> unavailable(code);
+			case UNKNOWN_COMMAND, INDEX_INCOMPLETE -> unavailable(code);
 			case TOO_LARGE ->
 				new Problem(HttpStatus.CONTENT_TOO_LARGE, code, "The request or its result is too large.");
 			case STATE_FULL -> new Problem(HttpStatus.INSUFFICIENT_STORAGE, code, "The storage is full.");

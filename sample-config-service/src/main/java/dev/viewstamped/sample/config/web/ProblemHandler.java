@@ -46,7 +46,7 @@ class ProblemHandler extends ResponseEntityExceptionHandler {
 		HttpStatus status = switch (ex.getReason()) {
 			case BUSY -> HttpStatus.TOO_MANY_REQUESTS;
 			case TOO_LARGE -> HttpStatus.CONTENT_TOO_LARGE;
-			case UNKNOWN_COMMAND, UPGRADE_PENDING, INDEX_INCOMPLETE -> HttpStatus.SERVICE_UNAVAILABLE;
+			case UNKNOWN_COMMAND, INDEX_INCOMPLETE -> HttpStatus.SERVICE_UNAVAILABLE;
 			case STATE_FULL -> HttpStatus.INSUFFICIENT_STORAGE;
 			case OTHER -> HttpStatus.INTERNAL_SERVER_ERROR;
 		};

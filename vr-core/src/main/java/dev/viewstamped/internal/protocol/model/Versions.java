@@ -18,15 +18,6 @@ public record Versions(int protocol, int level) {
 	/** The newest protocol version that this build supports. */
 	public static final int NEWEST_PROTOCOL = 1;
 
-	/**
-	 * The protocol version that introduced the caller's context, idempotency keys,
-	 * indexes, expiry and migrations.
-	 */
-	public static final int PROGRAMMING_MODEL_PROTOCOL = 1;
-
-	/** The protocol version that introduced partitioned maps and several groups. */
-	public static final int PARTITIONS_PROTOCOL = 1;
-
 	/** The application level of a witness, which runs no application code. */
 	public static final int EVERY_LEVEL = Integer.MAX_VALUE;
 

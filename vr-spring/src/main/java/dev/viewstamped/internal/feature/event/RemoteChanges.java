@@ -39,8 +39,7 @@ final class RemoteChanges {
 	private static final long RETRY_MILLIS = 100;
 
 	/**
-	 * Kept short because a primary on an older release leaves the command pending, which
-	 * blocks later commands.
+	 * Kept short, because a command that stays pending blocks later commands.
 	 */
 	private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofMillis(250);
 

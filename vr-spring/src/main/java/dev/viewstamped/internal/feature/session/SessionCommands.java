@@ -28,8 +28,8 @@ public final class SessionCommands {
 	 * that was saved before
 	 * @param id the new session ID, or {@code null} if unchanged
 	 * @param idleMillis how long before this command the session was last accessed
-	 * @param timeoutMillis the maximum inactive interval, {@code null} if unchanged, or a
-	 * negative value if the session never expires
+	 * @param timeoutMillis the maximum inactive interval, {@code null} if unchanged, or
+	 * zero or a negative value if the session never expires
 	 * @param user the name of the logged-in user, {@code null} if unchanged, or an empty
 	 * string for an anonymous session
 	 * @param attributes the changed attributes in serialized form, with {@code null}
@@ -86,8 +86,8 @@ public final class SessionCommands {
 	 * @param session the session key, which stays the same when the ID changes
 	 * @param createdAt the creation time
 	 * @param usedAt the last access time that was reported to the group
-	 * @param timeoutMillis the maximum inactive interval, or a negative value if the
-	 * session never expires
+	 * @param timeoutMillis the maximum inactive interval, which is zero or negative if
+	 * the session never expires
 	 * @param attributes the serialized attributes
 	 * @param superseded whether another session of the same user may have been used more
 	 * recently, in which case the next access must be recorded

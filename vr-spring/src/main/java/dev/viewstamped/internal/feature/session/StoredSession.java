@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt the creation time, by the clock of the instance that created the
  * session
  * @param usedAt the last access time that was reported to the group, in replicated time
- * @param timeoutMillis the maximum inactive interval, or a negative value if the session
- * never expires
+ * @param timeoutMillis the maximum inactive interval, which is zero or negative if the
+ * session never expires
  * @param user the name of the logged-in user, or an empty string for an anonymous session
  * @param attributeBytes the total size of the attributes
  * @param timer the ID of the expiry timer, or {@code null} if there is none

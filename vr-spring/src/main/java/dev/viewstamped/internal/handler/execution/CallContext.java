@@ -119,11 +119,6 @@ public final class CallContext implements InternalCommandContext {
 	}
 
 	@Override
-	public int protocol() {
-		return this.invocation.protocol();
-	}
-
-	@Override
 	public boolean isScheduled() {
 		return this.origin.isScheduled();
 	}

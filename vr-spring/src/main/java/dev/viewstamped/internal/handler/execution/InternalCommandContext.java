@@ -11,13 +11,6 @@ import org.jspecify.annotations.Nullable;
 public interface InternalCommandContext extends CommandContext {
 
 	/**
-	 * Return the protocol version that the group has agreed on.
-	 * @return the version; a release that does not support it can no longer become the
-	 * primary
-	 */
-	int protocol();
-
-	/**
 	 * Return whether this command was scheduled.
 	 * @return {@code false} if a client sent the command
 	 */

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param code the failure code
  * @param status the HTTP status, or 0 for none
  * @param message the sanitized message
- * @param details where and how a handler failed, or {@code null} if none ran
+ * @param details where and how a handler failed, or {@code null} if none ran or the
+ * caller needs no details
  */
 public record Failure(String code, int status, String message, @Nullable Details details) {
 
@@ -25,7 +26,7 @@ public record Failure(String code, int status, String message, @Nullable Details
 
 	/**
 	 * Add the origin to a failure that the library detected.
-	 * @param origin the origin, or {@code null} if the caller reads only the plain form
+	 * @param origin the origin, or {@code null} if the caller needs no details
 	 */
 	public Failure at(@Nullable Origin origin) {
 		return (origin != null)

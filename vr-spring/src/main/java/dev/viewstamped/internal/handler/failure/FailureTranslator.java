@@ -82,7 +82,7 @@ public final class FailureTranslator {
 	/**
 	 * Describe what a handler threw.
 	 * @param refusal the result of {@link #isRefusal}
-	 * @param origin the origin, or {@code null} if the caller reads only the plain form
+	 * @param origin the origin, or {@code null} if the caller needs no details
 	 */
 	public Failure toFailure(Throwable thrown, boolean refusal, Failure.@Nullable Origin origin) {
 		FailureCode code = FailureCode.of(thrown);

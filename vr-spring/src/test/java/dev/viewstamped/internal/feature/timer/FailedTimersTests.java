@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.internal.feature.timer.TimerOperations.CountTimers;
 import dev.viewstamped.internal.feature.timer.TimerOperations.DiscardTimer;
@@ -20,6 +21,7 @@ import dev.viewstamped.internal.feature.timer.TimerOperations.TimerCounts;
 import dev.viewstamped.internal.handler.execution.CommandWatchdog;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.support.HandlerRefusal;
@@ -144,7 +146,7 @@ class FailedTimersTests {
 		schedule("thrice");
 		ServiceStateMachine service = this.replica.service();
 		long op = ++this.opNumber;
-		service.execute(new Invocation(op, op * 1000, new UUID(1, 1), 1, op, false, 0, this.replica.protocol,
+		service.execute(new Invocation(op, op * 1000, new UUID(1, 1), 1, op, false, 0, Versions.NEWEST_PROTOCOL,
 				Long.MAX_VALUE, false), Timers.runCommand());
 		byte[] timedOut = service.abort();
 		service.appended(op, timedOut);
@@ -180,7 +182,7 @@ class FailedTimersTests {
 	@Test
 	void refusalPostponesWithoutUsingAnAttempt() {
 		this.behavior = () -> {
-			throw HandlerRefusal.upgradePending("An index");
+			throw new HandlerRefusal("The index is not complete", CommandRejectedException.Reason.INDEX_INCOMPLETE);
 		};
 		AtomicLong nextNanos = new AtomicLong();
 		this.replica.timers().onChanged(nextNanos::set);

@@ -68,9 +68,6 @@ public final class ServiceReplica {
 	 */
 	public boolean newerElsewhere;
 
-	/** The protocol version that the group has agreed on. */
-	public int protocol = Versions.NEWEST_PROTOCOL;
-
 	/** The state quota of the group. */
 	public long quotaBytes = Long.MAX_VALUE;
 
@@ -231,8 +228,9 @@ public final class ServiceReplica {
 	}
 
 	public byte[] execute(long opNumber, byte[] command) {
-		byte[] payload = result(this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos,
-				CLIENT, 1, opNumber, false, 3, this.protocol, this.quotaBytes, this.newerElsewhere), command));
+		byte[] payload = result(
+				this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos, CLIENT, 1,
+						opNumber, false, 3, Versions.NEWEST_PROTOCOL, this.quotaBytes, this.newerElsewhere), command));
 		this.service.appended(opNumber, payload);
 		return payload;
 	}
@@ -266,7 +264,7 @@ public final class ServiceReplica {
 	 * Tell the service the time and the agreed versions as of an entry.
 	 */
 	public void reach(long opNumber) {
-		this.service.reached(opNumber * 1000 + this.clockOffsetNanos, new Versions(this.protocol, 3));
+		this.service.reached(opNumber * 1000 + this.clockOffsetNanos, new Versions(Versions.NEWEST_PROTOCOL, 3));
 	}
 
 	public byte[] payload(Command<?> command) {
