@@ -14,7 +14,7 @@ import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.runtime.Departure;
-import dev.viewstamped.internal.runtime.GroupControllers;
+import dev.viewstamped.internal.status.GroupControllers;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -8,8 +8,8 @@ import dev.viewstamped.internal.boot.actuate.MapMeters;
 import dev.viewstamped.internal.boot.actuate.VrMeterBinder;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.StandardLayout;
-import dev.viewstamped.internal.runtime.GroupControllers;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.status.GroupControllers;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import dev.viewstamped.GroupStatus;
 import dev.viewstamped.internal.embedded.EmbeddedGroup;
 import dev.viewstamped.internal.embedded.EmbeddedMember;
-import dev.viewstamped.internal.shard.Directory;
+import dev.viewstamped.internal.shard.model.Directory;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;

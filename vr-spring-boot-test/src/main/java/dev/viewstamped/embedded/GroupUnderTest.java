@@ -16,9 +16,9 @@ import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.shard.Directory;
-import dev.viewstamped.internal.shard.ShardDescription;
-import dev.viewstamped.internal.shard.Topology;
+import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.ShardDescription;
+import dev.viewstamped.internal.shard.routing.Topology;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ConfigurableApplicationContext;

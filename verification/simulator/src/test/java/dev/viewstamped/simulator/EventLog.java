@@ -8,6 +8,8 @@ import java.util.function.Supplier;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.simulator.network.MessageText;
+import dev.viewstamped.simulator.network.Packet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,7 @@ public final class EventLog {
 	 * @param description a description of the event
 	 * @param packet the packet
 	 */
-	void packet(String description, Packet packet) {
+	public void packet(String description, Packet packet) {
 		add(description, packet);
 		mix(packet.from());
 		mix(packet.to());
@@ -53,7 +55,7 @@ public final class EventLog {
 	 * @param message the message
 	 * @param reason the reason for ignoring it
 	 */
-	void ignored(int memberId, PeerMessage message, String reason) {
+	public void ignored(int memberId, PeerMessage message, String reason) {
 		Packet packet = new Packet(message.header().from(), memberId, message, false, (arrived) -> {
 		});
 		retain(new Event(this.step, this.time.nowNanos(), () -> "ignored, " + reason, packet));
@@ -92,7 +94,7 @@ public final class EventLog {
 	 * Mix a value into the hash.
 	 * @param value the value
 	 */
-	void mix(long value) {
+	public void mix(long value) {
 		this.hash = (this.hash ^ value) * 0x9E3779B97F4A7C15L;
 		this.hash ^= this.hash >>> 29;
 	}
@@ -148,7 +150,7 @@ public final class EventLog {
 	 * @param before the report after the previous step, or {@code null} at the first step
 	 * @param now the current report
 	 */
-	void noteChange(@Nullable ReplicaReport before, ReplicaReport now) {
+	public void noteChange(@Nullable ReplicaReport before, ReplicaReport now) {
 		boolean same = before != null && before.status() == now.status() && before.role() == now.role()
 				&& before.view() == now.view() && epoch(before) == epoch(now);
 		if (!same) {

@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator;
 
+import dev.viewstamped.simulator.process.SimulatedReplica;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

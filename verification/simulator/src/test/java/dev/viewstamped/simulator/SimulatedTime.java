@@ -35,7 +35,7 @@ public final class SimulatedTime {
 	 * Return the time that an accurate wall clock would show.
 	 * @return nanoseconds since the Unix epoch
 	 */
-	long wallClockNanos() {
+	public long wallClockNanos() {
 		return WALL_CLOCK_START_NANOS + this.nowNanos;
 	}
 
@@ -103,7 +103,7 @@ public final class SimulatedTime {
 		 * Change the rate of both clocks, as a time service does when it slews them.
 		 * @param partsPerMillion how much faster than true time they run from now on
 		 */
-		void setDrift(long partsPerMillion) {
+		public void setDrift(long partsPerMillion) {
 			this.gainedNanos = elapsedNanos() - SimulatedTime.this.nowNanos;
 			this.driftSinceNanos = SimulatedTime.this.nowNanos;
 			this.driftPartsPerMillion = partsPerMillion;
@@ -112,7 +112,7 @@ public final class SimulatedTime {
 		/**
 		 * Suspend the machine.
 		 */
-		void suspend() {
+		public void suspend() {
 			if (this.suspendedAtNanos == NEVER) {
 				this.suspendedAtNanos = elapsedNanos();
 			}
@@ -121,7 +121,7 @@ public final class SimulatedTime {
 		/**
 		 * Resume the machine if it is suspended.
 		 */
-		void resume() {
+		public void resume() {
 			if (this.suspendedAtNanos != NEVER) {
 				this.totalSuspendedNanos += elapsedNanos() - this.suspendedAtNanos;
 				this.suspendedAtNanos = NEVER;

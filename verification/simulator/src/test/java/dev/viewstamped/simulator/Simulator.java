@@ -11,16 +11,31 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.simulator.Convergence.Excuse;
-import dev.viewstamped.simulator.Convergence.Shortfall;
-import dev.viewstamped.simulator.Invocation.Outcome;
+import dev.viewstamped.simulator.check.CanonicalLog;
+import dev.viewstamped.simulator.check.Convergence;
+import dev.viewstamped.simulator.check.Convergence.Excuse;
+import dev.viewstamped.simulator.check.Convergence.Shortfall;
+import dev.viewstamped.simulator.check.InvariantViolation;
+import dev.viewstamped.simulator.check.StateChecker;
+import dev.viewstamped.simulator.fault.BackupTaker;
+import dev.viewstamped.simulator.fault.FaultInjector;
+import dev.viewstamped.simulator.fault.Operator;
+import dev.viewstamped.simulator.fault.QuorumChanges;
+import dev.viewstamped.simulator.fault.Rollout;
+import dev.viewstamped.simulator.history.HistoryChecker;
+import dev.viewstamped.simulator.history.HistorySample;
+import dev.viewstamped.simulator.history.Invocation.Outcome;
+import dev.viewstamped.simulator.network.UnknownPeers;
+import dev.viewstamped.simulator.process.Cluster;
+import dev.viewstamped.simulator.process.SimulatedReplica;
+import dev.viewstamped.simulator.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One simulation of a group, its clients and their faults, determined by a seed. All
  * invariants are checked after every step of every replica.
  */
-final class Simulator {
+public final class Simulator {
 
 	private static final long MILLI = 1_000_000L;
 
@@ -77,7 +92,7 @@ final class Simulator {
 	 * @param options the options of the run
 	 * @param printing whether to print every event
 	 */
-	Simulator(SimulatorOptions options, boolean printing) {
+	public Simulator(SimulatorOptions options, boolean printing) {
 		SplittableRandom random = new SplittableRandom(options.seed() ^ 0x5EED);
 		this.options = options;
 		this.log = new EventLog(this.time, printing);
@@ -150,7 +165,7 @@ final class Simulator {
 	/**
 	 * Start all replicas and clients.
 	 */
-	void start() {
+	public void start() {
 		this.cluster.replicas().forEach(this.faults::restart);
 		this.workload.start();
 		new UnknownPeers(this.cluster).watch();
@@ -159,7 +174,7 @@ final class Simulator {
 	/**
 	 * Stop all faults and check that the group converges in bounded time.
 	 */
-	void converge() {
+	public void converge() {
 		this.faults.stop();
 		awaitConvergence();
 		InvariantViolation.check(this.excuse == null, "LIVENESS", "the group may not stabilize: %s", this.excuse);
@@ -169,7 +184,7 @@ final class Simulator {
 	 * Return the reason why the group was not required to converge.
 	 * @return the reason, or {@code null} if it converged
 	 */
-	@Nullable Excuse excuse() {
+	public @Nullable Excuse excuse() {
 		return this.excuse;
 	}
 
@@ -194,7 +209,7 @@ final class Simulator {
 	 * Check that clients are served, even while members outside the healed quorum cannot
 	 * receive, cannot send, or are only partly connected.
 	 */
-	void serve() {
+	public void serve() {
 		until("L8-LIVENESS-PROGRESS", "each client completes a command", this.workload::allAreServed,
 				timeouts(CONVERGENCE_TIMEOUTS));
 	}
@@ -288,7 +303,7 @@ final class Simulator {
 		return true;
 	}
 
-	void runFor(long nanos) {
+	public void runFor(long nanos) {
 		long limit = this.time.nowNanos() + nanos;
 		boolean more = true;
 		while (more) {
@@ -302,7 +317,7 @@ final class Simulator {
 	 * @param condition the condition
 	 * @param limitNanos the time limit
 	 */
-	void until(String goal, BooleanSupplier condition, long limitNanos) {
+	public void until(String goal, BooleanSupplier condition, long limitNanos) {
 		until("LIVENESS", goal, condition, limitNanos);
 	}
 
@@ -331,7 +346,7 @@ final class Simulator {
 	 * failure.
 	 * @param action the action
 	 */
-	void checked(Runnable action) {
+	public void checked(Runnable action) {
 		try {
 			action.run();
 		}
@@ -356,31 +371,31 @@ final class Simulator {
 				this.history.reads(Outcome.OK), this.time.nowNanos(), digest);
 	}
 
-	long timeouts(long count) {
+	public long timeouts(long count) {
 		return count * this.options.viewChangeTimeoutNanos();
 	}
 
-	Convergence convergence() {
+	public Convergence convergence() {
 		return this.convergence;
 	}
 
-	Cluster cluster() {
+	public Cluster cluster() {
 		return this.cluster;
 	}
 
-	Workload workload() {
+	public Workload workload() {
 		return this.workload;
 	}
 
-	FaultInjector faults() {
+	public FaultInjector faults() {
 		return this.faults;
 	}
 
-	Operator operator() {
+	public Operator operator() {
 		return this.operator;
 	}
 
-	HistoryChecker history() {
+	public HistoryChecker history() {
 		return this.history;
 	}
 

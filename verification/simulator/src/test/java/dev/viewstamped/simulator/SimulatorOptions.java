@@ -14,6 +14,10 @@ import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.simulator.disk.DiskOptions;
+import dev.viewstamped.simulator.network.PacketOptions;
+import dev.viewstamped.simulator.process.WitnessOptions;
+import dev.viewstamped.simulator.workload.Ballast;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  * smaller window per session
  * @param witnesses the witnesses
  */
-record SimulatorOptions(long seed, int replicas, int clients, boolean localClients, PacketOptions packets,
+public record SimulatorOptions(long seed, int replicas, int clients, boolean localClients, PacketOptions packets,
 		long faultNanos, boolean faultsDuringBootstrap, long crashIntervalNanos, long partitionIntervalNanos,
 		long pauseIntervalNanos, long clogIntervalNanos, long clientCrashIntervalNanos, long viewChangeTimeoutNanos,
 		int maxBatch, int maxBatchBytes, int clientWindow, int maxRequestsInFlight, int maxSessions, long maxReplyBytes,
@@ -64,7 +68,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 		CheckpointOptions checkpoints, Ballast ballast, long backgroundNanos, @Nullable DiskOptions disk,
 		long operatorNanos, boolean leases, boolean mixedSessionLimits, WitnessOptions witnesses) {
 
-	static final int MAX_COMMAND_BYTES = 200;
+	public static final int MAX_COMMAND_BYTES = 200;
 
 	/**
 	 * The command timeout, as a multiple of the mean task duration. It is low enough that
@@ -82,7 +86,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 
 	private static final int SEEDS_PER_QUOTA = 5;
 
-	static final int FIRST_QUOTA_SEED = 2;
+	public static final int FIRST_QUOTA_SEED = 2;
 
 	private static final long SMALLEST_QUOTA_BYTES = 4096;
 
@@ -101,7 +105,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	/** One run in this many starts from a backup. */
 	private static final int SEEDS_PER_RESTORE = 17;
 
-	static final int FIRST_RESTORE_SEED = 4;
+	public static final int FIRST_RESTORE_SEED = 4;
 
 	/**
 	 * The minimum session limit. Every member's process has a session, and with a lower
@@ -152,7 +156,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * @param replicas the group size
 	 * @return the options
 	 */
-	static SimulatorOptions quiet(long seed, int replicas) {
+	public static SimulatorOptions quiet(long seed, int replicas) {
 		return quiet(seed, replicas, MAX_BATCH_BYTES);
 	}
 
@@ -164,7 +168,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * @param maxBatchBytes the maximum size of the entries in one message
 	 * @return the options
 	 */
-	static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes) {
+	public static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes) {
 		return quiet(seed, replicas, maxBatchBytes, 300 * MILLI);
 	}
 
@@ -172,7 +176,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * Return the options for a scripted run without random faults, with the heartbeat and
 	 * the view-change timeout that applications have by default.
 	 */
-	static SimulatorOptions quietWithDefaultTiming(long seed, int replicas) {
+	public static SimulatorOptions quietWithDefaultTiming(long seed, int replicas) {
 		return quiet(seed, replicas, MAX_BATCH_BYTES, 1000 * MILLI);
 	}
 
@@ -186,7 +190,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * Return a copy of these options with checkpoints.
 	 * @param options the checkpoint settings
 	 */
-	SimulatorOptions with(CheckpointOptions options) {
+	public SimulatorOptions with(CheckpointOptions options) {
 		return with(options, this.disk, this.leases, this.mixedSessionLimits, this.witnesses);
 	}
 
@@ -194,28 +198,28 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * Return a copy of these options in durable mode.
 	 * @param options the disk settings
 	 */
-	SimulatorOptions with(DiskOptions options) {
+	public SimulatorOptions with(DiskOptions options) {
 		return with(this.checkpoints, options, this.leases, this.mixedSessionLimits, this.witnesses);
 	}
 
 	/**
 	 * Return a copy of these options with witnesses.
 	 */
-	SimulatorOptions with(WitnessOptions options) {
+	public SimulatorOptions with(WitnessOptions options) {
 		return with(this.checkpoints, this.disk, this.leases, this.mixedSessionLimits, options);
 	}
 
 	/**
 	 * Return a copy of these options with leases.
 	 */
-	SimulatorOptions withLeases() {
+	public SimulatorOptions withLeases() {
 		return with(this.checkpoints, this.disk, true, this.mixedSessionLimits, this.witnesses);
 	}
 
 	/**
 	 * Return a copy of these options in which members have different session limits.
 	 */
-	SimulatorOptions withMixedSessionLimits() {
+	public SimulatorOptions withMixedSessionLimits() {
 		return with(this.checkpoints, this.disk, this.leases, true, this.witnesses);
 	}
 
@@ -241,7 +245,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	/**
 	 * Return whether a member stores its persistent state on disk.
 	 */
-	boolean isDurable(int memberId) {
+	public boolean isDurable(int memberId) {
 		return this.disk != null && (this.disk.everywhere() || memberId % 2 == 1);
 	}
 
@@ -299,21 +303,21 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	/**
 	 * Return whether the run with the given seed reconfigures the group.
 	 */
-	static boolean isChanging(long seed) {
+	public static boolean isChanging(long seed) {
 		return seed % 3 != 0;
 	}
 
 	/**
 	 * Return whether some commands run off the event loop.
 	 */
-	boolean commandsOffTheLoop() {
+	public boolean commandsOffTheLoop() {
 		return this.faultNanos > 0 && random(this.seed, 12).nextBoolean();
 	}
 
 	/**
 	 * Return whether members run different releases and are upgraded and rolled back.
 	 */
-	boolean mixesReleases() {
+	public boolean mixesReleases() {
 		return runsMaps() || (this.faultNanos > 0 && random(this.seed, 13).nextInt(3) == 0);
 	}
 
@@ -321,7 +325,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * Return whether an operator sets, changes and removes the limit of the replication
 	 * quorum. It makes no difference to a group of up to three.
 	 */
-	boolean changesQuorums() {
+	public boolean changesQuorums() {
 		return this.faultNanos > 0 && this.replicas > 3 && random(this.seed, 20).nextInt(4) != 0;
 	}
 
@@ -331,7 +335,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * not wait for a measurement. Nor are machines suspended, because a fast clock that
 	 * stops can seem right, and they all run the same release.
 	 */
-	boolean hasWrongClockRate() {
+	public boolean hasWrongClockRate() {
 		return this.faultNanos > 0 && !mixesReleases() && !runsService() && random(this.seed, 30).nextInt(4) == 0;
 	}
 
@@ -346,14 +350,14 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * Return whether members run the production service, with alarms and locks, alongside
 	 * the recording service.
 	 */
-	boolean runsService() {
+	public boolean runsService() {
 		return runsService(this.seed);
 	}
 
 	/**
 	 * Return whether the initial members are configured to restore a backup.
 	 */
-	boolean restores() {
+	public boolean restores() {
 		return this.seed % SEEDS_PER_RESTORE == FIRST_RESTORE_SEED;
 	}
 
@@ -366,7 +370,7 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 	 * migration and idempotency keys, alongside the recording service. These runs have no
 	 * quota, which would keep an index from being built.
 	 */
-	boolean runsMaps() {
+	public boolean runsMaps() {
 		return this.faultNanos > 0 && runsMaps(this.seed);
 	}
 
@@ -396,7 +400,8 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 		return random.nextBoolean() ? random.nextLong(MILLI) : random.nextLong(15 * MILLI);
 	}
 
-	ReplicaOptions replicaOptions(int memberId, UUID processId, IntFunction<String> addresses, boolean mayBootstrap) {
+	public ReplicaOptions replicaOptions(int memberId, UUID processId, IntFunction<String> addresses,
+			boolean mayBootstrap) {
 		List<Member> members = new ArrayList<>();
 		for (int id = 0; id < this.replicas; id++) {
 			members.add(new Member(id, addresses.apply(id)));
@@ -422,17 +427,17 @@ record SimulatorOptions(long seed, int replicas, int clients, boolean localClien
 				: Long.MAX_VALUE;
 	}
 
-	long largestStateQuotaBytes() {
+	public long largestStateQuotaBytes() {
 		return (this.seed % SEEDS_PER_QUOTA == FIRST_QUOTA_SEED) ? SMALLEST_QUOTA_BYTES + ballast().bytes() / 2
 				: Long.MAX_VALUE;
 	}
 
-	ClientOptions clientOptions() {
+	public ClientOptions clientOptions() {
 		return new ClientOptions(this.clientWindow, 100, 100 * MAX_COMMAND_BYTES, this.viewChangeTimeoutNanos / 4,
 				this.viewChangeTimeoutNanos, this.viewChangeTimeoutNanos / 4);
 	}
 
-	long requestTimeoutNanos() {
+	public long requestTimeoutNanos() {
 		return 5 * this.viewChangeTimeoutNanos;
 	}
 

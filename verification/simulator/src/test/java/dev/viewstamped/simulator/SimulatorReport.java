@@ -4,6 +4,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import dev.viewstamped.simulator.check.Progress;
+import dev.viewstamped.simulator.fault.FaultInjector;
+import dev.viewstamped.simulator.network.PacketCount;
+import dev.viewstamped.simulator.network.PacketCounts;
+
 /**
  * Statistics for one or more runs.
  *

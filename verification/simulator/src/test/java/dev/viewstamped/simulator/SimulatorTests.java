@@ -4,6 +4,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 import dev.viewstamped.Thoroughness;
+import dev.viewstamped.simulator.check.Progress;
+import dev.viewstamped.simulator.fault.FaultInjector;
+import dev.viewstamped.simulator.network.PacketCount;
+import dev.viewstamped.simulator.network.PacketCounts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;

@@ -12,8 +12,8 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.runtime.NodeReport;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.TransportCounters;
 
 import org.springframework.beans.factory.annotation.Value;

@@ -17,13 +17,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.faults.Browser.Response;
-import dev.viewstamped.simulator.InvariantViolation;
-import dev.viewstamped.simulator.ListCall;
-import dev.viewstamped.simulator.ListCall.Append;
-import dev.viewstamped.simulator.ListCall.Outcome;
-import dev.viewstamped.simulator.ListCall.Read;
-import dev.viewstamped.simulator.ListCall.Step;
-import dev.viewstamped.simulator.SerializabilityChecker;
+import dev.viewstamped.simulator.check.InvariantViolation;
+import dev.viewstamped.simulator.history.ListCall;
+import dev.viewstamped.simulator.history.ListCall.Append;
+import dev.viewstamped.simulator.history.ListCall.Outcome;
+import dev.viewstamped.simulator.history.ListCall.Read;
+import dev.viewstamped.simulator.history.ListCall.Step;
+import dev.viewstamped.simulator.history.SerializabilityChecker;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 

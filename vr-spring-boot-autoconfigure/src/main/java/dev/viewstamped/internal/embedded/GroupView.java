@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Objects;
 
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.runtime.NodeReport;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.status.NodeReport;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;

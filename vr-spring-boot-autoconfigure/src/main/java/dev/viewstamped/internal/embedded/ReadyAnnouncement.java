@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.boot.actuate.ConsoleUrls;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.runtime.NodeReport;
+import dev.viewstamped.internal.status.NodeReport;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

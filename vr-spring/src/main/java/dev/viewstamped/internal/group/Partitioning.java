@@ -13,18 +13,18 @@ import java.util.function.UnaryOperator;
 import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
-import dev.viewstamped.internal.runtime.NodeReport;
 import dev.viewstamped.internal.runtime.NodeRuntime;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.shard.BackupExport;
-import dev.viewstamped.internal.shard.Router;
-import dev.viewstamped.internal.shard.ShardAdmin;
-import dev.viewstamped.internal.shard.ShardEntry;
-import dev.viewstamped.internal.shard.ShardLink;
-import dev.viewstamped.internal.shard.ShardLinks;
 import dev.viewstamped.internal.shard.ShardMember;
-import dev.viewstamped.internal.shard.ShardStatistics;
-import dev.viewstamped.internal.shard.Topology;
+import dev.viewstamped.internal.shard.member.ShardStatistics;
+import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.internal.shard.routing.Router;
+import dev.viewstamped.internal.shard.routing.ShardAdmin;
+import dev.viewstamped.internal.shard.routing.ShardLink;
+import dev.viewstamped.internal.shard.routing.ShardLinks;
+import dev.viewstamped.internal.shard.routing.Topology;
+import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.support.StartupException;
 import dev.viewstamped.internal.template.CallRouter;
 import dev.viewstamped.internal.thread.GroupThreads;
@@ -90,7 +90,7 @@ public final class Partitioning implements CallRouter.OtherGroups {
 		this.admin = new ShardAdmin(this.topology, links, mac);
 		LocalReplica replica = settings.replica();
 		this.member = (replica != null && !settings.isWitness())
-				? new ShardMember(service, new ReplicaAsLocalGroup(settings, (ReplicaRuntime) runtime), links,
+				? new ShardMember(service, new ReplicaAsLocalShard(settings, (ReplicaRuntime) runtime), links,
 						this.topology, mac, Duration.ofNanos(replica.options().limits().commandTimeoutNanos()),
 						System::nanoTime, new SecureRandom())
 				: null;

@@ -5,7 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
 import dev.viewstamped.CommandContext;
-import dev.viewstamped.internal.json.SingletonDeserializer;
+import dev.viewstamped.internal.json.mapper.SingletonDeserializer;
 import dev.viewstamped.internal.support.LongPoll;
 import dev.viewstamped.internal.support.StartupException;
 import org.jspecify.annotations.Nullable;

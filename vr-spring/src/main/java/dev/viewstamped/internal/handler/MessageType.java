@@ -3,7 +3,7 @@ package dev.viewstamped.internal.handler;
 import dev.viewstamped.internal.json.JsonArguments;
 import dev.viewstamped.internal.json.JsonType;
 import dev.viewstamped.internal.json.MessageJson;
-import dev.viewstamped.internal.json.RoundTripCheck;
+import dev.viewstamped.internal.json.check.RoundTripCheck;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;

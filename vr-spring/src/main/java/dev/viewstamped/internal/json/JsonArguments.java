@@ -12,6 +12,12 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
+import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.json.direct.DirectCodec;
+import dev.viewstamped.internal.json.direct.JsonInput;
+import dev.viewstamped.internal.json.direct.JsonOutput;
+import dev.viewstamped.internal.json.direct.JsonStrings;
+import dev.viewstamped.internal.json.mapper.NotDirectException;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;

@@ -4,7 +4,15 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
 
-import dev.viewstamped.internal.json.RoundTripCheck.Purpose;
+import dev.viewstamped.internal.json.check.Difference;
+import dev.viewstamped.internal.json.check.JsonCheck;
+import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
+import dev.viewstamped.internal.json.direct.DirectCodec;
+import dev.viewstamped.internal.json.direct.DirectCodecs;
+import dev.viewstamped.internal.json.direct.JsonInput;
+import dev.viewstamped.internal.json.direct.JsonOutput;
+import dev.viewstamped.internal.json.mapper.ExactJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -65,7 +73,7 @@ public final class JsonType implements MessageJson {
 	/**
 	 * Return the direct codec, or {@code null} if the type requires Jackson.
 	 */
-	@Nullable DirectCodec direct() {
+	public @Nullable DirectCodec direct() {
 		return this.direct;
 	}
 
@@ -141,7 +149,7 @@ public final class JsonType implements MessageJson {
 	 * @return those bytes followed by the JSON, or {@code null} if Jackson must serialize
 	 * the value or explain what is wrong with it
 	 */
-	byte @Nullable [] writeDirect(byte[] prefix, Object value, Purpose purpose) {
+	public byte @Nullable [] writeDirect(byte[] prefix, Object value, Purpose purpose) {
 		if (this.direct == null) {
 			return null;
 		}
@@ -183,7 +191,7 @@ public final class JsonType implements MessageJson {
 		return (value != null) ? value : readWithJackson(bytes, start, end);
 	}
 
-	@Nullable Object readWithJackson(byte[] bytes, int start, int end) {
+	public @Nullable Object readWithJackson(byte[] bytes, int start, int end) {
 		return this.reader.readValue(bytes, start, end - start);
 	}
 
@@ -192,7 +200,7 @@ public final class JsonType implements MessageJson {
 	 * @return the value, or {@code null} if Jackson must read the JSON, for example
 	 * because it has additional properties
 	 */
-	@Nullable Object readDirect(byte[] bytes, int start, int end) {
+	public @Nullable Object readDirect(byte[] bytes, int start, int end) {
 		if (this.direct == null) {
 			return null;
 		}

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.json;
 
 import java.util.Set;
 
+import dev.viewstamped.internal.json.check.RoundTripCheck;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,11 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Set;
 
-import dev.viewstamped.internal.json.RoundTripCheck.Purpose;
+import dev.viewstamped.internal.json.check.JsonCheck;
+import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
+import dev.viewstamped.internal.json.mapper.ExactJson;
+import dev.viewstamped.internal.json.mapper.UnknownProperties;
 import dev.viewstamped.internal.protocol.state.RangeDecoder;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-import dev.viewstamped.internal.json.LossyValueException;
+import dev.viewstamped.internal.json.check.LossyValueException;
 import dev.viewstamped.internal.map.EntryScan.PendingEntry;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.state.Cursor;

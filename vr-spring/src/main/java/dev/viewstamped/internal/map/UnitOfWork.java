@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-import dev.viewstamped.internal.json.LossyValueException;
 import dev.viewstamped.internal.json.ValueCodec;
+import dev.viewstamped.internal.json.check.LossyValueException;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Tree;

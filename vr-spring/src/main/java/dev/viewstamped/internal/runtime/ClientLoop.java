@@ -6,6 +6,9 @@ import java.util.function.LongSupplier;
 
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
+import dev.viewstamped.internal.status.Diagnosis;
+import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.status.NodeWatch;
 import dev.viewstamped.internal.transport.ClientTransport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import org.apache.commons.logging.Log;

@@ -16,6 +16,8 @@ import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.status.StatusPublisher;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.ClientTransport;
 import dev.viewstamped.internal.transport.ConnectionReport;

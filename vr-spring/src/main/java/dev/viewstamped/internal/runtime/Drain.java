@@ -8,6 +8,8 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.runtime.DrainRule.Kind;
 import dev.viewstamped.internal.runtime.DrainRule.Step;
+import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.status.NodeWatch;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

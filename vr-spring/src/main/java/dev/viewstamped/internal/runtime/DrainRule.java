@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
+import dev.viewstamped.internal.status.NodeReport;
 
 /**
  * Graceful shutdown policy. Decides whether a stopping replica must transfer leadership,

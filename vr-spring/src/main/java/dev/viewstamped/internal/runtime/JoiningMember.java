@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.client.Joiner;
 import dev.viewstamped.internal.protocol.client.Joiner.Joined;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.status.ReplicaReports;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.ClientTransport;
 import org.apache.commons.logging.Log;

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.status.ReplicaReports;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.ClientTransport;
 import dev.viewstamped.internal.transport.ReplicaTransport;

@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.status.ReplicaReports;
 import dev.viewstamped.internal.storage.StorageReport;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

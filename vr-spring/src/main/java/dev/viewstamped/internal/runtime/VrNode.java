@@ -8,6 +8,8 @@ import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.status.TimelineEvent;
 
 /**
  * Management interface of this application's replica or client, which provides its status

@@ -5,11 +5,14 @@ import java.util.UUID;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.execution.Deferral;
-import dev.viewstamped.internal.shard.ShardMessage.CapturePart;
-import dev.viewstamped.internal.shard.ShardMessage.DiscardPart;
-import dev.viewstamped.internal.shard.ShardMessage.Pause;
-import dev.viewstamped.internal.shard.ShardMessage.ReadPart;
-import dev.viewstamped.internal.shard.ShardMessage.ReservePart;
+import dev.viewstamped.internal.shard.model.ShardMessage;
+import dev.viewstamped.internal.shard.model.ShardMessage.CapturePart;
+import dev.viewstamped.internal.shard.model.ShardMessage.DiscardPart;
+import dev.viewstamped.internal.shard.model.ShardMessage.Pause;
+import dev.viewstamped.internal.shard.model.ShardMessage.ReadPart;
+import dev.viewstamped.internal.shard.model.ShardMessage.ReservePart;
+import dev.viewstamped.internal.shard.model.ShardState;
+import dev.viewstamped.internal.shard.routing.ShardAdmin;
 
 /**
  * Answers the queries for a group's part of a backup.

@@ -26,18 +26,41 @@ import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.Tree;
-import dev.viewstamped.internal.shard.ShardCodec.Addressed;
-import dev.viewstamped.internal.shard.ShardMessage.Advance;
-import dev.viewstamped.internal.shard.ShardMessage.Commit;
-import dev.viewstamped.internal.shard.ShardMessage.Describe;
-import dev.viewstamped.internal.shard.ShardMessage.Fetch;
-import dev.viewstamped.internal.shard.ShardMessage.Forget;
-import dev.viewstamped.internal.shard.ShardMessage.Lock;
-import dev.viewstamped.internal.shard.ShardMessage.Measure;
-import dev.viewstamped.internal.shard.ShardMessage.Register;
-import dev.viewstamped.internal.shard.ShardMessage.Release;
-import dev.viewstamped.internal.shard.ShardMessage.Resolve;
-import dev.viewstamped.internal.shard.ShardMessage.Sweep;
+import dev.viewstamped.internal.shard.directory.DirectoryCommands;
+import dev.viewstamped.internal.shard.directory.Registrar;
+import dev.viewstamped.internal.shard.member.LocalShard;
+import dev.viewstamped.internal.shard.member.Messenger;
+import dev.viewstamped.internal.shard.member.ShardCommand;
+import dev.viewstamped.internal.shard.member.ShardContext;
+import dev.viewstamped.internal.shard.member.ShardStatistics;
+import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.LockedEntries;
+import dev.viewstamped.internal.shard.model.ShardCodec;
+import dev.viewstamped.internal.shard.model.ShardCodec.Addressed;
+import dev.viewstamped.internal.shard.model.ShardDescription;
+import dev.viewstamped.internal.shard.model.ShardMessage;
+import dev.viewstamped.internal.shard.model.ShardMessage.Advance;
+import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
+import dev.viewstamped.internal.shard.model.ShardMessage.Describe;
+import dev.viewstamped.internal.shard.model.ShardMessage.Fetch;
+import dev.viewstamped.internal.shard.model.ShardMessage.Forget;
+import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
+import dev.viewstamped.internal.shard.model.ShardMessage.Measure;
+import dev.viewstamped.internal.shard.model.ShardMessage.Register;
+import dev.viewstamped.internal.shard.model.ShardMessage.Release;
+import dev.viewstamped.internal.shard.model.ShardMessage.Resolve;
+import dev.viewstamped.internal.shard.model.ShardMessage.Sweep;
+import dev.viewstamped.internal.shard.model.ShardState;
+import dev.viewstamped.internal.shard.move.Mover;
+import dev.viewstamped.internal.shard.move.Sweeper;
+import dev.viewstamped.internal.shard.routing.ShardLinks;
+import dev.viewstamped.internal.shard.routing.Topology;
+import dev.viewstamped.internal.shard.transaction.CommitSender;
+import dev.viewstamped.internal.shard.transaction.Coordinator;
+import dev.viewstamped.internal.shard.transaction.LockQueue;
+import dev.viewstamped.internal.shard.transaction.LockResolver;
+import dev.viewstamped.internal.shard.transaction.Participant;
+import dev.viewstamped.internal.shard.transaction.QueryGate;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +126,7 @@ public final class ShardMember implements Transactions {
 	 * @param nanoTime the monotonic clock
 	 * @param random the source of the IDs of attempts
 	 */
-	public ShardMember(ServiceStateMachine service, LocalGroup local, ShardLinks links, Topology topology,
+	public ShardMember(ServiceStateMachine service, LocalShard local, ShardLinks links, Topology topology,
 			UnaryOperator<byte[]> mac, Duration commandTimeout, LongSupplier nanoTime, RandomGenerator random) {
 		this.codec = new ShardCodec(mac);
 		this.context = new ShardContext(service, local, links, topology, new Messenger(local, links, this.codec),

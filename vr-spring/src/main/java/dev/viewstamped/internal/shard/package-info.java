@@ -1,7 +1,9 @@
 /**
- * Several groups: the directory, routing, transactions after Oki and Liskov (1988), and
- * slot moves. The classes have no threads or clocks of their own, so the simulator runs
- * them as they are.
+ * Several groups in one application. The code calls each of them a <em>shard</em>, to
+ * tell it from the replica group of this process, while users see only the word
+ * <em>group</em>. {@link dev.viewstamped.internal.shard.ShardMember} assembles a
+ * replica's parts from the subpackages. The classes have no threads or clocks of their
+ * own, so the simulator runs them as they are.
  */
 @NullMarked
 package dev.viewstamped.internal.shard;

@@ -11,7 +11,7 @@ import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.shard.Router;
+import dev.viewstamped.internal.shard.routing.Router;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

@@ -11,7 +11,7 @@ import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.shard.Topology;
+import dev.viewstamped.internal.shard.routing.Topology;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,7 +15,8 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.viewstamped.internal.json.RoundTripCheck.Purpose;
+import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
+import dev.viewstamped.internal.json.mapper.ExactJson;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the {@link DirectCodec} of a {@link JsonType} behaves exactly like Jackson.
+ * Tests that the {@code DirectCodec} of a {@link JsonType} behaves exactly like Jackson.
  */
 class JsonTypeTests {
 

@@ -24,6 +24,7 @@ import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
 import dev.viewstamped.internal.runtime.DrainRule.Kind;
 import dev.viewstamped.internal.runtime.DrainRule.Step;
+import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import dev.viewstamped.internal.transport.TransportCounters;
 import org.junit.jupiter.api.Test;

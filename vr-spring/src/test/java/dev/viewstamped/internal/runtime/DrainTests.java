@@ -9,6 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.status.DiagnosisTests;
+import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.TransportCounters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

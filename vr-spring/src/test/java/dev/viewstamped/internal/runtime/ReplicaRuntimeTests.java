@@ -35,6 +35,7 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.TransportSettings;
 import org.awaitility.Awaitility;

@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.shard;
 
+import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.ShardState;
+
 /**
  * The names of the trees in which a group keeps its transactions, for tests in other
  * packages.

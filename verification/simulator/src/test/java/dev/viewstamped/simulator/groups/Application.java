@@ -31,11 +31,11 @@ import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.shard.LocalGroup;
-import dev.viewstamped.internal.shard.Router;
-import dev.viewstamped.internal.shard.ShardAdmin;
 import dev.viewstamped.internal.shard.ShardMember;
-import dev.viewstamped.internal.shard.Topology;
+import dev.viewstamped.internal.shard.member.LocalShard;
+import dev.viewstamped.internal.shard.routing.Router;
+import dev.viewstamped.internal.shard.routing.ShardAdmin;
+import dev.viewstamped.internal.shard.routing.Topology;
 import dev.viewstamped.internal.template.CallRouter;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.VrTemplate;
@@ -208,7 +208,7 @@ final class Application {
 	 * What a member does besides serving requests: transactions, moves, timers, and the
 	 * jobs of the maps.
 	 */
-	private final class MemberWork implements LocalGroup {
+	private final class MemberWork implements LocalShard {
 
 		private final Application application = Application.this;
 

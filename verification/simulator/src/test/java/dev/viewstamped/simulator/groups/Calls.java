@@ -18,7 +18,7 @@ import dev.viewstamped.Query;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
-import dev.viewstamped.simulator.InvariantViolation;
+import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.groups.Ledger.Access;
 import dev.viewstamped.simulator.groups.Ledger.Cancel;
 import dev.viewstamped.simulator.groups.Ledger.Contents;

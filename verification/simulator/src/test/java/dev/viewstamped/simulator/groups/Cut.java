@@ -15,10 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.state.BackupFile;
-import dev.viewstamped.internal.shard.Directory;
-import dev.viewstamped.internal.shard.ShardAdmin;
-import dev.viewstamped.internal.shard.ShardEntry;
-import dev.viewstamped.simulator.InvariantViolation;
+import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.internal.shard.routing.ShardAdmin;
+import dev.viewstamped.simulator.check.InvariantViolation;
 
 /**
  * One attempt at a backup of all groups: it pauses them, captures the state of each once

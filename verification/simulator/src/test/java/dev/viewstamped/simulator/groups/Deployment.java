@@ -13,12 +13,12 @@ import java.util.function.Supplier;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.simulator.EventLog;
 import dev.viewstamped.simulator.EventQueue;
-import dev.viewstamped.simulator.InvariantViolation;
-import dev.viewstamped.simulator.Packet;
-import dev.viewstamped.simulator.PacketOptions;
-import dev.viewstamped.simulator.PacketSimulator;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.SimulationFailure;
+import dev.viewstamped.simulator.check.InvariantViolation;
+import dev.viewstamped.simulator.network.Packet;
+import dev.viewstamped.simulator.network.PacketOptions;
+import dev.viewstamped.simulator.network.PacketSimulator;
 import org.jspecify.annotations.Nullable;
 
 /**

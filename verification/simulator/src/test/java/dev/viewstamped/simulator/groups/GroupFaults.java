@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-import dev.viewstamped.simulator.PacketOptions;
-import dev.viewstamped.simulator.PacketSimulator.Direction;
-import dev.viewstamped.simulator.Partition;
+import dev.viewstamped.simulator.network.PacketOptions;
+import dev.viewstamped.simulator.network.PacketSimulator.Direction;
+import dev.viewstamped.simulator.network.Partition;
 
 /**
  * Injects faults into the members and between the groups. No group loses its state

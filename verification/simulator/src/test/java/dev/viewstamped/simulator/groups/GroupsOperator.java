@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-import dev.viewstamped.internal.shard.Directory;
-import dev.viewstamped.internal.shard.ShardEntry;
+import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.ShardEntry;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,7 +17,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
-import dev.viewstamped.simulator.PacketOptions;
+import dev.viewstamped.simulator.network.PacketOptions;
 
 /**
  * The options of one run with several groups.

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.shard.Directory;
 import dev.viewstamped.internal.shard.ShardTrees;
+import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.simulator.SimulationFailure;
 import org.jspecify.annotations.Nullable;
 

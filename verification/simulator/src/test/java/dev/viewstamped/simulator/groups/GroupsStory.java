@@ -22,14 +22,14 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.state.BackupFile;
-import dev.viewstamped.internal.shard.Directory;
-import dev.viewstamped.internal.shard.ShardEntry;
-import dev.viewstamped.simulator.InvariantViolation;
-import dev.viewstamped.simulator.Packet;
+import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.groups.Calls.Timer;
 import dev.viewstamped.simulator.groups.Ledger.Access;
 import dev.viewstamped.simulator.groups.Ledger.Ending;
 import dev.viewstamped.simulator.groups.Ledger.Plan;
+import dev.viewstamped.simulator.network.Packet;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,16 +10,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-import dev.viewstamped.simulator.InvariantViolation;
-import dev.viewstamped.simulator.ListCall;
-import dev.viewstamped.simulator.ListCall.Append;
-import dev.viewstamped.simulator.ListCall.Outcome;
-import dev.viewstamped.simulator.ListCall.Read;
-import dev.viewstamped.simulator.ListCall.Step;
-import dev.viewstamped.simulator.SerializabilityChecker;
+import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.groups.Ledger.Contents;
 import dev.viewstamped.simulator.groups.Ledger.Details;
 import dev.viewstamped.simulator.groups.Ledger.Seen;
+import dev.viewstamped.simulator.history.ListCall;
+import dev.viewstamped.simulator.history.ListCall.Append;
+import dev.viewstamped.simulator.history.ListCall.Outcome;
+import dev.viewstamped.simulator.history.ListCall.Read;
+import dev.viewstamped.simulator.history.ListCall.Step;
+import dev.viewstamped.simulator.history.SerializabilityChecker;
 import org.jspecify.annotations.Nullable;
 
 /**

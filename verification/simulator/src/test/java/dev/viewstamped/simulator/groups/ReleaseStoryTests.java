@@ -11,7 +11,7 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.MapStatus.MigrationStatus;
 import dev.viewstamped.internal.protocol.message.Request;
-import dev.viewstamped.simulator.InvariantViolation;
+import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.groups.Calls.Timer;
 import dev.viewstamped.simulator.groups.GroupsStory.Hold;
 import dev.viewstamped.simulator.groups.Ledger.Plan;

@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
-import dev.viewstamped.simulator.InvariantViolation;
+import dev.viewstamped.simulator.check.InvariantViolation;
 import org.jspecify.annotations.Nullable;
 
 /**

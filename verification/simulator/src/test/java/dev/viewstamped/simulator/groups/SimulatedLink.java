@@ -20,9 +20,9 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
-import dev.viewstamped.internal.shard.ShardLink;
-import dev.viewstamped.simulator.Packet;
-import dev.viewstamped.simulator.PacketSimulator;
+import dev.viewstamped.internal.shard.routing.ShardLink;
+import dev.viewstamped.simulator.network.Packet;
+import dev.viewstamped.simulator.network.PacketSimulator;
 import org.jspecify.annotations.Nullable;
 
 /**

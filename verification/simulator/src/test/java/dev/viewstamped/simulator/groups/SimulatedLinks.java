@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-import dev.viewstamped.internal.shard.ShardEntry;
-import dev.viewstamped.internal.shard.ShardLinks;
+import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.internal.shard.routing.ShardLinks;
 import org.jspecify.annotations.Nullable;
 
 /**

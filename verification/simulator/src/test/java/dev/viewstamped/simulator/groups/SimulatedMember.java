@@ -21,16 +21,16 @@ import dev.viewstamped.internal.storage.DurableOptions;
 import dev.viewstamped.internal.storage.DurableStorage;
 import dev.viewstamped.internal.storage.StorageIdentity;
 import dev.viewstamped.internal.storage.StorageListener;
-import dev.viewstamped.simulator.InvariantViolation;
-import dev.viewstamped.simulator.Packet;
-import dev.viewstamped.simulator.PacketCounts;
-import dev.viewstamped.simulator.SimulatedBackground;
-import dev.viewstamped.simulator.SimulatedDirectory;
-import dev.viewstamped.simulator.SimulatedLanes;
-import dev.viewstamped.simulator.SimulatedLoop;
-import dev.viewstamped.simulator.SimulatedStorage;
 import dev.viewstamped.simulator.SimulatedTime;
-import dev.viewstamped.simulator.StorageOptions;
+import dev.viewstamped.simulator.check.InvariantViolation;
+import dev.viewstamped.simulator.disk.SimulatedDirectory;
+import dev.viewstamped.simulator.disk.SimulatedLanes;
+import dev.viewstamped.simulator.disk.SimulatedStorage;
+import dev.viewstamped.simulator.disk.StorageOptions;
+import dev.viewstamped.simulator.network.Packet;
+import dev.viewstamped.simulator.network.PacketCounts;
+import dev.viewstamped.simulator.process.SimulatedBackground;
+import dev.viewstamped.simulator.process.SimulatedLoop;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,8 +9,8 @@ import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.Propose;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
-import dev.viewstamped.simulator.Invocation.Outcome;
-import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.history.Invocation.Outcome;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 
 /**

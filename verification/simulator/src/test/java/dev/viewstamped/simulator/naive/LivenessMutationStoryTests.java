@@ -8,8 +8,8 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.simulator.Cluster;
-import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.process.Cluster;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 
 /**

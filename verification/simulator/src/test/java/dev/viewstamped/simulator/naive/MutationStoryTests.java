@@ -12,9 +12,9 @@ import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.simulator.Cluster;
-import dev.viewstamped.simulator.Invocation.Outcome;
-import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.history.Invocation.Outcome;
+import dev.viewstamped.simulator.process.Cluster;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 
 /**

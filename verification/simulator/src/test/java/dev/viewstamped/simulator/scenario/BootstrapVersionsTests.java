@@ -9,10 +9,10 @@ import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Role;
-import dev.viewstamped.simulator.Cluster;
-import dev.viewstamped.simulator.SimulatedReplica;
-import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.process.Cluster;
+import dev.viewstamped.simulator.process.SimulatedReplica;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -5,9 +5,9 @@ import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
-import dev.viewstamped.simulator.Disks;
-import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.Disks;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;

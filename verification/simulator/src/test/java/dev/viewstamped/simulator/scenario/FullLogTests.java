@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

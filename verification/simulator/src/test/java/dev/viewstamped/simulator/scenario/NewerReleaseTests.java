@@ -2,7 +2,7 @@ package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Role;
-import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 
 /**

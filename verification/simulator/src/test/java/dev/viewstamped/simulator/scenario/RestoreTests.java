@@ -19,11 +19,11 @@ import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.model.Founding;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.simulator.Cluster;
-import dev.viewstamped.simulator.SimulatedBackup.Copy;
-import dev.viewstamped.simulator.SimulatedReplica;
-import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.fault.SimulatedBackup.Copy;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.process.Cluster;
+import dev.viewstamped.simulator.process.SimulatedReplica;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;

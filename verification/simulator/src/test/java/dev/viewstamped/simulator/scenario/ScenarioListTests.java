@@ -1,17 +1,16 @@
 package dev.viewstamped.simulator.scenario;
 
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.util.HashSet;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.SourceTree;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,14 +21,15 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ScenarioListTests {
 
-	private static final Pattern SCENARIOS = Pattern.compile("^((?:CE|D)\\d+)[A-Z].*Tests\\.class$");
+	/** The start of a class comment that names a scenario. */
+	private static final Pattern SCENARIO = Pattern.compile("(?m)^/\\*\\*\\s+\\* ((?:CE|D)\\d+)\\b");
 
 	private static final int LAST_COUNTER_EXAMPLE = 7;
 
 	private static final int LAST_DEFECT = 43;
 
 	@Test
-	void everyScenarioHasTestClass() throws IOException, URISyntaxException {
+	void everyScenarioHasTestClass() throws IOException {
 		assertThat(classes()).containsAll(entries());
 	}
 
@@ -40,14 +40,12 @@ class ScenarioListTests {
 			.collect(Collectors.toSet());
 	}
 
-	private static Set<String> classes() throws IOException, URISyntaxException {
-		Path folder = Path.of(Objects.requireNonNull(ScenarioListTests.class.getResource(".")).toURI());
-		try (Stream<Path> files = Files.list(folder)) {
-			return files.map((file) -> SCENARIOS.matcher(file.getFileName().toString()))
-				.filter(Matcher::matches)
-				.map((matcher) -> matcher.group(1))
-				.collect(Collectors.toSet());
+	private static Set<String> classes() throws IOException {
+		Set<String> numbers = new HashSet<>();
+		for (Path file : SourceTree.files(Path.of("src/test/java/dev/viewstamped/simulator/scenario"), "Tests.java")) {
+			SCENARIO.matcher(Files.readString(file)).results().forEach((match) -> numbers.add(match.group(1)));
 		}
+		return numbers;
 	}
 
 }

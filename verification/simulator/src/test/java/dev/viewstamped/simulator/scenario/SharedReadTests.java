@@ -7,9 +7,9 @@ import dev.viewstamped.internal.protocol.message.GetReadIndex;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.ReadIndex;
-import dev.viewstamped.simulator.Invocation.Outcome;
-import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;

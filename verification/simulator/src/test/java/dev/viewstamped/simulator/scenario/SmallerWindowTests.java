@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.internal.protocol.message.Prepare;
-import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 
 /**

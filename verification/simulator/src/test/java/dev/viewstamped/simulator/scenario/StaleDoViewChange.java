@@ -5,7 +5,7 @@ import dev.viewstamped.internal.protocol.message.DoViewChange;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
-import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.story.Story;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
 import static dev.viewstamped.simulator.scenario.Members.B;

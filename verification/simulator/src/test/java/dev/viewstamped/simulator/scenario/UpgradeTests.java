@@ -2,9 +2,9 @@ package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.simulator.Cluster;
-import dev.viewstamped.simulator.Story;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.process.Cluster;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 
 /**

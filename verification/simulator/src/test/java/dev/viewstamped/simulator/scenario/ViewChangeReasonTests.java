@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport;
 import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
-import dev.viewstamped.simulator.Story;
+import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

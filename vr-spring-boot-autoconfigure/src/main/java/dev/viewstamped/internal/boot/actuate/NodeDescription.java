@@ -22,8 +22,8 @@ import dev.viewstamped.internal.protocol.replica.port.TransferReport;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateQuota;
-import dev.viewstamped.internal.runtime.ControllerReport;
-import dev.viewstamped.internal.runtime.NodeReport;
+import dev.viewstamped.internal.status.ControllerReport;
+import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.storage.StorageReport;
 import org.jspecify.annotations.Nullable;
 

@@ -6,10 +6,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.group.Partitioning;
-import dev.viewstamped.internal.shard.ShardEntry;
-import dev.viewstamped.internal.shard.ShardLink;
-import dev.viewstamped.internal.shard.ShardLinks;
-import dev.viewstamped.internal.shard.ShardStatistics;
+import dev.viewstamped.internal.shard.member.ShardStatistics;
+import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.internal.shard.routing.ShardLink;
+import dev.viewstamped.internal.shard.routing.ShardLinks;
 
 /**
  * Binds the meters of transactions, slots and groups.

@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.boot.actuate;
 
 import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport;
-import dev.viewstamped.internal.runtime.TimelineEvent;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.status.TimelineEvent;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;

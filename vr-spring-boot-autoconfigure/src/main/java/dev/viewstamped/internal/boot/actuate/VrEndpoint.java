@@ -17,9 +17,9 @@ import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
-import dev.viewstamped.internal.runtime.GroupControllers;
 import dev.viewstamped.internal.runtime.RepairResult;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.status.GroupControllers;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -70,7 +70,7 @@ public class VrEndpoint {
 
 	private final BackupsPart backups;
 
-	private @Nullable GroupsPart groups;
+	private @Nullable ShardsPart groups;
 
 	private @Nullable ConsoleUrls consoleUrls;
 
@@ -120,7 +120,7 @@ public class VrEndpoint {
 	 * @param own the group of this process
 	 */
 	public void addGroups(ReplicaGroup own) {
-		this.groups = new GroupsPart(own, Clock.systemUTC());
+		this.groups = new ShardsPart(own, Clock.systemUTC());
 		this.parts.put(GROUPS, this.groups);
 	}
 
@@ -309,7 +309,7 @@ public class VrEndpoint {
 
 	private JsonObject describe() {
 		return description().describe(this.controllers.reports())
-			.with("groupNumber", this.groups, GroupsPart::ownNumber);
+			.with("groupNumber", this.groups, ShardsPart::ownNumber);
 	}
 
 }

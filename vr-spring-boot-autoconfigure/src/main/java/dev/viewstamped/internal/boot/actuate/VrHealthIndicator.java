@@ -10,8 +10,8 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.StateQuota.Usage;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
-import dev.viewstamped.internal.runtime.NodeReport;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.status.NodeReport;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;

@@ -13,7 +13,7 @@ import dev.viewstamped.autoconfigure.VrProperties.Timing;
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.autoconfigure.VrProperties.Upgrade;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
-import dev.viewstamped.internal.shard.Directory;
+import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.support.StartupException;
 import org.jspecify.annotations.Nullable;
 

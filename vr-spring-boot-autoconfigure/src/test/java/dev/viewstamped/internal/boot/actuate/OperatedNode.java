@@ -10,8 +10,8 @@ import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.GroupChange;
-import dev.viewstamped.internal.runtime.NodeReport;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.status.NodeReport;
 
 /**
  * A {@link VrNode} stub that records operator requests and returns a preset reply.

@@ -6,10 +6,10 @@ import java.util.Objects;
 
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
-import dev.viewstamped.internal.runtime.ControllerReport;
-import dev.viewstamped.internal.runtime.ControllerReport.Blocked;
-import dev.viewstamped.internal.runtime.NodeReport;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.status.ControllerReport;
+import dev.viewstamped.internal.status.ControllerReport.Blocked;
+import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import dev.viewstamped.internal.transport.TransportCounters;
 import org.jspecify.annotations.Nullable;

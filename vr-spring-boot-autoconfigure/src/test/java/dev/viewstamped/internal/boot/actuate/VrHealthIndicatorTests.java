@@ -6,7 +6,7 @@ import java.util.Map;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
-import dev.viewstamped.internal.runtime.NodeReport;
+import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.group.StandardLayout;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
-import dev.viewstamped.internal.runtime.ControllerReport;
-import dev.viewstamped.internal.runtime.ControllerReport.Blocked;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.status.ControllerReport;
+import dev.viewstamped.internal.status.ControllerReport.Blocked;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -30,9 +30,9 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
-import dev.viewstamped.internal.runtime.NodeReport;
-import dev.viewstamped.internal.shard.Directory;
-import dev.viewstamped.internal.shard.ShardEntry;
+import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.internal.status.NodeReport;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,7 +14,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.shard.BackupExport;
-import dev.viewstamped.internal.shard.ShardAdmin;
+import dev.viewstamped.internal.shard.routing.ShardAdmin;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

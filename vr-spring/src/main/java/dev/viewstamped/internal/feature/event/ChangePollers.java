@@ -7,8 +7,8 @@ import java.util.UUID;
 
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.shard.ShardEntry;
-import dev.viewstamped.internal.shard.Topology;
+import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.internal.shard.routing.Topology;
 import dev.viewstamped.internal.thread.Worker;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.internal.feature.event.ChangeRecord.Published;
-import dev.viewstamped.internal.shard.Directory;
+import dev.viewstamped.internal.shard.model.Directory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -9,10 +9,10 @@ import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.runtime.ControllerReport;
-import dev.viewstamped.internal.runtime.GroupControllers;
-import dev.viewstamped.internal.runtime.NodeReport;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.status.ControllerReport;
+import dev.viewstamped.internal.status.GroupControllers;
+import dev.viewstamped.internal.status.NodeReport;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,7 @@ import java.time.Duration;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
-import dev.viewstamped.internal.runtime.GroupControllers;
+import dev.viewstamped.internal.status.GroupControllers;
 import dev.viewstamped.internal.thread.Worker;
 
 /**

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
-import dev.viewstamped.internal.runtime.ControllerReport;
-import dev.viewstamped.internal.runtime.ControllerReport.Blocked;
+import dev.viewstamped.internal.status.ControllerReport;
+import dev.viewstamped.internal.status.ControllerReport.Blocked;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import java.lang.reflect.Type;
 import java.util.function.Function;
 
 import dev.viewstamped.internal.json.JsonType;
-import dev.viewstamped.internal.json.RoundTripCheck;
+import dev.viewstamped.internal.json.check.RoundTripCheck;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;

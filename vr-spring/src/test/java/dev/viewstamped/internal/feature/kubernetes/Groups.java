@@ -27,8 +27,8 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
-import dev.viewstamped.internal.runtime.Diagnosis;
-import dev.viewstamped.internal.runtime.NodeReport;
+import dev.viewstamped.internal.status.Diagnosis;
+import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.TransportCounters;
 import org.jspecify.annotations.Nullable;
 

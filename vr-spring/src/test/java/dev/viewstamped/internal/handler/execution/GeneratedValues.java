@@ -65,11 +65,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.json.ExactJson;
 import dev.viewstamped.internal.json.JsonType;
-import dev.viewstamped.internal.json.RoundTripCheck;
-import dev.viewstamped.internal.json.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.json.ValueCodec;
+import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
+import dev.viewstamped.internal.json.mapper.ExactJson;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.type.TypeFactory;

@@ -25,7 +25,7 @@ import java.util.function.Function;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.ReplicaUnavailableException;
-import dev.viewstamped.internal.json.ExactJson;
+import dev.viewstamped.internal.json.mapper.ExactJson;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.BeanUtils;

@@ -1,0 +1,57 @@
+package dev.viewstamped.simulator.disk;
+
+import java.util.SplittableRandom;
+
+import dev.viewstamped.internal.storage.DurableOptions;
+
+/**
+ * The disk settings of a run in durable mode. Intervals are means, and 0 disables the
+ * fault.
+ *
+ * @param meanNanos the mean duration of a storage task
+ * @param options the size settings of each storage
+ * @param powerLossNanos the interval between power failures, which stop all machines
+ * @param lostDiskNanos the interval between disk losses
+ * @param corruptionNanos the interval between sector corruptions
+ * @param failureNanos the interval between disks failing or running out of space
+ * @param everywhere whether all members are in durable mode, rather than every second one
+ */
+public record DiskOptions(long meanNanos, DurableOptions options, long powerLossNanos, long lostDiskNanos,
+		long corruptionNanos, long failureNanos, boolean everywhere) {
+
+	private static final long MILLI = 1_000_000L;
+
+	/**
+	 * Return options without disk faults.
+	 */
+	public static DiskOptions quiet() {
+		return new DiskOptions(MILLI, new DurableOptions(1 << 14, 1 << 12, 1 << 12, 1 << 20), 0, 0, 0, 0, true);
+	}
+
+	/**
+	 * Return these options for members with odd IDs only. The latency is capped because
+	 * members with slow disks would never catch up with the members in memory mode.
+	 */
+	public DiskOptions atEverySecondMember() {
+		return new DiskOptions(Math.min(this.meanNanos, MILLI), this.options, this.powerLossNanos, this.lostDiskNanos,
+				this.corruptionNanos, this.failureNanos, false);
+	}
+
+	/**
+	 * Return random options with disk faults.
+	 * @param random the source of randomness
+	 * @param timeoutNanos the view-change timeout
+	 */
+	public static DiskOptions random(SplittableRandom random, long timeoutNanos) {
+		long meanNanos = random.nextLong(50_000, random.nextInt(4) == 0 ? 30 * MILLI : 3 * MILLI);
+		DurableOptions options = new DurableOptions(random.nextLong(600, 20_000), random.nextInt(300, 5000),
+				random.nextLong(500, 10_000), 1 << 20);
+		return new DiskOptions(meanNanos, options, interval(random, 2, timeoutNanos), interval(random, 3, timeoutNanos),
+				interval(random, 2, timeoutNanos), interval(random, 3, timeoutNanos), true);
+	}
+
+	private static long interval(SplittableRandom random, int one, long timeoutNanos) {
+		return (random.nextInt(one) == 0) ? random.nextLong(2 * timeoutNanos, 8 * timeoutNanos) : 0;
+	}
+
+}

@@ -1,0 +1,242 @@
+package dev.viewstamped.simulator.disk;
+
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.storage.DurableOptions;
+import dev.viewstamped.internal.storage.DurableStorage;
+import dev.viewstamped.internal.storage.StorageIdentity;
+import dev.viewstamped.internal.storage.StorageListener;
+import dev.viewstamped.simulator.check.Progress;
+import dev.viewstamped.simulator.process.Cluster;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The machine that runs the processes of a member in durable mode. It holds the disk and
+ * the current process's access to it.
+ */
+public final class SimulatedMachine {
+
+	private final int memberId;
+
+	private final Cluster cluster;
+
+	private final SplittableRandom random;
+
+	private final SimulatedStorage disk;
+
+	private final DiskModel model;
+
+	private @Nullable SimulatedDirectory directory;
+
+	private @Nullable SimulatedLanes lanes;
+
+	private boolean failing;
+
+	public SimulatedMachine(int memberId, Cluster cluster) {
+		this.memberId = memberId;
+		this.cluster = cluster;
+		this.random = new SplittableRandom(cluster.options().seed() * 41 + memberId);
+		this.disk = new SimulatedStorage(StorageOptions.reliable(), this.random.split());
+		this.model = new DiskModel(memberId);
+		cluster.checker().disks().watch(memberId, this.model);
+	}
+
+	/**
+	 * Open the storage for a process.
+	 * @param process runs a due task unless the process has died
+	 * @param stored called when a flush is durable
+	 * @param onFailure called when the disk fails
+	 * @return the storage
+	 */
+	public Storage open(Consumer<Runnable> process, LongConsumer stored, Consumer<String> failed) {
+		SimulatedDirectory opened = new SimulatedDirectory(this.disk, "disk" + this.memberId);
+		SimulatedLanes threads = new SimulatedLanes(this.cluster.events(), this.random.split(),
+				Objects.requireNonNull(this.cluster.options().disk()).meanNanos(), process);
+		this.directory = opened;
+		this.lanes = threads;
+		DurableOptions options = Objects.requireNonNull(this.cluster.options().disk()).options();
+		Storage storage = DurableStorage.open(opened, new StorageIdentity("group", this.memberId), options, threads,
+				new StorageListener() {
+
+					@Override
+					public void stored(long sequence) {
+						if (isAlive(threads)) {
+							SimulatedMachine.this.model.stored(sequence);
+							stored.accept(sequence);
+						}
+					}
+
+					@Override
+					public void onFailure(String message) {
+						if (isAlive(threads)) {
+							failed.accept(message);
+						}
+					}
+
+					@Override
+					public void onNotice(String message) {
+						note(message);
+					}
+
+				});
+		return this.model.watch(storage, () -> this.cluster.progress().count(Progress.Kind.RESUMED_FROM_DISK, 1),
+				(previous) -> {
+					this.cluster.progress().count(Progress.Kind.DISK_NOT_TRUSTED, 1);
+					this.cluster.checker().diskLost(this.memberId, previous);
+				});
+	}
+
+	/**
+	 * Kill the process partway through its writes. The machine keeps running, so all
+	 * completed writes remain readable.
+	 */
+	public void killProcess() {
+		SimulatedLanes threads = this.lanes;
+		SimulatedDirectory used = this.directory;
+		this.lanes = null;
+		this.directory = null;
+		if (threads != null && used != null) {
+			threads.die(used);
+		}
+		this.disk.repair();
+		this.failing = false;
+	}
+
+	/**
+	 * Crash the machine and its process. Unsynced writes may be lost.
+	 */
+	public void crash() {
+		killProcess();
+		this.disk.crash();
+	}
+
+	/**
+	 * Replace the disk with an empty one. No process may be running.
+	 */
+	public void loseDisk() {
+		note("gets a new, empty disk");
+		this.disk.replace();
+		this.model.damaged();
+	}
+
+	/**
+	 * Clear the storage for a new incarnation. No process may be running.
+	 */
+	public void clearStorage() {
+		this.disk.replace();
+		DiskContents previous = this.model.reset();
+		if (previous.persistentState() != null) {
+			this.cluster.checker().diskLost(this.memberId, previous);
+		}
+	}
+
+	/**
+	 * Corrupt a random sector of the disk. No process may be running.
+	 */
+	void corrupt() {
+		String where = this.disk.corruptAny();
+		if (where != null) {
+			note("has lost " + where);
+			this.model.damaged();
+		}
+	}
+
+	/**
+	 * Corrupt the last written sector of the files whose names have the given prefix.
+	 */
+	public void corruptEnd(String prefix) {
+		note("has lost " + this.disk.corruptEnd(prefix));
+		this.model.damaged();
+	}
+
+	/**
+	 * Corrupt all sectors of a file. No process may be running.
+	 */
+	public void corrupt(String file) {
+		note("has lost " + file);
+		this.disk.corruptAll(file);
+		this.model.damaged();
+	}
+
+	/**
+	 * Make the next sync fail.
+	 */
+	void failNextSync() {
+		this.failing = true;
+		this.disk.failNextSync();
+	}
+
+	/**
+	 * Fill the disk, leaving little or no free space.
+	 */
+	void fill() {
+		this.failing = true;
+		this.disk.fill(this.random.nextInt(2000));
+	}
+
+	/**
+	 * Make the disk hang without reporting an error.
+	 */
+	public void hang() {
+		this.failing = true;
+		used().hang();
+	}
+
+	/**
+	 * Resume a hanging disk.
+	 */
+	public void resume() {
+		this.failing = false;
+		used().resume();
+	}
+
+	private SimulatedLanes used() {
+		return Objects.requireNonNull(this.lanes, "No process uses the disk");
+	}
+
+	/**
+	 * Return whether a fault was injected that may make the storage fail.
+	 */
+	public boolean isFailing() {
+		return this.failing;
+	}
+
+	/**
+	 * Return whether the disk holds state from which a process can resume.
+	 */
+	public boolean hasState() {
+		return this.model.isUsed() && !this.model.isDamaged();
+	}
+
+	/**
+	 * Return the versions that a process must support to read the disk.
+	 */
+	public Versions versions() {
+		return this.model.versions();
+	}
+
+	/**
+	 * Return the contents that are guaranteed to be on disk.
+	 */
+	public DiskContents contents() {
+		return this.model.contents();
+	}
+
+	SimulatedStorage disk() {
+		return this.disk;
+	}
+
+	private boolean isAlive(SimulatedLanes threads) {
+		return this.lanes == threads;
+	}
+
+	private void note(String message) {
+		this.cluster.log().note("member " + this.memberId + " " + message);
+	}
+
+}

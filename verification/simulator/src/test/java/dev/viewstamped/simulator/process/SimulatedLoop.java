@@ -1,0 +1,222 @@
+package dev.viewstamped.simulator.process;
+
+import java.util.random.RandomGenerator;
+
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.simulator.EventLog;
+import dev.viewstamped.simulator.EventQueue;
+import dev.viewstamped.simulator.SimulatedTime;
+
+/**
+ * Simulates the event loop of each process of a member. The loop handles inputs one at a
+ * time, flushes shortly after each input, and ticks every few milliseconds. This class
+ * also simulates what happens to inputs while the process is paused.
+ */
+public final class SimulatedLoop {
+
+	private static final long TICK_NANOS = 5_000_000;
+
+	private static final long MAX_FLUSH_DELAY_NANOS = 100_000;
+
+	private final Host process;
+
+	private final EventQueue events;
+
+	private final EventLog log;
+
+	private final long viewChangeTimeoutNanos;
+
+	private final RandomGenerator random;
+
+	private final SimulatedTime.Clock clock;
+
+	private final Runnable afterStep;
+
+	private final QueuedInputs waiting = new QueuedInputs();
+
+	private boolean paused;
+
+	private long pausedAtNanos;
+
+	private boolean suspended;
+
+	private boolean flushScheduled;
+
+	/**
+	 * Create a loop.
+	 * @param afterStep called after each step of the replica
+	 */
+	public SimulatedLoop(Host process, EventQueue events, EventLog log, long viewChangeTimeoutNanos,
+			RandomGenerator random, SimulatedTime.Clock clock, Runnable afterStep) {
+		this.process = process;
+		this.events = events;
+		this.log = log;
+		this.viewChangeTimeoutNanos = viewChangeTimeoutNanos;
+		this.random = random;
+		this.clock = clock;
+		this.afterStep = afterStep;
+	}
+
+	/**
+	 * Reset the loop for a new process.
+	 */
+	public void reset() {
+		this.paused = false;
+		this.flushScheduled = false;
+		this.waiting.clear();
+	}
+
+	/**
+	 * Start the replica of the process.
+	 */
+	public void run(Runnable start) {
+		step(start);
+		scheduleTick(this.process.incarnation());
+	}
+
+	/**
+	 * Stop the loop because the process has ended.
+	 */
+	public void stop() {
+		this.paused = false;
+		this.suspended = false;
+		this.clock.resume();
+		this.waiting.clear();
+	}
+
+	public void pause() {
+		this.log.note(this.process.name() + " pauses");
+		this.paused = true;
+		this.pausedAtNanos = this.events.nowNanos();
+	}
+
+	void suspend() {
+		pause();
+		this.suspended = true;
+		this.clock.suspend();
+	}
+
+	public void resume() {
+		long gapNanos = this.events.nowNanos() - this.pausedAtNanos;
+		this.log.note(this.process.name() + " resumes after " + gapNanos / 1_000_000 + " ms");
+		this.paused = false;
+		boolean noticed = !this.suspended;
+		this.suspended = false;
+		this.clock.resume();
+		if (noticed && gapNanos > this.viewChangeTimeoutNanos) {
+			this.waiting.dropMessages();
+			this.process.closeConnections();
+			step(() -> this.process.replica().onGap());
+		}
+		this.waiting.run(this.process::isUp);
+	}
+
+	public boolean isPaused() {
+		return this.paused && this.process.isUp();
+	}
+
+	public boolean isSuspended() {
+		return this.suspended;
+	}
+
+	/**
+	 * Handle an input from outside the process.
+	 */
+	public void input(Runnable action) {
+		if (!this.process.isUp()) {
+			return;
+		}
+		if (!this.paused) {
+			step(action);
+		}
+		else {
+			this.waiting.addMessage(() -> step(action));
+		}
+	}
+
+	/**
+	 * Handle the result of background work. Unlike a message, a result is never dropped.
+	 */
+	public void result(Runnable action) {
+		later(() -> step(action));
+	}
+
+	/**
+	 * Run an action of a background thread as soon as the process is not paused.
+	 */
+	public void later(Runnable action) {
+		if (isPaused()) {
+			this.waiting.addResult(action);
+		}
+		else if (this.process.isUp()) {
+			action.run();
+		}
+	}
+
+	private void step(Runnable action) {
+		action.run();
+		this.afterStep.run();
+		scheduleFlush(this.random.nextLong(MAX_FLUSH_DELAY_NANOS));
+	}
+
+	private void scheduleFlush(long delayNanos) {
+		if (this.flushScheduled) {
+			return;
+		}
+		this.flushScheduled = true;
+		int scheduledIncarnation = this.process.incarnation();
+		this.events.after(delayNanos, () -> {
+			if (!isCurrent(scheduledIncarnation)) {
+				return;
+			}
+			this.flushScheduled = false;
+			if (!this.paused && this.process.replica().flush()) {
+				scheduleFlush(0);
+			}
+			this.afterStep.run();
+		});
+	}
+
+	private void scheduleTick(int scheduledIncarnation) {
+		this.events.after(TICK_NANOS, () -> {
+			if (!isCurrent(scheduledIncarnation)) {
+				return;
+			}
+			if (!this.paused) {
+				step(this.process.replica()::tick);
+			}
+			scheduleTick(scheduledIncarnation);
+		});
+	}
+
+	private boolean isCurrent(int incarnation) {
+		return this.process.isUp() && this.process.incarnation() == incarnation;
+	}
+
+	/**
+	 * The member whose processes the loop runs.
+	 */
+	public interface Host {
+
+		/**
+		 * Return the name of the member in the event log.
+		 */
+		String name();
+
+		boolean isUp();
+
+		/**
+		 * Return the sequence number of the current process.
+		 */
+		int incarnation();
+
+		Replica replica();
+
+		/**
+		 * Close the connections from clients.
+		 */
+		void closeConnections();
+
+	}
+
+}

@@ -1,0 +1,56 @@
+package dev.viewstamped.simulator.scenario;
+
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.Disks;
+import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Test;
+
+import static dev.viewstamped.simulator.scenario.Members.A;
+import static dev.viewstamped.simulator.scenario.Members.B;
+import static dev.viewstamped.simulator.scenario.Members.C;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * D18: an unreadable journal tail is not the same as one that was never written. A and B
+ * commit x, and B's journal is then corrupted at x. If B mistook this for a write that
+ * was in progress during a crash and truncated it, B and C would start a view without x.
+ * <p>
+ * Our rule: the journal records how far it was synced. Corruption before that point means
+ * that B has lost its state and must recover it from the others.
+ */
+class CorruptTailTests {
+
+	@Test
+	void memberWithCorruptJournalRecovers() {
+		Story.durable(3)
+			.writes(20)
+			.drop(A, C, Prepare.class, NewState.class)
+			.write()
+			.succeeds()
+			.later(0.2)
+			.kill(B)
+			.happens(Disks.corruptJournalEnd(B))
+			.pause(A)
+			.restart(B)
+			.inspect(B, (report) -> assertThat(report.status()).isEqualTo(Status.RECOVERING))
+			.later(3)
+			.now("members 1 and 2 start no view", (cluster) -> !cluster.replica(B).isNormal())
+			.resume(A)
+			.pass()
+			.recovers(B)
+			.write()
+			.succeeds()
+			.converges();
+	}
+
+	@Test
+	void truncatingJournalAtCorruptionIsCaught() {
+		NaiveRule.replace("end != expectedEnd : reader.isKnownToBeSynced(end)", "end != expectedEnd : false")
+			.and("if (isMarked(last.number() + 1, 0) || isMarked(last.number(), last.bytes())) {", "if (false) {")
+			.isCaughtBy(getClass(), "memberWithCorruptJournalRecovers", "S4-DISK-REMEMBERS");
+	}
+
+}

@@ -1,0 +1,58 @@
+package dev.viewstamped.simulator.story;
+
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+import dev.viewstamped.simulator.process.Cluster;
+
+/**
+ * Disk faults for use in a {@link Story}. A member must be down when its disk is lost or
+ * corrupted.
+ */
+public final class Disks {
+
+	private Disks() {
+	}
+
+	/**
+	 * Replace the disk of a member with an empty one.
+	 * @param member the member
+	 */
+	public static Consumer<Cluster> lose(int member) {
+		return (cluster) -> cluster.replica(member).machine().loseDisk();
+	}
+
+	/**
+	 * Corrupt the data that was last written to the journal.
+	 * @param member the member
+	 */
+	public static Consumer<Cluster> corruptJournalEnd(int member) {
+		return (cluster) -> cluster.replica(member).machine().corruptEnd("journal-");
+	}
+
+	/**
+	 * Corrupt the superblocks of the given members.
+	 * @param members the members
+	 */
+	public static Consumer<Cluster> corruptSuperblock(int... members) {
+		return (cluster) -> Arrays.stream(members)
+			.forEach((member) -> cluster.replica(member).machine().corrupt("superblock"));
+	}
+
+	/**
+	 * Make the disks of the given members hang without reporting an error.
+	 * @param members the members
+	 */
+	public static Consumer<Cluster> hang(int... members) {
+		return (cluster) -> Arrays.stream(members).forEach((member) -> cluster.replica(member).machine().hang());
+	}
+
+	/**
+	 * Resume disks that are hanging.
+	 * @param members the members
+	 */
+	public static Consumer<Cluster> resume(int... members) {
+		return (cluster) -> Arrays.stream(members).forEach((member) -> cluster.replica(member).machine().resume());
+	}
+
+}

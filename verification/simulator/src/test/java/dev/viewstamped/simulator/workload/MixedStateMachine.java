@@ -1,0 +1,165 @@
+package dev.viewstamped.simulator.workload;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.SnapshotParts;
+import dev.viewstamped.internal.protocol.state.StateLayout;
+import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.protocol.state.WriteSet;
+import dev.viewstamped.simulator.process.Cluster;
+import dev.viewstamped.simulator.process.HostedService;
+import dev.viewstamped.simulator.process.ServiceProcess;
+import dev.viewstamped.simulator.process.SimulatedReplica;
+import dev.viewstamped.simulator.process.WitnessService;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the recording service and the production service on the same log. The checkers of
+ * the recording service treat the production service's entries as entries without a
+ * command.
+ */
+public final class MixedStateMachine implements StateMachine {
+
+	private static final Set<String> RECORDED = Set.of(SimulatedHandler.VALUES, SimulatedHandler.HISTORY,
+			SimulatedHandler.BALLAST);
+
+	private final RecordingStateMachine recorder;
+
+	private final HostedService process;
+
+	private final StateMachine service;
+
+	/** The service whose command is running off the event loop. */
+	private @Nullable StateMachine running;
+
+	private MixedStateMachine(RecordingStateMachine recorder, HostedService process) {
+		this.recorder = recorder;
+		this.process = process;
+		this.service = process.service();
+	}
+
+	/**
+	 * Create the state machine of a process.
+	 * @param recorder the recording service, which is the only service in most runs
+	 */
+	public static StateMachine of(SimulatedReplica process, RecordingStateMachine recorder, Cluster cluster) {
+		if (process.isWitness()) {
+			boolean mixed = cluster.options().runsMaps() || cluster.options().runsService();
+			return mixed ? new MixedStateMachine(recorder, new WitnessService()) : recorder;
+		}
+		if (cluster.options().runsMaps()) {
+			return new MixedStateMachine(recorder, new MapProcess(process, cluster));
+		}
+		return cluster.options().runsService() ? new MixedStateMachine(recorder, new ServiceProcess(process, cluster))
+				: recorder;
+	}
+
+	/**
+	 * Select the service for a message. Production commands and queries start with the
+	 * length of their envelope, which is short in all workloads, and the recorder's with
+	 * a letter.
+	 */
+	private StateMachine of(byte[] message) {
+		return (message[0] < ' ') ? this.service : this.recorder;
+	}
+
+	private StateMachine serviceForEntry(byte[] payload) {
+		return isRecorded(payload) ? this.recorder : this.service;
+	}
+
+	private static boolean isRecorded(byte[] payload) {
+		return WriteSet.decode(payload).command().contains(" ");
+	}
+
+	/**
+	 * Return the entries that belong to the recording service.
+	 */
+	public static List<Entry> recorded(List<Entry> entries) {
+		return entries.stream().filter((entry) -> isRecorded(entry.payload())).toList();
+	}
+
+	@Override
+	public boolean knows(byte[] command) {
+		return of(command).knows(command);
+	}
+
+	@Override
+	public boolean readsAll(byte[] command) {
+		return of(command).readsAll(command);
+	}
+
+	@Override
+	public HandlerResult execute(Invocation invocation, byte[] command) {
+		this.running = of(command);
+		if (this.running == this.service) {
+			this.process.executing(invocation, command);
+		}
+		return this.running.execute(invocation, command);
+	}
+
+	@Override
+	public byte[] abort() {
+		return Objects.requireNonNull(this.running, "No command is running").abort();
+	}
+
+	@Override
+	public void appended(long opNumber, byte[] payload) {
+		serviceForEntry(payload).appended(opNumber, payload);
+	}
+
+	@Override
+	public void forgetAppended() {
+		this.recorder.forgetAppended();
+		this.service.forgetAppended();
+	}
+
+	@Override
+	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
+		byte[] reply = serviceForEntry(payload).apply(viewstamp, timestampNanos, payload);
+		if (!isRecorded(payload)) {
+			this.process.applied(viewstamp, WriteSet.decode(payload));
+		}
+		return reply;
+	}
+
+	@Override
+	public byte[] query(byte[] query) {
+		return of(query).query(query);
+	}
+
+	@Override
+	public HandlerResult answer(byte[] query) {
+		return of(query).answer(query);
+	}
+
+	@Override
+	public StateLayout layout() {
+		return this.service.layout();
+	}
+
+	@Override
+	public Snapshot snapshot() {
+		return SnapshotParts.union(this.recorder.snapshot(), this.service.snapshot());
+	}
+
+	@Override
+	public void reached(long timestampNanos, Versions versions) {
+		this.service.reached(timestampNanos, versions);
+	}
+
+	@Override
+	public void restore(long opNumber, Snapshot snapshot) {
+		this.recorder.restore(opNumber, SnapshotParts.part(snapshot, RECORDED::contains));
+		this.service.restore(opNumber, SnapshotParts.part(snapshot, (name) -> !RECORDED.contains(name)));
+		this.process.restored();
+	}
+
+}

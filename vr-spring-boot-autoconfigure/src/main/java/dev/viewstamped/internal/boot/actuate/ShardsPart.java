@@ -1,0 +1,109 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.time.Clock;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.internal.group.Partitioning;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.core.NestedExceptionUtils;
+
+/**
+ * Implements {@code /actuator/vr/groups}.
+ */
+final class ShardsPart implements EndpointPart {
+
+	private static final Log logger = LogFactory.getLog(ShardsPart.class);
+
+	/**
+	 * Exceeds the timeout of the request, which a stalled event loop would not enforce.
+	 */
+	private static final long TIMEOUT_SECONDS = 10;
+
+	private final ReplicaGroup group;
+
+	private final Clock clock;
+
+	ShardsPart(ReplicaGroup group, Clock clock) {
+		this.group = group;
+		this.clock = clock;
+	}
+
+	/**
+	 * Return the number of this process's group.
+	 * @return the number, or {@code null} if the process has no use for partitions
+	 */
+	@Nullable Integer ownNumber() {
+		return this.group.partitioning().isActive() ? this.group.settings().links().number() : null;
+	}
+
+	@Override
+	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
+		return new WebEndpointResponse<>(new ShardSurvey(this.group, this.clock).describe());
+	}
+
+	@Override
+	public WebEndpointResponse<OperationResponseBody> delete(String item) {
+		if (!item.matches("[0-9]{1,9}")) {
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
+					"'%s' is not the number of a group".formatted(GroupOperations.truncate(item)));
+		}
+		if (!this.group.hasReplica()) {
+			return GroupOperations.messageResponse(GroupOperations.CONFLICT,
+					"This application is only a client. Send the request to the endpoint of a member");
+		}
+		int number = Integer.parseInt(item);
+		if (number == 0) {
+			return GroupOperations.messageResponse(GroupOperations.CONFLICT,
+					"Group 0 has the global state, and cannot be drained");
+		}
+		return this.group.partitioning().isActive() ? drain(number) : notFound(number);
+	}
+
+	private WebEndpointResponse<OperationResponseBody> drain(int number) {
+		Partitioning partitioning = this.group.partitioning();
+		// A drain cannot be canceled, and is no way to get rid of a group that is lost
+		if (partitioning.topology()
+			.groups()
+			.stream()
+			.anyMatch((entry) -> entry.number() == number && !entry.draining()
+					&& partitioning.reportWithPrimary(entry) == null)) {
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+					"Group %s has no reachable primary, so it cannot hand over its slots. Repair it first"
+						.formatted(number));
+		}
+		try {
+			partitioning.admin().drain(number).orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+		}
+		catch (CompletionException ex) {
+			return refusal(number, NestedExceptionUtils.getMostSpecificCause(ex));
+		}
+		logger.info("Draining group %s at the request of an operator".formatted(number));
+		return GroupOperations.messageResponse(GroupOperations.ACCEPTED,
+				"Group %s is draining. Keep it running for as long as group 0 lists it".formatted(number));
+	}
+
+	private WebEndpointResponse<OperationResponseBody> refusal(int number, Throwable failure) {
+		if (failure instanceof CommandRejectedException rejected && !rejected.isRetryable()) {
+			return (this.group.partitioning().topology().groups().size() <= number) ? notFound(number)
+					: GroupOperations.messageResponse(GroupOperations.CONFLICT, String.valueOf(rejected.getMessage()));
+		}
+		return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+				"Group 0 has not confirmed the drain, which is safe to request again: "
+						+ Objects.requireNonNullElse(failure.getMessage(), "no answer"));
+	}
+
+	private static WebEndpointResponse<OperationResponseBody> notFound(int number) {
+		return GroupOperations.messageResponse(WebEndpointResponse.STATUS_NOT_FOUND,
+				"There is no group %s. It has never joined, or it has retired".formatted(number));
+	}
+
+}

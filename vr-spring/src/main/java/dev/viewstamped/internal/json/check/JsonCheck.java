@@ -1,0 +1,200 @@
+package dev.viewstamped.internal.json.check;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.WeakHashMap;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.deser.AbstractDeserializer;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.ValueInstantiator;
+import tools.jackson.databind.deser.bean.BeanDeserializerBase;
+import tools.jackson.databind.deser.impl.TypeWrappedDeserializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
+
+/**
+ * Validates that Jackson can serialize and deserialize a type, as far as that is possible
+ * without a value. Checks the type itself, its type arguments, its properties and its
+ * permitted subclasses.
+ */
+public final class JsonCheck {
+
+	/** The suggested fix for a type that Jackson cannot serialize or deserialize. */
+	public static final String REMEDY = "Make it a record, or add Jackson annotations that describe how to write and read it";
+
+	/** Generic types can expand indefinitely. */
+	private static final int MAX_TYPES = 1000;
+
+	private final JsonMapper mapper;
+
+	private final Set<JavaType> visited = new HashSet<>();
+
+	private boolean foundObject;
+
+	public JsonCheck(JsonMapper mapper) {
+		this.mapper = mapper;
+	}
+
+	/**
+	 * Return whether a type or any part of it is declared as {@code Object}.
+	 */
+	public boolean findsObjectIn(JavaType type) {
+		problemAt("", type);
+		return this.foundObject;
+	}
+
+	/**
+	 * Check a type.
+	 * @return a description of the problem, or {@code null} if there is none
+	 */
+	public @Nullable String problemWith(JavaType type) {
+		Problem problem = find(type);
+		return (problem != null) ? problem.toString() : null;
+	}
+
+	private @Nullable Problem find(JavaType type) {
+		if (type.hasRawClass(Object.class)) {
+			return new Problem("", "Object is not specific enough to be read from JSON");
+		}
+		if (!this.visited.add(type) || this.visited.size() > MAX_TYPES) {
+			return null;
+		}
+		if (type.hasRawClass(IdentityHashMap.class) || type.hasRawClass(WeakHashMap.class)) {
+			return new Problem("", "%s depends on the identity of its keys, which JSON does not preserve"
+				.formatted(type.getRawClass().getName()));
+		}
+		JavaType content = type.getContentType();
+		Problem inside = (content != null) ? problemAt("[]", content) : null;
+		if (inside != null) {
+			return inside;
+		}
+		try {
+			this.mapper._serializationContext().findRootValueSerializer(type);
+			return problemWithReading(type, this.mapper._deserializationContext().findRootValueDeserializer(type));
+		}
+		catch (JacksonException | IllegalArgumentException ex) {
+			String message = (ex instanceof JacksonException jackson) ? jackson.getOriginalMessage() : ex.getMessage();
+			return new Problem("",
+					"%s cannot be written to and read from JSON: %s".formatted(type.toCanonical(), message));
+		}
+	}
+
+	private @Nullable Problem problemAt(String step, JavaType type) {
+		this.foundObject |= type.hasRawClass(Object.class);
+		Problem problem = type.hasRawClass(Object.class) ? null : find(type);
+		return (problem != null) ? problem.below(step) : null;
+	}
+
+	private @Nullable Problem problemWithProperties(BeanDeserializerBase bean) {
+		for (Field field : RoundTripCheck.fieldsOf(bean.handledType())) {
+			if (field.getType().getName().equals("kotlin.Lazy")) {
+				return new Problem(field.getName().replace("$delegate", ""),
+						"a lazy property cannot be stored. Annotate it with @delegate:Transient");
+			}
+		}
+		for (Iterator<SettableBeanProperty> properties = bean.properties(); properties.hasNext();) {
+			SettableBeanProperty property = properties.next();
+			boolean customized = property.getAnnotation(JsonDeserialize.class) != null
+					|| property.getAnnotation(JsonTypeInfo.class) != null;
+			Problem problem = (customized || property.isIgnorable()) ? null : problemOf(property);
+			if (problem != null) {
+				return problem;
+			}
+		}
+		return null;
+	}
+
+	/** An abstract collection can be filled, but not passed to a constructor. */
+	private @Nullable Problem problemOf(SettableBeanProperty property) {
+		JavaType type = property.getType();
+		if (property.isCreatorProperty() && type.isContainerType() && type.isAbstract()
+				&& !property.hasValueTypeDeserializer()
+				&& property.getValueDeserializer() instanceof ValueInstantiator.Gettable container
+				&& container.getValueInstantiator() != null && !container.getValueInstantiator().canInstantiate()) {
+			return new Problem(property.getName(), abstractTypeProblem(type));
+		}
+		return problemAt(property.getName(), type);
+	}
+
+	private static String abstractTypeProblem(JavaType type) {
+		return "%s is abstract and cannot be read from JSON".formatted(type.getRawClass().getName());
+	}
+
+	private @Nullable Problem problemWithReading(JavaType type, ValueDeserializer<?> deserializer) {
+		if (type.getRawClass().isSealed() && !type.isEnumType() && !RoundTripCheck.isJdkClass(type.getRawClass())
+				&& deserializer instanceof TypeWrappedDeserializer) {
+			for (Class<?> permitted : type.getRawClass().getPermittedSubclasses()) {
+				boolean concrete = permitted.isSealed() || !Modifier.isAbstract(permitted.getModifiers());
+				Problem problem = concrete ? problemAt(permitted.getSimpleName(), this.mapper.constructType(permitted))
+						: null;
+				if (problem != null) {
+					return problem;
+				}
+			}
+		}
+		if (deserializer instanceof TypeWrappedDeserializer && type.isConcrete()
+				&& this.mapper._deserializationContext()
+					.findNonContextualValueDeserializer(type) instanceof BeanDeserializerBase bean) {
+			return problemWithProperties(bean);
+		}
+		if (deserializer instanceof AbstractDeserializer) {
+			return new Problem("", abstractTypeProblem(type));
+		}
+		if (deserializer instanceof BeanDeserializerBase bean && !canInstantiate(type, bean.getValueInstantiator())) {
+			return new Problem("", "%s cannot be read from JSON because it has no usable constructor%s"
+				.formatted(type.getRawClass().getName(), missingNames(type.getRawClass())));
+		}
+		return (deserializer instanceof BeanDeserializerBase bean) ? problemWithProperties(bean) : null;
+	}
+
+	/** A constructor that takes a scalar cannot create the type from a JSON object. */
+	private boolean canInstantiate(JavaType type, ValueInstantiator instantiator) {
+		boolean fromObject = instantiator.canCreateUsingDefault() || instantiator.canCreateFromObjectWith()
+				|| instantiator.canCreateUsingDelegate();
+		return fromObject || (instantiator.canInstantiate()
+				&& !(this.mapper._serializationContext().findRootValueSerializer(type) instanceof BeanSerializerBase));
+	}
+
+	/**
+	 * Return a hint to append to a problem if the class's constructor parameter names are
+	 * unavailable.
+	 */
+	public static String missingNames(Class<?> type) {
+		boolean missing = Arrays.stream(type.getDeclaredConstructors())
+			.flatMap((constructor) -> Arrays.stream(constructor.getParameters()))
+			.anyMatch((parameter) -> !parameter.isNamePresent());
+		return missing ? ": it was compiled without -parameters" : "";
+	}
+
+	/**
+	 * A problem with a type or with a part of it.
+	 *
+	 * @param path the path to the part, or empty for the type itself
+	 * @param reason what is wrong
+	 */
+	private record Problem(String path, String reason) {
+
+		Problem below(String step) {
+			String separator = (this.path.isEmpty() || this.path.startsWith("[")) ? "" : ".";
+			return new Problem(step + separator + this.path, this.reason);
+		}
+
+		@Override
+		public String toString() {
+			return this.path.isEmpty() ? this.reason : "at " + this.path + ": " + this.reason;
+		}
+
+	}
+
+}

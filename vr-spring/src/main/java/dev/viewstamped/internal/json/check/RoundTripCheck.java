@@ -1,0 +1,367 @@
+package dev.viewstamped.internal.json.check;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.net.URL;
+import java.time.temporal.Temporal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.util.ObjectUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Checks that an object survives a JSON round trip, by deep comparison with its
+ * deserialized copy. The comparison is field by field, because many classes have no
+ * {@code equals} method or compare only their ID. {@code transient} fields are ignored,
+ * because they are not part of the stored value.
+ */
+public final class RoundTripCheck {
+
+	/**
+	 * The interfaces within which the implementation class may change in a round trip.
+	 * The first one that an object implements applies.
+	 */
+	private static final List<Class<?>> KINDS = List.of(SortedMap.class, Map.class, SortedSet.class, Set.class,
+			List.class, Queue.class, Collection.class, Map.Entry.class, JsonNode.class);
+
+	private static final ClassValue<Class<?>> KIND = new ClassValue<>() {
+
+		@Override
+		protected Class<?> computeValue(Class<?> type) {
+			return KINDS.stream().filter((kind) -> kind.isAssignableFrom(type)).findFirst().orElse(type);
+		}
+
+	};
+
+	/**
+	 * The fields of each application class, or empty for a class that can be compared
+	 * only with its own {@code equals}.
+	 */
+	private static final ClassValue<Optional<List<Field>>> FIELDS = new ClassValue<>() {
+
+		@Override
+		protected Optional<List<Field>> computeValue(Class<?> type) {
+			return findFields(type);
+		}
+
+	};
+
+	private static final int EXPECTED_OBJECTS = 4;
+
+	private static final int FINGERPRINT_DEPTH = 3;
+
+	private static final int MAX_COMPARATOR_PARTS = 256;
+
+	/** Tracks the objects already compared, so that reference cycles terminate. */
+	private final Map<Object, Object> compared = new IdentityHashMap<>(EXPECTED_OBJECTS);
+
+	private final Purpose purpose;
+
+	private final @Nullable RoundTripCheck outer;
+
+	private RoundTripCheck(RoundTripCheck outer) {
+		this.outer = outer;
+		this.purpose = outer.purpose;
+	}
+
+	private RoundTripCheck(Purpose purpose) {
+		this.outer = null;
+		this.purpose = purpose;
+	}
+
+	/**
+	 * Compare an object with its deserialized copy. An empty value is accepted in place
+	 * of {@code null}, because getters and constructors often make that substitution.
+	 * @return the first difference, or {@code null} if the object survived the round trip
+	 */
+	public static @Nullable Difference compare(Object written, @Nullable Object read) {
+		return compare(written, read, Purpose.STORE);
+	}
+
+	public static @Nullable Difference compare(Object written, @Nullable Object read, Purpose purpose) {
+		return new RoundTripCheck(purpose).difference(written, read);
+	}
+
+	private @Nullable Difference difference(@Nullable Object written, @Nullable Object read) {
+		if (written == read || (written == null && this.purpose != Purpose.DIRTY_CHECK && ObjectUtils.isEmpty(read))) {
+			return null;
+		}
+		if (written == null || read == null) {
+			return Difference.ofValue(written, read);
+		}
+		if (written instanceof Optional<?> optional && read instanceof Optional<?> other) {
+			return difference(optional.orElse(null), other.orElse(null));
+		}
+		if (written instanceof AtomicReference<?> reference && read instanceof AtomicReference<?> other) {
+			return difference(reference.get(), other.get());
+		}
+		Class<?> type = written.getClass();
+		if (type != read.getClass() && !KIND.get(type).isInstance(read) && !isEquivalentForReading(written, read)) {
+			return Difference.ofClass(type, read.getClass());
+		}
+		Optional<List<Field>> fields = FIELDS.get(type);
+		if (fields.isEmpty()) {
+			return areEqual(written, read) ? null : Difference.ofValue(written, read);
+		}
+
+		Object earlier = this.compared.put(written, read);
+		for (RoundTripCheck scope = this.outer; earlier == null && scope != null; scope = scope.outer) {
+			earlier = scope.compared.get(written);
+		}
+		if (earlier == read) {
+			return null;
+		}
+		if (earlier != null && this.purpose == Purpose.STORE
+				&& fields.get().stream().anyMatch((field) -> !Modifier.isFinal(field.getModifiers()))) {
+			return new Difference("",
+					"is a mutable object that is also referenced elsewhere in the value, but "
+							+ "would be read back as a separate object",
+					"Refer to it by its ID, copy it, or add @JsonIdentityInfo to its class");
+		}
+		Difference inside = compareContents(written, read);
+		boolean onlyElements = (written instanceof Map || written instanceof Collection)
+				&& !CollectionTraits.isCustom(written);
+		return (inside != null || onlyElements || type != read.getClass()) ? inside
+				: compareFields(fields.get(), written, read);
+	}
+
+	/**
+	 * A read-only consumer sees only the declared interface, unless the declared type is
+	 * {@code Object}.
+	 */
+	private boolean isEquivalentForReading(Object written, Object read) {
+		if (this.purpose == Purpose.READ && written instanceof Collection && read instanceof List) {
+			return true;
+		}
+		return this.purpose.isReadOnly()
+				&& ((written instanceof Map && read instanceof Map) || (written instanceof Set && read instanceof Set));
+	}
+
+	private static boolean areEqual(Object written, Object read) {
+		if (written instanceof Pattern pattern && pattern.flags() != ((Pattern) read).flags()) {
+			return false;
+		}
+		// URL.equals does a DNS lookup, and the other types inherit equals from Object
+		boolean byString = written instanceof CharSequence || written instanceof URL || written instanceof Pattern
+				|| written instanceof JsonNode
+				|| written.getClass().getPackageName().equals("java.util.concurrent.atomic");
+		return byString ? written.toString().equals(read.toString()) : Objects.deepEquals(written, read);
+	}
+
+	private @Nullable Difference compareFields(List<Field> fields, Object written, Object read) {
+		for (Field field : fields) {
+			Difference inside = difference(ReflectionUtils.getField(field, written),
+					ReflectionUtils.getField(field, read));
+			if (inside != null) {
+				return inside.in("." + field.getName());
+			}
+		}
+		return null;
+	}
+
+	private @Nullable Difference compareContents(Object written, Object read) {
+		if (written instanceof Map || written instanceof Collection) {
+			return compareContainer(written, read);
+		}
+		if (written instanceof Map.Entry<?, ?> entry && read instanceof Map.Entry<?, ?> other) {
+			Difference key = difference(entry.getKey(), other.getKey());
+			if (key != null) {
+				return (entry.getKey() != null && other.getKey() != null
+						&& entry.getKey().getClass() != other.getKey().getClass())
+								? Difference.ofKey(entry.getKey(), other.getKey()) : key.in(".<key>");
+			}
+			return difference(entry.getValue(), other.getValue());
+		}
+		return (written instanceof Object[] array)
+				? compareInOrder(Arrays.asList(array), Arrays.asList((Object[]) read), false) : null;
+	}
+
+	private @Nullable Difference compareContainer(Object written, Object read) {
+		CollectionTraits traits = CollectionTraits.of(written);
+		CollectionTraits others = CollectionTraits.of(read);
+		boolean same = !traits.isPlain() && traits.behaviour().equals(others.behaviour())
+				&& areAlike(traits.comparator(), others.comparator());
+		boolean modifiable = !this.purpose.isReadOnly() && !written.getClass().getName().contains("$Unmodifiable");
+		// All lists behave the same when they are only read
+		if (!same && !traits.isReplaceableBy(others, modifiable) && (modifiable || !(written instanceof List))) {
+			return Difference.ofBehaviour(traits.isPlain() ? "is in insertion order" : traits.behaviour());
+		}
+		boolean map = written instanceof Map;
+		Collection<?> elements = map ? ((Map<?, ?>) written).entrySet() : (Collection<?>) written;
+		Collection<?> copies = map ? ((Map<?, ?>) read).entrySet() : (Collection<?>) read;
+		if (elements.size() != copies.size()) {
+			return Difference.ofValue(written, read);
+		}
+		// Jackson writes in iteration order, so an ordered copy has the same order
+		boolean aligned = traits.ordered()
+				|| (this.purpose != Purpose.DIRTY_CHECK && others.ordered() && others.isPlain());
+		return aligned ? compareInOrder(elements, copies, map) : compareInAnyOrder(elements, copies, map);
+	}
+
+	private boolean areAlike(@Nullable Comparator<?> written, @Nullable Comparator<?> read) {
+		if (written == null || read == null || written.equals(read)) {
+			return Objects.equals(written, read);
+		}
+		List<Object> parts = CollectionTraits.partsOf(written, MAX_COMPARATOR_PARTS);
+		List<Object> others = CollectionTraits.partsOf(read, MAX_COMPARATOR_PARTS);
+		boolean alike = written.getClass() == read.getClass() && parts.size() == others.size();
+		for (int i = 0; alike && i < parts.size(); i++) {
+			Class<?> type = parts.get(i).getClass();
+			alike = type == others.get(i).getClass()
+					&& ((isJdkClass(type) && type != String.class) || difference(parts.get(i), others.get(i)) == null);
+		}
+		return alike;
+	}
+
+	private @Nullable Difference compareInOrder(Collection<?> written, Collection<?> read, boolean entries) {
+		if (written.size() != read.size()) {
+			return Difference.ofValue(written, read);
+		}
+		Iterator<?> others = read.iterator();
+		int index = 0;
+		for (Object element : written) {
+			Difference inside = compareElement(element, others.next(), entries, index++);
+			if (inside != null) {
+				return inside;
+			}
+		}
+		return null;
+	}
+
+	private @Nullable Difference compareElement(@Nullable Object written, @Nullable Object read, boolean entry,
+			int index) {
+		if (entry && written instanceof Map.Entry<?, ?> pair && read instanceof Map.Entry<?, ?> other) {
+			Difference inside = compareContents(pair, other);
+			return (inside != null && Objects.equals(pair.getKey(), other.getKey())) ? inside.in("." + pair.getKey())
+					: inside;
+		}
+		Difference inside = difference(written, read);
+		return (inside != null) ? inside.in("[" + index + "]") : null;
+	}
+
+	private @Nullable Difference compareInAnyOrder(Collection<?> written, Collection<?> read, boolean entries) {
+		Map<Integer, List<Object>> unmatched = new HashMap<>();
+		for (Object copy : read) {
+			unmatched.computeIfAbsent(fingerprint(copy, FINGERPRINT_DEPTH), (key) -> new ArrayList<>()).add(copy);
+		}
+		int index = 0;
+		for (Object element : written) {
+			List<Object> candidates = unmatched.getOrDefault(fingerprint(element, FINGERPRINT_DEPTH), List.of());
+			Difference last = null;
+			int match = candidates.size() - 1;
+			// Use a fresh scope for each attempt, so that a failed one is not recorded as
+			// compared
+			while (match >= 0 && (last = new RoundTripCheck(this).compareElement(element, candidates.get(match),
+					entries, index)) != null) {
+				match--;
+			}
+			if (match < 0) {
+				return (last != null) ? last : Difference.ofValue(element, read).in("[" + index + "]");
+			}
+			candidates.remove(match);
+			index++;
+		}
+		return null;
+	}
+
+	/** Return a hash of the contents that does not depend on identity hash codes. */
+	private static int fingerprint(@Nullable Object object, int depth) {
+		if (object instanceof String || object instanceof Enum || object instanceof UUID
+				|| object instanceof Temporal) {
+			return object.hashCode() + 1;
+		}
+		if (object instanceof Number number) {
+			return number.intValue();
+		}
+		if (object instanceof Map.Entry<?, ?> entry) {
+			return fingerprint(entry.getKey(), depth);
+		}
+		int hash = 0;
+		if (object != null && depth > 0) {
+			for (Field field : fieldsOf(object.getClass())) {
+				hash = 31 * hash + fingerprint(ReflectionUtils.getField(field, object), depth - 1);
+			}
+		}
+		return hash;
+	}
+
+	/**
+	 * Return the accessible fields that hold the state of an application class.
+	 */
+	public static List<Field> fieldsOf(Class<?> type) {
+		return FIELDS.get(type).orElse(List.of());
+	}
+
+	private static Optional<List<Field>> findFields(Class<?> type) {
+		if (JsonNode.class.isAssignableFrom(type)) {
+			return Optional.empty();
+		}
+		List<Field> fields = new ArrayList<>();
+		Class<?> current = type;
+		for (; !isJdkClass(current); current = current.getSuperclass()) {
+			for (Field field : current.getDeclaredFields()) {
+				if (!Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers())
+						&& !field.isSynthetic()) {
+					field.setAccessible(true);
+					fields.add(field);
+				}
+			}
+		}
+		boolean complete = current == Object.class || current == Record.class
+				|| Object[].class.isAssignableFrom(current) || Collection.class.isAssignableFrom(current)
+				|| Map.class.isAssignableFrom(current) || Map.Entry.class.isAssignableFrom(current);
+		return complete ? Optional.of(fields) : Optional.empty();
+	}
+
+	public static boolean isJdkClass(Class<?> type) {
+		ClassLoader loader = type.getClassLoader();
+		return loader == null || loader == ClassLoader.getPlatformClassLoader();
+	}
+
+	/**
+	 * The intended use of the deserialized copy.
+	 */
+	public enum Purpose {
+
+		/** The copy may be stored and modified. */
+		STORE,
+
+		/** The copy is a query, a result or an event, which is only read. */
+		READ,
+
+		/**
+		 * The copy is only read, but part of the value is declared as {@code Object} and
+		 * will be cast.
+		 */
+		READ_UNTYPED,
+
+		/** The copy is the stored value, deserialized again for dirty checking. */
+		DIRTY_CHECK;
+
+		boolean isReadOnly() {
+			return this == READ || this == READ_UNTYPED;
+		}
+
+	}
+
+}

@@ -1,0 +1,118 @@
+package dev.viewstamped.internal.json.direct;
+
+import java.nio.charset.StandardCharsets;
+
+import dev.viewstamped.internal.json.mapper.NotDirectException;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.model.Versions;
+
+/**
+ * Buffer into which a {@link DirectCodec} writes one JSON document.
+ */
+@SuppressWarnings("NullAway")
+public final class JsonOutput extends ByteWriter {
+
+	/** Deeper values are left to Jackson, which also reports cycles. */
+	static final int MAX_DEPTH = 64;
+
+	public static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
+
+	private static final int INITIAL_BYTES = 512;
+
+	private static final int MAX_RETAINED_BYTES = 8 * 1024;
+
+	/**
+	 * Each thread's array for the next document. The slot is empty while the array is in
+	 * use, because a constructor or getter may write another document.
+	 */
+	private static final ThreadLocal<byte[][]> SPARE = ThreadLocal.withInitial(() -> new byte[1][]);
+
+	private final byte[][] spare;
+
+	private int depth;
+
+	/**
+	 * Start a document.
+	 * @param prefix the bytes that precede the JSON
+	 */
+	public JsonOutput(byte[] prefix) {
+		this(SPARE.get());
+		writeRaw(prefix);
+	}
+
+	private JsonOutput(byte[][] spare) {
+		super((spare[0] != null) ? spare[0] : new byte[INITIAL_BYTES], Versions.NEWEST_PROTOCOL);
+		this.spare = spare;
+		spare[0] = null;
+	}
+
+	void open(char bracket) throws NotDirectException {
+		NotDirectException.require(++this.depth <= MAX_DEPTH);
+		writeByte(bracket);
+	}
+
+	void close(char bracket) {
+		this.depth--;
+		writeByte(bracket);
+	}
+
+	/**
+	 * Write a comma, unless this is the first element or property.
+	 */
+	void separate() {
+		byte last = buffer()[position() - 1];
+		if (last != '[' && last != '{') {
+			writeByte(',');
+		}
+	}
+
+	void writeNull() {
+		writeRaw(NULL);
+	}
+
+	/**
+	 * Write bytes that need no escaping as a string.
+	 */
+	void writeQuoted(byte[] bytes) {
+		int start = position();
+		if (bytes.length > MAX_RETAINED_BYTES && this.depth == 0) {
+			// The string ends the document, so the array gets its final size
+			reserveExactly(bytes.length + 2);
+		}
+		skip(bytes.length + 2);
+		byte[] buffer = buffer();
+		buffer[start] = '"';
+		System.arraycopy(bytes, 0, buffer, start + 1, bytes.length);
+		buffer[start + 1 + bytes.length] = '"';
+	}
+
+	void writeDecimal(long value) {
+		if (value < 0) {
+			writeByte('-');
+		}
+		int digits = 1;
+		for (long rest = value / 10; rest != 0; rest /= 10) {
+			digits++;
+		}
+		skip(digits);
+		long rest = value;
+		for (int i = 1; i <= digits; i++, rest /= 10) {
+			buffer()[position() - i] = (byte) ('0' + Math.abs(rest % 10));
+		}
+	}
+
+	/**
+	 * Return the prefix and the document. This output must not be used afterwards.
+	 */
+	public byte[] finish() {
+		byte[] buffer = buffer();
+		if (buffer.length <= MAX_RETAINED_BYTES) {
+			this.spare[0] = buffer;
+		}
+		else if (position() == buffer.length) {
+			return buffer;
+		}
+		return toByteArray();
+	}
+
+}

@@ -1,0 +1,101 @@
+package dev.viewstamped.internal.json.direct;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Scans strings for characters that JSON must escape (quotes, backslashes and control
+ * characters), to determine whether they can bypass Jackson. Processes eight UTF-8 bytes
+ * at a time.
+ */
+public final class JsonStrings {
+
+	private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+	private static final long ONES = 0x0101010101010101L;
+
+	private static final long HIGH_BITS = 0x8080808080808080L;
+
+	private static final long SPACES = ' ' * ONES;
+
+	private static final long QUOTES = '"' * ONES;
+
+	private static final long BACKSLASHES = '\\' * ONES;
+
+	private static final long QUESTION_MARKS = '?' * ONES;
+
+	private JsonStrings() {
+	}
+
+	/**
+	 * Return the UTF-8 bytes of a string that needs no escaping.
+	 * @return the bytes, or {@code null} if the string needs escaping or has an unpaired
+	 * surrogate
+	 */
+	public static byte @Nullable [] unescapedBytes(String string) {
+		byte[] bytes = string.getBytes(StandardCharsets.UTF_8);
+		int index = scan(QUESTION_MARKS, bytes, 0, bytes.length);
+		// An unpaired surrogate is encoded as a question mark
+		boolean unescaped = index == bytes.length || (unescapedUntil(bytes, index, bytes.length) == bytes.length
+				&& string.equals(new String(bytes, StandardCharsets.UTF_8)));
+		return unescaped ? bytes : null;
+	}
+
+	/**
+	 * Find the end of a run of characters that need no escaping.
+	 * @return the index of the first byte that needs escaping, or {@code end} if there is
+	 * none
+	 */
+	static int unescapedUntil(byte[] bytes, int from, int end) {
+		return scan(QUOTES, bytes, from, end);
+	}
+
+	/**
+	 * Variant of {@link #unescapedUntil} that also stops at a byte that is not ASCII.
+	 */
+	static int asciiUntil(byte[] bytes, int from, int end) {
+		int index = from;
+		for (; index <= end - Long.BYTES; index += Long.BYTES) {
+			long word = (long) WORD.get(bytes, index);
+			long found = (word | (word - SPACES) | ((word ^ QUOTES) - ONES) | ((word ^ BACKSLASHES) - ONES))
+					& HIGH_BITS;
+			if (found != 0) {
+				return index + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+			}
+		}
+		while (index < end && bytes[index] >= ' ' && bytes[index] != '"' && bytes[index] != '\\') {
+			index++;
+		}
+		return index;
+	}
+
+	/**
+	 * Return the index of the first byte that needs escaping or equals the additional
+	 * search byte. Subtracting a limit from a smaller byte sets its high bit through the
+	 * borrow. The same happens when one is subtracted from a byte that the XOR has
+	 * zeroed. The borrow may also flag later bytes, which is harmless because only the
+	 * first match counts.
+	 */
+	private static int scan(long others, byte[] bytes, int from, int end) {
+		int index = from;
+		for (; index <= end - Long.BYTES; index += Long.BYTES) {
+			long word = (long) WORD.get(bytes, index);
+			long borrows = (word - SPACES) | ((word ^ QUOTES) - ONES) | ((word ^ BACKSLASHES) - ONES)
+					| ((word ^ others) - ONES);
+			long found = borrows & ~word & HIGH_BITS;
+			if (found != 0) {
+				return index + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+			}
+		}
+		while (index < end && (bytes[index] & 0xff) >= ' ' && bytes[index] != '"' && bytes[index] != '\\'
+				&& bytes[index] != (byte) others) {
+			index++;
+		}
+		return index;
+	}
+
+}

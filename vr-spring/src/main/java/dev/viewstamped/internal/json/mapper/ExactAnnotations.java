@@ -1,0 +1,135 @@
+package dev.viewstamped.internal.json.mapper;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeInfo.As;
+import com.fasterxml.jackson.annotation.JsonTypeInfo.Id;
+import dev.viewstamped.internal.json.check.RoundTripCheck;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.introspect.PotentialCreator;
+
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Jackson annotation introspector that makes JSON round trips lossless, for
+ * {@link ExactJson}. It supports classes without annotations wherever their mapping is
+ * unambiguous, and ignores annotations that only serve to shorten the JSON.
+ */
+public final class ExactAnnotations extends JacksonAnnotationIntrospector {
+
+	private static final long serialVersionUID = 1L;
+
+	/** The default name of the property that identifies an object's class. */
+	public static final String TYPE_PROPERTY = "@type";
+
+	private static final JsonTypeInfo.Value SIMPLE_NAME = JsonTypeInfo.Value.construct(Id.SIMPLE_NAME, As.PROPERTY,
+			TYPE_PROPERTY, null, false, null);
+
+	/**
+	 * Distinguish the permitted subclasses of a sealed type by their simple names.
+	 */
+	@Override
+	public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(MapperConfig<?> config, Annotated annotated) {
+		JsonTypeInfo.Value declared = super.findPolymorphicTypeInfo(config, annotated);
+		Class<?> type = annotated.getRawType();
+		// An enum is also sealed if one of its constants has a body
+		boolean sealed = annotated instanceof AnnotatedClass && type.isSealed() && !type.isEnum();
+		return (declared == null && sealed) ? SIMPLE_NAME : declared;
+	}
+
+	/**
+	 * Deserialize a singleton to its existing instance, because callers compare it by
+	 * identity.
+	 */
+	@Override
+	public @Nullable Object findDeserializer(MapperConfig<?> config, Annotated annotated) {
+		Object declared = super.findDeserializer(config, annotated);
+		return (declared == null && annotated instanceof AnnotatedClass)
+				? SingletonDeserializer.of(annotated.getRawType()) : declared;
+	}
+
+	/**
+	 * Always include every property, because an omitted empty list would be deserialized
+	 * as {@code null}.
+	 */
+	@Override
+	public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated annotated) {
+		return JsonInclude.Value.empty();
+	}
+
+	/**
+	 * Ignore access restrictions. A write-only property such as a password is still part
+	 * of the object's state.
+	 */
+	@Override
+	public JsonProperty.@Nullable Access findPropertyAccess(MapperConfig<?> config, Annotated annotated) {
+		return null;
+	}
+
+	/**
+	 * Include properties that are ignored in only one direction. Unknown properties never
+	 * cause a failure, but must still be reported so that {@link UnknownProperties} can
+	 * preserve them.
+	 */
+	@Override
+	public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
+		JsonIgnoreProperties.Value declared = super.findPropertyIgnoralByName(config, annotated).withoutIgnoreUnknown();
+		return (declared.getAllowGetters() || declared.getAllowSetters()) ? declared.withoutIgnored() : declared;
+	}
+
+	/**
+	 * Use a class's only constructor as its creator and match properties by parameter
+	 * name, even if the constructor has a single parameter or is not public. If there are
+	 * several constructors, use the longest one whose parameters are all named after
+	 * fields.
+	 */
+	@Override
+	public @Nullable PotentialCreator findPreferredCreator(MapperConfig<?> config, AnnotatedClass type,
+			List<PotentialCreator> constructors, List<PotentialCreator> factories,
+			Optional<PotentialCreator> withoutParameters) {
+		if (withoutParameters.isPresent()) {
+			return null;
+		}
+		if (constructors.size() == 1) {
+			PotentialCreator only = constructors.get(0).introspectParamNames(config);
+			return only.hasNameOrInjectForAllParams(config) ? only : null;
+		}
+		if (type.getRawType().isRecord() || RoundTripCheck.isJdkClass(type.getRawType())
+				|| isWrittenAsValue(config, type)) {
+			return null;
+		}
+		List<PotentialCreator> longestFirst = constructors.stream()
+			.filter((constructor) -> takesFields(constructor.introspectParamNames(config), type))
+			.sorted(Comparator.comparingInt(PotentialCreator::paramCount).reversed())
+			.toList();
+		boolean ambiguous = longestFirst.size() > 1
+				&& longestFirst.get(0).paramCount() == longestFirst.get(1).paramCount();
+		return (longestFirst.isEmpty() || ambiguous) ? null : longestFirst.get(0);
+	}
+
+	private boolean isWrittenAsValue(MapperConfig<?> config, AnnotatedClass type) {
+		return findSerializer(config, type) != null || Stream.of(type.fields(), type.memberMethods())
+			.flatMap((members) -> StreamSupport.stream(members.spliterator(), false))
+			.anyMatch((member) -> Boolean.TRUE.equals(hasAsValue(config, member)));
+	}
+
+	private static boolean takesFields(PotentialCreator constructor, AnnotatedClass type) {
+		return IntStream.range(0, constructor.paramCount())
+			.mapToObj(constructor::implicitNameSimple)
+			.allMatch((name) -> name != null && ReflectionUtils.findField(type.getRawType(), name) != null);
+	}
+
+}

@@ -1,0 +1,181 @@
+package dev.viewstamped.internal.json.mapper;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import dev.viewstamped.internal.json.check.JsonCheck;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonRecyclerPools;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.introspect.AccessorNamingStrategy;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.DefaultAccessorNamingStrategy;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+/**
+ * Factory for the library's own Jackson mapper, which is configured for lossless round
+ * trips of replicated values, commands, queries and results. The application's mapper is
+ * not used, because it is tailored to web clients and may change. This mapper imposes no
+ * length limits, writes enum constants by name, writes numbers and times with full
+ * precision, and writes all fields of an object, whether or not they have getters.
+ */
+public final class ExactJson {
+
+	/**
+	 * The maximum nesting depth. Any thread with a normal stack size can read this depth,
+	 * so one replica cannot write a value that is too deep for another. This limit must
+	 * never be lowered.
+	 */
+	public static final int MAX_DEPTH = 500;
+
+	static {
+		// Every Jackson exception needs this class, so initialize it now. If that first
+		// happened near a stack overflow and failed, the class would stay unusable for
+		// the rest of the process
+		Objects.requireNonNull(TokenStreamLocation.NA);
+	}
+
+	private ExactJson() {
+	}
+
+	public static JsonMapper mapper() {
+		return builder().build();
+	}
+
+	/**
+	 * Create a mapper with the application's modules.
+	 */
+	public static JsonMapper mapper(List<Consumer<JsonMapper.Builder>> customizers) {
+		JsonMapper.Builder builder = builder();
+		customizers.forEach((customizer) -> customizer.accept(builder));
+		return new CustomizedMapper(builder);
+	}
+
+	/**
+	 * Return whether a mapper has the application's modules. A module can change how any
+	 * type is written, in ways that no inspection reveals, and may write other bytes each
+	 * time. No shortcut may then assume anything about the JSON.
+	 */
+	public static boolean isCustomized(JsonMapper mapper) {
+		return mapper instanceof CustomizedMapper;
+	}
+
+	private static JsonMapper.Builder builder() {
+		SimpleModule module = new SimpleModule("viewstamped");
+		module.addAbstractTypeMapping(Set.class, LinkedHashSet.class);
+		module.setDeserializers(new EnumKeyedMaps());
+		module.setDeserializerModifier(new EncapsulatedClasses());
+		JsonFactory factory = JsonFactory.builder()
+			.streamReadConstraints(StreamReadConstraints.builder()
+				.maxNestingDepth(MAX_DEPTH)
+				.maxNameLength(Integer.MAX_VALUE)
+				.maxNumberLength(Integer.MAX_VALUE)
+				.maxStringLength(Integer.MAX_VALUE)
+				.build())
+			.streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+			// This feature would restrict the keys that a map can have
+			.disable(TokenStreamFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+			// Thread-local buffers are cheaper than a shared pool
+			.recyclerPool(JsonRecyclerPools.threadLocalPool())
+			.build();
+		return JsonMapper.builder(factory)
+			.addModule(module)
+			.defaultLocale(Locale.ROOT)
+			.annotationIntrospector(new ExactAnnotations())
+			.accessorNaming(new NoRecordGetters())
+			.changeDefaultVisibility((checker) -> checker.withFieldVisibility(Visibility.ANY))
+			.enable(MapperFeature.USE_GETTERS_AS_SETTERS, MapperFeature.REQUIRE_SETTERS_FOR_GETTERS,
+					MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+			.disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
+			.enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+			.disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+			.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
+			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE, DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID);
+	}
+
+	/**
+	 * Return the path at which serialization or deserialization failed.
+	 * @return the path, such as {@code items[3].price}
+	 */
+	public static String pathOf(JacksonException ex) {
+		StringBuilder path = new StringBuilder();
+		for (JacksonException.Reference step : ex.getPath()) {
+			if (step.getPropertyName() == null) {
+				path.append('[').append(step.getIndex()).append(']');
+			}
+			else {
+				path.append(path.isEmpty() ? "" : ".").append(step.getPropertyName());
+			}
+		}
+		return path.toString();
+	}
+
+	/**
+	 * Describe a serialization or deserialization failure, including its path.
+	 */
+	public static String describe(JacksonException ex) {
+		String path = pathOf(ex);
+		return path.isEmpty() ? ex.getOriginalMessage() : path + ": " + ex.getOriginalMessage();
+	}
+
+	/**
+	 * Explain why a value cannot be serialized, and how to fix it.
+	 */
+	public static String explain(Throwable failure) {
+		if (failure instanceof JacksonException ex && !(failure instanceof StreamConstraintsException)) {
+			JavaType type = (ex instanceof InvalidDefinitionException definition) ? definition.getType() : null;
+			String missingNames = (type != null) ? JsonCheck.missingNames(type.getRawClass()) : "";
+			return "%s%s. %s".formatted(describe(ex), missingNames, JsonCheck.REMEDY);
+		}
+		return "it contains itself or is nested more than %s levels deep. Refer to objects by their IDs"
+			.formatted(MAX_DEPTH);
+	}
+
+	/**
+	 * Makes Jackson serialize records from their fields, because an accessor may return a
+	 * value that the constructor does not accept.
+	 */
+	private static final class NoRecordGetters extends DefaultAccessorNamingStrategy.Provider {
+
+		private static final long serialVersionUID = 1L;
+
+		@Override
+		public AccessorNamingStrategy forRecord(MapperConfig<?> config, AnnotatedClass recordClass) {
+			return new AccessorNamingStrategy.Base();
+		}
+
+	}
+
+	private static final class CustomizedMapper extends JsonMapper {
+
+		private static final long serialVersionUID = 1L;
+
+		CustomizedMapper(JsonMapper.Builder builder) {
+			super(builder);
+		}
+
+	}
+
+}

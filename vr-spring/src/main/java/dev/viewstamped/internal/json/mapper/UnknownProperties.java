@@ -1,0 +1,144 @@
+package dev.viewstamped.internal.json.mapper;
+
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Three-way merge that preserves unknown JSON properties, written by a newer release,
+ * when this release updates a stored value. Properties that this release knows always
+ * take their new state, even if they were removed.
+ * <p>
+ * An object is merged with the old object at the same path, that is, under the same
+ * property name or map key. A list element is merged with the old element that equals it.
+ * Elements without an equal counterpart are matched by position with the old elements
+ * between the same neighbours, provided that their number is the same.
+ *
+ * @param names the names of all properties that some class did not know
+ * @param omitAbsent whether to omit properties that were absent and are unchanged
+ */
+public record UnknownProperties(Set<String> names, boolean omitAbsent) {
+
+	/**
+	 * Merge the unknown properties into the new value.
+	 * @param stored the stored JSON
+	 * @param known the part of the stored JSON that this release understood
+	 * @param changed the new JSON
+	 * @return the new JSON with all unknown properties of {@code stored}
+	 */
+	public JsonNode merge(JsonNode stored, JsonNode known, JsonNode changed) {
+		if (stored instanceof ObjectNode object && changed instanceof ObjectNode other) {
+			return mergeObject(object, known, other);
+		}
+		boolean lists = stored.isArray() && changed.isArray() && stored.size() == known.size();
+		return lists ? mergeElements(inOrderOf(known, stored), known, changed) : changed;
+	}
+
+	private JsonNode mergeObject(ObjectNode stored, JsonNode known, ObjectNode changed) {
+		if (!stored.path(ExactAnnotations.TYPE_PROPERTY).equals(changed.path(ExactAnnotations.TYPE_PROPERTY))) {
+			// The object now has a different class
+			return changed;
+		}
+		ObjectNode merged = JsonNodeFactory.instance.objectNode();
+		// Write unknown properties first. One of them may be the new name of a property
+		// that this release knows by its old name, and the last one read wins
+		stored.forEachEntry((name, value) -> {
+			if (this.names.contains(name) && !known.has(name) && !changed.has(name)) {
+				merged.set(name, value);
+			}
+		});
+		// An alias is dropped, so the property that it refers to must be written
+		boolean hasAlias = stored.propertyNames()
+			.stream()
+			.anyMatch((name) -> !known.has(name) && !this.names.contains(name));
+		changed.forEachEntry((name, value) -> {
+			boolean absentAndUnchanged = !stored.has(name) && value.equals(known.get(name));
+			if (!this.omitAbsent || !absentAndUnchanged || (hasAlias && !value.isNull())) {
+				merged.set(name, merge(stored.path(name), known.path(name), value));
+			}
+		});
+		return merged;
+	}
+
+	/**
+	 * Reorder the stored elements to match this release's serialization, because a set
+	 * may iterate in a different order. Elements are matched by the scalar properties
+	 * that all of them share. If that fails, the order is assumed to be the same.
+	 */
+	private static JsonNode inOrderOf(JsonNode known, JsonNode stored) {
+		Set<String> shared = new LinkedHashSet<>(known.path(0).propertyNames());
+		for (int i = 0; i < known.size(); i++) {
+			JsonNode first = known.get(i);
+			JsonNode second = stored.get(i);
+			shared.removeIf((name) -> !first.path(name).isValueNode() || !second.path(name).isValueNode());
+		}
+		Map<List<JsonNode>, Deque<JsonNode>> byScalars = new HashMap<>();
+		for (JsonNode element : stored) {
+			byScalars.computeIfAbsent(shared.stream().map(element::path).toList(), (key) -> new ArrayDeque<>())
+				.add(element);
+		}
+		ArrayNode arranged = JsonNodeFactory.instance.arrayNode(known.size());
+		for (JsonNode element : known) {
+			JsonNode match = byScalars.getOrDefault(shared.stream().map(element::path).toList(), new ArrayDeque<>())
+				.poll();
+			if (match == null) {
+				return stored;
+			}
+			arranged.add(match);
+		}
+		return arranged;
+	}
+
+	private JsonNode mergeElements(JsonNode stored, JsonNode known, JsonNode changed) {
+		int[] origins = origins(known, changed);
+		ArrayNode merged = JsonNodeFactory.instance.arrayNode(changed.size());
+		for (int i = 0; i < origins.length; i++) {
+			JsonNode element = changed.get(i);
+			merged.add((origins[i] != -1) ? merge(stored.get(origins[i]), known.get(origins[i]), element) : element);
+		}
+		return merged;
+	}
+
+	/**
+	 * Return the previous index of each element, or -1 for a new element.
+	 */
+	private static int[] origins(JsonNode known, JsonNode changed) {
+		Map<JsonNode, Deque<Integer>> indexes = new HashMap<>();
+		for (int i = 0; i < known.size(); i++) {
+			indexes.computeIfAbsent(known.get(i), (element) -> new ArrayDeque<>()).add(i);
+		}
+		BitSet unmatched = new BitSet();
+		unmatched.set(0, known.size());
+		int[] origins = new int[changed.size()];
+		for (int i = 0; i < origins.length; i++) {
+			Integer same = indexes.getOrDefault(changed.get(i), new ArrayDeque<>()).poll();
+			origins[i] = (same != null) ? same : -1;
+			unmatched.clear((same != null) ? same : known.size());
+		}
+		for (int start = 0, end; start < origins.length; start = end + 1) {
+			end = start;
+			while (end < origins.length && origins[end] == -1) {
+				end++;
+			}
+			int first = (start == 0) ? 0 : origins[start - 1] + 1;
+			int next = (end == origins.length) ? known.size() : origins[end];
+			if (next - first == end - start && unmatched.nextClearBit(first) >= next) {
+				for (int i = start; i < end; i++) {
+					origins[i] = first + i - start;
+				}
+			}
+		}
+		return origins;
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Maintains the list of shards.
+ */
+@NullMarked
+package dev.viewstamped.internal.shard.directory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,53 @@
+package dev.viewstamped.internal.shard.member;
+
+import java.util.List;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The group of the local replica. All methods may be called on any thread, unless they
+ * say otherwise.
+ */
+public interface LocalShard {
+
+	/**
+	 * Return the number of the group.
+	 * @return the value of {@code vr.groups.number}
+	 */
+	int number();
+
+	/**
+	 * Return the ID of the group.
+	 * @return the ID, or {@code null} if it is not known yet
+	 */
+	@Nullable UUID id();
+
+	/**
+	 * Return whether the local replica was the primary a moment ago. Safety never depends
+	 * on the answer.
+	 * @return {@code true} if it was
+	 */
+	boolean isPrimary();
+
+	/**
+	 * Return the addresses of the current members.
+	 * @return addresses to which other processes can connect
+	 */
+	List<String> addresses();
+
+	/**
+	 * Run a task on the replica's loop, after the current one. It may be dropped if the
+	 * replica stops or discards its state.
+	 * @param task the task
+	 */
+	void execute(Runnable task);
+
+	/**
+	 * Stop the replica, because the other groups know another group under its number.
+	 * Must be called on the loop.
+	 * @param reason the message for the operator
+	 */
+	void stop(String reason);
+
+}

@@ -1,0 +1,92 @@
+package dev.viewstamped.internal.shard.member;
+
+import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.handler.execution.Transactions;
+import dev.viewstamped.internal.map.PendingTrees;
+import dev.viewstamped.internal.map.UnitOfWork;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.shard.model.ShardCodec;
+import dev.viewstamped.internal.shard.model.ShardState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One execution of a {@code ShardMessage} at the primary, which becomes a log entry.
+ */
+public final class ShardCommand {
+
+	private final Invocation invocation;
+
+	private final ShardState head;
+
+	private final StateQuota quota;
+
+	private final UnitOfWork work;
+
+	private String name;
+
+	public ShardCommand(String name, Invocation invocation, ShardState head, StateQuota quota) {
+		this.name = name;
+		this.invocation = invocation;
+		this.head = head;
+		this.quota = quota;
+		this.work = new UnitOfWork(head::tree, invocation.timestampNanos(),
+				new Versions(invocation.protocol(), invocation.level()));
+	}
+
+	public Invocation invocation() {
+		return this.invocation;
+	}
+
+	/**
+	 * Return the state that the whole log produces, without the changes of this command.
+	 */
+	public ShardState head() {
+		return this.head;
+	}
+
+	public StateQuota quota() {
+		return this.quota;
+	}
+
+	public PendingTrees changes() {
+		return this.work.trees();
+	}
+
+	public void set(String tree, byte[] key, byte @Nullable [] value) {
+		changes().tree(tree).set(key, value);
+	}
+
+	/**
+	 * Mark the entry as one that listeners must not report as changes of the application.
+	 */
+	public void movesEntries() {
+		this.name = Transactions.MOVED_ENTRIES;
+	}
+
+	public boolean fitsIntoQuota() {
+		return this.quota.check(record(true).growth(this.quota.layout()), false) == null;
+	}
+
+	public HandlerResult reply(Object reply) {
+		return HandlerResult.of(record(reply).toByteArray());
+	}
+
+	/**
+	 * Discard the changes, and reply with a deferral.
+	 */
+	public HandlerResult defer(Deferral deferral) {
+		this.work.clear();
+		return reply(deferral);
+	}
+
+	private WriteSetWriter record(Object reply) {
+		WriteSetWriter record = new WriteSetWriter(this.name, ShardCodec.encodeReply(reply));
+		this.work.addTo(record);
+		return record;
+	}
+
+}

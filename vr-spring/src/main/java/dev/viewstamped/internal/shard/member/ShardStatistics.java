@@ -1,0 +1,90 @@
+package dev.viewstamped.internal.shard.member;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+import dev.viewstamped.internal.map.key.Partition;
+
+/**
+ * What the local replica has done for transactions. The counters increase only while it
+ * is the primary. May be read on any thread.
+ */
+public final class ShardStatistics {
+
+	public final AtomicLong committed = new AtomicLong();
+
+	public final AtomicLong unchanged = new AtomicLong();
+
+	public final AtomicLong aborted = new AtomicLong();
+
+	public final AtomicLong fetches = new AtomicLong();
+
+	public final AtomicLong waits = new AtomicLong();
+
+	public final AtomicLong movedSlots = new AtomicLong();
+
+	public volatile int ownedSlots = Partition.SLOTS;
+
+	public volatile long oldestLockNanos;
+
+	/**
+	 * Return the number of transactions that have committed changes in another group.
+	 * @return the number
+	 */
+	public long committed() {
+		return this.committed.get();
+	}
+
+	/**
+	 * Return the number of transactions whose handler has run, but changed nothing in
+	 * another group, because it only read there or failed.
+	 * @return the number
+	 */
+	public long unchanged() {
+		return this.unchanged.get();
+	}
+
+	/**
+	 * Return the number of attempts that ended before their handler ran.
+	 * @return the number
+	 */
+	public long aborted() {
+		return this.aborted.get();
+	}
+
+	/**
+	 * Return how often a handler has waited for entries from another group.
+	 * @return the number
+	 */
+	public long fetches() {
+		return this.fetches.get();
+	}
+
+	/**
+	 * Return the number of requests that have waited for a lock.
+	 * @return the number
+	 */
+	public long waits() {
+		return this.waits.get();
+	}
+
+	/**
+	 * Return the number of slots that this replica has moved into its group.
+	 * @return the number
+	 */
+	public long movedSlots() {
+		return this.movedSlots.get();
+	}
+
+	public int ownedSlots() {
+		return this.ownedSlots;
+	}
+
+	/**
+	 * Return for how long this replica has seen the oldest lock of its group.
+	 * @return the time in nanoseconds, or 0 if there is no lock
+	 */
+	public long oldestLockNanos() {
+		return this.oldestLockNanos;
+	}
+
+}

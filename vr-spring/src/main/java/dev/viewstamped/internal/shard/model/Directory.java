@@ -1,0 +1,125 @@
+package dev.viewstamped.internal.shard.model;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.Tree;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The groups of an application. Group 0 maintains the directory, and every other group
+ * stores a copy. There is none until a second group registers.
+ *
+ * @param version increases with each change
+ * @param groups the groups, ordered by number. A group that has retired is not listed
+ * @param cut the backup from which all groups were last restored, if any
+ */
+public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cut) {
+
+	/** The maximum number of groups, because each process has a link to each of them. */
+	public static final int MAX_GROUPS = 16;
+
+	public static final String TREE = "vr.group.directory";
+
+	/**
+	 * Read the directory of a state.
+	 * @param state returns a tree by its name
+	 * @return the directory, or {@code null} if the state has none
+	 */
+	public static @Nullable Directory in(Function<String, Tree> state) {
+		byte[] stored = state.apply(TREE).get(KeyRange.MIN_KEY);
+		return (stored != null) ? ShardJson.read(stored, Directory.class) : null;
+	}
+
+	public @Nullable ShardEntry entry(int number) {
+		for (ShardEntry group : this.groups) {
+			if (group.number() == number) {
+				return group;
+			}
+		}
+		return null;
+	}
+
+	public boolean lists(int number, @Nullable UUID id) {
+		ShardEntry group = entry(number);
+		return id != null && group != null && id.equals(group.id());
+	}
+
+	/**
+	 * Return the ID of group 0. Only directories that agree on it have comparable
+	 * versions.
+	 * @return the ID
+	 */
+	public UUID firstId() {
+		return Objects.requireNonNull(this.groups.get(0).id());
+	}
+
+	/**
+	 * Return whether all groups have registered since the last restore.
+	 * @return {@code true} if every group has an ID
+	 */
+	public boolean complete() {
+		for (ShardEntry group : this.groups) {
+			if (group.id() == null) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	public int commonLevel() {
+		return this.groups.stream().mapToInt(ShardEntry::level).min().orElseThrow();
+	}
+
+	/**
+	 * Return the group to which a slot is due. Jump consistent hashing (Lamping and
+	 * Veach, 2014) moves slots only to a group that joins, or from the one that drains.
+	 * @param slot the slot
+	 * @return the number of the group
+	 */
+	public int homeOf(int slot) {
+		int active = this.groups.size() - (this.groups.get(this.groups.size() - 1).draining() ? 1 : 0);
+		long key = slot;
+		long home = 0;
+		for (long next = 0; next < active;) {
+			home = next;
+			key = key * 2862933555777941757L + 1;
+			next = (long) ((home + 1) * ((double) (1L << 31) / ((key >>> 33) + 1)));
+		}
+		return (int) home;
+	}
+
+	public Directory with(ShardEntry group) {
+		return group.equals(entry(group.number())) ? this
+				: replaced(Stream.concat(others(group.number()), Stream.of(group)), this.cut);
+	}
+
+	public Directory without(int number) {
+		return replaced(others(number), this.cut);
+	}
+
+	/**
+	 * Return the directory after a restore, in which each group has to register again.
+	 */
+	public Directory restored(UUID restoredCut) {
+		return replaced(
+				this.groups.stream()
+					.map((group) -> new ShardEntry(group.number(), null, List.of(), group.level(), group.draining())),
+				restoredCut);
+	}
+
+	private Stream<ShardEntry> others(int number) {
+		return this.groups.stream().filter((group) -> group.number() != number);
+	}
+
+	private Directory replaced(Stream<ShardEntry> entries, @Nullable UUID newCut) {
+		return new Directory(this.version + 1, entries.sorted(Comparator.comparingInt(ShardEntry::number)).toList(),
+				newCut);
+	}
+
+}

@@ -1,0 +1,80 @@
+package dev.viewstamped.internal.shard.model;
+
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+/**
+ * The JSON format of the records that groups store and send each other. A later release
+ * may add properties.
+ */
+public final class ShardJson {
+
+	private static final JsonMapper MAPPER = JsonMapper.builder()
+		.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+		.addModule(new SimpleModule().addSerializer(long[].class, new NumbersSerializer())
+			.addDeserializer(long[].class, new NumbersDeserializer()))
+		.build();
+
+	private ShardJson() {
+	}
+
+	public static byte[] write(Object value) {
+		return MAPPER.writeValueAsBytes(value);
+	}
+
+	public static <T> T read(byte[] json, Class<T> type) {
+		return read(json, 0, type);
+	}
+
+	static <T> T read(byte[] bytes, int start, Class<T> type) {
+		return MAPPER.readValue(bytes, start, bytes.length - start, type);
+	}
+
+	/**
+	 * Writes numbers as binary data. Every poll of a group returns one for each slot, and
+	 * they are many times as expensive to write and read as JSON numbers.
+	 */
+	private static final class NumbersSerializer extends ValueSerializer<long[]> {
+
+		@Override
+		public void serialize(long[] numbers, JsonGenerator generator, SerializationContext context) {
+			ByteWriter out = new ByteWriter(numbers.length + Long.BYTES * 2);
+			out.writeNumber(numbers.length);
+			for (long number : numbers) {
+				out.writeSignedNumber(number);
+			}
+			generator.writeBinary(out.buffer(), 0, out.position());
+		}
+
+	}
+
+	private static final class NumbersDeserializer extends ValueDeserializer<long[]> {
+
+		@Override
+		public long[] deserialize(JsonParser parser, DeserializationContext context) {
+			ByteReader in = new ByteReader(parser.getBinaryValue());
+			try {
+				long[] numbers = new long[in.readNumber(in.remaining())];
+				for (int i = 0; i < numbers.length; i++) {
+					numbers[i] = in.readSignedNumber();
+				}
+				return numbers;
+			}
+			catch (MalformedDataException ex) {
+				return context.reportInputMismatch(long[].class, "The numbers are malformed: %s", ex.getMessage());
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,257 @@
+package dev.viewstamped.internal.shard.model;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.map.key.Partition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command or query that a group receives from a member of any group. They are ordinary
+ * requests, so the replication protocol has no message for transactions.
+ *
+ * @param <R> the type of the reply
+ */
+public sealed interface ShardMessage<R> {
+
+	/**
+	 * Locks partitions or slots, and so prepares the participant. It is sent at most once
+	 * for each attempt and group.
+	 *
+	 * @param attempt the ID of the attempt
+	 * @param coordinator the number of the coordinator's group
+	 * @param coordinatorId the ID of that group
+	 * @param command the name of the command, for operators
+	 * @param prefixes the prefixes of the partitions, or of the slots
+	 * @param sinceNanos when the call first asked. Older calls get a lock first
+	 */
+	record Lock(UUID attempt, int coordinator, UUID coordinatorId, String command, List<byte[]> prefixes,
+			long sinceNanos) implements ShardMessage<Grant> {
+
+		public boolean locksSlots() {
+			return Partition.isSlot(this.prefixes.get(0));
+		}
+
+	}
+
+	/**
+	 * The reply to {@link Lock}.
+	 *
+	 * @param opNumber the op-number of the lock. With the participant's ID, it is the
+	 * <em>pset</em> entry of the 1988 paper
+	 * @param excerpt what the coordinator can read without a fetch
+	 * @param quotaBytes the participant's quota
+	 * @param usedBytes how much of it each area uses
+	 * @param slotVersion the highest version among the slots
+	 */
+	record Grant(long opNumber, Excerpt excerpt, long quotaBytes, long[] usedBytes, long slotVersion) {
+	}
+
+	/**
+	 * Applies the changes of a committed transaction, and releases its lock.
+	 *
+	 * @param attempt the ID of the attempt
+	 * @param opNumber the op-number of the lock
+	 * @param changes the {@link RawEntries}
+	 * @param indexes for each map with changes, the indexes that they maintain
+	 */
+	record Commit(UUID attempt, long opNumber, byte[] changes,
+			Map<String, List<String>> indexes) implements ShardMessage<Boolean> {
+	}
+
+	/**
+	 * Releases the lock of an attempt that will never change anything at this group.
+	 *
+	 * @param attempt the ID of the attempt
+	 */
+	record Release(UUID attempt) implements ShardMessage<Boolean> {
+	}
+
+	/**
+	 * Asks the coordinator whether a lock may be released.
+	 *
+	 * @param attempt the ID of the attempt
+	 * @param participant the number of the group that asks
+	 */
+	record Resolve(UUID attempt, int participant) implements ShardMessage<Boolean> {
+	}
+
+	/**
+	 * Deletes decision records that their participants have acknowledged.
+	 *
+	 * @param decisions the keys of the records
+	 */
+	record Forget(List<byte[]> decisions) implements ShardMessage<Boolean> {
+	}
+
+	/**
+	 * Query for locked entries.
+	 *
+	 * @param attempt the ID of the attempt
+	 * @param opNumber the op-number of its lock
+	 * @param tree the name of the tree
+	 * @param ranges the keys, in the order in which to read them
+	 * @param maxBytes the size at which the reply ends, after at least one entry
+	 */
+	record Fetch(UUID attempt, long opNumber, String tree, List<KeyRange> ranges,
+			int maxBytes) implements ShardMessage<Chunk> {
+	}
+
+	/**
+	 * The reply to {@link Fetch}. Its format is binary, because a single value may almost
+	 * fill a reply.
+	 *
+	 * @param entries the {@link RawEntries}
+	 * @param resumeAfter the last key, or {@code null} if no entry follows it
+	 */
+	record Chunk(byte[] entries, byte @Nullable [] resumeAfter) {
+	}
+
+	/**
+	 * Query for the slots that one move should take.
+	 *
+	 * @param slots the candidates
+	 */
+	record Measure(int[] slots) implements ShardMessage<int[]> {
+	}
+
+	/**
+	 * Appends the next entry of a move at its target. The reply says whether the current
+	 * step is complete.
+	 *
+	 * @param attempt the ID of the move
+	 */
+	record Advance(UUID attempt) implements ShardMessage<Boolean> {
+	}
+
+	/**
+	 * Removes some entries of slots that the group does not own. The reply says whether
+	 * there were any.
+	 */
+	record Sweep() implements ShardMessage<Boolean> {
+	}
+
+	/**
+	 * Adds a group to the directory in group 0, or updates its entry.
+	 *
+	 * @param group the entry
+	 * @param claim what the sender knows about its group
+	 * @param cut the backup that the group was restored from, if any
+	 */
+	record Register(ShardEntry group, Claim claim, @Nullable UUID cut) implements ShardMessage<Directory> {
+
+		/**
+		 * What the sender of a registration knows about its group.
+		 */
+		public enum Claim {
+
+			/** The group has never stored a directory. */
+			NEW,
+
+			/** The group has been listed, so it must not be added again. */
+			LISTED,
+
+			/** The sender is a backup, and only asks whether its number is taken. */
+			UNKNOWN
+
+		}
+
+	}
+
+	/**
+	 * Stores a copy of the directory.
+	 *
+	 * @param directory the directory
+	 */
+	record Store(Directory directory) implements ShardMessage<Boolean> {
+	}
+
+	/**
+	 * Marks a group as draining in the directory.
+	 *
+	 * @param number the number of the group
+	 */
+	record Drain(int number) implements ShardMessage<Directory> {
+	}
+
+	/**
+	 * Ends the work of a drained group, if it has nothing left.
+	 */
+	record Retire() implements ShardMessage<Boolean> {
+	}
+
+	/**
+	 * Removes a retired group from the directory.
+	 *
+	 * @param number the number of the group
+	 * @param id its ID
+	 */
+	record Leave(int number, UUID id) implements ShardMessage<Boolean> {
+	}
+
+	/**
+	 * Stops a group from granting locks and deciding transactions, for a backup. The
+	 * group stores this record while the pause lasts.
+	 *
+	 * @param cut the ID of the backup
+	 * @param maxMillis the time after which the group resumes by itself
+	 */
+	record Pause(UUID cut, long maxMillis) implements ShardMessage<Boolean> {
+	}
+
+	/**
+	 * Ends a pause.
+	 *
+	 * @param cut the ID of the backup
+	 */
+	record Resume(UUID cut) implements ShardMessage<Boolean> {
+	}
+
+	/**
+	 * Query for {@code BackupExport.reserve}.
+	 *
+	 * @param cut the ID of the backup
+	 */
+	record ReservePart(UUID cut) implements ShardMessage<Boolean> {
+
+	}
+
+	/**
+	 * Query for {@code BackupExport.capture}. It is deferred until the state has been
+	 * captured.
+	 *
+	 * @param cut the ID of the backup
+	 */
+	record CapturePart(UUID cut) implements ShardMessage<Directory> {
+
+	}
+
+	/**
+	 * Query for {@code BackupExport.read}.
+	 *
+	 * @param cut the ID of the backup
+	 * @param opNumber the op-number of the part, or 0 for any
+	 * @param offset the position in the part
+	 */
+	record ReadPart(UUID cut, long opNumber, long offset) implements ShardMessage<byte[]> {
+
+	}
+
+	/**
+	 * Query for {@code BackupExport.discard}.
+	 *
+	 * @param cut the ID of the backup
+	 */
+	record DiscardPart(UUID cut) implements ShardMessage<Boolean> {
+
+	}
+
+	/**
+	 * Query for a group's slots and locks. It is the only message that a client may send.
+	 */
+	record Describe() implements ShardMessage<ShardDescription> {
+	}
+
+}

@@ -1,0 +1,224 @@
+package dev.viewstamped.internal.shard.model;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+
+import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.map.MapStatus;
+import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.Ownership.Holder;
+import dev.viewstamped.internal.map.PartitionedMaps;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
+import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
+import dev.viewstamped.internal.shard.model.ShardMessage.Pause;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what a group's replicated state says about groups, locks and decisions.
+ */
+public final class ShardState {
+
+	/** The {@link Lock} of each attempt that holds one, by the attempt's ID. */
+	public static final String LOCKS = "vr.group.locks";
+
+	/** The {@link Decision} for each participant that has yet to acknowledge it. */
+	public static final String DECISIONS = "vr.group.decisions";
+
+	/** The {@link Pause}, if there is one. */
+	public static final String PAUSE = "vr.group.pause";
+
+	/** Has an entry once the group has retired. */
+	public static final String RETIRED = "vr.group.retired";
+
+	private final Function<String, Tree> trees;
+
+	private final int number;
+
+	private final @Nullable UUID id;
+
+	private final @Nullable Directory directory;
+
+	public ShardState(Function<String, Tree> trees, int number, @Nullable UUID id, @Nullable Directory directory) {
+		this.trees = trees;
+		this.number = number;
+		this.id = id;
+		this.directory = directory;
+	}
+
+	public Tree tree(String name) {
+		return this.trees.apply(name);
+	}
+
+	public Ownership ownership() {
+		return Ownership.in(this.trees);
+	}
+
+	@Nullable UUID id() {
+		return this.id;
+	}
+
+	public @Nullable Directory directory() {
+		return this.directory;
+	}
+
+	/**
+	 * Return the directory of a group that {@linkplain #isListed() is listed}.
+	 */
+	public Directory listing() {
+		return Objects.requireNonNull(this.directory);
+	}
+
+	/**
+	 * Return whether this is group 0, and no other group has ever registered.
+	 */
+	public boolean isAlone() {
+		return this.number == 0 && this.directory == null;
+	}
+
+	/**
+	 * Return whether the stored directory is that of this group. It is not after a
+	 * restore, until all groups have registered again.
+	 */
+	public boolean isListed() {
+		return this.directory != null && this.directory.lists(this.number, this.id) && this.directory.complete();
+	}
+
+	public boolean isRetired() {
+		return tree(RETIRED).size() > 0;
+	}
+
+	/**
+	 * Return why this group serves no partitions.
+	 * @return the deferral, or {@code null} if it serves those that it owns
+	 */
+	public @Nullable Deferral obstacle() {
+		if (isAlone()) {
+			return null;
+		}
+		if (!isListed()) {
+			return Deferral.busy(whyNotListed());
+		}
+		return isRetired() ? Deferral.moved("group %s has been drained".formatted(this.number)) : null;
+	}
+
+	private String whyNotListed() {
+		if (this.directory == null) {
+			return "group %s has not registered with group 0. The log of its primary says why".formatted(this.number);
+		}
+		// Only the directory of group 0 shows which groups have registered since the
+		// restore
+		boolean stale = this.directory.complete();
+		List<Integer> missing = this.directory.groups()
+			.stream()
+			.filter((group) -> stale || group.id() == null)
+			.map(ShardEntry::number)
+			.toList();
+		return "the restore waits until the groups %s have started from the same backup and registered with group 0"
+			.formatted(missing);
+	}
+
+	/**
+	 * Return why this group takes no part in a new transaction or move.
+	 * @return the deferral, or {@code null} if it does
+	 */
+	public @Nullable Deferral obstacleToTransactions() {
+		if (isAlone()) {
+			return Deferral.busy("group 0 knows no other group");
+		}
+		Deferral obstacle = obstacle();
+		return (obstacle == null && tree(PAUSE).size() > 0)
+				? Deferral.busy("group %s has paused transactions for a backup".formatted(this.number)) : obstacle;
+	}
+
+	/**
+	 * Return whether an index or a migration of a partitioned map has work left.
+	 */
+	public boolean hasUnfinishedJob() {
+		return PartitionedMaps.in(tree(PartitionedMaps.TREE))
+			.keySet()
+			.stream()
+			.anyMatch((map) -> MapStatus.in(this.trees, map).hasUnfinishedJob());
+	}
+
+	/**
+	 * Return whether a map has entries that belong to no partition.
+	 */
+	public boolean hasGlobalEntries(String map) {
+		return tree(map).size() > 0 && !PartitionedMaps.in(tree(PartitionedMaps.TREE)).containsKey(map);
+	}
+
+	public @Nullable Pause pause() {
+		byte[] stored = tree(PAUSE).get(KeyRange.MIN_KEY);
+		return (stored != null) ? ShardJson.read(stored, Pause.class) : null;
+	}
+
+	/**
+	 * Return the cut that this state can be part of, because it is paused and has no
+	 * transaction in progress.
+	 */
+	public @Nullable UUID cut() {
+		Pause pause = pause();
+		return (pause != null && tree(LOCKS).size() == 0 && tree(DECISIONS).size() == 0) ? pause.cut() : null;
+	}
+
+	public @Nullable Lock lock(UUID attempt) {
+		byte[] stored = tree(LOCKS).get(keyOf(attempt));
+		return (stored != null) ? ShardJson.read(stored, Holder.BYTES, Lock.class) : null;
+	}
+
+	public @Nullable Holder holder(UUID attempt) {
+		byte[] stored = tree(LOCKS).get(keyOf(attempt));
+		return (stored != null) ? Holder.decode(stored) : null;
+	}
+
+	public List<Holder> lockHolders() {
+		List<Holder> holders = new ArrayList<>();
+		for (Cursor cursor = tree(LOCKS).cursor(null, null); cursor.next();) {
+			holders.add(Holder.decode(cursor.value()));
+		}
+		return holders;
+	}
+
+	public static byte[] encodeLock(Holder holder, Lock lock) {
+		return KeyRange.concat(holder.encode(), ShardJson.write(lock));
+	}
+
+	public static byte[] keyOf(UUID attempt) {
+		return ByteBuffer.allocate(2 * Long.BYTES)
+			.putLong(attempt.getMostSignificantBits())
+			.putLong(attempt.getLeastSignificantBits())
+			.array();
+	}
+
+	public static byte[] decisionKey(UUID attempt, int participant) {
+		return KeyRange.concat(keyOf(attempt), new byte[] { (byte) participant });
+	}
+
+	/**
+	 * The record of a committed transaction for one participant. It corresponds to the
+	 * {@code committing} record of the 1988 paper.
+	 *
+	 * @param participant the number of the participant's group
+	 * @param participantId the ID of that group
+	 * @param commit what to send to it
+	 */
+	public record Decision(int participant, UUID participantId, Commit commit) {
+
+		public Decision(ShardEntry participant, Commit commit) {
+			this(participant.number(), Objects.requireNonNull(participant.id()), commit);
+		}
+
+		public byte[] key() {
+			return decisionKey(this.commit.attempt(), this.participant);
+		}
+
+	}
+
+}

@@ -1,0 +1,440 @@
+package dev.viewstamped.internal.shard.routing;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.ReadToken;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.handler.CallEnvelope;
+import dev.viewstamped.internal.handler.CallRouting;
+import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.handler.execution.PartialResult;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.ShardEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the application's calls to the groups that own their partitions. A request is
+ * never redirected, so the client table of one group makes it execute exactly once. Only
+ * after a {@link Deferral}, which has changed nothing, does the call send another
+ * request. Thread-safe.
+ */
+public final class Router {
+
+	private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+	private static final long MAX_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(64);
+
+	/**
+	 * A request with less time than this would risk an unknown outcome for little gain.
+	 */
+	private static final long MIN_REQUEST_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	private final Topology topology;
+
+	private final ShardLinks links;
+
+	private final Scheduler scheduler;
+
+	private final LongSupplier nanoTime;
+
+	private final RandomGenerator random;
+
+	/**
+	 * Create a router.
+	 * @param topology where the slots probably are
+	 * @param links the links to all groups
+	 * @param scheduler runs the retries
+	 * @param nanoTime the monotonic clock
+	 * @param random the source of jitter, which must be thread-safe
+	 */
+	public Router(Topology topology, ShardLinks links, Scheduler scheduler, LongSupplier nanoTime,
+			RandomGenerator random) {
+		this.topology = topology;
+		this.links = links;
+		this.scheduler = scheduler;
+		this.nanoTime = nanoTime;
+		this.random = random;
+	}
+
+	/**
+	 * Return whether calls without partition keys need this router too.
+	 * @return {@code true} if this process knows of several groups
+	 */
+	public boolean hasSeveralGroups() {
+		return this.topology.directory() != null || this.links.first() != this.links.local();
+	}
+
+	/**
+	 * Execute a command at the lowest group that it involves.
+	 * @param footprint what the command declares
+	 * @param payload the command
+	 * @param timeout the time for all requests together
+	 * @param blocking whether the caller only blocks on the future
+	 * @return the reply, or a failure as {@link VrClient#submit} describes it
+	 */
+	public CompletableFuture<Reply> submit(Footprint footprint, byte[] payload, Duration timeout, boolean blocking) {
+		CommandCall call = new CommandCall(footprint, payload, timeout, blocking, false);
+		call.send();
+		return call.result;
+	}
+
+	/**
+	 * Run a query at the group that has all of its partitions, or else as a command that
+	 * changes nothing.
+	 * @param footprint what the query declares
+	 * @param payload the query
+	 * @param consistency the consistency. A causal read with the token of another group
+	 * is linearizable
+	 * @param token the token of a causal read
+	 * @param timeout the time for all requests together
+	 * @param blocking whether the caller only blocks on the future
+	 * @return the reply
+	 */
+	public CompletableFuture<QueryReply> query(Footprint footprint, byte[] payload, Consistency consistency,
+			@Nullable ReadToken token, Duration timeout, boolean blocking) {
+		QueryCall call = new QueryCall(footprint, payload, consistency, token, timeout, blocking);
+		call.send();
+		return call.result;
+	}
+
+	/**
+	 * Run a query on every slot exactly once.
+	 * @param payload the query
+	 * @param timeout the time for all requests together
+	 * @return the results of the handler
+	 */
+	public CompletableFuture<List<byte[]>> queryAll(byte[] payload, Duration timeout) {
+		ScatterCall call = new ScatterCall(payload, timeout);
+		call.send();
+		return call.result;
+	}
+
+	/**
+	 * Return the group with a number. Group 0 stands in for one that is not known.
+	 */
+	private Target target(int number) {
+		Directory directory = this.topology.directory();
+		if (directory == null) {
+			return new Target(0, this.links.first(), null);
+		}
+		ShardEntry group = Objects.requireNonNullElse(directory.entry(number), directory.groups().get(0));
+		return new Target(group.number(), this.links.to(group), group.id());
+	}
+
+	/**
+	 * A group to which a request goes.
+	 *
+	 * @param number its number
+	 * @param link the link to it
+	 * @param id the ID that it must have, or {@code null} if only one group is known
+	 */
+	private record Target(int number, ShardLink link, @Nullable UUID id) {
+
+		VrClient client(boolean blocking) {
+			return blocking ? this.link.calls().waiting() : this.link.calls();
+		}
+
+		byte[] route(byte[] payload, CallRouting.@Nullable Retry retry, boolean query, @Nullable BitSet slots) {
+			return (this.id == null && retry == null && !query && slots == null) ? payload
+					: CallEnvelope.route(payload, new CallRouting(this.id, retry, query, slots));
+		}
+
+	}
+
+	/**
+	 * A call, from its first request to its outcome. One request or retry is in flight at
+	 * a time.
+	 *
+	 * @param <T> the type of the outcome
+	 */
+	private abstract class Call<T> {
+
+		final CompletableFuture<T> result = new CompletableFuture<>();
+
+		final byte[] payload;
+
+		private final long timeoutNanos;
+
+		private final long startedNanos = Router.this.nanoTime.getAsLong();
+
+		private long backoffNanos = MIN_BACKOFF_NANOS;
+
+		Footprint footprint;
+
+		Call(Footprint footprint, byte[] payload, Duration timeout) {
+			this.footprint = footprint;
+			this.payload = payload;
+			this.timeoutNanos = TimeUnit.NANOSECONDS.convert(timeout);
+		}
+
+		abstract void send();
+
+		final Duration remaining() {
+			return Duration.ofNanos(this.timeoutNanos - (Router.this.nanoTime.getAsLong() - this.startedNanos));
+		}
+
+		final IntStream owners() {
+			return IntStream.concat(this.footprint.global() ? IntStream.of(0) : IntStream.empty(),
+					this.footprint.partitions()
+						.stream()
+						.mapToInt((partition) -> Router.this.topology.ownerOf(partition.slot())));
+		}
+
+		final int lowestOwner() {
+			return hasSeveralGroups() ? owners().min().orElse(0) : 0;
+		}
+
+		/**
+		 * Continue with a reply. This may run on an event loop, so it must not block.
+		 */
+		final <A> void when(CompletableFuture<A> request, Consumer<A> action) {
+			request.whenComplete((reply, failure) -> {
+				try {
+					if (failure == null) {
+						action.accept(reply);
+					}
+					else {
+						this.result.completeExceptionally(failure);
+					}
+				}
+				catch (RuntimeException | Error ex) {
+					this.result.completeExceptionally(ex);
+				}
+			});
+		}
+
+		/**
+		 * Plan the call again later if another group cannot take it now. A request stays
+		 * with its group, which may turn out not to be the owner.
+		 * @return whether the call must not be sent now
+		 */
+		final boolean waitsFor(Target target) {
+			ShardLink link = target.link();
+			if (link == Router.this.links.local() || link.hasPrimary() || link.isClosed()) {
+				return false;
+			}
+			if (Router.this.topology.directory() == null) {
+				Router.this.topology.refresh();
+			}
+			if (!sendLater()) {
+				this.result.completeExceptionally(new ReplicaUnavailableException(
+						"The call was not executed, because group %s has no primary that this instance can reach"
+							.formatted(target.number())));
+			}
+			return true;
+		}
+
+		final void retry(Deferral deferral) {
+			if (deferral.kind() == Deferral.Kind.NEEDS_GROUP_ZERO) {
+				// A client does not see an annotation on the method that handles a record
+				this.footprint = new Footprint(this.footprint.partitions(), true);
+			}
+			else if (deferral.kind() != Deferral.Kind.BUSY || Router.this.topology.directory() == null) {
+				Router.this.topology.refresh();
+			}
+			boolean replaced = deferral.kind() == Deferral.Kind.REPLACED;
+			if (replaced || !sendLater()) {
+				this.result.completeExceptionally(new CommandRejectedException("The call was not executed, because %s%s"
+					.formatted(deferral.reason(), replaced ? "" : ". Try again later"), !replaced));
+			}
+		}
+
+		/**
+		 * Schedule the next request.
+		 * @return {@code false} if there is no time left for it
+		 */
+		private boolean sendLater() {
+			long delayNanos = Router.this.random.nextLong(this.backoffNanos / 2, this.backoffNanos);
+			this.backoffNanos = Math.min(2 * this.backoffNanos, MAX_BACKOFF_NANOS);
+			if (remaining().toNanos() - delayNanos < Math.min(MIN_REQUEST_NANOS, this.timeoutNanos / 4)) {
+				return false;
+			}
+			Router.this.scheduler.schedule(Duration.ofNanos(delayNanos),
+					() -> when(CompletableFuture.completedFuture(this), Call::send));
+			return true;
+		}
+
+	}
+
+	private final class CommandCall extends Call<Reply> {
+
+		private final boolean blocking;
+
+		private final boolean query;
+
+		private CallRouting.@Nullable Retry first;
+
+		CommandCall(Footprint footprint, byte[] payload, Duration timeout, boolean blocking, boolean query) {
+			super(footprint, payload, timeout);
+			this.blocking = blocking;
+			this.query = query;
+		}
+
+		@Override
+		void send() {
+			Target target = target(lowestOwner());
+			if (waitsFor(target)) {
+				return;
+			}
+			when(target.client(this.blocking)
+				.submit(target.route(this.payload, this.first, this.query, null), remaining()), (reply) -> {
+					Deferral deferral = Deferral.in(reply.result());
+					if (deferral == null) {
+						this.result.complete(reply);
+					}
+					else {
+						this.first = deferral.retry();
+						retry(deferral);
+					}
+				});
+		}
+
+	}
+
+	private final class QueryCall extends Call<QueryReply> {
+
+		private final Consistency consistency;
+
+		private final @Nullable ReadToken token;
+
+		private final boolean blocking;
+
+		QueryCall(Footprint footprint, byte[] payload, Consistency consistency, @Nullable ReadToken token,
+				Duration timeout, boolean blocking) {
+			super(footprint, payload, timeout);
+			this.consistency = consistency;
+			this.token = token;
+			this.blocking = blocking;
+		}
+
+		@Override
+		void send() {
+			int owner = lowestOwner();
+			if (hasSeveralGroups() && owners().anyMatch((other) -> other != owner)) {
+				sendAsCommand();
+				return;
+			}
+			Target target = target(owner);
+			UUID id = (target.id() != null) ? target.id() : Router.this.topology.firstId();
+			boolean foreign = this.token != null && !this.token.groupId().equals(id)
+					&& !this.token.equals(ReadToken.NOTHING_SEEN);
+			boolean anyReplica = this.consistency == Consistency.STALE
+					|| (this.consistency == Consistency.CAUSAL && !foreign);
+			if ((!anyReplica || target.id() == null) && waitsFor(target)) {
+				return;
+			}
+			when(target.client(this.blocking)
+				.query(target.route(this.payload, null, false, null),
+						foreign ? Consistency.LINEARIZABLE : this.consistency,
+						(this.token != null && !foreign) ? this.token.opNumber() : 0, remaining()),
+					(reply) -> {
+						Deferral deferral = Deferral.in(reply.result());
+						if (deferral == null) {
+							this.result.complete(reply);
+						}
+						else if (deferral.kind() == Deferral.Kind.NEEDS_LOCKS) {
+							sendAsCommand();
+						}
+						else {
+							retry(deferral);
+						}
+					});
+		}
+
+		private void sendAsCommand() {
+			CommandCall command = new CommandCall(this.footprint, this.payload, remaining(), this.blocking, true);
+			command.send();
+			when(command.result.exceptionallyCompose(
+					(failure) -> CompletableFuture.failedFuture((failure instanceof CommandOutcomeUnknownException)
+							? new ReplicaUnavailableException("The query could not lock its partitions in time")
+							: failure)),
+					(reply) -> this.result.complete(new QueryReply(reply.groupId(), reply.client(),
+							reply.requestNumber(), reply.viewstamp().epoch(), reply.view(),
+							reply.viewstamp().opNumber(), reply.result())));
+		}
+
+	}
+
+	private final class ScatterCall extends Call<List<byte[]>> {
+
+		private final BitSet unread = new BitSet();
+
+		private final List<byte[]> results = new ArrayList<>();
+
+		ScatterCall(byte[] payload, Duration timeout) {
+			super(Footprint.NONE, payload, timeout);
+			this.unread.set(0, Partition.SLOTS);
+		}
+
+		@Override
+		void send() {
+			Map<Integer, BitSet> byOwner = new TreeMap<>();
+			this.unread.stream()
+				.forEach((slot) -> byOwner.computeIfAbsent(Router.this.topology.ownerOf(slot), (owner) -> new BitSet())
+					.set(slot));
+			for (int owner : byOwner.keySet()) {
+				if (waitsFor(target(owner))) {
+					return;
+				}
+			}
+			List<CompletableFuture<QueryReply>> parts = new ArrayList<>();
+			byOwner.forEach((owner, slots) -> {
+				Target target = target(owner);
+				parts.add(target.client(false)
+					.query(target.route(this.payload, null, false, slots), Consistency.LINEARIZABLE, 0, remaining()));
+			});
+			when(CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new)),
+					(all) -> gather(parts.stream().map((part) -> part.join().result()).toList()));
+		}
+
+		private void gather(List<byte[]> replies) {
+			Deferral reason = Deferral.moved("its slots kept moving");
+			for (byte[] reply : replies) {
+				PartialResult partial = PartialResult.in(reply);
+				Deferral deferral = Deferral.in(reply);
+				if (partial != null) {
+					this.unread.andNot(partial.slots());
+					this.results.add(partial.result());
+				}
+				else if (deferral != null) {
+					reason = deferral;
+				}
+				else {
+					// The query has failed
+					this.result.complete(List.of(reply));
+					return;
+				}
+			}
+			if (this.unread.isEmpty()) {
+				this.result.complete(this.results);
+			}
+			else {
+				Router.this.topology.refresh();
+				retry(reason);
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,156 @@
+package dev.viewstamped.internal.shard.routing;
+
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.ShardCodec;
+import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.internal.shard.model.ShardMessage;
+import dev.viewstamped.internal.shard.model.ShardMessage.CapturePart;
+import dev.viewstamped.internal.shard.model.ShardMessage.DiscardPart;
+import dev.viewstamped.internal.shard.model.ShardMessage.Drain;
+import dev.viewstamped.internal.shard.model.ShardMessage.Pause;
+import dev.viewstamped.internal.shard.model.ShardMessage.ReadPart;
+import dev.viewstamped.internal.shard.model.ShardMessage.ReservePart;
+import dev.viewstamped.internal.shard.model.ShardMessage.Resume;
+import dev.viewstamped.internal.shard.model.ShardState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations on several groups that an operator or a backup requests. The futures
+ * fail with a {@link VrException}, which is a {@link CommandRejectedException} if the
+ * group has refused. Thread-safe.
+ */
+public final class ShardAdmin {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+	private final Topology topology;
+
+	private final ShardLinks links;
+
+	private final ShardCodec codec;
+
+	/**
+	 * Create an instance.
+	 * @param topology the known groups
+	 * @param links the links to all groups
+	 * @param mac computes a MAC with the members' secret
+	 */
+	public ShardAdmin(Topology topology, ShardLinks links, UnaryOperator<byte[]> mac) {
+		this.topology = topology;
+		this.links = links;
+		this.codec = new ShardCodec(mac);
+	}
+
+	/**
+	 * Start to move all slots away from the highest group, which then retires.
+	 * @param number the number of that group
+	 * @return the directory in which it is draining
+	 */
+	public CompletableFuture<Directory> drain(int number) {
+		return send(this.links.first(), null, new Drain(number))
+			.whenComplete((directory, failure) -> this.topology.refresh());
+	}
+
+	/**
+	 * Stop a group from starting transactions and moves. Once all groups are paused, a
+	 * state of each for which {@link #cutOf} returns the ID is part of one cut. The
+	 * request must not be repeated with the same ID, because a late one could follow a
+	 * resumption.
+	 * @param group the group
+	 * @param cut a new ID for the cut
+	 * @param maxTime the time after which the group resumes by itself
+	 * @return completes when the pause is committed
+	 */
+	public CompletableFuture<Boolean> pause(ShardEntry group, UUID cut, Duration maxTime) {
+		return send(this.links.to(group), group.id(), new Pause(cut, maxTime.toMillis()));
+	}
+
+	/**
+	 * End a pause.
+	 * @param group the group
+	 * @param cut the ID of the cut
+	 * @return whether the group was still paused for it
+	 */
+	public CompletableFuture<Boolean> resume(ShardEntry group, UUID cut) {
+		return send(this.links.to(group), group.id(), new Resume(cut));
+	}
+
+	/**
+	 * Call {@code BackupExport.reserve} in a group.
+	 * @param group the group
+	 * @param cut the ID of the backup
+	 * @return {@code false} if the group is busy with another backup
+	 */
+	public CompletableFuture<Boolean> reservePart(ShardEntry group, UUID cut) {
+		return ask(group, new ReservePart(cut));
+	}
+
+	/**
+	 * Call {@code BackupExport.capture} in a paused group. The rejection is retryable as
+	 * long as the pause lasts.
+	 * @param group the group
+	 * @param cut the ID of the backup
+	 * @return the group's directory, once its state has been captured
+	 */
+	public CompletableFuture<Directory> capturePart(ShardEntry group, UUID cut) {
+		return ask(group, new CapturePart(cut));
+	}
+
+	/**
+	 * Call {@code BackupExport.read} in a group.
+	 * @param group the group
+	 * @param cut the ID of the backup
+	 * @param opNumber the op-number of the part, or 0 if it is not known yet
+	 * @param offset the position in the part
+	 * @return the bytes, or none if they are not ready
+	 */
+	public CompletableFuture<byte[]> readPart(ShardEntry group, UUID cut, long opNumber, long offset) {
+		return ask(group, new ReadPart(cut, opNumber, offset));
+	}
+
+	/**
+	 * Call {@code BackupExport.discard} in a group.
+	 * @param group the group
+	 * @param cut the ID of the backup
+	 * @return completes when the group has answered
+	 */
+	public CompletableFuture<Boolean> discardPart(ShardEntry group, UUID cut) {
+		return ask(group, new DiscardPart(cut));
+	}
+
+	/**
+	 * Return the cut that a state can be part of.
+	 * @param state returns a tree by its name
+	 * @return the ID, or {@code null} if the state is not paused or has a lock or a
+	 * decision
+	 */
+	public static @Nullable UUID cutOf(Function<String, Tree> state) {
+		return new ShardState(state, 0, null, null).cut();
+	}
+
+	private <R> CompletableFuture<R> send(ShardLink link, @Nullable UUID to, ShardMessage<R> message) {
+		return link.settlements()
+			.submit(this.codec.encode(to, message), TIMEOUT)
+			.thenApply((reply) -> ShardCodec.decodeReply(message, reply.result()));
+	}
+
+	/**
+	 * A linearizable query usually reaches the same replica as the one before it. A stale
+	 * one moves on to another replica for good whenever an answer is late.
+	 */
+	private <R> CompletableFuture<R> ask(ShardEntry group, ShardMessage<R> query) {
+		return this.links.to(group)
+			.settlements()
+			.query(this.codec.encode(group.id(), query), Consistency.LINEARIZABLE, 0, TIMEOUT)
+			.thenApply((reply) -> ShardCodec.decodeReply(query, reply.result()));
+	}
+
+}

@@ -1,0 +1,124 @@
+package dev.viewstamped.internal.shard.transaction;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.shard.member.ShardCommand;
+import dev.viewstamped.internal.shard.member.ShardContext;
+import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.ShardJson;
+import dev.viewstamped.internal.shard.model.ShardMessage.Forget;
+import dev.viewstamped.internal.shard.model.ShardState;
+import dev.viewstamped.internal.shard.model.ShardState.Decision;
+
+/**
+ * The second phase of the commit. Sends each decision of the applied state to its
+ * participant until that has acknowledged it, and then deletes it. A new primary
+ * continues from the records that it finds.
+ */
+public final class CommitSender {
+
+	private static final int MAX_FORGOTTEN = 1000;
+
+	/** Lets one entry delete the records of many transactions. */
+	private static final long FORGET_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+	private final ShardContext context;
+
+	/** The keys of the decisions that are on their way, or have been acknowledged. */
+	private final Set<ByteBuffer> sent = new HashSet<>();
+
+	private final Deque<byte[]> acknowledged = new ArrayDeque<>();
+
+	private boolean forgetting;
+
+	private long failedNanos;
+
+	private long forgotNanos;
+
+	public CommitSender(ShardContext context) {
+		this.context = context;
+		this.failedNanos = context.nowNanos() - RETRY_NANOS;
+		this.forgotNanos = context.nowNanos() - FORGET_INTERVAL_NANOS;
+	}
+
+	/**
+	 * Send a decision, if the applied state has it.
+	 * @return whether it has
+	 */
+	boolean send(byte[] key, ShardState applied) {
+		byte[] stored = applied.tree(ShardState.DECISIONS).get(key);
+		if (stored == null || !this.sent.add(ByteBuffer.wrap(key))) {
+			return stored != null;
+		}
+		Decision decision = ShardJson.read(stored, Decision.class);
+		Directory directory = applied.listing();
+		if (directory.lists(decision.participant(), decision.participantId())) {
+			this.context.messenger()
+				.send(Objects.requireNonNull(directory.entry(decision.participant())), decision.commit(),
+						(wasLocked) -> this.acknowledged.add(key), (failure) -> retry(key));
+		}
+		else {
+			// A group retires only without slots, so it has applied all of its decisions
+			this.acknowledged.add(key);
+		}
+		return true;
+	}
+
+	private void retry(byte[] key) {
+		this.sent.remove(ByteBuffer.wrap(key));
+		this.failedNanos = this.context.nowNanos();
+	}
+
+	public void tick(ShardState applied) {
+		if (this.context.nowNanos() - this.failedNanos >= RETRY_NANOS) {
+			for (Cursor cursor = applied.tree(ShardState.DECISIONS).cursor(null, null); cursor.next();) {
+				if (!this.sent.contains(ByteBuffer.wrap(cursor.key()))) {
+					send(cursor.key(), applied);
+				}
+			}
+		}
+		if (!this.forgetting && !this.acknowledged.isEmpty() && (this.acknowledged.size() >= MAX_FORGOTTEN
+				|| this.context.nowNanos() - this.forgotNanos >= FORGET_INTERVAL_NANOS)) {
+			this.forgotNanos = this.context.nowNanos();
+			List<byte[]> keys = Stream.generate(this.acknowledged::remove)
+				.limit(Math.min(MAX_FORGOTTEN, this.acknowledged.size()))
+				.toList();
+			this.forgetting = true;
+			this.context.messenger()
+				.sendToOwnGroup(new Forget(keys), (done) -> forgotten(keys), (failure) -> forgotten(keys));
+		}
+	}
+
+	/**
+	 * A record that is still there is sent again, which its participant only
+	 * acknowledges.
+	 */
+	private void forgotten(List<byte[]> keys) {
+		this.forgetting = false;
+		keys.forEach((key) -> this.sent.remove(ByteBuffer.wrap(key)));
+	}
+
+	public static HandlerResult forget(Forget forget, ShardCommand command) {
+		forget.decisions().forEach((key) -> command.set(ShardState.DECISIONS, key, null));
+		return command.reply(true);
+	}
+
+	public void reset() {
+		this.sent.clear();
+		this.acknowledged.clear();
+		this.forgetting = false;
+	}
+
+}

@@ -1,0 +1,234 @@
+package dev.viewstamped.internal.shard.transaction;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.handler.execution.Admission;
+import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.Ownership.Holder;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.shard.member.ShardContext;
+
+/**
+ * Decides which request gets a partition next at the primary. A request gets all of its
+ * partitions at once, when none is locked and no older call waits for one. The order of
+ * the waiting requests is total, so they never wait for each other in a cycle. A call
+ * keeps its age when it is sent again, so none starves.
+ */
+public final class LockQueue {
+
+	/**
+	 * A request waits twice as long as its call has been trying, within these bounds. It
+	 * holds up the window of its client meanwhile. But a call that needs many partitions
+	 * would starve if it lost its place whenever locks last longer than a fixed short
+	 * time.
+	 */
+	private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/** How long a request that has waited in vain is remembered, so that it is told. */
+	private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+	private static final int MAX_WAITERS = 8192;
+
+	/** The age from which a call that meets a move holds back further moves. */
+	private static final long STARVING_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+	private static final long MAX_HOLD_BACK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+	private static final Comparator<Waiter> OLDEST_FIRST = Comparator
+		.<Waiter>comparingLong((waiter) -> waiter.sinceNanos)
+		.thenComparingLong((waiter) -> waiter.sequence);
+
+	private final ShardContext context;
+
+	/** In the order of their arrival. */
+	private final Map<Object, Waiter> waiters = new LinkedHashMap<>();
+
+	/** The waiters for each partition or slot, by its prefix. */
+	private final NavigableMap<byte[], TreeSet<Waiter>> queues = new TreeMap<>(Arrays::compareUnsigned);
+
+	private long sequence;
+
+	/** When the next move may start. */
+	private long movesFromNanos;
+
+	public LockQueue(ShardContext context) {
+		this.context = context;
+		this.movesFromNanos = context.nowNanos();
+	}
+
+	/**
+	 * Record that a request has met a move. A call with many partitions would otherwise
+	 * meet one move after the other. The moves pause for twice as long as the call has
+	 * been trying, so the pause grows until one attempt fits into it.
+	 */
+	void delayedByMove(List<byte[]> prefixes, long sinceNanos, long nowNanos) {
+		long ageNanos = nowNanos - sinceNanos;
+		long untilNanos = this.context.nowNanos() + Math.min(2 * ageNanos, MAX_HOLD_BACK_NANOS);
+		if (!Partition.isSlot(prefixes.get(0)) && ageNanos > STARVING_NANOS && untilNanos - this.movesFromNanos > 0) {
+			this.movesFromNanos = untilNanos;
+		}
+	}
+
+	/**
+	 * Return whether no move may start, so that a call gets its turn.
+	 */
+	boolean holdsBackMoves() {
+		return this.context.nowNanos() - this.movesFromNanos < 0;
+	}
+
+	/**
+	 * Decide whether a request can use partitions or slots now.
+	 * @param key identifies the request each time it asks
+	 * @param sinceNanos when its call first asked
+	 * @param nowNanos the group's time
+	 */
+	public Admission admit(Object key, List<byte[]> prefixes, long sinceNanos, long nowNanos, Ownership head) {
+		Waiter known = this.waiters.get(key);
+		if (known != null && !known.expired && !Arrays.deepEquals(known.prefixes.toArray(), prefixes.toArray())) {
+			leave(key);
+			known = null;
+		}
+		Waiter waiter = (known != null) ? known
+				: new Waiter(prefixes, sinceNanos, this.sequence++, this.context.nowNanos(),
+						Math.max(MIN_WAIT_NANOS, Math.min(MAX_WAIT_NANOS, 2 * (nowNanos - sinceNanos))));
+		long lockedSinceNanos = Long.MAX_VALUE;
+		boolean overtakes = false;
+		for (byte[] prefix : prefixes) {
+			Holder holder = head.holderOf(prefix);
+			lockedSinceNanos = (holder != null) ? Math.min(lockedSinceNanos, holder.timeNanos()) : lockedSinceNanos;
+			for (TreeSet<Waiter> queue : overlapping(prefix)) {
+				overtakes |= OLDEST_FIRST.compare(queue.first(), waiter) < 0;
+			}
+		}
+		if (lockedSinceNanos == Long.MAX_VALUE && !overtakes) {
+			leave(key);
+			return Admission.LOCAL;
+		}
+		if (prefixes.stream()
+			.anyMatch((prefix) -> head.locked().contains(Partition.slotPrefix(Partition.slotOf(prefix))))) {
+			delayedByMove(prefixes, sinceNanos, nowNanos);
+		}
+		// A lock that is overdue will not be released within the time that remains
+		if (waiter.expired || lockedSinceNanos < nowNanos - Math.max(LockResolver.OVERDUE_NANOS, waiter.maxWaitNanos)
+				|| (known == null && this.waiters.size() >= MAX_WAITERS)) {
+			leave(key);
+			return Admission.of(Deferral.busy("a partition in group %s is locked by another command or by a move"
+				.formatted(this.context.local().number())));
+		}
+		if (known == null) {
+			enqueue(key, waiter);
+		}
+		waiter.wakeup = new Wakeup();
+		return Admission.after(waiter.wakeup);
+	}
+
+	private void enqueue(Object key, Waiter waiter) {
+		this.context.statistics().waits.incrementAndGet();
+		this.waiters.put(key, waiter);
+		waiter.prefixes.forEach(
+				(prefix) -> this.queues.computeIfAbsent(prefix, (absent) -> new TreeSet<>(OLDEST_FIRST)).add(waiter));
+	}
+
+	/**
+	 * Remove a request that no longer waits, if it did.
+	 */
+	public void leave(Object key) {
+		Waiter waiter = this.waiters.remove(key);
+		if (waiter != null && !waiter.expired) {
+			dequeue(waiter);
+		}
+	}
+
+	private void dequeue(Waiter waiter) {
+		waiter.expired = true;
+		waiter.prefixes.forEach((prefix) -> this.queues.computeIfPresent(prefix,
+				(key, queue) -> (queue.remove(waiter) && queue.isEmpty()) ? null : queue));
+		waiter.wakeup.fire();
+		wakeNext(waiter.prefixes);
+	}
+
+	/**
+	 * Let the first waiters for partitions or slots ask again.
+	 */
+	void wakeNext(List<byte[]> prefixes) {
+		prefixes.forEach((prefix) -> overlapping(prefix).forEach((queue) -> queue.first().wakeup.fire()));
+	}
+
+	private Collection<TreeSet<Waiter>> overlapping(byte[] prefix) {
+		if (this.queues.isEmpty()) {
+			return List.of();
+		}
+		if (Partition.isSlot(prefix)) {
+			return KeyRange.startingWith(prefix).select(this.queues).values();
+		}
+		return Stream.of(prefix, Partition.slotPrefix(Partition.slotOf(prefix)))
+			.map(this.queues::get)
+			.filter(Objects::nonNull)
+			.toList();
+	}
+
+	public void tick() {
+		long now = this.context.nowNanos();
+		for (Iterator<Waiter> all = this.waiters.values().iterator(); all.hasNext();) {
+			Waiter waiter = all.next();
+			if (now - waiter.arrivedNanos < MIN_WAIT_NANOS) {
+				return;
+			}
+			if (!waiter.expired && now - waiter.arrivedNanos >= waiter.maxWaitNanos) {
+				dequeue(waiter);
+			}
+			else if (now - waiter.arrivedNanos > REMEMBERED_NANOS) {
+				all.remove();
+			}
+		}
+	}
+
+	public void reset() {
+		this.waiters.clear();
+		this.queues.clear();
+	}
+
+	private static final class Waiter {
+
+		private final List<byte[]> prefixes;
+
+		private final long sinceNanos;
+
+		private final long sequence;
+
+		private final long arrivedNanos;
+
+		private final long maxWaitNanos;
+
+		private Wakeup wakeup = new Wakeup();
+
+		/** Whether the request has left the queues. */
+		private boolean expired;
+
+		Waiter(List<byte[]> prefixes, long sinceNanos, long sequence, long arrivedNanos, long maxWaitNanos) {
+			this.prefixes = prefixes;
+			this.sinceNanos = sinceNanos;
+			this.sequence = sequence;
+			this.arrivedNanos = arrivedNanos;
+			this.maxWaitNanos = maxWaitNanos;
+		}
+
+	}
+
+}

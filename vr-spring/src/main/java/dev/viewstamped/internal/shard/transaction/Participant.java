@@ -1,0 +1,124 @@
+package dev.viewstamped.internal.shard.transaction;
+
+import java.util.List;
+import java.util.UUID;
+
+import dev.viewstamped.internal.handler.execution.Admission;
+import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.Ownership.Holder;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.shard.member.ShardCommand;
+import dev.viewstamped.internal.shard.member.ShardContext;
+import dev.viewstamped.internal.shard.model.Excerpt;
+import dev.viewstamped.internal.shard.model.LockedEntries;
+import dev.viewstamped.internal.shard.model.RawEntries;
+import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
+import dev.viewstamped.internal.shard.model.ShardMessage.Grant;
+import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
+import dev.viewstamped.internal.shard.model.ShardState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes the commands that coordinators send to the owner of a partition. Locks are
+ * exclusive and part of the replicated state. The grant of a lock leaves when its entry
+ * is committed, so a view change never loses a lock that a coordinator relies on.
+ */
+public final class Participant {
+
+	private final ShardContext context;
+
+	private final LockQueue queue;
+
+	public Participant(ShardContext context, LockQueue queue) {
+		this.context = context;
+		this.queue = queue;
+	}
+
+	public HandlerResult lock(Lock lock, ShardCommand command) {
+		ShardState head = command.head();
+		Deferral obstacle = obstacleTo(lock, head);
+		if (obstacle != null) {
+			this.queue.leave(lock.attempt());
+			if (obstacle.kind() == Deferral.Kind.MOVED) {
+				this.queue.delayedByMove(lock.prefixes(), lock.sinceNanos(), command.invocation().timestampNanos());
+			}
+			return command.defer(obstacle);
+		}
+		Invocation invocation = command.invocation();
+		Ownership ownership = head.ownership();
+		Admission admission = this.queue.admit(lock.attempt(), lock.prefixes(), lock.sinceNanos(),
+				invocation.timestampNanos(), ownership);
+		if (admission.signal() != null) {
+			return HandlerResult.parked(admission.signal());
+		}
+		if (admission.deferral() != null) {
+			return command.defer(admission.deferral());
+		}
+		Holder holder = new Holder(lock.attempt(), invocation.opNumber(), invocation.timestampNanos());
+		command.set(ShardState.LOCKS, ShardState.keyOf(lock.attempt()), ShardState.encodeLock(holder, lock));
+		long slotVersion = 0;
+		for (byte[] prefix : lock.prefixes()) {
+			command.set(Ownership.LOCKED, prefix, holder.encode());
+			slotVersion = Math.max(slotVersion, ownership.version(Partition.slotOf(prefix)));
+		}
+		Excerpt excerpt = (lock.coordinator() == this.context.local().number()) ? Excerpt.EMPTY
+				: Excerpt.of(lock.locksSlots() ? List.of() : lock.prefixes(),
+						new LockedEntries(head, this.context.service().plugins()));
+		StateQuota quota = command.quota();
+		return command
+			.reply(new Grant(holder.opNumber(), excerpt, quota.quotaBytes(), quota.used().toArray(), slotVersion));
+	}
+
+	private @Nullable Deferral obstacleTo(Lock lock, ShardState head) {
+		Deferral obstacle = head.obstacleToTransactions();
+		obstacle = (obstacle != null) ? obstacle : this.context.obstacleToForeignChanges(head);
+		if (obstacle != null) {
+			return obstacle;
+		}
+		int number = this.context.local().number();
+		// The coordinator of a lock that is not listed later on has therefore retired
+		if (!head.listing().lists(lock.coordinator(), lock.coordinatorId())) {
+			this.context.topology().refresh();
+			return Deferral.busy("group %s does not know group %s yet".formatted(number, lock.coordinator()));
+		}
+		Ownership ownership = head.ownership();
+		if (!lock.prefixes().stream().allMatch((prefix) -> ownership.owns(Partition.slotOf(prefix)))) {
+			return Deferral.moved("a partition has moved away from group %s".formatted(number));
+		}
+		if (lock.locksSlots() && this.queue.holdsBackMoves()) {
+			return Deferral.busy("calls are waiting for an earlier move from group %s".formatted(number));
+		}
+		return (lock.locksSlots() && head.hasUnfinishedJob())
+				? Deferral.busy("group %s has an unfinished index or migration".formatted(number)) : null;
+	}
+
+	/**
+	 * Apply a decision, unless that has been done. The quota does not apply, because the
+	 * coordinator has checked it before it decided.
+	 */
+	public HandlerResult commit(Commit commit, ShardCommand command) {
+		Holder holder = command.head().holder(commit.attempt());
+		if (holder == null || holder.opNumber() != commit.opNumber()) {
+			return command.reply(false);
+		}
+		RawEntries.decode(commit.changes())
+			.forEach((change) -> command.set(change.tree(), change.key(), change.value()));
+		commit.indexes().forEach(command.changes()::acceptForeignChanges);
+		return release(commit.attempt(), command);
+	}
+
+	public HandlerResult release(UUID attempt, ShardCommand command) {
+		Lock lock = command.head().lock(attempt);
+		if (lock != null) {
+			command.set(ShardState.LOCKS, ShardState.keyOf(attempt), null);
+			lock.prefixes().forEach((prefix) -> command.set(Ownership.LOCKED, prefix, null));
+			this.queue.wakeNext(lock.prefixes());
+		}
+		return command.reply(lock != null);
+	}
+
+}

@@ -1,0 +1,76 @@
+package dev.viewstamped.internal.shard.transaction;
+
+import java.util.BitSet;
+
+import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.handler.execution.Admission;
+import dev.viewstamped.internal.handler.execution.ChangeFeed;
+import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.Ownership.Holder;
+import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.shard.model.ShardState;
+
+/**
+ * Decides whether a query can run on the applied state. A lock there may belong to a
+ * transaction that its caller already knows to be committed.
+ * <p>
+ * A query on one partition waits for the lock that it found, but not for later ones,
+ * because it can be ordered before those. That argument fails for several partitions, so
+ * such a query has to take locks itself unless it finds none.
+ *
+ * @param changes signals that a lock has been released
+ * @param number the number of the local group
+ */
+public record QueryGate(ChangeFeed changes, int number) {
+
+	public Admission admit(Footprint footprint, ShardState applied, long sinceOpNumber) {
+		Ownership ownership = applied.ownership();
+		boolean single = footprint.partitions().size() == 1 && !footprint.global();
+		for (Partition partition : footprint.partitions()) {
+			Holder holder = ownership.holderOf(partition.prefix());
+			if (ownership.isForeign(partition)) {
+				return Admission.of(single ? moved() : needsLocks());
+			}
+			if (holder != null && !single && sinceOpNumber > 0) {
+				return Admission.of(needsLocks());
+			}
+			if (holder != null && holder.opNumber() <= sinceOpNumber) {
+				return awaitRelease(holder);
+			}
+		}
+		return Admission.LOCAL;
+	}
+
+	/**
+	 * Variant for a part of {@code queryAll}, which reads each partition on its own.
+	 * @param slots the requested slots, from which those of other groups are cleared
+	 */
+	public Admission admit(BitSet slots, ShardState applied, long sinceOpNumber) {
+		Ownership ownership = applied.ownership();
+		slots.and(ownership.owned());
+		for (Cursor cursor = ownership.locked().cursor(null, null); cursor.next();) {
+			Holder holder = Holder.decode(cursor.value());
+			if (slots.get(Partition.slotOf(cursor.key())) && holder.opNumber() <= sinceOpNumber) {
+				return awaitRelease(holder);
+			}
+		}
+		return slots.isEmpty() ? Admission.of(moved()) : Admission.LOCAL;
+	}
+
+	private Admission awaitRelease(Holder holder) {
+		return new Admission(this.changes.signalFor(ShardState.LOCKS, ShardState.keyOf(holder.attempt())),
+				Deferral.busy("a partition in group %s is locked by a command or by a move".formatted(this.number)),
+				null);
+	}
+
+	private Deferral moved() {
+		return Deferral.moved("a partition has moved away from group %s".formatted(this.number));
+	}
+
+	private Deferral needsLocks() {
+		return new Deferral(Deferral.Kind.NEEDS_LOCKS, "its partitions are locked or belong to several groups", null);
+	}
+
+}

@@ -1,0 +1,174 @@
+package dev.viewstamped.internal.shard.transaction;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.handler.execution.AttachedEntries;
+import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.handler.execution.QuotaRefusal;
+import dev.viewstamped.internal.map.MapIndex;
+import dev.viewstamped.internal.map.PartitionTree;
+import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.map.UnitOfWork;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateGrowth;
+import dev.viewstamped.internal.protocol.state.StateLayout;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.StateSize;
+import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.shard.member.ShardContext;
+import dev.viewstamped.internal.shard.model.DeferredException;
+import dev.viewstamped.internal.shard.model.Excerpt;
+import dev.viewstamped.internal.shard.model.RawEntries;
+import dev.viewstamped.internal.shard.model.RawEntries.RawEntry;
+import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.internal.shard.model.ShardMessage.Chunk;
+import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
+import dev.viewstamped.internal.shard.model.ShardMessage.Fetch;
+import dev.viewstamped.internal.shard.model.ShardMessage.Grant;
+import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
+import dev.viewstamped.internal.shard.model.ShardState.Decision;
+import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.support.OversizedChangesException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The partitions that a transaction has locked in one other group, and its changes to
+ * them. Used on the thread of the handler.
+ */
+final class RemotePartitions {
+
+	/** Lets a {@link Commit} fit into the smallest command size that groups may have. */
+	private static final int MAX_CHANGES_BYTES = 512 * 1024;
+
+	private static final int FETCHES_PER_TIME_LIMIT = 4;
+
+	private final ShardContext context;
+
+	private final ShardEntry group;
+
+	private final Lock lock;
+
+	private final Grant grant;
+
+	private final Map<String, Tree> trees = new HashMap<>();
+
+	private @Nullable UnitOfWork work;
+
+	private volatile @Nullable Deferral failedFetch;
+
+	RemotePartitions(ShardContext context, ShardEntry group, Lock lock, Grant grant) {
+		this.context = context;
+		this.group = group;
+		this.lock = lock;
+		this.grant = grant;
+	}
+
+	boolean mayFetch() {
+		return !this.grant.excerpt().complete();
+	}
+
+	@Nullable Deferral failedFetch() {
+		return this.failedFetch;
+	}
+
+	UnitOfWork work(UnitOfWork local) {
+		if (this.work == null) {
+			Snapshot excerpt = RawEntries.toTrees(this.grant.excerpt().entries());
+			this.grant.excerpt().trees().forEach((part) -> addTree(part, excerpt));
+			this.work = local.remote((name) -> this.trees.computeIfAbsent(name, excerpt::map));
+		}
+		return this.work;
+	}
+
+	private void addTree(Excerpt.Part part, Snapshot excerpt) {
+		addTree(part, excerpt, part.omitted().stream().map(this.lock.prefixes()::get).toList());
+		AttachedEntries attached = this.context.service().plugins().attachedTo(part.tree().name());
+		if (attached != null && !part.omitted().isEmpty()) {
+			// Their keys do not reveal their partition, so all of them are fetched
+			attached.trees()
+				.forEach((map) -> addTree(
+						new Excerpt.Part(new PartitionTree(map, map, 0), part.size(), part.sizeBytes(), List.of()),
+						excerpt, List.of(KeyRange.MIN_KEY)));
+		}
+	}
+
+	private void addTree(Excerpt.Part part, Snapshot excerpt, List<byte[]> omitted) {
+		String name = part.tree().name();
+		this.trees.put(name,
+				new RemoteTree(part, excerpt.map(name), omitted, (range, maxBytes) -> fetch(name, range, maxBytes)));
+	}
+
+	private Chunk fetch(String tree, KeyRange range, int maxBytes) {
+		Deferral failure = this.failedFetch;
+		if (failure == null) {
+			try {
+				this.context.statistics().fetches.incrementAndGet();
+				return this.context.messenger()
+					.fetch(this.group,
+							new Fetch(this.lock.attempt(), this.grant.opNumber(), tree, List.of(range), maxBytes),
+							this.context.commandTimeout().dividedBy(FETCHES_PER_TIME_LIMIT));
+			}
+			catch (VrException ex) {
+				failure = Deferral.busy("entries of '%s' could not be fetched from group %s: %s".formatted(tree,
+						this.group.number(), ex.getMessage()));
+				this.failedFetch = failure;
+			}
+		}
+		throw new DeferredException(failure);
+	}
+
+	/**
+	 * Return the decision for this participant. It cannot refuse a decision, so
+	 * everything that could make it fail is checked here.
+	 * @return the decision, or {@code null} if the handler has changed nothing there
+	 */
+	@Nullable Decision decide(StateLayout layout) {
+		if (this.work == null) {
+			return null;
+		}
+		RawEntries changes = new RawEntries();
+		WriteSetWriter record = new WriteSetWriter("", new byte[0]);
+		record.reportTo(changes);
+		this.work.addTo(record);
+		if (record.changes() == 0) {
+			return null;
+		}
+		if (changes.length() > MAX_CHANGES_BYTES) {
+			throw new OversizedChangesException(
+					("it changed %s bytes in group %s, but the limit for a group other than "
+							+ "the executing one is %s. Split it into several commands")
+						.formatted(changes.length(), this.group.number(), MAX_CHANGES_BYTES));
+		}
+		StateQuota quota = new StateQuota(this.grant.quotaBytes(), layout, StateSize.of(this.grant.usedBytes()));
+		StateGrowth growth = record.growth(layout);
+		StateQuota.Excess excess = quota.check(growth, false);
+		if (excess != null) {
+			throw new HandlerRefusal(
+					"In group %s: %s".formatted(this.group.number(),
+							new QuotaRefusal(quota, growth, excess).message(this.lock.command())),
+					CommandRejectedException.Reason.STATE_FULL);
+		}
+		byte[] encoded = changes.toByteArray();
+		return new Decision(this.group,
+				new Commit(this.lock.attempt(), this.grant.opNumber(), encoded, indexesOf(encoded)));
+	}
+
+	private Map<String, List<String>> indexesOf(byte[] changes) {
+		Map<String, List<String>> indexes = new TreeMap<>();
+		RawEntries.decode(changes).stream().map(RawEntry::tree).distinct().forEach((tree) -> {
+			TypedMap<?, ?> map = this.context.service().maps().find(tree);
+			if (map != null && map.isPartitioned()) {
+				indexes.put(tree, map.indexes().stream().map(MapIndex::treeName).toList());
+			}
+		});
+		return indexes;
+	}
+
+}

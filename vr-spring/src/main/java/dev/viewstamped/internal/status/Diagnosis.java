@@ -1,0 +1,116 @@
+package dev.viewstamped.internal.status;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.transport.ConnectionReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one condition that a replica or client reports, together with the members that it
+ * cannot reach. It combines the protocol's view with that of the transport.
+ *
+ * @param condition the condition
+ * @param unreachable the connections that keep the condition from being resolved
+ */
+public record Diagnosis(Condition condition, List<ConnectionReport> unreachable) {
+
+	public Diagnosis(Condition condition) {
+		this(condition, List.of());
+	}
+
+	public Code code() {
+		return this.condition.code();
+	}
+
+	/**
+	 * Describe the condition for operators.
+	 * @param durable whether the replica stores its state on disk
+	 */
+	public GroupCondition describe(boolean durable) {
+		String message = new ConditionText(durable).of(this.condition);
+		if (!this.unreachable.isEmpty()) {
+			message += this.unreachable.stream()
+				.map((it) -> it.address() + " (" + Objects.requireNonNullElse(it.problem(), "knows no primary") + ")")
+				.collect(Collectors.joining(", ", (code() == Code.NO_QUORUM) ? ": " : ". Unreachable: ", ""));
+		}
+		return new GroupCondition(code(),
+				this.unreachable.stream().filter((it) -> it.problem() != null).map(ConnectionReport::address).toList(),
+				message);
+	}
+
+	/**
+	 * Diagnose a member or standby.
+	 * @param replica the report of the replica
+	 * @param connections its connections to other members
+	 * @param refusal the latest refused handshake, if any
+	 * @param timeoutNanos the silence after which a member counts as unreachable
+	 * @return the diagnosis, or {@code null} if the replica is healthy
+	 */
+	public static @Nullable Diagnosis ofReplica(ReplicaReport replica, List<ConnectionReport> connections,
+			@Nullable Condition refusal, long timeoutNanos) {
+		Condition own = replica.condition();
+		if (replica.status() == Status.STOPPED || replica.status() == Status.RETIRED) {
+			return (own != null) ? new Diagnosis(own) : null;
+		}
+		if (!replica.available() && refusal != null) {
+			return new Diagnosis(refusal);
+		}
+		if (replica.available() && NodeReport.isCutOff(replica, connections)) {
+			return new Diagnosis(new Condition.NoPrimary(replica.primary()),
+					connections.stream()
+						.filter((it) -> it.memberId() == replica.primary() && it.problem() != null)
+						.toList());
+		}
+		int missing = replica.quorum().missing();
+		if (missing == 0) {
+			return (own != null) ? new Diagnosis(own) : null;
+		}
+		return new Diagnosis((own != null) ? own : new Condition.NoQuorum(missing, replica.configuration().size()),
+				replica.peers()
+					.stream()
+					.filter((peer) -> peer.silentNanos() < 0 || peer.silentNanos() > timeoutNanos)
+					.map((peer) -> unreachable(replica, peer, connections))
+					.toList());
+	}
+
+	/**
+	 * Diagnose a client that knows no primary, or a replica that is joining the group.
+	 */
+	public static Diagnosis ofClient(Condition own, List<ConnectionReport> connections, @Nullable Condition refusal) {
+		return (refusal != null) ? new Diagnosis(refusal)
+				: new Diagnosis(own,
+						connections.stream()
+							.filter((it) -> it.problem() != null || own instanceof Condition.NoPrimary)
+							.toList());
+	}
+
+	private static ConnectionReport unreachable(ReplicaReport replica, PeerReport peer,
+			List<ConnectionReport> connections) {
+		int memberId = peer.memberId();
+		Member member = replica.configuration().member(memberId);
+		String address = (member != null) ? member.address() : "member " + memberId;
+		for (ConnectionReport connection : connections) {
+			if (connection.memberId() == memberId) {
+				if (connection.problem() != null) {
+					return connection;
+				}
+				address = connection.address();
+			}
+		}
+		return (peer.silentNanos() < 0) ? new ConnectionReport(memberId, address, false, "no answer yet")
+				: new ConnectionReport(memberId, address, false, null,
+						Math.max(1, TimeUnit.NANOSECONDS.toSeconds(peer.silentNanos())));
+	}
+
+}

@@ -1,0 +1,219 @@
+package dev.viewstamped.internal.status;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.RestoreReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
+import dev.viewstamped.internal.protocol.state.BackupHeader;
+import dev.viewstamped.internal.storage.StorageReport;
+import dev.viewstamped.internal.transport.ConnectionReport;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs changes in the status of a replica or client, such as a new view or role, by
+ * comparing successive status reports. The protocol itself does not log.
+ */
+public final class NodeWatch {
+
+	private static final long MEGABYTE = 1 << 20;
+
+	private final Log log;
+
+	private final ConditionWatch conditions;
+
+	private final ClockWatch clocks;
+
+	private final QuotaWatch quota;
+
+	private @Nullable NodeReport last;
+
+	/** The member whose storage mode has been logged. */
+	private int loggedMemberId = -1;
+
+	private UUID group = Header.NO_GROUP;
+
+	/**
+	 * Create a watch.
+	 * @param log the log to write to
+	 * @param graceNanos how long a condition must last before it is logged
+	 */
+	public NodeWatch(Log log, long graceNanos) {
+		this.log = log;
+		this.conditions = new ConditionWatch(log, graceNanos);
+		this.clocks = new ClockWatch(log, graceNanos);
+		this.quota = new QuotaWatch(log);
+	}
+
+	/**
+	 * Reset for a new incarnation, so that the source of its state is logged again.
+	 */
+	public void newIncarnation() {
+		this.group = Header.NO_GROUP;
+	}
+
+	/**
+	 * Compare a report with the previous one and log any changes.
+	 * @param report the report
+	 * @param now the current time
+	 */
+	public void accept(NodeReport report, long now) {
+		ReplicaReport replica = report.replica();
+		if (replica != null) {
+			if (replica.memberId() != this.loggedMemberId) {
+				this.loggedMemberId = replica.memberId();
+				logStorage(report, replica);
+			}
+			logGroup(report, replica);
+			logStatus(report, replica);
+			this.quota.accept(name(report), replica.statistics().quota());
+			this.clocks.accept(name(report), report.clock(), replica.available(), now);
+		}
+		boolean stopped = replica != null && replica.status() == Status.STOPPED;
+		this.conditions.accept(name(report), report, progress(report), stopped, now);
+		this.last = report;
+	}
+
+	/**
+	 * Return a value that changes whenever the node makes progress. A peer that stays
+	 * silent for longer does not count as progress. For a client, a different connection
+	 * failure does.
+	 */
+	private static List<?> progress(NodeReport report) {
+		Diagnosis diagnosis = report.diagnosis();
+		ReplicaReport replica = report.replica();
+		if (replica != null) {
+			return Collections.singletonList(replica.condition());
+		}
+		return (diagnosis == null) ? List.of() : List.of(diagnosis.condition(),
+				diagnosis.unreachable().stream().map(ConnectionReport::failure).toList());
+	}
+
+	private void logStorage(NodeReport report, ReplicaReport replica) {
+		int size = replica.configuration().size();
+		int spare = size - replica.configuration().viewChangeQuorum();
+		StorageReport storage = report.storage();
+		boolean member = replica.configuration().contains(replica.memberId());
+		String node = member ? "Member " + replica.memberId() + " of " + size
+				: "Standby " + replica.memberId() + " (alongside " + size + " members)";
+		WitnessReport witness = replica.membership().witness();
+		String kept = witness.kind().keepsState() ? "its state"
+				: "at most " + witness.maxLogBytes() / MEGABYTE + " MB of the log";
+		this.log.info(node + " in group '" + report.group() + "'"
+				+ (witness.kind().isWitness() ? " is a witness and" : "") + " keeps " + kept
+				+ ((storage != null) ? " on disk in " + storage.location() + ". " + durability(spare)
+						: " in memory only. " + survival(size, spare)));
+	}
+
+	private static String durability(int spare) {
+		return "The data survives an outage of all members" + ((spare == 0) ? ", but is lost if this directory is lost"
+				: " and the loss of up to " + spare + " of their directories at a time");
+	}
+
+	private static String survival(int size, int spare) {
+		if (size == 1) {
+			return "The data is lost when this process stops";
+		}
+		return (spare == 0) ? "The data is lost when any member stops" : "No data is lost as long as at most " + spare
+				+ " of " + size + " members are down or recovering at a time. Beyond that, data may be lost";
+	}
+
+	private void logGroup(NodeReport report, ReplicaReport replica) {
+		if (replica.status() != Status.NORMAL || replica.groupId().equals(this.group)) {
+			return;
+		}
+		this.group = replica.groupId();
+		RestoreReport restored = replica.membership().restoredFrom();
+		if (restored != null) {
+			logRestore(report, replica, restored);
+		}
+		else if (replica.membership().formedGroup()) {
+			String message = name(report) + ": Formed a new, empty group " + Header.format(replica.groupId())
+					+ " because none of the members "
+					+ replica.configuration().members().stream().map(Member::memberId).toList()
+					+ " had any state. This is expected on the first start. If the group existed before, its data is lost";
+			// A single member without storage starts empty every time
+			if (replica.configuration().size() == 1 && report.storage() == null) {
+				this.log.info(message);
+			}
+			else {
+				this.log.warn(message);
+			}
+		}
+		else {
+			this.log.info(name(report)
+					+ (report.kind().keepsState() ? ": Recovered the state of group " : ": Recovered the log of group ")
+					+ Header.format(replica.groupId()));
+			if (replica.membership().hasBackup()) {
+				this.log.warn(name(report)
+						+ ": 'vr.restore.from' is ignored, because the group already exists. Remove the "
+						+ "property. To restore the backup instead, stop all replicas and start them without state");
+			}
+		}
+	}
+
+	private void logRestore(NodeReport report, ReplicaReport replica, RestoreReport restored) {
+		BackupHeader backup = restored.backup();
+		this.log
+			.warn(("%s: Restored the backup of op %s, taken at %s, as the new group %s, which continues after op %s. "
+					+ "Commands that group %s executed after the backup are lost. Remove 'vr.restore.from' now. Otherwise the "
+					+ "group returns to this backup whenever all members %s")
+				.formatted(name(report), backup.opNumber(), backup.takenAt(), Header.format(replica.groupId()),
+						restored.founding().opNumber(), Header.format(backup.groupId()),
+						(report.storage() != null) ? "have lost their directories" : "have stopped"));
+		if (!backup.group().equals(report.group())) {
+			this.log.warn(name(report) + ": The backup was taken from a group with another name, '" + backup.group()
+					+ "'. Check that 'vr.restore.from' names the right file");
+		}
+	}
+
+	private void logStatus(NodeReport report, ReplicaReport replica) {
+		ReplicaReport before = (this.last != null) ? this.last.replica() : null;
+		if (before != null && before.status() == replica.status() && before.view() == replica.view()
+				&& before.primary() == replica.primary() && before.role() == replica.role()
+				&& epoch(before) == epoch(replica)) {
+			return;
+		}
+		this.log.info(name(report) + ": status " + replica.status().label() + ", role "
+				+ replica.role().name().toLowerCase(Locale.ROOT)
+				+ ((epoch(replica) > 0) ? ", epoch " + epoch(replica) : "") + ", view " + replica.view() + ", op "
+				+ replica.opNumber() + ", " + primary(replica));
+	}
+
+	private static String primary(ReplicaReport replica) {
+		if (replica.primary() < 0) {
+			return "no primary known";
+		}
+		Member primary = replica.configuration().member(replica.primary());
+		return "primary is member " + replica.primary() + ((primary != null) ? " (" + primary.address() + ")" : "");
+	}
+
+	private static long epoch(ReplicaReport replica) {
+		return replica.configuration().epoch();
+	}
+
+	/**
+	 * Return the name of a node as shown to operators.
+	 * @param report the node's report
+	 * @return the name, capitalized to start a sentence
+	 */
+	public static String name(NodeReport report) {
+		return name(report.group(), report.replica());
+	}
+
+	public static String name(String group, @Nullable ReplicaReport replica) {
+		String node = "Client";
+		if (replica != null) {
+			node = (replica.memberId() < 0) ? "New replica" : "Member " + replica.memberId();
+		}
+		return node + " of group '" + group + "'";
+	}
+
+}

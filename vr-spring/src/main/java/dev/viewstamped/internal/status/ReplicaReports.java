@@ -1,0 +1,139 @@
+package dev.viewstamped.internal.status;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
+import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
+import dev.viewstamped.internal.storage.StorageException;
+import dev.viewstamped.internal.transport.ConnectionReport;
+
+/**
+ * Static helpers for replica status reports. They build reports for a replica that is not
+ * running, fill in current addresses, and classify why a replica has stopped.
+ */
+public final class ReplicaReports {
+
+	/**
+	 * The condition of a replica that has not been started.
+	 */
+	public static final Condition NOT_STARTED = new Condition.Recovering(Phase.NOT_STARTED);
+
+	private static final int UNKNOWN = -1;
+
+	private ReplicaReports() {
+	}
+
+	/**
+	 * Return whether a replica stopped because its state cannot be trusted, so that
+	 * recovering the state from the other members would fix it.
+	 * @param report the replica's report
+	 * @return {@code true} if the replica can be repaired
+	 */
+	public static boolean isRepairable(ReplicaReport report) {
+		Condition condition = report.condition();
+		return report.status() == Status.STOPPED && condition != null && condition.code() == Code.DIVERGED;
+	}
+
+	/**
+	 * Return whether a replica stopped because of a failure in its own process, such as
+	 * running out of memory. A new process can then recover the state from the other
+	 * members or from disk. A restart would not fix a failing disk or a newer process
+	 * with the same identity.
+	 * @param report the replica's report
+	 * @return {@code true} if a restart would fix the failure
+	 */
+	public static boolean needsRestart(ReplicaReport report) {
+		Condition condition = report.condition();
+		return report.status() == Status.STOPPED && condition != null && condition.code() == Code.HANDLER_ERROR;
+	}
+
+	/**
+	 * Create the report of a replica that has not been started.
+	 * @param options the replica options
+	 * @return the report
+	 */
+	public static ReplicaReport beforeStart(ReplicaOptions options) {
+		int size = options.configuration().size();
+		return new ReplicaReport(Header.NO_GROUP, options.memberId(), Role.NONE, Status.RECOVERING, 0, UNKNOWN, 0, 0, 0,
+				options.configuration(), new QuorumReport(size, 1), NOT_STARTED, List.of(), ReplicaStatistics.NONE,
+				withoutGroup(options.configuration(), options));
+	}
+
+	/**
+	 * Create the report of a process that has not joined its group yet.
+	 * @param address the address of the process
+	 * @param condition the condition that describes what it is waiting for
+	 * @param options the replica options
+	 * @return a report without a member ID
+	 */
+	public static ReplicaReport notJoined(String address, Condition condition, ReplicaOptions options) {
+		Configuration itself = new Configuration(0, List.of(new Member(UNKNOWN, address)));
+		return new ReplicaReport(Header.NO_GROUP, UNKNOWN, Role.NONE, Status.RECOVERING, 0, UNKNOWN, 0, 0, 0, itself,
+				new QuorumReport(1, 0), condition, List.of(), ReplicaStatistics.NONE, withoutGroup(itself, options));
+	}
+
+	private static MembershipReport withoutGroup(Configuration configuration, ReplicaOptions options) {
+		MemberKind kind = options.kind();
+		return new MembershipReport(false,
+				new GroupChange(configuration.epoch(), GroupChange.Phase.NONE, List.of(), null), null, List.of(),
+				Versions.FIRST, UpgradeReport.NONE, false, null, new WitnessReport(kind, Collections.emptySortedMap(),
+						0, 0, false, kind.keepsState() ? 0 : options.checkpoints().maxLogBytes()));
+	}
+
+	/**
+	 * Describe the failure that stopped a replica's loop.
+	 * @param failure the exception or error
+	 * @return the condition
+	 */
+	public static Condition failure(Throwable failure) {
+		if (failure instanceof StorageException ex) {
+			return new Condition.DiskFailed(ex.getMessage() + ". " + ex.getRemedy(), ex);
+		}
+		return new Condition.Failed(Activity.EVENT_LOOP, 0, failure);
+	}
+
+	/**
+	 * Return a copy of a report with the addresses that are currently in use.
+	 * @param report the original report
+	 * @param ownAddress the replica's own address
+	 * @param connections the replica's connections
+	 * @return the updated report
+	 */
+	public static ReplicaReport withAddresses(ReplicaReport report, String ownAddress,
+			List<ConnectionReport> connections) {
+		List<Member> members = new ArrayList<>();
+		for (Member member : report.configuration().members()) {
+			String address = member.address();
+			if (member.memberId() == report.memberId()) {
+				address = ownAddress;
+			}
+			for (ConnectionReport connection : connections) {
+				if (connection.memberId() == member.memberId() && !connection.address().isEmpty()) {
+					address = connection.address();
+				}
+			}
+			members.add(new Member(member.memberId(), address));
+		}
+		return report.withConfiguration(report.configuration().withMembers(members));
+	}
+
+}

@@ -1,0 +1,196 @@
+package dev.viewstamped.internal.status;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.GroupEvent;
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.GroupStatus;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes the reports of the event loop to other threads, and derives the
+ * {@link GroupEvent events} from consecutive reports. Listeners never run on the loop.
+ */
+public final class StatusPublisher implements GroupMonitor {
+
+	private static final Log logger = LogFactory.getLog(StatusPublisher.class);
+
+	static final int MAX_PENDING_CHANGES = 256;
+
+	private final Executor executor;
+
+	private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
+
+	private volatile NodeReport report;
+
+	private volatile GroupStatus status;
+
+	private boolean stopped;
+
+	/**
+	 * Create a publisher.
+	 * @param first the initial report
+	 * @param executor runs the listeners, with at most one task per listener at a time
+	 */
+	public StatusPublisher(NodeReport first, Executor executor) {
+		this.executor = executor;
+		this.report = first;
+		this.status = first.status();
+	}
+
+	public NodeReport report() {
+		return this.report;
+	}
+
+	@Override
+	public GroupStatus status() {
+		return this.status;
+	}
+
+	public synchronized void publish(NodeReport next) {
+		this.report = next;
+		if (!this.stopped) {
+			change(next.status());
+		}
+	}
+
+	/**
+	 * Publish the final status, and give the listeners time to receive their pending
+	 * events.
+	 * @param timeout the maximum time to wait for the listeners
+	 */
+	public synchronized void stop(Duration timeout) {
+		if (this.stopped) {
+			return;
+		}
+		this.stopped = true;
+		GroupStatus.Replica last = this.status.replica();
+		change(new GroupStatus(this.status.group(), false, this.status.condition(),
+				(last == null) ? null : new GroupStatus.Replica(last.groupId(), last.memberId(), GroupStatus.Role.NONE,
+						last.view(), null, last.epoch(), last.members(), false)));
+		long deadlineNanos = System.nanoTime() + timeout.toNanos();
+		try {
+			while (this.subscriptions.stream().anyMatch((subscription) -> subscription.running)
+					&& deadlineNanos - System.nanoTime() > 0) {
+				TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private void change(GroupStatus current) {
+		GroupStatus previous = this.status;
+		this.status = current;
+		if (!events(previous, current).isEmpty()) {
+			this.subscriptions.forEach((subscription) -> subscription.add(previous, current));
+		}
+	}
+
+	@Override
+	public synchronized void addListener(Consumer<GroupEvent> listener) {
+		this.subscriptions.add(new Subscription(Objects.requireNonNull(listener, "'listener' must not be null")));
+	}
+
+	@Override
+	public synchronized void removeListener(Consumer<GroupEvent> listener) {
+		this.subscriptions.removeIf((subscription) -> subscription.listener == listener);
+	}
+
+	private static List<GroupEvent> events(GroupStatus previous, GroupStatus current) {
+		List<GroupEvent> events = new ArrayList<>();
+		GroupStatus.Replica before = previous.replica();
+		GroupStatus.Replica now = current.replica();
+		if (before != null && now != null) {
+			if (before.epoch() != now.epoch() || !Objects.equals(before.groupId(), now.groupId())) {
+				events.add(new GroupEvent.MembershipChanged(previous, current));
+			}
+			if (before.view() != now.view() || !Objects.equals(before.primary(), now.primary())) {
+				events.add(new GroupEvent.ViewChanged(previous, current));
+			}
+		}
+		if (previous.role() != current.role() || previous.isPrimary() != current.isPrimary()) {
+			events.add(new GroupEvent.RoleChanged(previous, current));
+		}
+		if (!identity(previous.condition()).equals(identity(current.condition()))) {
+			events.add(new GroupEvent.ConditionChanged(previous, current));
+		}
+		if (previous.available() != current.available()) {
+			events.add(new GroupEvent.AvailabilityChanged(previous, current));
+		}
+		return events;
+	}
+
+	private static List<?> identity(@Nullable GroupCondition condition) {
+		return (condition != null) ? List.of(condition.code(), condition.unreachable()) : List.of();
+	}
+
+	private record Change(GroupStatus previous, GroupStatus current) {
+
+	}
+
+	/**
+	 * One listener with its pending changes, guarded by the lock of the publisher.
+	 */
+	private final class Subscription implements Runnable {
+
+		private final Consumer<GroupEvent> listener;
+
+		private final Deque<Change> pending = new ArrayDeque<>();
+
+		private boolean running;
+
+		Subscription(Consumer<GroupEvent> listener) {
+			this.listener = listener;
+		}
+
+		void add(GroupStatus previous, GroupStatus current) {
+			boolean full = this.pending.size() == MAX_PENDING_CHANGES;
+			this.pending.add(new Change(full ? this.pending.removeLast().previous() : previous, current));
+			if (!this.running) {
+				this.running = true;
+				StatusPublisher.this.executor.execute(this);
+			}
+		}
+
+		@Override
+		public void run() {
+			for (Change change = next(); change != null; change = next()) {
+				events(change.previous(), change.current()).forEach(this::deliver);
+			}
+		}
+
+		private @Nullable Change next() {
+			synchronized (StatusPublisher.this) {
+				this.running = !this.pending.isEmpty() && StatusPublisher.this.subscriptions.contains(this);
+				StatusPublisher.this.notifyAll();
+				return this.running ? this.pending.remove() : null;
+			}
+		}
+
+		private void deliver(GroupEvent event) {
+			try {
+				this.listener.accept(event);
+			}
+			catch (RuntimeException | Error ex) {
+				logger.error("A listener failed to handle " + event.getClass().getSimpleName() + " of group '"
+						+ event.current().group() + "'. The event is not delivered again", ex);
+			}
+		}
+
+	}
+
+}

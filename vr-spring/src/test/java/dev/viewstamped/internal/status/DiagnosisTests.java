@@ -1,0 +1,190 @@
+package dev.viewstamped.internal.status;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Digest;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
+import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.transport.ConnectionReport;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+public class DiagnosisTests {
+
+	private static final long SECOND = 1_000_000_000;
+
+	private static final Condition REFUSAL = new Condition.ConnectionRefused(Code.UNAUTHORIZED, "another secret");
+
+	private static final List<ConnectionReport> CLIENT_CONNECTIONS = List.of(
+			new ConnectionReport(-1, "shop1:8080", false, "unknown host shop1"),
+			new ConnectionReport(1, "shop2:8080", true, null));
+
+	@Test
+	void conditionWhenAllIsWellIsAbsent() {
+		ReplicaReport replica = replica(Status.NORMAL, 2, null, peer(1, 0), peer(2, 0));
+		assertThat(diagnose(replica, List.of(), null)).isNull();
+	}
+
+	@Test
+	void conditionWithoutQuorumReportsConnectionProblems() {
+		ReplicaReport replica = replica(Status.NORMAL, 1, new Condition.NoQuorum(1, 3), peer(1, -1),
+				peer(2, 4 * SECOND));
+		List<ConnectionReport> connections = List.of(
+				new ConnectionReport(1, "localhost:8081", false, "connection refused"),
+				new ConnectionReport(2, "localhost:8082", true, null));
+		assertThat(diagnose(replica, connections, null)).isEqualTo(new GroupCondition(Code.NO_QUORUM,
+				List.of("localhost:8081", "localhost:8082"),
+				"Waiting for 1 more of 3 members: localhost:8081 (connection refused), localhost:8082 (no answer for 4 s)"));
+	}
+
+	@Test
+	void conditionWithoutQuorumOrConnectionsNamesTheMembers() {
+		ReplicaReport replica = replica(Status.VIEW_CHANGE, 1, null, peer(1, -1), peer(2, 0));
+		assertThat(diagnose(replica, List.of(), null)).isEqualTo(new GroupCondition(Code.NO_QUORUM,
+				List.of("host1:8080"), "Waiting for 1 more of 3 members: host1:8080 (no answer yet)"));
+	}
+
+	@Test
+	void conditionOfRecoveryKeepsItsMessage() {
+		ReplicaReport replica = replica(Status.RECOVERING, 1, new Condition.Recovering(Phase.AWAITING_RESPONSES, 0, 2),
+				peer(1, 0), peer(2, -1));
+		assertThat(diagnose(replica, List.of(), null)).isEqualTo(new GroupCondition(Code.RECOVERING,
+				List.of("host2:8080"),
+				"Recovering the state: 0 of 2 required members responded. Unreachable: host2:8080 (no answer yet)"));
+	}
+
+	@Test
+	void refusalWinsWhileTheReplicaIsNotAvailable() {
+		ReplicaReport replica = replica(Status.RECOVERING, 1, new Condition.Recovering(Phase.PROBING));
+		assertThat(diagnose(replica, List.of(), REFUSAL)).isEqualTo(new Diagnosis(REFUSAL).describe(false));
+	}
+
+	@Test
+	void refusalOfOneMemberDoesNotMatterWhileTheReplicaIsAvailable() {
+		ReplicaReport replica = replica(Status.NORMAL, 2, null, peer(1, 0), peer(2, -1));
+		assertThat(diagnose(replica, List.of(), REFUSAL)).isNull();
+	}
+
+	@Test
+	void conditionOfStoppedReplicaWins() {
+		Condition superseded = new Condition.Superseded(0);
+		ReplicaReport replica = replica(Status.STOPPED, 1, superseded, peer(1, -1));
+		assertThat(diagnose(replica, List.of(), REFUSAL)).isEqualTo(new Diagnosis(superseded).describe(false));
+	}
+
+	@Test
+	void conditionWhileThePrimaryDoesNotReachThisMemberSaysSo() {
+		ReplicaReport replica = replica(1, Status.NORMAL, 3, null, peer(1, 0), peer(2, 0));
+		ConnectionReport other = new ConnectionReport(2, "host2:8080", false, "connection refused");
+		assertThat(diagnose(replica, List.of(new ConnectionReport(1, "host1:8080", true, null), other), null)).isNull();
+		assertThat(diagnose(replica, List.of(new ConnectionReport(1, "host1:8080", false, null), other), null))
+			.isNotNull()
+			.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Code.NO_QUORUM))
+			.satisfies((condition) -> assertThat(condition.message()).contains("Waiting for the primary, member 1"));
+	}
+
+	@Test
+	void lostConnectionToThePrimaryNamesItAsUnreachable() {
+		ReplicaReport replica = replica(1, Status.NORMAL, 3, null, peer(1, 0), peer(2, 0));
+		assertThat(diagnose(replica, List.of(new ConnectionReport(1, "host1:8080", false, "connection refused")), null))
+			.isNotNull()
+			.satisfies((condition) -> assertThat(condition.unreachable()).containsExactly("host1:8080"));
+	}
+
+	@Test
+	void clientWithoutPrimaryReportsConnectionProblems() {
+		assertThat(Diagnosis.ofClient(new Condition.NoPrimary(-1), CLIENT_CONNECTIONS, null).describe(false))
+			.isEqualTo(new GroupCondition(Code.NO_QUORUM, List.of("shop1:8080"),
+					"Waiting for a primary: shop1:8080 (unknown host shop1), shop2:8080 (knows no primary)"));
+	}
+
+	@Test
+	void joiningReplicaReportsConnectionProblems() {
+		Condition own = new Condition.Recovering(Phase.LOCATING, 1, 2);
+		assertThat(Diagnosis.ofClient(own, CLIENT_CONNECTIONS, null).describe(false).message())
+			.endsWith("has the state. Unreachable: shop1:8080 (unknown host shop1)");
+		assertThat(Diagnosis.ofClient(own, List.of(), null)).isEqualTo(new Diagnosis(own));
+	}
+
+	@Test
+	void remedyDependsOnTheStorageMode() {
+		Diagnosis mismatch = new Diagnosis(new Condition.LogMismatch(1, 2));
+		assertThat(mismatch.describe(false).message()).contains("Restart this replica");
+		assertThat(mismatch.describe(true).message()).contains("POST /actuator/vr/repair");
+		Diagnosis lost = new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7));
+		assertThat(lost.describe(false).message()).doesNotContain("directories");
+		assertThat(lost.describe(true).message()).contains("move their data directories away");
+	}
+
+	@Test
+	void everyKindOfConditionHasItsOwnMessage() {
+		Configuration members = new Configuration(1, List.of(new Member(0, "a:1")));
+		Condition.Fetching fetching = new Condition.Fetching(Code.STATE_TRANSFER, null, 1, 2);
+		Digest digest = new Digest(1, 2, 3, 4);
+		List<Condition> conditions = new ArrayList<>(List.of(new Condition.NoQuorum(1, 3), new Condition.NoPrimary(0),
+				new Condition.Joining("b:1", members, 1), fetching, new Condition.EnteringEpoch(2, fetching),
+				new Condition.Standby(3, 1, 0, null), new Condition.StateLost(List.of(1), 2, -1),
+				new Condition.CannotRecover(2, 3), new Condition.BootstrapRefused(List.of(1), null),
+				new Condition.RestoreBlocked(List.of(1), Map.of(), Map.of()),
+				new Condition.Retired(members, 0, 1, false), new Condition.NotAMember("b:1", members),
+				new Condition.Superseded(0), REFUSAL, new Condition.OtherGroup(new UUID(0, 1), 1, new UUID(0, 2)),
+				new Condition.OtherMembers(List.of(0), List.of(1)),
+				new Condition.DigestMismatch(new CheckpointId(new Viewstamp(0, 0, 1), digest), digest, List.of(1, 2)),
+				new Condition.LogMismatch(1, 2), new Condition.Outdated(Versions.FIRST, Versions.FIRST),
+				new Condition.DiskTooSlow(SECOND, 1), new Condition.DiskFailed("The disk is full", null),
+				new Condition.UnderReplicated(2, 9, 5, List.of(1)), new Condition.MissingEntries(6, 9, List.of(0)),
+				new Condition.SeveralWitnesses(List.of(1, 2)), new Condition.OtherKind(true),
+				new Condition.OtherKind(false), new Condition.GroupReplaced("The number is taken")));
+		Stream.of(Phase.values()).forEach((phase) -> conditions.add(new Condition.Recovering(phase)));
+		Stream.of(Condition.Failed.Activity.values())
+			.forEach((activity) -> conditions.add(new Condition.Failed(activity, 1, new IllegalStateException())));
+		assertThat(conditions).<Class<?>>map(Object::getClass).contains(Condition.class.getPermittedSubclasses());
+		assertThat(conditions).map(new ConditionText(false)::of).doesNotHaveDuplicates();
+	}
+
+	private static @Nullable GroupCondition diagnose(ReplicaReport replica, List<ConnectionReport> connections,
+			@Nullable Condition refusal) {
+		Diagnosis diagnosis = Diagnosis.ofReplica(replica, connections, refusal, SECOND);
+		return (diagnosis != null) ? diagnosis.describe(false) : null;
+	}
+
+	private static PeerReport peer(int memberId, long silentNanos) {
+		return new PeerReport(memberId, -1, -1, silentNanos, false, Build.OLDEST, null, Role.NONE);
+	}
+
+	public static ReplicaReport replica(Status status, int reachable, @Nullable Condition condition,
+			PeerReport... peers) {
+		return replica(-1, status, reachable, condition, peers);
+	}
+
+	private static ReplicaReport replica(int primary, Status status, int reachable, @Nullable Condition condition,
+			PeerReport... peers) {
+		Configuration configuration = new Configuration(0,
+				List.of(new Member(0, "host0:8080"), new Member(1, "host1:8080"), new Member(2, "host2:8080")));
+		return new ReplicaReport(Header.NO_GROUP, 0, Role.NONE, status, 0, primary, 0, 0, 0, configuration,
+				new QuorumReport(2, reachable), condition, List.of(peers), ReplicaStatistics.NONE, false);
+	}
+
+}
