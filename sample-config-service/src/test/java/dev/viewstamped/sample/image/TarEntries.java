@@ -31,7 +31,6 @@ final class TarEntries {
 
 	/**
 	 * Read an archive.
-	 * @param stream the archive
 	 * @return the file contents by name, excluding directories
 	 */
 	static Map<String, byte[]> read(InputStream stream) throws IOException {

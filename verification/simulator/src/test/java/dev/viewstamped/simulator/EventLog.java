@@ -37,8 +37,6 @@ public final class EventLog {
 
 	/**
 	 * Record an event that concerns a packet.
-	 * @param description a description of the event
-	 * @param packet the packet
 	 */
 	public void packet(String description, Packet packet) {
 		add(description, packet);
@@ -51,9 +49,6 @@ public final class EventLog {
 	/**
 	 * Record that a member ignored a message. This is only a diagnostic, so it does not
 	 * affect the hash.
-	 * @param memberId the member
-	 * @param message the message
-	 * @param reason the reason for ignoring it
 	 */
 	public void ignored(int memberId, PeerMessage message, String reason) {
 		Packet packet = new Packet(message.header().from(), memberId, message, false, (arrived) -> {
@@ -63,7 +58,6 @@ public final class EventLog {
 
 	/**
 	 * Record an event.
-	 * @param description a description of the event
 	 */
 	public void note(String description) {
 		add(description, null);
@@ -92,7 +86,6 @@ public final class EventLog {
 
 	/**
 	 * Mix a value into the hash.
-	 * @param value the value
 	 */
 	public void mix(long value) {
 		this.hash = (this.hash ^ value) * 0x9E3779B97F4A7C15L;

@@ -27,7 +27,6 @@ public final class EventQueue {
 
 	/**
 	 * Run the next event if it is due by the given time.
-	 * @param limitNanos the time limit
 	 * @return {@code false} if no event is due, in which case the time advances to the
 	 * limit
 	 */

@@ -45,7 +45,6 @@ public final class SimulatedTime {
 	 * run
 	 * @param wallSkewNanos how far the wall clock is ahead at the start of the run
 	 * @param driftPartsPerMillion how much faster than true time both clocks run
-	 * @return the clocks
 	 */
 	public Clock clock(long monotonicOriginNanos, long wallSkewNanos, long driftPartsPerMillion) {
 		return new Clock(monotonicOriginNanos, wallSkewNanos, driftPartsPerMillion);

@@ -115,7 +115,6 @@ public final class Simulator {
 
 	/**
 	 * Perform the entire run: bootstrap, faults and convergence.
-	 * @return the report of the run
 	 */
 	SimulatorReport run() {
 		checked(() -> {
@@ -344,7 +343,6 @@ public final class Simulator {
 	/**
 	 * Run an action. If it fails, add the run, the step and the preceding events to the
 	 * failure.
-	 * @param action the action
 	 */
 	public void checked(Runnable action) {
 		try {

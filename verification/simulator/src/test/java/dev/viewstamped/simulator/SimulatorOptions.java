@@ -117,8 +117,6 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 
 	/**
 	 * Return the options for a run whose fault rates are derived from the seed.
-	 * @param seed the seed
-	 * @return the options
 	 */
 	static SimulatorOptions fromSeed(long seed) {
 		SplittableRandom random = new SplittableRandom(seed);
@@ -154,7 +152,6 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 	 * Return the options for a scripted run without random faults.
 	 * @param seed the seed
 	 * @param replicas the group size
-	 * @return the options
 	 */
 	public static SimulatorOptions quiet(long seed, int replicas) {
 		return quiet(seed, replicas, MAX_BATCH_BYTES);
@@ -166,7 +163,6 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 	 * @param seed the seed
 	 * @param replicas the group size
 	 * @param maxBatchBytes the maximum size of the entries in one message
-	 * @return the options
 	 */
 	public static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes) {
 		return quiet(seed, replicas, maxBatchBytes, 300 * MILLI);

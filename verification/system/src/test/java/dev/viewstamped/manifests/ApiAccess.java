@@ -27,7 +27,6 @@ final class ApiAccess {
 
 	/**
 	 * Return the permissions that pods need when all components are enabled.
-	 * @return the permissions
 	 */
 	static Set<String> all() {
 		Set<String> all = new TreeSet<>(always(SET, MARKER));
@@ -38,8 +37,6 @@ final class ApiAccess {
 
 	/**
 	 * Return the permissions that the pods of an overlay need.
-	 * @param manifests the overlay
-	 * @return the permissions
 	 */
 	static Set<String> needed(Manifests manifests) {
 		String set = manifests.statefulSet().getMetadata().getName();

@@ -56,7 +56,6 @@ final class KnownProperties {
 	/**
 	 * Return whether the given environment variable sets a known property.
 	 * @param variable the name of the environment variable
-	 * @return whether such a property exists
 	 */
 	boolean contains(String variable) {
 		return this.names.contains(variable) || this.maps.stream().anyMatch((map) -> variable.startsWith(map + "_"));

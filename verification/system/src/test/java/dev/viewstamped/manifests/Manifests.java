@@ -40,7 +40,6 @@ final class Manifests {
 
 	/**
 	 * Render and check an overlay.
-	 * @param directory the directory of the overlay
 	 * @return a description of each problem
 	 */
 	static List<String> problemsOf(Path directory) {

@@ -27,7 +27,6 @@ final class Overlays {
 	 * Locate an overlay.
 	 * @param name the name of the overlay
 	 * @param scratch a directory in which a copy may be created
-	 * @return the directory of the overlay
 	 */
 	static Path directory(String name, Path scratch) {
 		return name.endsWith(WITH_ALL) ? copyOf(name, scratch) : ROOT.resolve("overlays").resolve(name);

@@ -29,8 +29,6 @@ record CheckpointFile(CheckpointId id, long generation, long bytes, long written
 
 	/**
 	 * Return whether a file is a checkpoint file, complete or not.
-	 * @param fileName the name of the file
-	 * @return {@code true} if it is a checkpoint file
 	 */
 	static boolean isName(String fileName) {
 		return fileName.startsWith(PREFIX);

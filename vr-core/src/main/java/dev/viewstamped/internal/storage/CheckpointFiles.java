@@ -51,7 +51,6 @@ final class CheckpointFiles {
 
 	/**
 	 * Sync a temporary checkpoint file and rename it to its final name.
-	 * @param file the file
 	 * @throws IOException if an I/O error occurs
 	 */
 	void publish(CheckpointFile file) throws IOException {
@@ -62,8 +61,6 @@ final class CheckpointFiles {
 
 	/**
 	 * Read a checkpoint.
-	 * @param file the file
-	 * @return the checkpoint
 	 * @throws MalformedDataException if the file is missing or corrupt
 	 * @throws StorageException if the file is intact, but was written by an incompatible
 	 * version

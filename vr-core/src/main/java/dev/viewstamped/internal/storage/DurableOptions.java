@@ -21,7 +21,6 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 
 	/**
 	 * Return options that suit most disks.
-	 * @return the default options
 	 */
 	public static DurableOptions defaults() {
 		return new DurableOptions(16L << 20, 4 << 20, 8L << 20, 64L << 20);
@@ -31,7 +30,6 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 	 * Return the options for a replica whose checkpoints hold no state. They cost little,
 	 * so they are written more often. Otherwise a restart would load many entries that
 	 * the replica had already dropped to stay within its heap.
-	 * @return the options
 	 */
 	public static DurableOptions withoutState() {
 		DurableOptions defaults = defaults();

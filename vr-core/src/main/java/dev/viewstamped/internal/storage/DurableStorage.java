@@ -96,7 +96,6 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	 * @param options the size limits
 	 * @param lanes the executors for disk operations, which are closed with the storage
 	 * @param listener the listener for storage events
-	 * @return the storage
 	 * @throws StorageException if the directory belongs to another replica, was written
 	 * by an incompatible version, or cannot be read. The directory is left unchanged
 	 */
@@ -274,7 +273,6 @@ public final class DurableStorage implements Storage, AutoCloseable {
 
 	/**
 	 * Return the storage status for operators. May be called on any thread.
-	 * @return the report
 	 */
 	public StorageReport report() {
 		JournalMeter meter = this.context.meter();

@@ -65,8 +65,6 @@ public final class FileDirectory implements StorageDirectory {
 
 	/**
 	 * Open and lock a directory, creating it if necessary.
-	 * @param path the path of the directory
-	 * @return the directory
 	 * @throws StorageException if the directory is not readable and writable, or is
 	 * already in use
 	 */

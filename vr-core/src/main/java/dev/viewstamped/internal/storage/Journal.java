@@ -45,7 +45,6 @@ final class Journal {
 	 * @param generation the generation of the journal
 	 * @param segment the number of the first segment
 	 * @param persistentState the persistent state
-	 * @return the journal
 	 * @throws IOException if an I/O error occurs
 	 */
 	static Journal create(JournalContext context, long generation, long segment, PersistentState persistentState)
@@ -61,7 +60,6 @@ final class Journal {
 	 * @param generation the generation of the journal
 	 * @param scan the result of scanning the journal
 	 * @param persistentState the persistent state
-	 * @return the journal
 	 * @throws IOException if an I/O error occurs
 	 */
 	static Journal resume(JournalContext context, long generation, JournalScan scan, PersistentState persistentState)
@@ -177,7 +175,6 @@ final class Journal {
 
 	/**
 	 * Drop the leading segments that contain no entry after the given op-number.
-	 * @param opNumber the op-number
 	 * @return the file names of the dropped segments
 	 */
 	List<String> dropThrough(long opNumber) {

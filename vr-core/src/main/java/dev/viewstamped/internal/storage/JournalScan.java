@@ -72,7 +72,6 @@ final class JournalScan {
 
 	/**
 	 * Return the position in the last segment from which data may not be durable.
-	 * @return the position
 	 */
 	long unsyncedFrom() {
 		boolean marked = this.mark.generation() == this.generation && this.mark.segment() == last().number();

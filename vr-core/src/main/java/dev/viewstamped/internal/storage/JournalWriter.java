@@ -48,7 +48,6 @@ final class JournalWriter {
 	 * @param directory the storage directory
 	 * @param header the header that identifies the segment
 	 * @param persistentState the current persistent state
-	 * @return the writer
 	 * @throws IOException if an I/O error occurs
 	 */
 	static JournalWriter start(StorageDirectory directory, SegmentHeader header, PersistentState persistentState)
@@ -67,7 +66,6 @@ final class JournalWriter {
 
 	/**
 	 * Return the position of the next record.
-	 * @return the position
 	 */
 	long position() {
 		return this.written + this.buffer.position();

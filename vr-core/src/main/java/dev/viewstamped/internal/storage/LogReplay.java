@@ -86,7 +86,6 @@ final class LogReplay {
 	/**
 	 * Return the position at which an incomplete replacement starts.
 	 * @param fallback the value to return if there is none
-	 * @return the position
 	 */
 	long incompleteFrom(long fallback) {
 		return (this.replacement != null) ? this.replacement.start : fallback;

@@ -33,7 +33,6 @@ public final class OwnerOnly {
 
 	/**
 	 * Return the attributes with which to create a file or directory.
-	 * @param path the path to create
 	 * @return the attributes, or an empty array if the file system does not support POSIX
 	 * permissions
 	 */
@@ -45,7 +44,6 @@ public final class OwnerOnly {
 	/**
 	 * Restrict an existing file or directory to its owner. A path that belongs to another
 	 * user, such as a mounted volume, is left unchanged.
-	 * @param path the file or directory
 	 * @throws IOException if the path does not exist
 	 */
 	void apply(Path path) throws IOException {

@@ -38,7 +38,6 @@ final class RecordFrame {
 
 	/**
 	 * Return the total length of a record, including padding.
-	 * @param bodyBytes the length of the body
 	 * @return the length in bytes
 	 */
 	static int lengthOf(int bodyBytes) {
@@ -53,7 +52,6 @@ final class RecordFrame {
 	 * @param bytes the array that contains the record
 	 * @param offset the offset of the record in the array
 	 * @param bodyBytes the length of the body
-	 * @return the checksum
 	 */
 	int checksum(long generation, long segment, long position, byte[] bytes, int offset, int bodyBytes) {
 		this.location.clear();

@@ -49,7 +49,6 @@ final class ResourceShortage {
 	/**
 	 * Run an operation, retrying it while it fails because of a resource shortage.
 	 * @param operation the operation, which must have no effect if it throws
-	 * @return the result of the operation
 	 * @throws IOException if the operation fails for another reason or the shortage
 	 * persists
 	 */

@@ -34,7 +34,6 @@ record SegmentHeader(long generation, long segment, long previousEnd) {
 
 	/**
 	 * Parse the segment number from a file name.
-	 * @param fileName the name of the file
 	 * @return the segment number, or -1 if the file is not a segment
 	 */
 	static long segment(String fileName) {

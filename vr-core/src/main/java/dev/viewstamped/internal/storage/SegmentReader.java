@@ -53,7 +53,6 @@ final class SegmentReader {
 
 	/**
 	 * Read the record at a position.
-	 * @param position the position
 	 * @return the record, or {@code null} if there is no valid record at that position
 	 * @throws IOException if the file cannot be read
 	 */
@@ -63,8 +62,6 @@ final class SegmentReader {
 
 	/**
 	 * Return whether a later valid record proves that the data at a position was synced.
-	 * @param position the position
-	 * @return {@code true} if there is such a record
 	 * @throws IOException if the file cannot be read
 	 */
 	boolean isKnownToBeSynced(long position) throws IOException {

@@ -50,7 +50,6 @@ final class SpareSegment {
 	/**
 	 * Delete an obsolete file, or reuse it as the spare if it is a suitable segment. Runs
 	 * on the background lane.
-	 * @param fileName the name of the file
 	 * @throws IOException if an I/O error occurs
 	 */
 	void recycle(String fileName) throws IOException {

@@ -37,7 +37,6 @@ final class StateFiles {
 
 	/**
 	 * Return the latest superblock. May be called on any thread.
-	 * @return the superblock
 	 */
 	Superblock superblock() {
 		return this.superblock;
@@ -126,7 +125,6 @@ final class StateFiles {
 	/**
 	 * Register a published checkpoint file. The journal up to the previous checkpoint
 	 * becomes obsolete.
-	 * @param file the checkpoint file
 	 * @return the names of the files that can be deleted
 	 * @throws IOException if an I/O error occurs
 	 */

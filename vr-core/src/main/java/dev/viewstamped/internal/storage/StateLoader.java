@@ -50,7 +50,6 @@ final class StateLoader {
 	/**
 	 * Read the stored state, and make sure that it is durable.
 	 * @param identity the owner of the directory
-	 * @return the result
 	 * @throws IOException if a write fails, in which case no data is lost
 	 */
 	Loaded load(StorageIdentity identity) throws IOException {

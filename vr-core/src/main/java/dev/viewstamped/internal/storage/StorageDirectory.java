@@ -15,7 +15,6 @@ public interface StorageDirectory extends AutoCloseable {
 
 	/**
 	 * Return the location of the directory, for use in messages.
-	 * @return the path
 	 */
 	String location();
 
@@ -28,7 +27,6 @@ public interface StorageDirectory extends AutoCloseable {
 
 	/**
 	 * Return the size of a file.
-	 * @param name the file name
 	 * @return the size in bytes, or -1 if the file does not exist
 	 * @throws IOException if an I/O error occurs
 	 */
@@ -56,7 +54,6 @@ public interface StorageDirectory extends AutoCloseable {
 
 	/**
 	 * Make all writes to a file durable.
-	 * @param name the file name
 	 * @throws IOException if an I/O error occurs. The state of all writes since the last
 	 * sync is then unknown, even if a retry succeeds
 	 */
@@ -80,7 +77,6 @@ public interface StorageDirectory extends AutoCloseable {
 
 	/**
 	 * Delete a file if it exists.
-	 * @param name the file name
 	 * @throws IOException if an I/O error occurs
 	 */
 	void delete(String name) throws IOException;

@@ -35,7 +35,6 @@ public class StorageException extends RuntimeException {
 
 	/**
 	 * Return the action that the operator can take.
-	 * @return the remedy
 	 */
 	public String getRemedy() {
 		return this.remedy;

@@ -28,7 +28,6 @@ public record StorageIdentity(String groupName, int memberId) {
 
 	/**
 	 * Return the owner of the state in a directory, without modifying the directory.
-	 * @param directory the directory
 	 * @return the identity, or {@code null} if the directory holds no trusted state
 	 * @throws StorageException if the directory cannot be read or has an unsupported
 	 * format
@@ -66,7 +65,6 @@ public record StorageIdentity(String groupName, int memberId) {
 	 * Delete the state that a member of the same group left in a directory, so that a
 	 * replica can start there without state under this identity. The superblock is
 	 * deleted first, because the other files are not trusted without it.
-	 * @param directory the directory
 	 * @throws StorageException if the state cannot be deleted
 	 */
 	public void clearPreviousState(StorageDirectory directory) {
@@ -92,7 +90,6 @@ public record StorageIdentity(String groupName, int memberId) {
 
 	/**
 	 * Check that a directory does not belong to another replica.
-	 * @param directory the directory
 	 * @throws StorageException if the directory belongs to another replica, has an
 	 * unsupported format, or cannot be read
 	 */

@@ -21,7 +21,6 @@ public interface StorageListener {
 
 	/**
 	 * Called with information for the operator that requires no action from the replica.
-	 * @param message the information
 	 */
 	void onNotice(String message);
 

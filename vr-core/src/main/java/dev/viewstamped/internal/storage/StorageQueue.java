@@ -147,7 +147,6 @@ final class StorageQueue {
 
 	/**
 	 * Return the sequence number of the last task that was added.
-	 * @return the sequence number
 	 */
 	synchronized long added() {
 		return this.added;
@@ -167,7 +166,6 @@ final class StorageQueue {
 	/**
 	 * Take the next batch.
 	 * @param maxBytes the approximate maximum size of the batch in the journal
-	 * @return the batch
 	 */
 	synchronized Batch take(long maxBytes) {
 		List<Task> batch = new ArrayList<>();

@@ -82,7 +82,6 @@ final class SuperblockFile {
 
 	/**
 	 * Overwrite the existing superblock in place.
-	 * @param superblock the superblock
 	 * @throws IOException if an I/O error occurs
 	 */
 	void write(Superblock superblock) throws IOException {
@@ -97,7 +96,6 @@ final class SuperblockFile {
 
 	/**
 	 * Create the file atomically, replacing any existing file that has no valid copy.
-	 * @param superblock the superblock
 	 * @throws IOException if an I/O error occurs
 	 */
 	void create(Superblock superblock) throws IOException {

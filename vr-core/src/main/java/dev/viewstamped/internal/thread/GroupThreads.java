@@ -41,7 +41,6 @@ public final class GroupThreads implements AutoCloseable {
 	 * Create a thread without starting it.
 	 * @param name the name, without the prefix
 	 * @param task the task to run
-	 * @return the thread
 	 */
 	public Thread newThread(String name, Runnable task) {
 		Thread thread = new Thread(null, task, PREFIX + name, 0, false);
@@ -67,7 +66,6 @@ public final class GroupThreads implements AutoCloseable {
 	/**
 	 * Return a factory for threads that are numbered from 1.
 	 * @param name the name, without the prefix and the number
-	 * @return the factory
 	 */
 	public ThreadFactory numbered(String name) {
 		AtomicInteger number = new AtomicInteger();
@@ -109,7 +107,6 @@ public final class GroupThreads implements AutoCloseable {
 	 * Create an executor that starts another thread whenever all of its threads are busy.
 	 * The caller must bound the number of concurrent tasks.
 	 * @param name the threads' name, without the prefix and the number
-	 * @return the executor
 	 */
 	public ThreadPoolExecutor cachedPool(String name) {
 		return new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),

@@ -23,7 +23,6 @@ public interface GroupExtension {
 	/**
 	 * Search the application's beans for methods that this extension calls. Called once,
 	 * before the group starts.
-	 * @param beans the application's beans
 	 */
 	default void register(List<CandidateBean> beans) {
 	}
@@ -68,7 +67,6 @@ public interface GroupExtension {
 		 * Create the extension.
 		 * @param group the group, which already has the extensions that were added before
 		 * this one
-		 * @return the extension
 		 */
 		GroupExtension create(ReplicaGroup group);
 

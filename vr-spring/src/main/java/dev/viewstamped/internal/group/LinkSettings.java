@@ -17,7 +17,6 @@ public record LinkSettings(String name, int number, @Nullable MemberAddresses fi
 	 * Return the name that a group uses on its connections, on disk and in its backups.
 	 * @param name the name of group 0
 	 * @param number the number of the group
-	 * @return the name of the group
 	 */
 	public static String nameOf(String name, int number) {
 		return (number == 0) ? name : name + "-" + number;

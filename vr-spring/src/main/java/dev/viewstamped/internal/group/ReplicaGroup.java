@@ -164,7 +164,6 @@ public final class ReplicaGroup implements AutoCloseable {
 	/**
 	 * Create a builder.
 	 * @param settings the settings of the group
-	 * @return the builder
 	 */
 	public static ReplicaGroupBuilder builder(GroupSettings settings) {
 		return new ReplicaGroupBuilder(settings);
@@ -179,7 +178,6 @@ public final class ReplicaGroup implements AutoCloseable {
 	 * separate step because their beans need the group's maps in order to be created. A
 	 * witness registers nothing, so it applies the log without calling any of the
 	 * application.
-	 * @param beans the application's beans
 	 * @throws StartupException if a handler or a listener is invalid
 	 */
 	public void register(List<CandidateBean> beans) {
@@ -339,7 +337,6 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	/**
 	 * Return the runtime of the local replica.
-	 * @return the runtime
 	 * @throws IllegalStateException in client mode
 	 */
 	public ReplicaRuntime replica() {
@@ -351,7 +348,6 @@ public final class ReplicaGroup implements AutoCloseable {
 	 * Find an extension by its class.
 	 * @param <E> the type of the extension
 	 * @param type the class of the extension
-	 * @return the extension, if the group has it
 	 */
 	public <E extends GroupExtension> Optional<E> extension(Class<E> type) {
 		return this.extensions.stream().filter(type::isInstance).map(type::cast).findFirst();
@@ -392,7 +388,6 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	/**
 	 * Return operations that send the library's calls to another group.
-	 * @param other the group
 	 * @return new operations, which work as long as that group is in the directory
 	 */
 	public VrOperations operationsOf(ShardEntry other) {

@@ -54,7 +54,6 @@ public final class ReplicaGroupBuilder {
 	 * Add an extension. Within a stage, extensions start in the order in which they were
 	 * added.
 	 * @param factory creates the extension
-	 * @return this builder
 	 */
 	public ReplicaGroupBuilder extension(GroupExtension.Factory factory) {
 		this.extensions.add(factory);
@@ -64,7 +63,6 @@ public final class ReplicaGroupBuilder {
 	/**
 	 * Set the guards that can prevent the replica from bootstrapping a new group.
 	 * @param guards the guards, which {@link #build()} consults
-	 * @return this builder
 	 */
 	public ReplicaGroupBuilder guards(List<BootstrapGuard> guards) {
 		this.guards = List.copyOf(guards);
@@ -75,7 +73,6 @@ public final class ReplicaGroupBuilder {
 	 * Set whether other processes can connect to the replica. If they can, the replica
 	 * delays a bootstrap so that the members of an existing group can reach it first.
 	 * @param listening whether a web server accepts connections for the replica
-	 * @return this builder
 	 */
 	public ReplicaGroupBuilder listening(boolean listening) {
 		this.listening = listening;
@@ -84,8 +81,6 @@ public final class ReplicaGroupBuilder {
 
 	/**
 	 * Set the observers that are notified of every completed call.
-	 * @param observers the observers
-	 * @return this builder
 	 */
 	public ReplicaGroupBuilder observers(List<CommandObserver> observers) {
 		this.observer = (command, outcome, nanos) -> observers
@@ -104,7 +99,6 @@ public final class ReplicaGroupBuilder {
 	/**
 	 * Set the customizers of the mapper for the application's objects.
 	 * @param customizers the customizers, in the order in which they are applied
-	 * @return this builder
 	 */
 	public ReplicaGroupBuilder jsonCustomizers(List<Consumer<JsonMapper.Builder>> customizers) {
 		this.jsonCustomizers = List.copyOf(customizers);
@@ -115,7 +109,6 @@ public final class ReplicaGroupBuilder {
 	 * Set how a stopping replica learns whether it leaves the group for good. By default
 	 * it expects to be restarted.
 	 * @param departure the source of that information
-	 * @return this builder
 	 */
 	public ReplicaGroupBuilder departure(Departure departure) {
 		this.departure = departure;
@@ -125,7 +118,6 @@ public final class ReplicaGroupBuilder {
 	/**
 	 * Set the time that handlers see, for a test.
 	 * @param timeShift the difference from the wall clock
-	 * @return this builder
 	 */
 	public ReplicaGroupBuilder timeShift(TimeShift timeShift) {
 		this.timeShift = timeShift;
@@ -135,7 +127,6 @@ public final class ReplicaGroupBuilder {
 	/**
 	 * Set the callback for errors that only a restart of the process can fix.
 	 * @param callback the callback, which may be called repeatedly and on any thread
-	 * @return this builder
 	 */
 	public ReplicaGroupBuilder onFatalError(Runnable callback) {
 		this.onFatalError = callback;
@@ -145,7 +136,6 @@ public final class ReplicaGroupBuilder {
 	/**
 	 * Build the group without starting it. A durable replica locks its directory now, so
 	 * the caller must close the group.
-	 * @return the group
 	 */
 	public ReplicaGroup build() {
 		ReplicaGroup group = new ReplicaGroup(this.settings, new PayloadMapper(this.jsonCustomizers), this::guarded,

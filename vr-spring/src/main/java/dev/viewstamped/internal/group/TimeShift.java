@@ -32,7 +32,6 @@ public interface TimeShift {
 
 	/**
 	 * Return whether the time has been moved, so that timers do not measure real time.
-	 * @return {@code true} if a test has moved the time
 	 */
 	default boolean isMoved() {
 		return false;

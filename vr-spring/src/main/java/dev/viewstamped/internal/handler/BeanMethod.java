@@ -50,7 +50,6 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	 * @param beans the beans to search
 	 * @param annotation the annotation, which may also be on an overridden method
 	 * @param role the role that the annotation gives a method, such as "a handler"
-	 * @return the methods
 	 */
 	public static List<BeanMethod> find(List<CandidateBean> beans, Class<? extends Annotation> annotation,
 			String role) {

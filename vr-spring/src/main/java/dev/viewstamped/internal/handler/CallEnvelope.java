@@ -131,7 +131,6 @@ public final class CallEnvelope implements CallerContext {
 	 * Add a routing to the envelope of a payload.
 	 * @param payload a command or query without a routing
 	 * @param routing the routing
-	 * @return a new payload
 	 */
 	public static byte[] route(byte[] payload, CallRouting routing) {
 		int end = end(payload);

@@ -33,7 +33,6 @@ public record CandidateBean(String name, Class<?> type, BooleanSupplier singleto
 	 * Create a candidate for an object that no bean factory manages.
 	 * @param name the name that identifies the object in messages
 	 * @param instance the object
-	 * @return the candidate
 	 */
 	public static CandidateBean of(String name, Object instance) {
 		return new CandidateBean(name, AopUtils.getTargetClass(instance), () -> true, () -> instance);

@@ -23,7 +23,6 @@ public record Footprint(Set<Partition> partitions, boolean global) {
 	/**
 	 * Return a footprint that also has a partition.
 	 * @param partition the partition, or {@code null} for none
-	 * @return the footprint
 	 */
 	public Footprint with(@Nullable Partition partition) {
 		if (partition == null || this.partitions.contains(partition)) {

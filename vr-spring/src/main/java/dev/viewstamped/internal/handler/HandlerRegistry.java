@@ -62,7 +62,6 @@ public final class HandlerRegistry {
 
 	/**
 	 * Return whether the application defines no handlers of its own.
-	 * @return {@code true} if all handlers belong to this library
 	 */
 	public boolean isEmpty() {
 		return Stream.concat(commandNames().stream(), queryNames().stream())

@@ -39,7 +39,6 @@ public record PartitionDeclaration(List<Source> sources, boolean usesGlobalState
 	 * Return what a call declares.
 	 * @param name the name of the command or query
 	 * @param message the command, the query, or the arguments of the method
-	 * @return the footprint
 	 * @throws IllegalArgumentException if the keys are not acceptable
 	 */
 	public Footprint footprintOf(String name, Object message) {

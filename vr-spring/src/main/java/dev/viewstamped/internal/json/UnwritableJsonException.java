@@ -17,7 +17,6 @@ public final class UnwritableJsonException extends IllegalArgumentException {
 
 	/**
 	 * Return the problem and its remedy, without the name of the value's type.
-	 * @return the reason
 	 */
 	public String getReason() {
 		return this.reason;

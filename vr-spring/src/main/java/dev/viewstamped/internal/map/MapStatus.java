@@ -36,7 +36,6 @@ public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationS
 	 * Read the status of a map that this release need not declare.
 	 * @param state returns a tree by its name
 	 * @param map the name of the map
-	 * @return the status
 	 */
 	public static MapStatus in(Function<String, Tree> state, String map) {
 		return decode(state.apply(MAP).get(keyOf(map)));
@@ -44,7 +43,6 @@ public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationS
 
 	/**
 	 * Return whether an index or a migration has work left.
-	 * @return {@code true} if one has
 	 */
 	public boolean hasUnfinishedJob() {
 		return this.indexes.values().stream().anyMatch((index) -> index.phase() != Phase.COMPLETE)

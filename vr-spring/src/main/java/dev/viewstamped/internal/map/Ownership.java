@@ -39,7 +39,6 @@ public record Ownership(Tree slots, Tree locked) {
 
 	/**
 	 * Return the version of a slot, which each move increases.
-	 * @param slot the slot
 	 * @return the version, or 0 if the group does not own the slot
 	 */
 	public long version(int slot) {
@@ -81,7 +80,6 @@ public record Ownership(Tree slots, Tree locked) {
 
 	/**
 	 * Return a lock that covers a partition, or any part of a slot.
-	 * @param prefix the prefix of the partition or slot
 	 * @return the holder of the lock, or {@code null} if there is none
 	 */
 	public @Nullable Holder holderOf(byte[] prefix) {
@@ -112,7 +110,6 @@ public record Ownership(Tree slots, Tree locked) {
 	 * Return whether a partition belongs to another group. This group may still have its
 	 * entries, before or after a move.
 	 * @param partition the partition, or {@code null} for the global state
-	 * @return {@code true} if it does
 	 */
 	public boolean isForeign(@Nullable Partition partition) {
 		return partition != null && !owns(partition.slot());

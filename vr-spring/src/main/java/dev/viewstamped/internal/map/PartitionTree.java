@@ -24,7 +24,6 @@ public record PartitionTree(String name, String map, int offset) {
 	 * List the trees of a state that have entries. The maps come first, because an index
 	 * that is rebuilt during a move then covers all entries whose records it has dropped.
 	 * @param state returns a tree by its name
-	 * @return the trees
 	 */
 	public static List<PartitionTree> in(Function<String, Tree> state) {
 		Map<String, Integer> maps = PartitionedMaps.in(state.apply(PartitionedMaps.TREE));
@@ -60,7 +59,6 @@ public record PartitionTree(String name, String map, int offset) {
 	/**
 	 * Return the key at which the entries of a partition or a slot begin. In an index,
 	 * these are the records, from which the positions follow.
-	 * @param prefix the prefix of the partition or slot
 	 * @return the bytes with which all of their keys begin
 	 */
 	public byte[] start(byte[] prefix) {
@@ -72,8 +70,6 @@ public record PartitionTree(String name, String map, int offset) {
 
 	/**
 	 * Return all ranges that a handler may read within a partition.
-	 * @param prefix the prefix of the partition
-	 * @return the ranges
 	 */
 	public List<KeyRange> readableRanges(byte[] prefix) {
 		KeyRange entries = KeyRange.startingWith(start(prefix));

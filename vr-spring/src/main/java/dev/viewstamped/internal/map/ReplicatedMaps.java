@@ -97,7 +97,6 @@ public final class ReplicatedMaps implements ReplicatedState {
 	 * @param change the type of the listener's {@link MapChange} parameter
 	 * @param declare whether to declare the map if no bean has done so, which is needed
 	 * in a process without a replica, where only listeners refer to it
-	 * @return the map
 	 * @throws StartupException if there is no such map, or if its key or value type does
 	 * not match
 	 */
@@ -128,7 +127,6 @@ public final class ReplicatedMaps implements ReplicatedState {
 	/**
 	 * Return a declaration that decodes the keys of a map which the replicas have
 	 * declared as partitioned. A client cannot know that from its listeners.
-	 * @param name the name of a declared map
 	 * @return the map, or an unregistered one with the same types
 	 */
 	public synchronized TypedMap<?, ?> asPartitioned(String name) {
@@ -140,7 +138,6 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	/**
 	 * Find a map by name.
-	 * @param name the name of the map
 	 * @return the map, or {@code null} if no bean has declared it
 	 */
 	public synchronized @Nullable TypedMap<?, ?> find(String name) {
@@ -214,7 +211,6 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	/**
 	 * Return whether the application has declared a partitioned map.
-	 * @return {@code true} if it has
 	 */
 	public boolean hasPartitioned() {
 		return !this.partitioned.isEmpty();

@@ -38,7 +38,6 @@ public final class Scope {
 	/**
 	 * Return the scope of a call whose partitions all belong to the local group.
 	 * @param footprint what the call has declared
-	 * @return the scope
 	 */
 	public static Scope of(Footprint footprint) {
 		return (footprint == Footprint.GLOBAL) ? GLOBAL : of(footprint, (partition) -> null);
@@ -49,7 +48,6 @@ public final class Scope {
 	 * @param footprint what the call has declared
 	 * @param remoteViews returns the view of the group that owns a partition, or
 	 * {@code null} for the local group
-	 * @return the scope
 	 */
 	public static Scope of(Footprint footprint, Function<Partition, @Nullable StateView> remoteViews) {
 		return new Scope(footprint, null, remoteViews);
@@ -58,7 +56,6 @@ public final class Scope {
 	/**
 	 * Return the scope of one part of {@code queryAll}.
 	 * @param slots the slots that the part reads
-	 * @return the scope
 	 */
 	public static Scope ofSlots(BitSet slots) {
 		return new Scope(Footprint.NONE, slots, (partition) -> null);

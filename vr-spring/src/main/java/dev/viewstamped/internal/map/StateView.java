@@ -65,7 +65,6 @@ public class StateView {
 
 	/**
 	 * Set the parts of the application's state that the call may use.
-	 * @param newScope the scope
 	 */
 	public final void restrictTo(Scope newScope) {
 		this.scope = newScope;

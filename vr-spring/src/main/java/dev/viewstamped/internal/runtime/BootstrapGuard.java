@@ -33,7 +33,6 @@ public interface BootstrapGuard {
 	 * acknowledged before the guard recorded a new group, and all members then lost their
 	 * state, the loss would go undetected.
 	 * @param replica the replica's report
-	 * @return {@code true} by default
 	 */
 	default boolean admitsTraffic(ReplicaReport replica) {
 		return true;

@@ -39,7 +39,6 @@ final class DrainRule {
 	/**
 	 * Decide the next step.
 	 * @param report the node's current report
-	 * @return the step
 	 */
 	Step next(NodeReport report) {
 		ReplicaReport replica = report.replica();

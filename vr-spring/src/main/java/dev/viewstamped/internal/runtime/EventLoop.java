@@ -70,7 +70,6 @@ final class EventLoop {
 
 	/**
 	 * Return whether the loop is processing events.
-	 * @return {@code true} if the loop has been started and has not stopped
 	 */
 	boolean isRunning() {
 		return this.running && this.thread.getState() != Thread.State.NEW;
@@ -186,7 +185,6 @@ final class EventLoop {
 
 		/**
 		 * Handle an event.
-		 * @param event the event
 		 */
 		void handle(LoopEvent event);
 

@@ -40,7 +40,6 @@ public record HeapBudget(long bytes) {
 
 	/**
 	 * Return the default quota for the replicated state.
-	 * @return the quota in bytes
 	 */
 	public long stateBytes() {
 		return this.bytes / HEAP_PER_STATE;
@@ -48,7 +47,6 @@ public record HeapBudget(long bytes) {
 
 	/**
 	 * Return the limit for log entries that are retained for lagging replicas.
-	 * @return the limit in bytes
 	 */
 	public long retainedLogBytes() {
 		return Math.max(this.bytes / HEAP_PER_BUFFER,
@@ -65,7 +63,6 @@ public record HeapBudget(long bytes) {
 
 	/**
 	 * Return the limit for messages that are queued on one connection.
-	 * @return the limit in bytes
 	 */
 	public int sendQueueBytes() {
 		return (int) Math.min(MAX_SEND_QUEUE_BYTES, this.bytes / HEAP_PER_BUFFER);
@@ -73,7 +70,6 @@ public record HeapBudget(long bytes) {
 
 	/**
 	 * Return the limit for changes and events that are buffered for listeners.
-	 * @return the limit in bytes
 	 */
 	public long changeBufferBytes() {
 		return Math.min(MAX_CHANGE_BUFFER_BYTES, this.bytes / HEAP_PER_BUFFER);

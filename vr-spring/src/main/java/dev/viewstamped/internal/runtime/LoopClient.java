@@ -103,7 +103,6 @@ final class LoopClient implements VrClient {
 	 * @param members the member addresses of the new configuration
 	 * @param replicationQuorumMax see {@link OperatorRequest#replicationQuorumMax()}
 	 * @param timeout the maximum time to wait
-	 * @return a future for the reply
 	 */
 	CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
 			int replicationQuorumMax, Duration timeout) {

@@ -46,7 +46,6 @@ sealed interface LoopEvent {
 	 * Return whether this event is still valid after the loop has stalled. That is the
 	 * case if it originated in this process and carries no information about other
 	 * processes.
-	 * @return {@code true} if the event is still valid
 	 */
 	default boolean survivesGap() {
 		return true;
@@ -104,7 +103,6 @@ sealed interface LoopEvent {
 
 		/**
 		 * Deliver this event to the replica.
-		 * @param replica the replica
 		 */
 		void handle(Replica replica);
 
@@ -290,7 +288,6 @@ sealed interface LoopEvent {
 
 		/**
 		 * Pass the call to the session.
-		 * @param session the session
 		 */
 		void dispatch(ClientSession session);
 

@@ -53,7 +53,6 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 
 	/**
 	 * Queue an event that must not be lost, regardless of the bounds, and wake the loop.
-	 * @param event the event
 	 */
 	void put(LoopEvent event) {
 		add(event, Integer.MAX_VALUE, Long.MAX_VALUE);
@@ -63,7 +62,6 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 	/**
 	 * Queue a call from this application. The caller must then {@link #wake() wake} the
 	 * loop.
-	 * @param call the call
 	 * @return {@code false} if the mailbox is full
 	 */
 	boolean onCall(LoopEvent.Call call) {
@@ -147,7 +145,6 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 
 	/**
 	 * Park until an event arrives, the loop is woken, or the timeout elapses.
-	 * @param nanos the timeout
 	 */
 	void await(long nanos) {
 		this.sleeper = Thread.currentThread();
@@ -201,7 +198,6 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 
 	/**
 	 * Remove all events that are currently queued.
-	 * @param consumer the consumer of the removed events
 	 */
 	void drain(Consumer<LoopEvent> consumer) {
 		for (int left = this.size.get(); left > 0; left--) {

@@ -68,7 +68,6 @@ final class MembershipWatch {
 	 * Return whether a process that can rejoin by itself came back after its member had
 	 * already been removed, so that it has never been a member since it started.
 	 * @param report the replica's report
-	 * @return {@code true} if the process should rejoin under a new ID
 	 */
 	boolean shouldRejoin(ReplicaReport report) {
 		this.wasMember |= report.status() == Status.NORMAL && report.configuration().contains(this.memberId);

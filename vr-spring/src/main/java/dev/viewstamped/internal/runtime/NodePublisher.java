@@ -85,7 +85,6 @@ final class NodePublisher {
 
 	/**
 	 * Return the name of this process for use in messages.
-	 * @return the name
 	 */
 	String name() {
 		return NodeWatch.name(this.group, this.last);
@@ -93,7 +92,6 @@ final class NodePublisher {
 
 	/**
 	 * Return the most recently published report.
-	 * @return the report
 	 */
 	ReplicaReport last() {
 		return this.last;
@@ -127,7 +125,6 @@ final class NodePublisher {
 
 	/**
 	 * Publish that the replica has stopped for a reason that it cannot report itself.
-	 * @param condition the reason
 	 */
 	void publishStopped(Condition condition) {
 		publish(this.last.outOfGroup(Status.STOPPED, 1, condition));

@@ -12,20 +12,17 @@ public interface NodeRuntime extends VrNode {
 
 	/**
 	 * Return the client through which this process calls the group.
-	 * @return the client
 	 */
 	VrClient client();
 
 	/**
 	 * Return a client with a session of its own on the same connections. Its calls do not
 	 * wait for a place in the window of {@link #client()}.
-	 * @return the client
 	 */
 	VrClient secondClient();
 
 	/**
 	 * Return the source of the group's status and its changes.
-	 * @return the monitor
 	 */
 	GroupMonitor monitor();
 

@@ -89,7 +89,6 @@ final class NodeStorage implements AutoCloseable {
 	/**
 	 * Open the storage without reading it. The directory must be empty or hold the given
 	 * member's state.
-	 * @param memberId the member ID
 	 */
 	void open(int memberId) {
 		if (this.settings != null && this.directory != null) {

@@ -184,7 +184,6 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	/**
 	 * Return whether this process requests to join the group when it is not part of it.
-	 * @return {@code true} if the process can join by itself
 	 */
 	boolean mayJoin() {
 		return this.joinTransport != null;

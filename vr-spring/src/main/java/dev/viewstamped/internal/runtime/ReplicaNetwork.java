@@ -120,7 +120,6 @@ final class ReplicaNetwork implements Network, ClientNetwork {
 
 	/**
 	 * Return whether there is nothing to deliver.
-	 * @return {@code true} if both queues are empty
 	 */
 	boolean isEmpty() {
 		return this.toSession.isEmpty() && this.toReplica.isEmpty();

@@ -223,7 +223,6 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	/**
 	 * Set the task that the loop runs every few milliseconds, under the same conditions
 	 * as those of {@link #execute}.
-	 * @param listener the task
 	 */
 	public void onTick(Runnable listener) {
 		this.tickListener = listener;
@@ -239,7 +238,6 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	/**
 	 * Return the transport, for the endpoints that accept connections.
-	 * @return the transport
 	 */
 	public ReplicaTransport transport() {
 		return this.transport;
@@ -335,7 +333,6 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	/**
 	 * Return whether the loop is running.
-	 * @return {@code true} if the replica has been started and has not stopped
 	 */
 	public synchronized boolean isRunning() {
 		return this.started && this.loop.isRunning();

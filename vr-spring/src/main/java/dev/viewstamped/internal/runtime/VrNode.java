@@ -19,7 +19,6 @@ public interface VrNode {
 
 	/**
 	 * Return a recent status snapshot of this node. Never blocks.
-	 * @return the report
 	 */
 	NodeReport report();
 

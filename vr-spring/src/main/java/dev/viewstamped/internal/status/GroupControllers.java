@@ -12,7 +12,6 @@ public interface GroupControllers {
 	/**
 	 * Return a recent report for each controller, always for the same controllers in the
 	 * same order. Never blocks.
-	 * @return the reports
 	 */
 	List<ControllerReport> reports();
 

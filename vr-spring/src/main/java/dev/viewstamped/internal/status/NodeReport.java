@@ -34,7 +34,6 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	 * Return whether this node can serve requests. A replica must be available and able
 	 * to forward commands to the primary. A client-only application must know the
 	 * primary.
-	 * @return {@code true} if the node can serve requests
 	 */
 	public boolean isAvailable() {
 		return (this.replica != null) ? this.replica.available() && !isCutOff(this.replica, this.connections)
@@ -69,7 +68,6 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 
 	/**
 	 * Return the part of this report that applications can see.
-	 * @return the status
 	 */
 	public GroupStatus status() {
 		return new GroupStatus(this.group, isAvailable(), condition(),

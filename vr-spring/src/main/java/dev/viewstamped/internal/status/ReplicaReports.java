@@ -46,7 +46,6 @@ public final class ReplicaReports {
 	 * Return whether a replica stopped because its state cannot be trusted, so that
 	 * recovering the state from the other members would fix it.
 	 * @param report the replica's report
-	 * @return {@code true} if the replica can be repaired
 	 */
 	public static boolean isRepairable(ReplicaReport report) {
 		Condition condition = report.condition();
@@ -59,7 +58,6 @@ public final class ReplicaReports {
 	 * members or from disk. A restart would not fix a failing disk or a newer process
 	 * with the same identity.
 	 * @param report the replica's report
-	 * @return {@code true} if a restart would fix the failure
 	 */
 	public static boolean needsRestart(ReplicaReport report) {
 		Condition condition = report.condition();
@@ -68,8 +66,6 @@ public final class ReplicaReports {
 
 	/**
 	 * Create the report of a replica that has not been started.
-	 * @param options the replica options
-	 * @return the report
 	 */
 	public static ReplicaReport beforeStart(ReplicaOptions options) {
 		int size = options.configuration().size();
@@ -102,7 +98,6 @@ public final class ReplicaReports {
 	/**
 	 * Describe the failure that stopped a replica's loop.
 	 * @param failure the exception or error
-	 * @return the condition
 	 */
 	public static Condition failure(Throwable failure) {
 		if (failure instanceof StorageException ex) {
@@ -116,7 +111,6 @@ public final class ReplicaReports {
 	 * @param report the original report
 	 * @param ownAddress the replica's own address
 	 * @param connections the replica's connections
-	 * @return the updated report
 	 */
 	public static ReplicaReport withAddresses(ReplicaReport report, String ownAddress,
 			List<ConnectionReport> connections) {

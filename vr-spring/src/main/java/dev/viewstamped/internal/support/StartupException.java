@@ -40,7 +40,6 @@ public class StartupException extends IllegalArgumentException {
 	 * @param value the value, or {@code null} if the property is not set
 	 * @param reason why the value is invalid, without a full stop
 	 * @param action the fix, ending with a full stop
-	 * @return the exception
 	 */
 	public static StartupException ofProperty(String property, @Nullable Object value, String reason, String action) {
 		String found = (value != null) ? "has the value '" + value + "'" : "is not set";

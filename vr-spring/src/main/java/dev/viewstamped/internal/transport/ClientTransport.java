@@ -209,7 +209,6 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 
 	/**
 	 * Return the counters since startup.
-	 * @return the counters
 	 */
 	public TransportCounters counters() {
 		return this.context.meter().counters();

@@ -63,7 +63,6 @@ final class ConnectAttempt {
 	/**
 	 * Connect and then read until the connection closes. Blocks, and reports any failure
 	 * to the connection.
-	 * @param timeoutMillis the connect timeout
 	 */
 	void run(int timeoutMillis) {
 		try {

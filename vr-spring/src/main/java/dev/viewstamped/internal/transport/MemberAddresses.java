@@ -16,7 +16,6 @@ public interface MemberAddresses {
 	 * member. Port 0 marks an address that is not known yet, to which no connection is
 	 * attempted. The list covers only the initial configuration, and is empty in a
 	 * process that joins a running group.
-	 * @return the addresses
 	 */
 	List<URI> peers();
 
@@ -49,7 +48,6 @@ public interface MemberAddresses {
 
 	/**
 	 * Format the host and port of an address as users write them.
-	 * @param address the address
 	 * @return for example {@code localhost:9001}
 	 */
 	static String hostAndPort(URI address) {

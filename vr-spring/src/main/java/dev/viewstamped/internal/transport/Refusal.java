@@ -15,7 +15,6 @@ record Refusal(Reason reason, String message) {
 
 	/**
 	 * Create a refusal for an unsupported protocol version.
-	 * @param supported the supported versions
 	 */
 	static Refusal version(int version, ProtocolRange supported) {
 		return new Refusal(Reason.VERSION,

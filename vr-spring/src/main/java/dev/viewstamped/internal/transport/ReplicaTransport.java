@@ -89,7 +89,6 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	/**
 	 * Return the handler for {@code <path>/peer}.
-	 * @return the handler
 	 */
 	public WebSocketHandler peerHandler() {
 		return new ConnectionHandler(this.context, () -> this.inbound.register(false));
@@ -97,7 +96,6 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	/**
 	 * Return the handler for {@code <path>/client}.
-	 * @return the handler
 	 */
 	public WebSocketHandler clientHandler() {
 		return new ConnectionHandler(this.context, () -> this.inbound.register(true));
@@ -147,7 +145,6 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	/**
 	 * Replace the set of peers with replicas that all take part in the group.
-	 * @param others the other replicas
 	 */
 	public void setPeers(List<Member> others) {
 		setPeers(others, Set.of());
@@ -177,8 +174,6 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	/**
 	 * Queue a message for another member, or drop it. Never blocks or throws.
-	 * @param memberId the ID of the member
-	 * @param message the message
 	 */
 	public void send(int memberId, PeerMessage message) {
 		offer(this.inbound.peer(memberId), message);
@@ -220,7 +215,6 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	/**
 	 * Return the counters accumulated since startup.
-	 * @return the counters
 	 */
 	public TransportCounters counters() {
 		return this.context.meter().counters();

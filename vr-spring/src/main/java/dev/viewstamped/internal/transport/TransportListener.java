@@ -14,7 +14,6 @@ public interface TransportListener {
 	/**
 	 * Called with a message from another member. The sender has been authenticated as the
 	 * member named in the header.
-	 * @param message the message
 	 * @return {@code false} if the message was dropped for lack of capacity
 	 */
 	boolean onPeerMessage(PeerMessage message);
@@ -29,14 +28,12 @@ public interface TransportListener {
 
 	/**
 	 * Called when a client's connection closes.
-	 * @param connectionId the ID of the connection
 	 */
 	void onClientClosed(long connectionId);
 
 	/**
 	 * Called when the connection to a member was lost and no process listens at its
 	 * address any more. This is only a hint, since the member may return at any time.
-	 * @param memberId the ID of the member
 	 */
 	void onPeerGone(int memberId);
 

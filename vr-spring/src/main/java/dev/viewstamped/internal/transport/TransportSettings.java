@@ -64,7 +64,6 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	 * Return the settings with which this process is a client of another group.
 	 * @param otherGroup the name of that group
 	 * @param addressCount the number of its members whose addresses are known
-	 * @return the settings
 	 */
 	public TransportSettings forClientOf(String otherGroup, int addressCount) {
 		return new TransportSettings(otherGroup, NO_MEMBER, this.processId, addressCount, this.secret,
@@ -74,7 +73,6 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	/**
 	 * Return the maximum size of a frame, and therefore of a message. Larger messages are
 	 * dropped.
-	 * @return the size in bytes
 	 */
 	public int maxFrameBytes() {
 		long twice = Math.min(2L * this.maxCommandBytes, LARGEST_MAX_FRAME_BYTES);
@@ -85,7 +83,6 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	 * Return the maximum size of a frame from a client. It fits a command of twice the
 	 * allowed size, so that the client can receive a proper rejection for an oversized
 	 * command.
-	 * @return the size in bytes
 	 */
 	int maxRequestFrameBytes() {
 		return (int) Math.min(maxFrameBytes(), Math.max(2L * this.maxCommandBytes, SMALLEST_MAX_REQUEST_FRAME_BYTES));
@@ -93,7 +90,6 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 
 	/**
 	 * Return the maximum total size of all partially received client frames.
-	 * @return the size in bytes
 	 */
 	int maxUnfinishedBytes() {
 		return (int) Math.min(Integer.MAX_VALUE, Math.max(2L * maxRequestFrameBytes(), this.maxQueueBytes));
@@ -102,7 +98,6 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	/**
 	 * Return the timeout for a connect attempt, from name resolution to the end of the
 	 * handshake.
-	 * @return the timeout
 	 */
 	Duration connectTimeout() {
 		return (this.ioTimeout.compareTo(MIN_CONNECT_TIMEOUT) > 0) ? this.ioTimeout : MIN_CONNECT_TIMEOUT;
@@ -112,7 +107,6 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	 * Return how long a peer may be silent before its connection is closed. Peers send
 	 * heartbeats more often than this. The same timeout limits how long a client's frame
 	 * may take to arrive.
-	 * @return the timeout
 	 */
 	Duration silenceTimeout() {
 		return connectTimeout().multipliedBy(2);

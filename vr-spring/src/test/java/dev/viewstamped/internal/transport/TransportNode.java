@@ -195,7 +195,6 @@ class TransportNode implements AutoCloseable {
 
 	/**
 	 * Return the number of idle connections that the web server is tracking.
-	 * @return the number of connections
 	 */
 	int waitingConnections() {
 		return protocol().getWaitingProcessorCount();

@@ -14,7 +14,6 @@ public final class CpuTime {
 	/**
 	 * Return the CPU time used so far.
 	 * @param pids the process IDs; a process that has exited counts as zero
-	 * @return the time in seconds
 	 */
 	public static double seconds(List<Long> pids) {
 		return pids.stream().flatMap((pid) -> ProcessHandle.of(pid).stream()).mapToDouble(CpuTime::seconds).sum();

@@ -45,7 +45,6 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 
 	/**
 	 * Return the latency at a percentile.
-	 * @param percentile the percentile
 	 * @return the latency in microseconds
 	 */
 	public double micros(double percentile) {
@@ -62,7 +61,6 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 
 	/**
 	 * Format this result as a single line.
-	 * @return the line
 	 */
 	public String format() {
 		ByteBuffer buffer = ByteBuffer.allocate(this.latency.getNeededByteBufferCapacity());
@@ -79,7 +77,6 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 	/**
 	 * Parse a result.
 	 * @param line the output of {@link #format()}
-	 * @return the result
 	 */
 	public static LoadResult parse(String line) {
 		Map<String, String> fields = LoadSpec.fields(line);

@@ -22,7 +22,6 @@ public record LoadSpec(String kv, String run, int lanes, int keys, int warmupSec
 	/**
 	 * Parse a specification.
 	 * @param line the output of {@link #format()}
-	 * @return the specification
 	 */
 	public static LoadSpec parse(String line) {
 		Map<String, String> fields = fields(line);
@@ -36,7 +35,6 @@ public record LoadSpec(String kv, String run, int lanes, int keys, int warmupSec
 
 	/**
 	 * Format this specification as a single line.
-	 * @return the line
 	 */
 	public String format() {
 		String joined = this.pids.stream().map(String::valueOf).collect(Collectors.joining(","));

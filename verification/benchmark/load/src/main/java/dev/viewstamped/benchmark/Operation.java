@@ -37,7 +37,6 @@ public record Operation(int lane, int index, String key, String value, byte[] ke
 
 	/**
 	 * Return the combined length of the key and value.
-	 * @return the length of the command in bytes
 	 */
 	public int commandBytes() {
 		return this.keyBytes.length + this.valueBytes.length;
@@ -45,7 +44,6 @@ public record Operation(int lane, int index, String key, String value, byte[] ke
 
 	/**
 	 * Return the concatenated key and value, for systems that replicate bytes.
-	 * @return the command
 	 */
 	public byte[] command() {
 		byte[] command = new byte[commandBytes()];

@@ -27,7 +27,6 @@ public final class Settings {
 	/**
 	 * Return a port of this run.
 	 * @param number the offset from the base port
-	 * @return the port
 	 */
 	public static int port(int number) {
 		return Integer.getInteger("bench.port", 21000) + number;
@@ -53,7 +52,6 @@ public final class Settings {
 	/**
 	 * Return the data directory for systems that require files. It is deleted after the
 	 * run.
-	 * @return the directory
 	 */
 	public static Path data() {
 		return Path.of(System.getProperty("bench.data", "data")).toAbsolutePath();

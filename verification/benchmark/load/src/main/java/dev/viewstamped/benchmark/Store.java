@@ -66,7 +66,6 @@ public final class Store {
 	/**
 	 * Encode a reply for systems that reply with bytes.
 	 * @param version the version number
-	 * @return the reply
 	 */
 	public static byte[] reply(long version) {
 		return ByteBuffer.allocate(Long.BYTES).putLong(version).array();
@@ -74,8 +73,6 @@ public final class Store {
 
 	/**
 	 * Decode the version number from a reply.
-	 * @param reply the reply
-	 * @return the version number
 	 */
 	public static long version(byte[] reply) {
 		return ByteBuffer.wrap(reply).getLong();

@@ -16,7 +16,6 @@ public record AppliedHistory(RestoredState restored, List<Applied> applied, @Nul
 	/**
 	 * Create a history that starts from the empty state.
 	 * @param applied the commands
-	 * @return the history
 	 */
 	static AppliedHistory all(List<Applied> applied) {
 		return new AppliedHistory(RestoredState.NOTHING, applied, null);

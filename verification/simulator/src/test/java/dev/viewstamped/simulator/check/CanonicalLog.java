@@ -83,7 +83,6 @@ public final class CanonicalLog {
 
 	/**
 	 * Return the last command at or before the given op-number.
-	 * @param opNumber the op-number
 	 * @return the op-number of the command, or 0 if there is none
 	 */
 	public long floor(long opNumber) {
@@ -97,7 +96,6 @@ public final class CanonicalLog {
 
 	/**
 	 * Return the model's result for the last command.
-	 * @return the result
 	 */
 	String lastModelResult() {
 		return this.lastModelResult;
@@ -105,8 +103,6 @@ public final class CanonicalLog {
 
 	/**
 	 * Return whether a restored state equals the canonical state after its last command.
-	 * @param restored the restored state
-	 * @return {@code true} if the states are equal
 	 */
 	public boolean isState(RestoredState restored) {
 		RestoredState known = (restored.opNumber() == 0) ? RestoredState.NOTHING : this.states.get(restored.opNumber());
@@ -115,9 +111,6 @@ public final class CanonicalLog {
 
 	/**
 	 * Return the result of {@code get key} after the given op-number.
-	 * @param key the key
-	 * @param opNumber the op-number
-	 * @return the result
 	 */
 	public String valueAt(String key, long opNumber) {
 		Map.Entry<Long, String> value = this.described.getOrDefault(key, new TreeMap<>()).floorEntry(opNumber);
@@ -130,7 +123,6 @@ public final class CanonicalLog {
 
 	/**
 	 * Return the highest op-number that any replica has applied.
-	 * @return the op-number
 	 */
 	public long maxAppliedNumber() {
 		return this.maxAppliedNumber;

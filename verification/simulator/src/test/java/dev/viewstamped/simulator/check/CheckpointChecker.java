@@ -23,7 +23,6 @@ final class CheckpointChecker {
 
 	/**
 	 * Record a message that a replica sent.
-	 * @param message the message
 	 */
 	void sent(PeerMessage message) {
 		if (message instanceof CheckpointTaken taken) {

@@ -50,7 +50,6 @@ final class CommitChecker {
 
 	/**
 	 * Record that a process started.
-	 * @param incarnation the process
 	 */
 	void started(Incarnation incarnation) {
 		ReplicaInternals inside = incarnation.inside();
@@ -62,7 +61,6 @@ final class CommitChecker {
 
 	/**
 	 * Record that a process crashed.
-	 * @param incarnation the process
 	 */
 	void crashed(Incarnation incarnation) {
 		LogHolder holder = this.holders.get(incarnation.memberId());
@@ -73,8 +71,6 @@ final class CommitChecker {
 
 	/**
 	 * Record that a member lost the contents of its disk.
-	 * @param memberId the member
-	 * @param lostContents the lost contents
 	 */
 	void diskLost(int memberId, DiskContents lostContents) {
 		LogHolder holder = this.holders.get(memberId);
@@ -136,8 +132,6 @@ final class CommitChecker {
 
 	/**
 	 * Return the committed entries of a group.
-	 * @param groupId the group
-	 * @return the entries
 	 */
 	CommittedLog canon(UUID groupId) {
 		return this.canons.computeIfAbsent(groupId, (id) -> new CommittedLog());

@@ -44,7 +44,6 @@ public final class DurabilityChecker {
 
 	/**
 	 * Return the model of a member's disk.
-	 * @param memberId the member
 	 * @return the model, or {@code null} in memory mode
 	 */
 	@Nullable DiskModel disk(int memberId) {
@@ -66,8 +65,6 @@ public final class DurabilityChecker {
 	 * Return whether a member that is in normal status in a view may have announced that
 	 * view. In durable mode, it announces the view only once the view is on disk. If it
 	 * restarts before then, it may start the same view again with a different log.
-	 * @param memberId the member
-	 * @param view the view
 	 */
 	boolean mayHaveAnnounced(int memberId, View view) {
 		DiskModel disk = this.disks.get(memberId);

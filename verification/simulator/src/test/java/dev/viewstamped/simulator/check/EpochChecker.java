@@ -60,8 +60,6 @@ public final class EpochChecker {
 
 	/**
 	 * Return the known epochs of a group.
-	 * @param groupId the group
-	 * @return the epochs
 	 */
 	public GroupEpochs of(UUID groupId) {
 		return this.groups.computeIfAbsent(groupId, (id) -> new GroupEpochs());
@@ -69,8 +67,6 @@ public final class EpochChecker {
 
 	/**
 	 * Return the members of an epoch.
-	 * @param groupId the group
-	 * @param epoch the epoch
 	 * @return the members, or {@code null} if the epoch has not started
 	 */
 	@Nullable Configuration configuration(UUID groupId, long epoch) {
@@ -118,8 +114,6 @@ public final class EpochChecker {
 
 	/**
 	 * Record that a message was delivered to a process.
-	 * @param process the process
-	 * @param message the message
 	 */
 	void delivered(Incarnation process, PeerMessage message) {
 		if (message instanceof EpochStarted started) {

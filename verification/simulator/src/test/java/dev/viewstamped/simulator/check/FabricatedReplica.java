@@ -65,7 +65,6 @@ public final class FabricatedReplica implements ReplicaInternals {
 	 * Append entries to the log.
 	 * @param view the view in which they were created
 	 * @param lastOpNumber the op-number of the last entry
-	 * @return this replica
 	 */
 	FabricatedReplica append(long view, long lastOpNumber) {
 		for (long op = this.log.size() + 1; op <= lastOpNumber; op++) {
@@ -81,8 +80,6 @@ public final class FabricatedReplica implements ReplicaInternals {
 
 	/**
 	 * Move the replica to another epoch.
-	 * @param members the members of that epoch
-	 * @return this replica
 	 */
 	FabricatedReplica enter(Configuration members) {
 		this.configuration = members;
@@ -101,7 +98,6 @@ public final class FabricatedReplica implements ReplicaInternals {
 	 * Append a reconfiguration entry.
 	 * @param view the view in which it was created
 	 * @param members the members of the next epoch
-	 * @return this replica
 	 */
 	FabricatedReplica reconfigure(long view, Configuration members) {
 		List<Long> incarnations = members.members().stream().map((member) -> 1L).toList();
@@ -120,7 +116,6 @@ public final class FabricatedReplica implements ReplicaInternals {
 	/**
 	 * Drop a prefix of the log.
 	 * @param lastOpNumber the op-number of the last entry to drop
-	 * @return this replica
 	 */
 	FabricatedReplica dropUpTo(long lastOpNumber) {
 		this.base = lastOpNumber;
@@ -139,8 +134,6 @@ public final class FabricatedReplica implements ReplicaInternals {
 
 	/**
 	 * Put the replica in normal status in the given view.
-	 * @param view the view
-	 * @param commitNumber the commit-number
 	 * @return the replica's report
 	 */
 	ReplicaReport normal(long view, long commitNumber) {

@@ -43,7 +43,6 @@ public final class GroupEpochs {
 	/**
 	 * Record the initial configuration of the group, which is known only from the reports
 	 * of its members.
-	 * @param configuration the configuration that a member reports
 	 */
 	void recordInitialConfiguration(Configuration configuration) {
 		if (configuration.epoch() == 0 && this.configurations.putIfAbsent(0L, configuration) == null) {
@@ -53,7 +52,6 @@ public final class GroupEpochs {
 
 	/**
 	 * Return the members of an epoch.
-	 * @param epoch the epoch
 	 * @return the members, or {@code null} if the epoch has not started
 	 */
 	public @Nullable Configuration configuration(long epoch) {
@@ -62,7 +60,6 @@ public final class GroupEpochs {
 
 	/**
 	 * Return the op-number of the reconfiguration that starts an epoch.
-	 * @param epoch the epoch
 	 * @return the op-number, or {@code null} if the epoch has not started
 	 */
 	public @Nullable Long start(long epoch) {
@@ -82,8 +79,6 @@ public final class GroupEpochs {
 
 	/**
 	 * Return the incarnation of a member with which an epoch starts.
-	 * @param epoch the epoch
-	 * @param memberId the member
 	 * @return the incarnation, or {@code null} if unknown
 	 */
 	public @Nullable Long listedIncarnation(long epoch, int memberId) {
@@ -132,7 +127,6 @@ public final class GroupEpochs {
 
 	/**
 	 * Check an entry that a replica sent.
-	 * @param entry the entry
 	 */
 	void checkEntry(Entry entry) {
 		Long start = this.starts.get(entry.epoch());
@@ -142,7 +136,6 @@ public final class GroupEpochs {
 
 	/**
 	 * Check a message that announces the start of an epoch.
-	 * @param start the message
 	 */
 	void checkStart(StartEpoch start) {
 		Configuration announced = start.membership().configuration();
@@ -159,7 +152,6 @@ public final class GroupEpochs {
 
 	/**
 	 * Check a standby that a replica reports.
-	 * @param standby the standby
 	 */
 	void checkStandby(Standby standby) {
 		check(!this.everMembers.contains(standby.memberId()) || this.configurations.values()

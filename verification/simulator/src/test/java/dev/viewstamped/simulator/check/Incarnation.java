@@ -62,7 +62,6 @@ final class Incarnation {
 
 	/**
 	 * Return the member incarnations that the process knew after the previous step.
-	 * @return the known incarnations
 	 */
 	KnownIncarnations knownIncarnations() {
 		return this.knownIncarnations;
@@ -70,7 +69,6 @@ final class Incarnation {
 
 	/**
 	 * Record that the log of a view is final in this process.
-	 * @param view the view
 	 * @return whether this was already recorded
 	 */
 	boolean settlesIn(View view) {
@@ -81,7 +79,6 @@ final class Incarnation {
 
 	/**
 	 * Record the latest report that was checked.
-	 * @param report the report
 	 */
 	void setLast(ReplicaReport report) {
 		this.last = report;
@@ -105,7 +102,6 @@ final class Incarnation {
 
 	/**
 	 * Return whether the process has the state of a group.
-	 * @param groupId the group
 	 * @return {@code true} if other replicas may fetch the state from it
 	 */
 	boolean hasStateOf(UUID groupId) {
@@ -115,8 +111,6 @@ final class Incarnation {
 	/**
 	 * Return whether the process has the state of a group, or had it when it stopped
 	 * permanently.
-	 * @param groupId the group
-	 * @return {@code true} if it has not lost the state in a crash
 	 */
 	boolean hadStateOf(UUID groupId) {
 		ReplicaReport report = this.last;
@@ -128,7 +122,6 @@ final class Incarnation {
 	 * Return whether a replica has the state of its group, possibly as of an earlier
 	 * epoch.
 	 * @param report the replica's report
-	 * @return {@code true} if other replicas may fetch the state from it
 	 */
 	static boolean hasState(@Nullable ReplicaReport report) {
 		return report != null && switch (report.status()) {

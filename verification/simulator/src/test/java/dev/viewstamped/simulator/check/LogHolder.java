@@ -84,7 +84,6 @@ final class LogHolder {
 
 	/**
 	 * Record that the disk was lost.
-	 * @param contents the contents of the disk
 	 */
 	void diskLost(DiskContents contents) {
 		PersistentState persistentState = contents.persistentState();

@@ -34,8 +34,6 @@ final class LostLog {
 
 	/**
 	 * Create an instance for the log of a lost disk.
-	 * @param groupId the group
-	 * @param contents the contents of the disk
 	 */
 	LostLog(UUID groupId, DiskContents contents) {
 		this.groupId = groupId;

@@ -73,8 +73,6 @@ public final class StateChecker {
 
 	/**
 	 * Return the commands that a group has applied.
-	 * @param groupId the group
-	 * @return the commands
 	 */
 	public CanonicalLog canon(UUID groupId) {
 		return this.executions.canon(groupId);
@@ -82,8 +80,6 @@ public final class StateChecker {
 
 	/**
 	 * Return the op-number of the last entry that a group has committed.
-	 * @param groupId the group
-	 * @return the op-number
 	 */
 	long committed(UUID groupId) {
 		return this.commits.canon(groupId).opNumber();
@@ -98,7 +94,6 @@ public final class StateChecker {
 
 	/**
 	 * Return the internal state of a member's process.
-	 * @param memberId the member ID
 	 * @return the internal state, or {@code null} if the member is not running
 	 */
 	public @Nullable ReplicaInternals inside(int memberId) {
@@ -143,8 +138,6 @@ public final class StateChecker {
 
 	/**
 	 * Record that a member lost the contents of its disk.
-	 * @param memberId the member
-	 * @param lostContents the lost contents
 	 */
 	public void diskLost(int memberId, DiskContents lostContents) {
 		this.changes++;
@@ -167,7 +160,6 @@ public final class StateChecker {
 
 	/**
 	 * Record that a replica crashed.
-	 * @param memberId the member ID
 	 */
 	public void crashed(int memberId) {
 		this.changes++;
@@ -180,7 +172,6 @@ public final class StateChecker {
 
 	/**
 	 * Check a message that a replica sent.
-	 * @param message the message
 	 */
 	public void sent(PeerMessage message) {
 		Incarnation incarnation = this.incarnations.get(message.header().from());
@@ -253,7 +244,6 @@ public final class StateChecker {
 	 * Check a replica after a step that changed neither its report nor its state. If the
 	 * state that it was last checked against is also unchanged, it is enough to verify
 	 * that its log still holds the same entries.
-	 * @param memberId the member ID
 	 * @return {@code false} if a full check is needed
 	 */
 	boolean observeSame(int memberId) {

@@ -55,7 +55,6 @@ final class ViewChecker {
 
 	/**
 	 * A replica sent a message.
-	 * @param message the message
 	 */
 	void sent(PeerMessage message) {
 		if (message instanceof PrepareOk) {
@@ -67,8 +66,6 @@ final class ViewChecker {
 
 	/**
 	 * Record that a message was delivered to a process.
-	 * @param incarnation the process
-	 * @param message the message
 	 */
 	void delivered(Incarnation incarnation, PeerMessage message) {
 

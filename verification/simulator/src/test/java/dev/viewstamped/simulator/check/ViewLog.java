@@ -120,7 +120,6 @@ public final class ViewLog {
 		/**
 		 * Return the view whose log a replica holds.
 		 * @param inside the internal state of the replica
-		 * @return the view
 		 */
 		static View ofLog(ReplicaInternals inside) {
 			return new View(inside.groupId(), inside.epoch(), inside.lastNormalView());
@@ -128,8 +127,6 @@ public final class ViewLog {
 
 		/**
 		 * Return the view whose log a disk holds.
-		 * @param persistentState the persistent state on the disk
-		 * @return the view
 		 */
 		public static View ofLog(PersistentState persistentState) {
 			return new View(persistentState.groupId(), persistentState.configuration().epoch(),
@@ -138,8 +135,6 @@ public final class ViewLog {
 
 		/**
 		 * Return the current view recorded on a disk.
-		 * @param persistentState the persistent state on the disk
-		 * @return the view
 		 */
 		public static View of(PersistentState persistentState) {
 			return new View(persistentState.groupId(), persistentState.configuration().epoch(), persistentState.view());
@@ -148,7 +143,6 @@ public final class ViewLog {
 		/**
 		 * Return whether this view precedes another. View numbers restart in each epoch.
 		 * @param other a view of the same group
-		 * @return {@code true} if this view is earlier
 		 */
 		public boolean isBefore(View other) {
 			return this.epoch < other.epoch || (this.epoch == other.epoch && this.number < other.number);

@@ -60,7 +60,6 @@ public final class DiskContents {
 
 	/**
 	 * Return the viewstamp of a log entry.
-	 * @param opNumber the op-number of the entry
 	 * @return the viewstamp, or {@code null} if the entry is absent or known only as part
 	 * of a checkpoint
 	 */
@@ -71,8 +70,6 @@ public final class DiskContents {
 
 	/**
 	 * Return the op-number up to which the log matches the committed entries.
-	 * @param canon the committed entries
-	 * @return the op-number
 	 */
 	public long agreed(CommittedLog canon) {
 		long limit = Math.min(canon.opNumber(), opNumber());

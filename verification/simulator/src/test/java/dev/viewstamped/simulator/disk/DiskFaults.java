@@ -100,7 +100,6 @@ public final class DiskFaults {
 
 	/**
 	 * Repair and restart the machine of a member, as an operator would.
-	 * @param replica the member
 	 */
 	public void repair(SimulatedReplica replica) {
 		this.faults.crash(replica);

@@ -51,7 +51,6 @@ public final class SimulatedMachine {
 	 * @param process runs a due task unless the process has died
 	 * @param stored called when a flush is durable
 	 * @param onFailure called when the disk fails
-	 * @return the storage
 	 */
 	public Storage open(Consumer<Runnable> process, LongConsumer stored, Consumer<String> failed) {
 		SimulatedDirectory opened = new SimulatedDirectory(this.disk, "disk" + this.memberId);

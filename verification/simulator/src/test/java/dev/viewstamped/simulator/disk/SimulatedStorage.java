@@ -57,7 +57,6 @@ public final class SimulatedStorage {
 
 	/**
 	 * Return the size of a file.
-	 * @param name the file name
 	 * @return the size in bytes, or -1 if the file does not exist
 	 */
 	int size(String name) {
@@ -70,7 +69,6 @@ public final class SimulatedStorage {
 	 * @param name the file name
 	 * @param position the start position
 	 * @param length the number of bytes to read
-	 * @return the bytes
 	 * @throws IOException if the file does not exist
 	 */
 	byte[] read(String name, int position, int length) throws IOException {
@@ -97,8 +95,6 @@ public final class SimulatedStorage {
 
 	/**
 	 * Append to a file, creating it if necessary.
-	 * @param name the file name
-	 * @param bytes the bytes to append
 	 * @throws IOException if the disk is full
 	 */
 	void append(String name, byte[] bytes) throws IOException {
@@ -108,7 +104,6 @@ public final class SimulatedStorage {
 	/**
 	 * Persist the pending writes of a file. If this fails, some of the writes are lost
 	 * permanently, and a later sync does not report the loss.
-	 * @param name the file name
 	 * @throws IOException if the sync fails
 	 */
 	void sync(String name) throws IOException {
@@ -137,7 +132,6 @@ public final class SimulatedStorage {
 
 	/**
 	 * Delete a file.
-	 * @param name the file name
 	 */
 	void delete(String name) {
 		changeDirectory((names) -> names.remove(name));
@@ -195,7 +189,6 @@ public final class SimulatedStorage {
 
 	/**
 	 * Corrupt all persisted sectors of a file.
-	 * @param name the file name
 	 */
 	void corruptAll(String name) {
 		for (int sector = 0; sector < durableSectors(name); sector++) {
@@ -220,7 +213,6 @@ public final class SimulatedStorage {
 
 	/**
 	 * Corrupt the last non-blank sector of the last file whose name has the given prefix.
-	 * @param prefix the prefix of the file name
 	 * @return a description of the sector
 	 */
 	String corruptEnd(String prefix) {

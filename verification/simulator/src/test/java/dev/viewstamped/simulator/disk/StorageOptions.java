@@ -12,7 +12,6 @@ public record StorageOptions(double syncErrorProbability, double corruptionProba
 
 	/**
 	 * Return options for a disk whose only fault is to lose unsynced writes in a crash.
-	 * @return the options
 	 */
 	public static StorageOptions reliable() {
 		return new StorageOptions(0, 0, 1L << 40);

@@ -82,7 +82,6 @@ public final class ActiveGroups {
 	/**
 	 * Return whether every set can tolerate losing the state of the given replica, and no
 	 * entry that a witness has dropped would be lost with it.
-	 * @param victim the replica
 	 */
 	public boolean mayLose(SimulatedReplica victim) {
 		return all().stream().allMatch((group) -> !group.members().contains(victim) || group.spare() > 0)

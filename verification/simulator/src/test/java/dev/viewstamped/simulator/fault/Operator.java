@@ -234,7 +234,6 @@ public final class Operator implements ClientEndpoint {
 	/**
 	 * Request a reconfiguration, and also retry while an earlier one is in progress. That
 	 * one may still fail, for example because a new member was down.
-	 * @param addresses the addresses of the new members
 	 */
 	public void insistOnReconfiguration(List<String> addresses) {
 		requestReconfiguration(addresses);

@@ -392,7 +392,6 @@ final class GroupsStory {
 
 		/**
 		 * Run until a packet is held.
-		 * @return its message
 		 */
 		Message await() {
 			until(() -> !this.packets.isEmpty());

@@ -60,7 +60,6 @@ public final class HistoryChecker implements StateChecker.Listener {
 	 * @param text the command or query; commands must be unique
 	 * @param consistency the read consistency, or {@code null} for a command
 	 * @param afterOpNumber for a causal read, the op-number that must be visible
-	 * @return the call
 	 */
 	public Invocation invoke(int client, String text, @Nullable Consistency consistency, long afterOpNumber) {
 		Invocation invocation = new Invocation(client, text, consistency, afterOpNumber,

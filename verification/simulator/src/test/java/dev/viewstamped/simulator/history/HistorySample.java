@@ -39,7 +39,6 @@ public final class HistorySample {
 
 	/**
 	 * Record that a client made a call.
-	 * @param invocation the call
 	 */
 	void invoked(Invocation invocation) {
 		Consistency consistency = invocation.consistency();
@@ -57,9 +56,6 @@ public final class HistorySample {
 	/**
 	 * Record the result of a call. Once the sample for a key is full, further results
 	 * count as unknown, because they may depend on calls outside the sample.
-	 * @param invocation the call
-	 * @param respondingGroup the group that responded
-	 * @param result the result
 	 */
 	void completed(Invocation invocation, UUID respondingGroup, String result) {
 		// A group that lost its state is succeeded by one that starts empty

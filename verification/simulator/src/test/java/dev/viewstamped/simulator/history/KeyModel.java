@@ -48,8 +48,6 @@ final class KeyModel {
 	/**
 	 * Return how many times the key has been written. Every write increments the version,
 	 * and only writes change the state.
-	 * @param state the state
-	 * @return the number of writes
 	 */
 	static long version(String state) {
 		return state.equals(INITIAL) ? 0 : Long.parseLong(state.substring(0, state.indexOf(':')));
@@ -58,7 +56,6 @@ final class KeyModel {
 	/**
 	 * Return the key that an operation accesses.
 	 * @param operation a command or query
-	 * @return the key
 	 */
 	static String keyOf(String operation) {
 		return operation.split(" ")[1];

@@ -23,7 +23,6 @@ public final class SeenOpNumbers {
 	/**
 	 * Return what the given observers have seen so far.
 	 * @param observers selects the observers
-	 * @return a snapshot
 	 */
 	SeenOpNumbers only(Predicate<Observer> observers) {
 		SeenOpNumbers copy = new SeenOpNumbers();

@@ -79,7 +79,6 @@ public final class SerializabilityChecker {
 	/**
 	 * Order each call after those that ended before it began. A chain of instants needs
 	 * three edges for each call instead of one for each pair.
-	 * @return the instants
 	 */
 	private static Collection<Node> addRealTimeOrder(List<Node> calls) {
 		TreeMap<Long, Node> instants = new TreeMap<>();

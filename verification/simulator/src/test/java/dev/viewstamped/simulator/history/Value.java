@@ -36,7 +36,6 @@ public record Value(long version, String text) {
 	 * Format the result of a command.
 	 * @param before the old value
 	 * @param after the new value, or {@code null} if the command changed nothing
-	 * @return the result
 	 */
 	public static String result(@Nullable Value before, @Nullable Value after) {
 		return describe(before) + " -> " + ((after != null) ? describe(after) : "unchanged");

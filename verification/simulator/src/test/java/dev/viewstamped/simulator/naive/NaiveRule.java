@@ -66,7 +66,6 @@ public final class NaiveRule {
 	 * @param ours the original code, which must occur exactly once in the main sources,
 	 * ignoring whitespace between tokens and comment lines
 	 * @param naive the replacement
-	 * @return the mutation
 	 */
 	public static NaiveRule replace(String ours, String naive) {
 		return new NaiveRule(List.of(new Change(ours, naive), NO_INVARIANTS));
@@ -86,7 +85,6 @@ public final class NaiveRule {
 
 	/**
 	 * Keep the replica's invariant checks enabled, as they are in production.
-	 * @return the rule
 	 */
 	public NaiveRule withInvariants() {
 		return new NaiveRule(this.changes.stream().filter((change) -> change != NO_INVARIANTS).toList());

@@ -51,7 +51,6 @@ public final class ClientConnections {
 
 	/**
 	 * Close a connection and notify the replica.
-	 * @param origin the connection
 	 */
 	void close(long origin) {
 		ClientConnection connection = this.connections.remove(origin);
@@ -62,7 +61,6 @@ public final class ClientConnections {
 
 	/**
 	 * Close all connections of a replica.
-	 * @param replica the replica
 	 */
 	public void closeAll(SimulatedReplica replica) {
 		List<Long> origins = new ArrayList<>();
@@ -93,8 +91,6 @@ public final class ClientConnections {
 
 	/**
 	 * Send a message to a replica from the client in the same process.
-	 * @param replica the replica
-	 * @param message the message
 	 */
 	public void sendLocally(SimulatedReplica replica, ClientMessage message) {
 		int incarnation = replica.incarnation();
@@ -152,8 +148,6 @@ public final class ClientConnections {
 
 		/**
 		 * Handle a message from a replica.
-		 * @param replica the replica
-		 * @param message the message
 		 */
 		void onMessage(SimulatedReplica replica, ClientMessage message);
 

@@ -69,7 +69,6 @@ public final class MessageText {
 
 	/**
 	 * Compute a fingerprint of the significant fields of a message.
-	 * @param message the message
 	 * @return the fingerprint, which is stable across runs
 	 */
 	public static long fingerprint(Message message) {

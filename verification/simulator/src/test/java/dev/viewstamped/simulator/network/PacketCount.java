@@ -25,7 +25,6 @@ public record PacketCount(long sent, long lost, long cut, long overflowed, long 
 
 	/**
 	 * Return the number of packets that never arrived, for any reason.
-	 * @return the number of packets
 	 */
 	public long undelivered() {
 		return this.lost + this.cut + this.overflowed;

@@ -59,7 +59,6 @@ public final class PacketCounts {
 	 * Return whether the network may deliver a message twice. Clients, and replicas that
 	 * forward client requests, use connections with at-most-once delivery.
 	 * @param type the simple name of the message type
-	 * @return {@code true} if the message may arrive twice
 	 */
 	public static boolean isRepeatable(String type) {
 		return !type.equals(Forward.class.getSimpleName()) && Stream.of(ClientMessage.class.getPermittedSubclasses())
@@ -68,8 +67,6 @@ public final class PacketCounts {
 
 	/**
 	 * Return whether the network may deliver a message twice.
-	 * @param message the message
-	 * @return {@code true} if the message may arrive twice
 	 */
 	public static boolean isRepeatable(Message message) {
 		// Like a client's own request, a forwarded request is sent once on a connection

@@ -20,7 +20,6 @@ public record PacketOptions(long minDelayNanos, long meanDelayNanos, double spik
 
 	/**
 	 * Return options for a network without faults.
-	 * @return the options
 	 */
 	public static PacketOptions reliable() {
 		return new PacketOptions(100_000, 200_000, 0, 0, 0, 0, 0, 10_000);

@@ -53,7 +53,6 @@ public final class PacketSimulator {
 
 	/**
 	 * Send a packet on its link.
-	 * @param packet the packet
 	 */
 	public void send(Packet packet) {
 		this.counts.count(Fate.SENT, packet);
@@ -126,8 +125,6 @@ public final class PacketSimulator {
 
 	/**
 	 * Cut the links of a partition.
-	 * @param partition the partition
-	 * @param members the members to partition
 	 */
 	public void cut(Partition partition, List<Integer> members) {
 		for (int from = 0; from < members.size(); from++) {

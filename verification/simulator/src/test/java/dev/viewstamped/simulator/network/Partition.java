@@ -28,7 +28,6 @@ public final class Partition {
 	 * Create a random partition, of any shape that is possible for the group size.
 	 * @param members the group size, at least 2
 	 * @param random chooses the shape, the direction and the positions of the members
-	 * @return the partition
 	 */
 	public static Partition random(int members, RandomGenerator random) {
 		Shape[] possible = Arrays.stream(Shape.values())
@@ -47,7 +46,6 @@ public final class Partition {
 	 * @param direction the direction in which links are cut
 	 * @param members the group size
 	 * @param random chooses the positions of the members
-	 * @return the partition
 	 */
 	static Partition of(Shape shape, Direction direction, int members, RandomGenerator random) {
 		int[] positions = shuffled(members, random);
@@ -80,7 +78,6 @@ public final class Partition {
 	 * Return whether a directed link is cut.
 	 * @param from the source
 	 * @param to the destination
-	 * @return {@code true} if the link is cut
 	 */
 	public boolean cuts(int from, int to) {
 		return this.cut[from][to];

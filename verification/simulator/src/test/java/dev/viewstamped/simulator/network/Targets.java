@@ -54,7 +54,6 @@ public final class Targets {
 
 	/**
 	 * Return the index of the target at a replica's address.
-	 * @param replica the replica
 	 * @return the index, or -1 if there is no such target
 	 */
 	public int indexOf(SimulatedReplica replica) {
@@ -69,7 +68,6 @@ public final class Targets {
 	/**
 	 * Add targets for the given members, replacing those that were added for earlier
 	 * members.
-	 * @param members the members
 	 */
 	public void follow(List<Member> members) {
 		List<String> wanted = new ArrayList<>(members.stream().map(Member::address).toList());

@@ -122,7 +122,6 @@ public final class Cluster {
 
 	/**
 	 * Record that a replica took a step.
-	 * @param replica the replica
 	 */
 	public void onStep(SimulatedReplica replica) {
 		ReplicaReport report = replica.cachedReport();
@@ -144,8 +143,6 @@ public final class Cluster {
 
 	/**
 	 * Return the address of a member, as configured for a process that starts now.
-	 * @param memberId the member
-	 * @return the address
 	 */
 	public String address(int memberId) {
 		return this.addresses.getOrDefault(memberId, "member" + memberId + ":8080");
@@ -153,8 +150,6 @@ public final class Cluster {
 
 	/**
 	 * Change the address of a member. Processes learn the new address when they start.
-	 * @param memberId the member
-	 * @param address the new address
 	 */
 	public void setAddress(int memberId, String address) {
 		this.addresses.put(memberId, address);
@@ -170,7 +165,6 @@ public final class Cluster {
 
 	/**
 	 * Find the replica with the given ID.
-	 * @param memberId the member ID
 	 * @return the replica, or {@code null} if its process has not learned its ID yet
 	 */
 	public @Nullable SimulatedReplica find(int memberId) {
@@ -179,7 +173,6 @@ public final class Cluster {
 
 	/**
 	 * Find the replica that is running at the given address.
-	 * @param address the address
 	 * @return the replica, or {@code null} if there is none
 	 */
 	public @Nullable SimulatedReplica at(String address) {
@@ -194,8 +187,6 @@ public final class Cluster {
 	/**
 	 * Return the replica for an ID that the group has assigned to an address, creating it
 	 * if necessary.
-	 * @param memberId the member ID
-	 * @param address the address
 	 * @return the replica, which is not running
 	 */
 	SimulatedReplica assigned(int memberId, String address) {
@@ -223,7 +214,6 @@ public final class Cluster {
 
 	/**
 	 * Start a process that joins the group.
-	 * @param address the address of the process
 	 */
 	public Newcomer join(String address) {
 		Newcomer newcomer = new Newcomer(address, this, this.newcomerRandom.split());
@@ -359,7 +349,6 @@ public final class Cluster {
 
 	/**
 	 * Return the IDs of the groups that have members in normal status.
-	 * @return the group IDs
 	 */
 	public Set<UUID> normalGroups() {
 		return this.replicas.stream()

@@ -52,7 +52,6 @@ public final class MemberState {
 
 	/**
 	 * Record that the replica is in normal status.
-	 * @param epoch the epoch
 	 * @return whether this is the first time for this incarnation
 	 */
 	public boolean becomesNormal(long epoch) {
@@ -98,7 +97,6 @@ public final class MemberState {
 
 	/**
 	 * Return whether the member's state survives a crash.
-	 * @return {@code true} if the state is on disk
 	 */
 	public boolean isOnDisk() {
 		return this.machine != null && this.machine.hasState();
@@ -135,7 +133,6 @@ public final class MemberState {
 
 	/**
 	 * Return whether the group can rely on the state of this process.
-	 * @return {@code true} if it has been in normal status
 	 */
 	public boolean isReliable() {
 		boolean maybeNotListedNext = this.recoveredInChange && this.cluster.groups().isRequested();

@@ -36,7 +36,6 @@ public final class Placement {
 	 * Return the options for a process that starts with the initial configuration, or
 	 * with the group location that an earlier process started with. Only the member's
 	 * very first process can be sure that it has not missed a bootstrap.
-	 * @param processId the process ID
 	 */
 	ReplicaOptions options(UUID processId) {
 		int memberId = this.replica.memberId();

@@ -20,13 +20,11 @@ public interface ProcessListener {
 
 	/**
 	 * Called when an incarnation of a replica has started.
-	 * @param replica the replica
 	 */
 	void started(SimulatedReplica replica);
 
 	/**
 	 * Called when an incarnation of a replica has stopped.
-	 * @param replica the replica
 	 */
 	void crashed(SimulatedReplica replica);
 

@@ -77,8 +77,6 @@ public final class Releases {
 
 	/**
 	 * Return the versions that the processes of a member support.
-	 * @param memberId the member
-	 * @return the newest supported versions
 	 */
 	public Versions of(int memberId) {
 		if (!this.mixed) {
@@ -113,7 +111,6 @@ public final class Releases {
 
 	/**
 	 * Return the newest versions that any primary has had in its log.
-	 * @return the versions
 	 */
 	public Versions raised() {
 		return this.checker.raised();

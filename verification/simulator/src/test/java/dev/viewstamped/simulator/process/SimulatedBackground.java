@@ -76,7 +76,6 @@ public final class SimulatedBackground implements BackgroundExecutor {
 
 	/**
 	 * Return the number of completed tasks.
-	 * @return the number of tasks
 	 */
 	long doneCount() {
 		return this.doneCount;

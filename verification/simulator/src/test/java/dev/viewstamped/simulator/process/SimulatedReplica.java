@@ -218,7 +218,6 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 
 	/**
 	 * Handle an unexpected connection from another replica.
-	 * @param other the other replica
 	 */
 	public void onUnknownPeer(SimulatedReplica other) {
 		this.loop.input(() -> replica().onUnknownPeer(new Member(other.memberId(), other.address())));
@@ -324,7 +323,6 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 
 	/**
 	 * Deliver a reply to the client in this process.
-	 * @param message the reply
 	 */
 	public void onReply(ClientMessage message) {
 		int current = this.incarnation;
@@ -427,7 +425,6 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 
 	/**
 	 * Return the machine of a member in durable mode.
-	 * @return the machine
 	 */
 	public SimulatedMachine machine() {
 		return Objects.requireNonNull(this.machine, "There are no disks in memory mode");

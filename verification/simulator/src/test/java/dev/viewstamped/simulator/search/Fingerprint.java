@@ -106,8 +106,6 @@ final class Fingerprint {
 
 	/**
 	 * Return the fingerprint of a message.
-	 * @param message the message
-	 * @return the fingerprint
 	 */
 	static String of(PeerMessage message) {
 		return of(message, 0, Set.of());
@@ -118,7 +116,6 @@ final class Fingerprint {
 	 * @param replica the replica
 	 * @param nowNanos the time on its monotonic clock
 	 * @param contacts whether to include when other members were last heard from
-	 * @return the fingerprint
 	 */
 	static String of(Replica replica, long nowNanos, boolean contacts) {
 		Set<String> ignored = new HashSet<>(NOT_IN_THESE_WORLDS);

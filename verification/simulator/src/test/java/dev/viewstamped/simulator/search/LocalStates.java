@@ -253,7 +253,6 @@ final class LocalStates {
 
 	/**
 	 * Describe a step for display.
-	 * @param step the step
 	 * @return a one-line description
 	 */
 	String describe(Step step) {

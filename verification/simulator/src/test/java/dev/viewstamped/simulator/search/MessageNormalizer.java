@@ -27,8 +27,6 @@ final class MessageNormalizer {
 
 	/**
 	 * Clear the fields of a message that its receiver does not read.
-	 * @param to the receiver
-	 * @param message the message
 	 * @return a message that is equal for all messages that the receiver cannot
 	 * distinguish
 	 */

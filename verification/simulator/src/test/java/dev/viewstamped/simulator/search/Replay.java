@@ -52,7 +52,6 @@ final class Replay {
 
 	/**
 	 * Take a step, and then deliver all messages that only trigger responses.
-	 * @param step the step
 	 * @throws Violation if a property does not hold afterwards
 	 * @throws IllegalStateException if the replica behaves differently than the search
 	 * predicts

@@ -74,8 +74,6 @@ final class Search {
 
 	/**
 	 * Create a search.
-	 * @param name the name of the search
-	 * @param bounds its bounds
 	 */
 	Search(String name, Bounds bounds) {
 		this.name = name;
@@ -87,8 +85,6 @@ final class Search {
 	/**
 	 * Search for violations of one property only. Worlds that violate another property
 	 * are not explored further.
-	 * @param name the name of the property
-	 * @return this search
 	 */
 	Search lookingFor(String name) {
 		this.property = name;
@@ -108,7 +104,6 @@ final class Search {
 
 	/**
 	 * Search from newly started processes.
-	 * @return the result
 	 */
 	SearchResult fromStart() {
 		return search(new InitialWorlds(this.states, this.bounds).started());
@@ -118,7 +113,6 @@ final class Search {
 	 * Search from an idle, bootstrapped group in which a client has a session. Any
 	 * message sent since bootstrap may be delivered again. Bootstrap messages are
 	 * dropped, because every member except a recovering one has state.
-	 * @return the result
 	 */
 	SearchResult fromBootstrapped() {
 		return search(new InitialWorlds(this.states, this.bounds).bootstrapped());
@@ -127,7 +121,6 @@ final class Search {
 	/**
 	 * Search from a bootstrapped group in which the primary has applied command 1. Member
 	 * 1 has acknowledged the command, and member 2 has not received it.
-	 * @return the result
 	 */
 	SearchResult fromAppliedCommand() {
 		return search(new InitialWorlds(this.states, this.bounds).withAppliedCommand());

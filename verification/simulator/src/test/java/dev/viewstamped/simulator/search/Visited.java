@@ -42,7 +42,6 @@ final class Visited {
 
 	/**
 	 * Add a world.
-	 * @param world the world
 	 * @return whether the world must be visited
 	 */
 	boolean add(World world) {
@@ -62,8 +61,6 @@ final class Visited {
 	/**
 	 * Return whether a previously added world must still be visited, which is the case
 	 * unless a world added later subsumes it.
-	 * @param world the world
-	 * @return {@code true} if it must be visited
 	 */
 	boolean isNeeded(World world) {
 		Remaining remaining = new Remaining(world.messages(), world.left());

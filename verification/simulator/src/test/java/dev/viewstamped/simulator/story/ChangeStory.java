@@ -90,7 +90,6 @@ public abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S
 
 	/**
 	 * Expect a reply to the operator's latest request.
-	 * @param outcome the expected outcome
 	 */
 	public S operatorReceives(Outcome outcome) {
 		eventually("the operator receives a response", (cluster) -> reply() != null);
@@ -102,8 +101,6 @@ public abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S
 
 	/**
 	 * Expect the given replicas to become normal members of an epoch.
-	 * @param epoch the epoch
-	 * @param ids the members
 	 */
 	public S eventuallyInEpoch(long epoch, int... ids) {
 		return eventually("members " + Arrays.toString(ids) + " are normal in epoch " + epoch,

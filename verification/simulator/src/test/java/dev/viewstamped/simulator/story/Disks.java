@@ -16,7 +16,6 @@ public final class Disks {
 
 	/**
 	 * Replace the disk of a member with an empty one.
-	 * @param member the member
 	 */
 	public static Consumer<Cluster> lose(int member) {
 		return (cluster) -> cluster.replica(member).machine().loseDisk();
@@ -24,7 +23,6 @@ public final class Disks {
 
 	/**
 	 * Corrupt the data that was last written to the journal.
-	 * @param member the member
 	 */
 	public static Consumer<Cluster> corruptJournalEnd(int member) {
 		return (cluster) -> cluster.replica(member).machine().corruptEnd("journal-");
@@ -32,7 +30,6 @@ public final class Disks {
 
 	/**
 	 * Corrupt the superblocks of the given members.
-	 * @param members the members
 	 */
 	public static Consumer<Cluster> corruptSuperblock(int... members) {
 		return (cluster) -> Arrays.stream(members)
@@ -41,7 +38,6 @@ public final class Disks {
 
 	/**
 	 * Make the disks of the given members hang without reporting an error.
-	 * @param members the members
 	 */
 	public static Consumer<Cluster> hang(int... members) {
 		return (cluster) -> Arrays.stream(members).forEach((member) -> cluster.replica(member).machine().hang());
@@ -49,7 +45,6 @@ public final class Disks {
 
 	/**
 	 * Resume disks that are hanging.
-	 * @param members the members
 	 */
 	public static Consumer<Cluster> resume(int... members) {
 		return (cluster) -> Arrays.stream(members).forEach((member) -> cluster.replica(member).machine().resume());

@@ -99,7 +99,6 @@ public abstract class FaultStory<S extends FaultStory<S>> {
 
 	/**
 	 * Isolate a member from all other members. Clients can still reach it.
-	 * @param member the member
 	 */
 	public S isolate(int member) {
 		return cut(member, Direction.BOTH);
@@ -108,7 +107,6 @@ public abstract class FaultStory<S extends FaultStory<S>> {
 	/**
 	 * Block all messages from other members to a member. Its own messages still reach
 	 * them.
-	 * @param member the member
 	 */
 	public S deafen(int member) {
 		return cut(member, Direction.TO_SOME);
@@ -116,8 +114,6 @@ public abstract class FaultStory<S extends FaultStory<S>> {
 
 	/**
 	 * Drop all messages between a member and the given other members, in both directions.
-	 * @param member the member
-	 * @param others the other members
 	 */
 	public S separate(int member, int... others) {
 		for (int other : others) {
@@ -129,8 +125,6 @@ public abstract class FaultStory<S extends FaultStory<S>> {
 	/**
 	 * Partition a member from the given other members until the network is healed. Unlike
 	 * {@link #separate}, this also prevents either side from connecting to the other.
-	 * @param member the member
-	 * @param others the other members
 	 */
 	public S disconnect(int member, int... others) {
 		return perform(() -> {
@@ -162,7 +156,6 @@ public abstract class FaultStory<S extends FaultStory<S>> {
 
 	/**
 	 * Run a custom action on the cluster.
-	 * @param action the action
 	 */
 	public S happens(Consumer<Cluster> action) {
 		return perform(() -> action.accept(this.simulator.cluster()));

@@ -52,7 +52,6 @@ public final class Story extends ChangeStory<Story> {
 	 * no commit is announced early.
 	 * @param replicas the group size
 	 * @param durable whether the members are in durable mode
-	 * @return the story
 	 */
 	public static Story withoutEarlyCommits(int replicas, boolean durable) {
 		SimulatorOptions options = SimulatorOptions.quiet(1, replicas);
@@ -65,7 +64,6 @@ public final class Story extends ChangeStory<Story> {
 	/**
 	 * Start a story with newly started processes that have not bootstrapped yet.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story start(int replicas) {
 		return new Story(SimulatorOptions.quiet(1, replicas));
@@ -75,7 +73,6 @@ public final class Story extends ChangeStory<Story> {
 	 * Start a story with members that have a state quota of 4,096 bytes for even IDs and
 	 * half of that for odd IDs.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story startWithQuotas(int replicas) {
 		return new Story(SimulatorOptions.quiet(SimulatorOptions.FIRST_QUOTA_SEED, replicas));
@@ -84,7 +81,6 @@ public final class Story extends ChangeStory<Story> {
 	/**
 	 * Start a story with newly started processes that are configured to restore a backup.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story restoring(int replicas) {
 		return new Story(SimulatorOptions.quiet(SimulatorOptions.FIRST_RESTORE_SEED, replicas));
@@ -93,7 +89,6 @@ public final class Story extends ChangeStory<Story> {
 	/**
 	 * Start a story like {@link #restoring}, in durable mode.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story restoringDurably(int replicas) {
 		return new Story(
@@ -103,7 +98,6 @@ public final class Story extends ChangeStory<Story> {
 	/**
 	 * Start a story with a bootstrapped group.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story bootstrapped(int replicas) {
 		return start(replicas).eventuallyBootstrapped(replicas);
@@ -113,7 +107,6 @@ public final class Story extends ChangeStory<Story> {
 	 * Start a story with a bootstrapped group whose primary holds a lease. Any lease that
 	 * an earlier incarnation may have granted has expired.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story bootstrappedWithLeases(int replicas) {
 		return new Story(SimulatorOptions.quiet(1, replicas).withLeases()).eventuallyBootstrapped(replicas).withLease();
@@ -124,7 +117,6 @@ public final class Story extends ChangeStory<Story> {
 	 * before the primary does. This enables leases, because a primary that uses leases
 	 * does not announce commits early.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story bootstrappedWithLateCommits(int replicas) {
 		return bootstrappedWithLeases(replicas);
@@ -134,7 +126,6 @@ public final class Story extends ChangeStory<Story> {
 	 * Start a story with a bootstrapped group in which members with odd IDs allow half as
 	 * many requests in flight and half as many sessions.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story bootstrappedWithMixedSessionLimits(int replicas) {
 		return new Story(SimulatorOptions.quiet(1, replicas).withMixedSessionLimits()).eventuallyBootstrapped(replicas);
@@ -143,7 +134,6 @@ public final class Story extends ChangeStory<Story> {
 	/**
 	 * Start a story with a group in durable mode that uses leases.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story durableWithLeases(int replicas) {
 		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet()).withLeases())
@@ -156,7 +146,6 @@ public final class Story extends ChangeStory<Story> {
 	 * Start a story with a bootstrapped group that sends each entry in a separate
 	 * message.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story bootstrappedWithSingleEntries(int replicas) {
 		return new Story(SimulatorOptions.quiet(1, replicas, 1)).eventuallyBootstrapped(replicas);
@@ -165,7 +154,6 @@ public final class Story extends ChangeStory<Story> {
 	/**
 	 * Start a story with a bootstrapped group in durable mode.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story durable(int replicas) {
 		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet())).eventuallyBootstrapped(replicas)
@@ -176,7 +164,6 @@ public final class Story extends ChangeStory<Story> {
 	 * Start a story with a group in which only the members with odd IDs are in durable
 	 * mode.
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story durableAtEverySecondMember(int replicas) {
 		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet().atEverySecondMember()))
@@ -190,7 +177,6 @@ public final class Story extends ChangeStory<Story> {
 	 * in small messages. The log is truncated as early as possible.
 	 * @param replicas the group size
 	 * @param intervalOps the number of commands between checkpoints
-	 * @return the story
 	 */
 	public static Story bootstrappedWithCheckpoints(int replicas, int intervalOps) {
 		return bootstrappedWithCheckpoints(replicas, intervalOps, 0);
@@ -202,7 +188,6 @@ public final class Story extends ChangeStory<Story> {
 	 * @param replicas the group size
 	 * @param intervalOps the number of commands between checkpoints
 	 * @param retainedEntries the number of log entries to retain beyond the minimum
-	 * @return the story
 	 */
 	public static Story bootstrappedWithCheckpoints(int replicas, int intervalOps, int retainedEntries) {
 		CheckpointOptions checkpoints = new CheckpointOptions(intervalOps, Long.MAX_VALUE, 0, retainedEntries, 1 << 20,
@@ -227,7 +212,6 @@ public final class Story extends ChangeStory<Story> {
 	 * @param replicas the group size
 	 * @param intervalOps the number of commands between checkpoints
 	 * @param retainedEntries the number of log entries to retain beyond the minimum
-	 * @return the story
 	 */
 	public static Story durableWithCheckpoints(int replicas, int intervalOps, int retainedEntries) {
 		return new Story(SimulatorOptions.quiet(1, replicas)
@@ -240,7 +224,6 @@ public final class Story extends ChangeStory<Story> {
 	 * timing and round trips of about a millisecond.
 	 * @param seed the seed, which also decides whether the members use locks
 	 * @param replicas the group size
-	 * @return the story
 	 */
 	public static Story withDefaultTiming(long seed, int replicas) {
 		return new Story(SimulatorOptions.quietWithDefaultTiming(seed, replicas).withLeases()).slow(0.005)
@@ -310,7 +293,6 @@ public final class Story extends ChangeStory<Story> {
 
 	/**
 	 * Submit a new command from the client in a member's process.
-	 * @param member the member
 	 */
 	public Story writeAt(int member) {
 		return perform(() -> this.last = local(member).submit(this.simulator.workload().nextPut()));
@@ -378,8 +360,6 @@ public final class Story extends ChangeStory<Story> {
 
 	/**
 	 * Wait until the given members are in normal status in a view.
-	 * @param view the view
-	 * @param members the members
 	 */
 	public Story eventuallyNormalIn(long view, int... members) {
 		return eventually("members " + Arrays.toString(members) + " are normal in view " + view,
@@ -388,7 +368,6 @@ public final class Story extends ChangeStory<Story> {
 
 	/**
 	 * Wait until a restarted member has recovered.
-	 * @param member the member
 	 */
 	public Story recovers(int member) {
 		return eventually("member " + member + " recovers", (cluster) -> cluster.replica(member).isNormal());
@@ -396,8 +375,6 @@ public final class Story extends ChangeStory<Story> {
 
 	/**
 	 * Assert that a condition holds now.
-	 * @param description a description of the condition
-	 * @param condition the condition
 	 */
 	public Story now(String description, Predicate<Cluster> condition) {
 		return perform(() -> check(condition.test(this.simulator.cluster()), "STORY", "expected: %s", description));
@@ -432,7 +409,6 @@ public final class Story extends ChangeStory<Story> {
 
 	/**
 	 * Return the number of commands applied by the group of the members in normal status.
-	 * @return the number of commands
 	 */
 	public int appliedCommands() {
 		return this.simulator.cluster().checker().canon(groups().iterator().next()).size();

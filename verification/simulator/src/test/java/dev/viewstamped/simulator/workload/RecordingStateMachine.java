@@ -197,8 +197,6 @@ public final class RecordingStateMachine implements StateMachine {
 	/**
 	 * Return whether a command may be appended to the log: the state machine knows it,
 	 * and it is not too large.
-	 * @param command the command
-	 * @return {@code true} if it is acceptable
 	 */
 	public static boolean isAcceptable(String command) {
 		return isKnown(command) && bytes(command).length <= SimulatorOptions.MAX_COMMAND_BYTES;
@@ -397,7 +395,6 @@ public final class RecordingStateMachine implements StateMachine {
 
 	/**
 	 * Return a digest of the state and of the entire history.
-	 * @return the digest
 	 */
 	public long digest() {
 		return this.digest.history() * 31 + this.digest.contents();

@@ -155,7 +155,6 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 
 	/**
 	 * Drop the connection to a replica.
-	 * @param target the replica
 	 */
 	public void disconnect(int target) {
 		this.targets.disconnect(target);
@@ -202,7 +201,6 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 	/**
 	 * Take over the read token of another client, so that this client's causal reads must
 	 * see everything that the other has seen.
-	 * @param other the other client
 	 */
 	void learnFrom(SimulatedClient other) {
 		this.lastOpNumber = Math.max(this.lastOpNumber, other.lastOpNumber);
@@ -213,7 +211,6 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 	 * method has succeeded. Submit a new command if there is none yet or the previous one
 	 * failed.
 	 * @param commands supplies new commands
-	 * @return {@code true} if a command has succeeded
 	 */
 	boolean isServed(Supplier<String> commands) {
 		Invocation last = this.probe;
@@ -231,7 +228,6 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 
 	/**
 	 * Return how many times the client was notified that its session was evicted.
-	 * @return the number of evictions
 	 */
 	long evictions() {
 		return this.evictions;
@@ -239,7 +235,6 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 
 	/**
 	 * Return the number of requests that the client retransmitted.
-	 * @return the number of retransmissions
 	 */
 	long repeatedRequests() {
 		return this.repeatedRequests;
@@ -251,7 +246,6 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 
 	/**
 	 * Return whether the client's process is alive and not paused.
-	 * @return {@code true} if the client can act
 	 */
 	boolean isRunning() {
 		return !this.dead && (this.home == null

@@ -49,7 +49,6 @@ public record SimulatedHandler(Snapshot state, Invocation invocation, Ballast wr
 
 	/**
 	 * Execute a command.
-	 * @param command the command
 	 * @return the payload of its log entry
 	 */
 	byte[] execute(String command) {
@@ -75,7 +74,6 @@ public record SimulatedHandler(Snapshot state, Invocation invocation, Ballast wr
 
 	/**
 	 * Abort a command that timed out, without changing any value.
-	 * @param command the command
 	 * @return the payload of its log entry
 	 */
 	byte[] abort(String command) {
@@ -111,8 +109,6 @@ public record SimulatedHandler(Snapshot state, Invocation invocation, Ballast wr
 
 	/**
 	 * Extract the result from a reply, for comparison with the model.
-	 * @param reply the reply
-	 * @return the reply without the token
 	 */
 	public static String withoutToken(String reply) {
 		int token = reply.indexOf(TOKEN);

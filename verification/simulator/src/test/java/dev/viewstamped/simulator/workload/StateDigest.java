@@ -13,7 +13,6 @@ public final class StateDigest {
 
 	/**
 	 * Return the digest of all commands that produced the state, in order.
-	 * @return the digest
 	 */
 	public long history() {
 		return this.history;
@@ -21,7 +20,6 @@ public final class StateDigest {
 
 	/**
 	 * Return the order-independent digest of all keys and values.
-	 * @return the digest
 	 */
 	public long contents() {
 		return this.contents;

@@ -110,7 +110,6 @@ public final class Workload implements ProcessListener {
 
 	/**
 	 * Create the local client for a replica process that has started.
-	 * @param replica the replica
 	 */
 	@Override
 	public void started(SimulatedReplica replica) {
@@ -124,7 +123,6 @@ public final class Workload implements ProcessListener {
 
 	/**
 	 * Remove the local client of a replica process that has died.
-	 * @param replica the replica
 	 */
 	@Override
 	public void crashed(SimulatedReplica replica) {
@@ -155,7 +153,6 @@ public final class Workload implements ProcessListener {
 
 	/**
 	 * Return how many eviction notices the clients received.
-	 * @return the number of notices
 	 */
 	public long evictions() {
 		return this.evictions + this.clients.stream().mapToLong(SimulatedClient::evictions).sum();
@@ -163,7 +160,6 @@ public final class Workload implements ProcessListener {
 
 	/**
 	 * Return the number of retransmitted requests.
-	 * @return the number of retransmissions
 	 */
 	public long repeatedRequests() {
 		return this.repeatedRequests + this.clients.stream().mapToLong(SimulatedClient::repeatedRequests).sum();
@@ -172,7 +168,6 @@ public final class Workload implements ProcessListener {
 	/**
 	 * Pick a random client.
 	 * @param random the source of randomness
-	 * @return the client
 	 */
 	public SimulatedClient pick(RandomGenerator random) {
 		return this.clients.get(random.nextInt(this.clients.size()));
@@ -184,7 +179,6 @@ public final class Workload implements ProcessListener {
 
 	/**
 	 * Return a new, unique command.
-	 * @return the command
 	 */
 	String nextCommand() {
 		String key = "k" + this.random.nextInt(KEYS);
@@ -208,7 +202,6 @@ public final class Workload implements ProcessListener {
 
 	/**
 	 * Return a new command that writes key {@code k0}.
-	 * @return the command
 	 */
 	public String nextPut() {
 		return "put k0 c" + ++this.lastCommand;
@@ -216,7 +209,6 @@ public final class Workload implements ProcessListener {
 
 	/**
 	 * Return the first client that runs in its own process.
-	 * @return the client
 	 */
 	public SimulatedClient external() {
 		return this.clients.stream().filter(SimulatedClient::isExternal).findFirst().orElseThrow();
@@ -225,7 +217,6 @@ public final class Workload implements ProcessListener {
 	/**
 	 * Return whether every client in its own process has had a new command succeed since
 	 * the first call of this method. Clients whose command failed submit another one.
-	 * @return {@code true} if all of them have succeeded
 	 */
 	public boolean allAreServed() {
 		boolean all = true;

@@ -16,20 +16,16 @@ public interface ClientNetwork {
 
 	/**
 	 * Return the number of targets.
-	 * @return the number of targets
 	 */
 	int targets();
 
 	/**
 	 * Return whether a message can currently be sent to the target.
-	 * @param target the target
-	 * @return {@code true} if the target is connected
 	 */
 	boolean isConnected(int target);
 
 	/**
 	 * Return the member at the target, as authenticated by the most recent connection.
-	 * @param target the target
 	 * @return the member ID, or -1 if it is unknown. Always -1 in a replica's own
 	 * process, where the only target serves all requests
 	 */
@@ -47,8 +43,6 @@ public interface ClientNetwork {
 
 	/**
 	 * Send a message with at-most-once delivery.
-	 * @param target the target
-	 * @param message the message
 	 * @return {@code false} if the message was definitely not sent
 	 */
 	boolean send(int target, ClientMessage message);

@@ -263,7 +263,6 @@ public final class ClientSession {
 	/**
 	 * Return the number of commands, queries and operator requests that have no outcome
 	 * yet.
-	 * @return the number of pending operations
 	 */
 	public int pending() {
 		return this.commands.size() + this.queries.size() + this.operations.size();

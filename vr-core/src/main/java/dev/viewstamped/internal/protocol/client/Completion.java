@@ -13,7 +13,6 @@ public interface Completion<T> {
 
 	/**
 	 * Called when the reply arrives.
-	 * @param reply the reply
 	 */
 	void succeeded(T reply);
 

@@ -84,7 +84,6 @@ class PendingTable<T extends PendingOperation<?>> {
 
 	/**
 	 * Grow the ring to at least twice the given number of entries.
-	 * @param entries the number of entries
 	 */
 	void ensureCapacity(int entries) {
 		int capacity = this.slots.length;
@@ -171,7 +170,6 @@ class PendingTable<T extends PendingOperation<?>> {
 	/**
 	 * Perform an action for each entry, ordered by number. Entries added during the
 	 * iteration may be skipped.
-	 * @param action the action
 	 */
 	void forEach(Consumer<T> action) {
 		// Most slots are empty, and the entries usually have the latest numbers

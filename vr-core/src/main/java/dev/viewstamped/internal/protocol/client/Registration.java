@@ -63,7 +63,6 @@ final class Registration extends RetransmittedMessage {
 	/**
 	 * Return whether the latest response to REGISTER was that the group has no capacity
 	 * for another session.
-	 * @return {@code true} if the group is busy
 	 */
 	boolean isBusy() {
 		return this.busy;

@@ -29,7 +29,6 @@ abstract class RetransmittedMessage {
 	/**
 	 * Create the message for the current attempt, which has already been counted.
 	 * @param now the current time
-	 * @return the message
 	 */
 	abstract ClientMessage message(long now);
 
@@ -60,7 +59,6 @@ abstract class RetransmittedMessage {
 
 	/**
 	 * Return the number of transmissions so far.
-	 * @return the number of transmissions
 	 */
 	int attempts() {
 		return this.attempts;
@@ -68,7 +66,6 @@ abstract class RetransmittedMessage {
 
 	/**
 	 * Return whether the latest transmission has had neither a reply nor a refusal.
-	 * @return {@code true} if there was a transmission and its outcome is unknown
 	 */
 	boolean isOutstanding() {
 		return this.attempts > 0 && this.latestRefusal == null;
@@ -118,7 +115,6 @@ abstract class RetransmittedMessage {
 
 	/**
 	 * Choose the target of the next transmission, based on the outcome of the latest one.
-	 * @param routing the routing
 	 * @return the target, or -1 if none is connected
 	 */
 	int nextTarget(Routing routing) {

@@ -103,7 +103,6 @@ final class Routing {
 	/**
 	 * Choose the target for a message that only the primary can handle, after an attempt
 	 * has failed.
-	 * @param target the target of the failed attempt
 	 * @return another connected target if there is one, otherwise the same target, or -1
 	 * if none is connected
 	 */
@@ -163,8 +162,6 @@ final class Routing {
 
 	/**
 	 * Record that a transmission to the target timed out.
-	 * @param target the target
-	 * @param sentNanos the time of the transmission
 	 */
 	void onTimeout(int target, long sentNanos) {
 		if (this.lastPrimaryContactNanos - sentNanos <= 0) {
@@ -174,7 +171,6 @@ final class Routing {
 
 	/**
 	 * Record that the target knows no primary, and therefore is not the primary itself.
-	 * @param target the target
 	 */
 	void suspect(int target) {
 		if (isPrimary(target) && !this.suspected) {
@@ -201,7 +197,6 @@ final class Routing {
 
 	/**
 	 * Bind to a group, discarding any routing state of a different group.
-	 * @param groupId the ID of the group
 	 */
 	void bind(UUID groupId) {
 		if (!this.groupId.equals(groupId)) {

@@ -28,14 +28,12 @@ public interface VrClient {
 	 * @param consistency how fresh the result must be
 	 * @param afterOpNumber the op-number that must have been applied, or 0 for none
 	 * @param timeout how long to wait
-	 * @return the future reply
 	 */
 	CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber, Duration timeout);
 
 	/**
 	 * Return a faster variant of this client for callers that only block on the futures.
 	 * Callers must not attach dependent stages, since those would run on the event loop.
-	 * @return the client for blocking callers
 	 */
 	default VrClient waiting() {
 		return this;

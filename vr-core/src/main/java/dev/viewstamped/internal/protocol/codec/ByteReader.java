@@ -58,7 +58,6 @@ public final class ByteReader {
 	 * Create a reader for the remaining bytes of a buffer, without changing its position.
 	 * @param buffer the input, which is copied if it has no accessible array
 	 * @param version the protocol version that the writer used
-	 * @return the reader
 	 */
 	public static ByteReader of(ByteBuffer buffer, int version) {
 		if (buffer.hasArray()) {

@@ -69,7 +69,6 @@ public class ByteWriter {
 
 	/**
 	 * Return the current backing array. It is replaced when it is full.
-	 * @return the array itself, not a copy
 	 */
 	public byte[] buffer() {
 		return this.buffer;
@@ -85,7 +84,6 @@ public class ByteWriter {
 
 	/**
 	 * Discard the bytes written after a position.
-	 * @param earlier the position
 	 */
 	public void rewindTo(int earlier) {
 		this.position = earlier;
@@ -165,7 +163,6 @@ public class ByteWriter {
 
 	/**
 	 * Write a non-negative number as a varint: seven bits per byte, lowest bits first.
-	 * @param value the number
 	 */
 	public void writeNumber(long value) {
 		if (value < 0) {
@@ -176,7 +173,6 @@ public class ByteWriter {
 
 	/**
 	 * Write a non-negative number, or -1 to represent no value.
-	 * @param value the number
 	 */
 	public void writeNumberOrNone(long value) {
 		writeNumber(value + 1);
@@ -184,7 +180,6 @@ public class ByteWriter {
 
 	/**
 	 * Write any number as a varint. A negative number takes ten bytes.
-	 * @param value the number
 	 */
 	public void writeSignedNumber(long value) {
 		ensure(MAX_NUMBER_BYTES);

@@ -11,7 +11,6 @@ public sealed interface ClientMessage extends Message
 
 	/**
 	 * Return the ID of the client, which is a random, unique 128-bit value.
-	 * @return the client ID
 	 */
 	UUID client();
 

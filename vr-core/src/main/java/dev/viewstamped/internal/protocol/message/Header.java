@@ -23,7 +23,6 @@ public record Header(UUID groupId, long epoch, long view, int from, long incarna
 
 	/**
 	 * Format a group ID as logs, messages and the Actuator endpoint show it.
-	 * @param groupId the group ID
 	 * @return 32 hexadecimal digits
 	 */
 	public static String format(UUID groupId) {

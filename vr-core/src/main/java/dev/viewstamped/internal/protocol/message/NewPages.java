@@ -24,7 +24,6 @@ public record NewPages(Header header, CheckpointId checkpoint, long requestNumbe
 
 	/**
 	 * Return the total size of the pages.
-	 * @return the size in bytes
 	 */
 	public long bytes() {
 		long bytes = 0;

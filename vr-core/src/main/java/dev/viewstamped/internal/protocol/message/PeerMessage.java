@@ -11,13 +11,11 @@ public sealed interface PeerMessage extends Message
 
 	/**
 	 * Return the header, which identifies the sender.
-	 * @return the header
 	 */
 	Header header();
 
 	/**
 	 * Return the kind, which determines when a durable replica may send the message.
-	 * @return the kind
 	 */
 	Kind kind();
 

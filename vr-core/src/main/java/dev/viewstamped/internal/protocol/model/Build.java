@@ -15,7 +15,6 @@ public record Build(Versions newest, String release) {
 	/**
 	 * Return what a witness with this software declares. It has no release and supports
 	 * every application level, because it is not deployed with the application.
-	 * @return the build of the witness
 	 */
 	public Build ofWitness() {
 		return new Build(new Versions(this.newest.protocol(), Versions.EVERY_LEVEL), "");

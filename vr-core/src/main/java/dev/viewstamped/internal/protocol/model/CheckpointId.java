@@ -12,7 +12,6 @@ public record CheckpointId(Viewstamp viewstamp, Digest digest) {
 
 	/**
 	 * Return the op-number of the last entry that the checkpoint includes.
-	 * @return the op-number
 	 */
 	public long opNumber() {
 		return this.viewstamp.opNumber();

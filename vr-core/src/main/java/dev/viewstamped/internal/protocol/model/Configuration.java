@@ -53,7 +53,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 	/**
 	 * Return a copy of this configuration with other members or addresses.
 	 * @param others the members, ordered by member ID
-	 * @return the new configuration
 	 */
 	public Configuration withMembers(List<Member> others) {
 		return new Configuration(this.epoch, others, this.replicationQuorumMax);
@@ -62,7 +61,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 	/**
 	 * Return a copy of this configuration with another limit of the replication quorum.
 	 * @param max the limit, or {@link #MAJORITIES}
-	 * @return the new configuration
 	 */
 	public Configuration withReplicationQuorumMax(int max) {
 		return new Configuration(this.epoch, this.members, max);
@@ -70,7 +68,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 
 	/**
 	 * Return the number of members, which the paper calls K.
-	 * @return the number of members
 	 */
 	public int size() {
 		return this.members.size();
@@ -78,7 +75,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 
 	/**
 	 * Return the smallest number that is more than half of the members.
-	 * @return the size of a majority
 	 */
 	public int majority() {
 		return size() / 2 + 1;
@@ -86,7 +82,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 
 	/**
 	 * Return how many members must have an entry before it is committed.
-	 * @return the size of a replication quorum
 	 */
 	public int replicationQuorum() {
 		return replicationQuorum(size(), this.replicationQuorumMax);
@@ -94,7 +89,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 
 	/**
 	 * Return how many members must take part in a view change.
-	 * @return the size of a view-change quorum
 	 */
 	public int viewChangeQuorum() {
 		return viewChangeQuorum(size(), this.replicationQuorumMax);
@@ -104,7 +98,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 	 * Return the size of a view-change quorum in a group that does not exist yet.
 	 * @param size the number of members
 	 * @param max the limit of the replication quorum, or {@link #MAJORITIES}
-	 * @return the size of a view-change quorum
 	 */
 	public static int viewChangeQuorum(int size, int max) {
 		return (max != MAJORITIES) ? size - replicationQuorum(size, max) + 1 : size / 2 + 1;
@@ -116,7 +109,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 
 	/**
 	 * Return the primary of the given view.
-	 * @param view the view
 	 * @return the member ID of the primary
 	 */
 	public int primary(long view) {
@@ -125,8 +117,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 
 	/**
 	 * Return whether the given ID belongs to a member.
-	 * @param memberId the member ID
-	 * @return {@code true} if this configuration contains the member
 	 */
 	public boolean contains(int memberId) {
 		return member(memberId) != null;
@@ -134,7 +124,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 
 	/**
 	 * Find a member by ID.
-	 * @param memberId the member ID
 	 * @return the member, or {@code null} if there is none
 	 */
 	public @Nullable Member member(int memberId) {
@@ -148,7 +137,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 
 	/**
 	 * Return the highest member ID.
-	 * @return the ID of the last member
 	 */
 	public int maxMemberId() {
 		return this.members.get(this.members.size() - 1).memberId();

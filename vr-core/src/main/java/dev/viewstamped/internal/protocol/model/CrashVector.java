@@ -19,7 +19,6 @@ public final class CrashVector {
 	/**
 	 * Create a vector from the given incarnations.
 	 * @param incarnations the incarnations, indexed by member ID
-	 * @return the vector
 	 */
 	public static CrashVector of(long... incarnations) {
 		return new CrashVector(incarnations.clone());
@@ -27,7 +26,6 @@ public final class CrashVector {
 
 	/**
 	 * Return the known incarnation of a member.
-	 * @param memberId the member ID
 	 * @return the incarnation, or 0 if none is known
 	 */
 	public long get(int memberId) {
@@ -36,7 +34,6 @@ public final class CrashVector {
 
 	/**
 	 * Return the length of the vector, which is one more than its highest member ID.
-	 * @return the length
 	 */
 	public int length() {
 		return this.incarnations.length;
@@ -44,7 +41,6 @@ public final class CrashVector {
 
 	/**
 	 * Return the element-wise maximum of this vector and another.
-	 * @param other the other vector
 	 * @return the merged vector, or this instance if nothing changes
 	 */
 	public CrashVector merge(CrashVector other) {

@@ -34,7 +34,6 @@ public record Entry(long epoch, long view, long opNumber, long timestampNanos, O
 
 	/**
 	 * Return the viewstamp that identifies this entry.
-	 * @return the viewstamp
 	 */
 	public Viewstamp viewstamp() {
 		return new Viewstamp(this.epoch, this.view, this.opNumber);

@@ -17,7 +17,6 @@ public final class HeapSize {
 
 	/**
 	 * Estimate the heap usage of a byte array.
-	 * @param length the length of the array
 	 * @return the length or, for a large array, the total size of the regions that it
 	 * occupies
 	 */

@@ -92,7 +92,6 @@ public record History(Viewstamp begin, List<Run> runs) {
 
 	/**
 	 * Return whether the entry is known to be in the log that this history describes.
-	 * @param entry the entry
 	 * @return {@code true} if the viewstamps match; always {@code false} for entries
 	 * before the start of this history
 	 */
@@ -102,7 +101,6 @@ public record History(Viewstamp begin, List<Run> runs) {
 
 	/**
 	 * Return whether an entry is known to be in the log that this history describes.
-	 * @param viewstamp the viewstamp of the entry
 	 * @return {@code true} if the viewstamps match; always {@code false} for entries
 	 * before the start of this history
 	 */
@@ -159,7 +157,6 @@ public record History(Viewstamp begin, List<Run> runs) {
 	 * Return this history truncated after the given op-number.
 	 * @param opNumber an op-number between that of {@link #begin()} and
 	 * {@link #opNumber()}, inclusive
-	 * @return the truncated history
 	 */
 	public History upTo(long opNumber) {
 		if (opNumber == opNumber()) {
@@ -177,7 +174,6 @@ public record History(Viewstamp begin, List<Run> runs) {
 	/**
 	 * Return this history limited to its most recent runs.
 	 * @param maxRuns the maximum number of runs
-	 * @return the history of the most recent entries
 	 */
 	public History latest(int maxRuns) {
 		int dropped = this.runs.size() - maxRuns;

@@ -39,7 +39,6 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	/**
 	 * Create the membership of a newly bootstrapped group.
 	 * @param first the initial configuration
-	 * @return the membership
 	 */
 	public static Membership first(Configuration first) {
 		return new Membership(first, first.members().stream().map((member) -> 0L).toList(), null, Viewstamp.ZERO,
@@ -49,7 +48,6 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	/**
 	 * Return a copy of this membership with the given versions.
 	 * @param agreed the versions that the group has agreed on
-	 * @return the new membership
 	 */
 	public Membership withVersions(Versions agreed) {
 		return new Membership(this.configuration, this.incarnations, this.oldConfiguration, this.epochStart,
@@ -58,7 +56,6 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 
 	/**
 	 * Return the current epoch.
-	 * @return the number of the latest configuration
 	 */
 	public long epoch() {
 		return this.configuration.epoch();
@@ -110,7 +107,6 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 
 	/**
 	 * Find the standby at the given address.
-	 * @param address the address
 	 * @return the standby, or {@code null} if there is none
 	 */
 	public @Nullable Standby standbyAt(String address) {
@@ -124,7 +120,6 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 
 	/**
 	 * Find the standby with the given ID.
-	 * @param memberId the ID
 	 * @return the standby, or {@code null} if there is none
 	 */
 	public @Nullable Standby standby(int memberId) {

@@ -50,7 +50,6 @@ public record Versions(int protocol, int level) {
 
 	/**
 	 * Return the component-wise maximum of these versions and the given ones.
-	 * @param others the other versions
 	 * @return the oldest versions that cover both
 	 */
 	public Versions union(Versions others) {

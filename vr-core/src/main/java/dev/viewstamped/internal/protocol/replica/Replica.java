@@ -99,7 +99,6 @@ public final class Replica {
 
 	/**
 	 * Handle a message from another member, whose identity has been authenticated.
-	 * @param message the message
 	 */
 	public void onMessage(PeerMessage message) {
 		if (this.state.status() != Status.STOPPED) {
@@ -123,7 +122,6 @@ public final class Replica {
 
 	/**
 	 * Handle the closing of a client's connection.
-	 * @param origin the connection
 	 */
 	public void onClientClosed(long origin) {
 		this.protocols.routes.forget(origin);
@@ -136,7 +134,6 @@ public final class Replica {
 	 * its address any more. The hint speeds up failover: if the member is the primary,
 	 * this replica votes for a view change without waiting for the timeout, unless it
 	 * receives another message from the primary.
-	 * @param memberId the member ID
 	 */
 	public void onPeerGone(int memberId) {
 		if (this.state.status() != Status.STOPPED) {
@@ -355,7 +352,6 @@ public final class Replica {
 
 	/**
 	 * Return a report of the replica's current state.
-	 * @return the report
 	 */
 	public ReplicaReport report() {
 		this.state.readClock();

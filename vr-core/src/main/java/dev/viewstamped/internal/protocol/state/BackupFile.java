@@ -71,7 +71,6 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 	 * @param versions the versions that the group had agreed on at that entry
 	 * @param takenAt the time of the replica's clock
 	 * @param checkpoint the state
-	 * @return the backup
 	 */
 	public static BackupFile of(String group, UUID groupId, long timestampNanos, Versions versions, Instant takenAt,
 			Checkpoint checkpoint) {
@@ -82,8 +81,6 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 
 	/**
 	 * Return the length of the file that starts with the given header.
-	 * @param header the header
-	 * @return the length in bytes
 	 */
 	public static long sizeBytes(BackupHeader header) {
 		return encode(header).length + header.checkpointBytes() + CHECKSUM_BYTES;
@@ -122,7 +119,6 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 	 * Read and verify only the header of one group's backup.
 	 * @param in the start of the file, which is left at the group's checkpoint
 	 * @param number the number of the group
-	 * @return the header
 	 * @throws InvalidBackupException if the file has no valid header for that group
 	 * @throws IOException if reading fails
 	 */
@@ -155,7 +151,6 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 	/**
 	 * Read and verify only the header of a file.
 	 * @param in the start of the file
-	 * @return the header
 	 * @throws InvalidBackupException if the file does not start with a valid header
 	 * @throws IOException if reading fails
 	 */
@@ -203,7 +198,6 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 	/**
 	 * Verify every byte of a file, in constant memory.
 	 * @param in the start of the file, which is read to its end
-	 * @return the header
 	 * @throws InvalidBackupException if the file is not a complete, undamaged backup
 	 * @throws IOException if reading fails
 	 */
@@ -241,7 +235,6 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 	 * Each page is then compared with its digest.
 	 * @param source opens the file, which is read more than once
 	 * @param number the number of the group
-	 * @return the backup
 	 * @throws InvalidBackupException if the file is not a complete, undamaged backup of
 	 * that group that this release can read
 	 * @throws IOException if reading fails

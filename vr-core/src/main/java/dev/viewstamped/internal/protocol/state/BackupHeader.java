@@ -31,7 +31,6 @@ public record BackupHeader(String group, UUID groupId, Viewstamp viewstamp, long
 	 * Create the header of a file that combines the backups of all groups.
 	 * @param parts the header of each group's backup, in the order of their numbers
 	 * @param takenAt the current time
-	 * @return the header
 	 */
 	public static BackupHeader combining(List<BackupHeader> parts, Instant takenAt) {
 		BackupHeader first = parts.get(0);
@@ -50,7 +49,6 @@ public record BackupHeader(String group, UUID groupId, Viewstamp viewstamp, long
 
 	/**
 	 * Return the op-number of the last entry that the backup includes.
-	 * @return the op-number
 	 */
 	public long opNumber() {
 		return this.viewstamp.opNumber();

@@ -14,7 +14,6 @@ public interface ChangeSignal {
 
 	/**
 	 * Remove a listener.
-	 * @param listener the listener
 	 */
 	void unsubscribe(Runnable listener);
 

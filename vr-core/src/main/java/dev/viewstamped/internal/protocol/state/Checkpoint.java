@@ -54,7 +54,6 @@ public final class Checkpoint {
 	 * the snapshot and modify its source maps in the meantime.
 	 * @param viewstamp the viewstamp of the last entry that the snapshot includes
 	 * @param snapshot the state
-	 * @return the checkpoint
 	 */
 	public static Checkpoint take(Viewstamp viewstamp, Snapshot snapshot) {
 		return take(viewstamp, snapshot, new Digester());
@@ -66,7 +65,6 @@ public final class Checkpoint {
 	 * @param snapshot the state
 	 * @param onPage receives the length of each page that is encoded. It may block, or
 	 * throw to abandon the checkpoint
-	 * @return the checkpoint
 	 */
 	public static Checkpoint take(Viewstamp viewstamp, Snapshot snapshot, IntConsumer onPage) {
 		return take(viewstamp, snapshot, new Digester(onPage));
@@ -124,7 +122,6 @@ public final class Checkpoint {
 
 	/**
 	 * Return the viewstamp of the last entry that the checkpoint covers.
-	 * @return the viewstamp
 	 */
 	public Viewstamp viewstamp() {
 		return this.viewstamp;
@@ -132,7 +129,6 @@ public final class Checkpoint {
 
 	/**
 	 * Return the op-number of the last entry that the checkpoint covers.
-	 * @return the op-number
 	 */
 	public long opNumber() {
 		return this.viewstamp.opNumber();
@@ -140,7 +136,6 @@ public final class Checkpoint {
 
 	/**
 	 * Return the digest of the root page, which covers the entire checkpoint.
-	 * @return the digest
 	 */
 	public Digest digest() {
 		return Objects.requireNonNull(this.root.digest());
@@ -148,7 +143,6 @@ public final class Checkpoint {
 
 	/**
 	 * Return the state.
-	 * @return the snapshot
 	 */
 	public Snapshot snapshot() {
 		return this.snapshot;
@@ -197,7 +191,6 @@ public final class Checkpoint {
 	 * @param digest the expected digest of the checkpoint
 	 * @param in the source stream. It is read in small pieces up to the end of the
 	 * checkpoint, and is not closed.
-	 * @return the checkpoint
 	 * @throws IOException if reading fails or the data does not match the digest
 	 * @throws IllegalStateException if the data matches but another version of this
 	 * library wrote it

@@ -136,7 +136,6 @@ public final class CheckpointAssembly {
 
 	/**
 	 * Return whether all pages are present.
-	 * @return {@code true} if the checkpoint is available
 	 */
 	public boolean isComplete() {
 		return this.checkpoint != null;

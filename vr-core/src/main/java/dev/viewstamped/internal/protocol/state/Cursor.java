@@ -13,7 +13,6 @@ public interface Cursor {
 
 	/**
 	 * Return the key of the current entry.
-	 * @return the key
 	 */
 	byte[] key();
 
@@ -27,7 +26,6 @@ public interface Cursor {
 	 * Decode the key of the current entry.
 	 * @param <T> the decoded type
 	 * @param decoder the decoder
-	 * @return the key
 	 */
 	<T> T key(RangeDecoder<T> decoder);
 
@@ -35,7 +33,6 @@ public interface Cursor {
 	 * Decode the value of the current entry.
 	 * @param <T> the decoded type
 	 * @param decoder the decoder
-	 * @return the value
 	 */
 	<T> T value(RangeDecoder<T> decoder);
 

@@ -29,7 +29,6 @@ public final class HandlerResult {
 	/**
 	 * Create an immediate result.
 	 * @param result the value that the service returned
-	 * @return the handler result
 	 */
 	public static HandlerResult of(byte[] result) {
 		return new HandlerResult(result, null, null, 0);
@@ -38,7 +37,6 @@ public final class HandlerResult {
 	/**
 	 * Create a deferred result.
 	 * @param work computes the service's return value; called once, on any thread
-	 * @return the handler result
 	 */
 	public static HandlerResult deferred(Supplier<byte[]> work) {
 		return new HandlerResult(null, work, null, 0);
@@ -50,7 +48,6 @@ public final class HandlerResult {
 	 * @param result the value that the service returned
 	 * @param signal signals when to run the query again
 	 * @param waitMillis the maximum time to wait
-	 * @return the handler result
 	 */
 	public static HandlerResult provisional(byte[] result, ChangeSignal signal, long waitMillis) {
 		return new HandlerResult(result, null, signal, waitMillis);
@@ -60,7 +57,6 @@ public final class HandlerResult {
 	 * Create the result for a command that cannot be executed yet. Nothing is appended to
 	 * the log, and the command is passed to the service again after the signal.
 	 * @param signal signals, within a bounded time, that the command may have an outcome
-	 * @return the result
 	 */
 	public static HandlerResult parked(ChangeSignal signal) {
 		return new HandlerResult(null, null, signal, 0);

@@ -55,7 +55,6 @@ public final class Snapshot {
 
 	/**
 	 * Return the entries of a map.
-	 * @param name the name of the map
 	 * @return the entries, or an empty tree if there is no such map
 	 */
 	public PageTree map(String name) {
@@ -89,7 +88,6 @@ public final class Snapshot {
 	 * Return a copy of this snapshot with an additional section.
 	 * @param name the name of the section
 	 * @param bytes the contents of the section
-	 * @return the new snapshot
 	 * @throws IllegalArgumentException if a section with that name already exists
 	 */
 	public Snapshot with(String name, byte[] bytes) {
@@ -108,7 +106,6 @@ public final class Snapshot {
 
 	/**
 	 * Return the contents of a section.
-	 * @param name the name of the section
 	 * @return the contents, or {@code null} if there is no such section
 	 */
 	public byte @Nullable [] section(String name) {

@@ -31,7 +31,6 @@ public final class SpeculativeState {
 
 	/**
 	 * Create the speculative state of a log that has no unapplied entries.
-	 * @param applied the applied state
 	 */
 	public SpeculativeState(StateMaps applied) {
 		this(applied, null);
@@ -82,8 +81,6 @@ public final class SpeculativeState {
 	/**
 	 * Apply an entry to the applied state. If it is not the next appended entry, the log
 	 * has been replaced, so all appended entries are discarded.
-	 * @param opNumber the op-number of the entry
-	 * @param payload the payload of the entry
 	 * @return the decoded payload
 	 */
 	public WriteSet apply(long opNumber, byte[] payload) {

@@ -23,7 +23,6 @@ public interface StateMachine {
 	 * Return whether the service has a handler for a command. Called before the command
 	 * is appended to the log.
 	 * @param command the command, which must not be modified
-	 * @return {@code true} if the command can be executed
 	 */
 	boolean knows(byte[] command);
 
@@ -114,7 +113,6 @@ public interface StateMachine {
 	 * Run a query against the applied state. A handler's exception is returned as a
 	 * result, whereas an exception from this method stops the replica.
 	 * @param query the query, which must not be modified
-	 * @return the result
 	 */
 	byte[] query(byte[] query);
 
@@ -136,7 +134,6 @@ public interface StateMachine {
 	 * @param query the query
 	 * @param sinceOpNumber the last entry whose outcome the query must reflect, which is
 	 * the same in each call, or 0 for a stale read
-	 * @return the result
 	 */
 	default HandlerResult answer(byte[] query, long sinceOpNumber) {
 		return answer(query);
@@ -175,7 +172,6 @@ public interface StateMachine {
 	/**
 	 * Return a snapshot of the current state that later entries do not affect. The cost
 	 * per map is constant, regardless of its size.
-	 * @return the snapshot
 	 */
 	Snapshot snapshot();
 

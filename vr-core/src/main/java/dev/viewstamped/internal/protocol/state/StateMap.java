@@ -42,7 +42,6 @@ public final class StateMap {
 
 	/**
 	 * Remove a key if it is present.
-	 * @param key the key
 	 */
 	public void remove(byte[] key) {
 		setRoot(this.root.remove(key, this.owner));

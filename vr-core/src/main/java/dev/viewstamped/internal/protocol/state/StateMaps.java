@@ -37,7 +37,6 @@ public final class StateMaps {
 
 	/**
 	 * Return the map with the given name, creating it if necessary.
-	 * @param name the name
 	 * @return the map, which is the same instance for the lifetime of this state
 	 */
 	public StateMap map(String name) {
@@ -57,7 +56,6 @@ public final class StateMaps {
 
 	/**
 	 * Return the current entries of a map, without creating the map.
-	 * @param name the name
 	 * @return the entries, which are valid only until the next change
 	 */
 	public PageTree entries(String name) {
@@ -67,7 +65,6 @@ public final class StateMaps {
 
 	/**
 	 * Return the current size of the state. The cost is constant for each map.
-	 * @return the size
 	 */
 	public StateSize size() {
 		long[] bytes = new long[this.layout.areas().size()];
@@ -80,7 +77,6 @@ public final class StateMaps {
 	/**
 	 * Return a snapshot of the current state that later changes do not affect. The cost
 	 * per map is constant, regardless of its size.
-	 * @return the snapshot
 	 */
 	public Snapshot snapshot() {
 		SortedMap<String, PageTree> trees = new TreeMap<>();
@@ -92,7 +88,6 @@ public final class StateMaps {
 	 * Replace the current state with a snapshot. Maps that the snapshot lacks become
 	 * empty. Maps that this replica has never used are retained too, because another
 	 * release of the application may declare them.
-	 * @param snapshot a snapshot from this or another replica
 	 */
 	public void restore(Snapshot snapshot) {
 		snapshot.mapNames().forEach(this::map);

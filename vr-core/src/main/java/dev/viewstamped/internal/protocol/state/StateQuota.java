@@ -42,8 +42,6 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 
 	/**
 	 * Return the maximum size of an area.
-	 * @param area the area
-	 * @return the limit in bytes
 	 */
 	public long limitBytes(StateArea area) {
 		int percent = area.percent();
@@ -52,7 +50,6 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 
 	/**
 	 * Return the amount by which a command that removes entries may exceed the limits.
-	 * @return the reserve in bytes
 	 */
 	public long reserveBytes() {
 		return Math.max(this.quotaBytes / QUOTA_PER_RESERVE, MIN_RESERVE_BYTES);

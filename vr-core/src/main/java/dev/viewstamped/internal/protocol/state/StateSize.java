@@ -27,7 +27,6 @@ public final class StateSize {
 	/**
 	 * Create a size from the sizes of the areas.
 	 * @param bytes the result of {@link #toArray()}, possibly of another release
-	 * @return the size
 	 */
 	public static StateSize of(long[] bytes) {
 		return new StateSize(bytes.clone());
@@ -47,7 +46,6 @@ public final class StateSize {
 
 	/**
 	 * Return the size of one area.
-	 * @param area the area
 	 * @return the size in bytes, which is negative for an area that a command shrinks
 	 */
 	public long bytes(StateArea area) {

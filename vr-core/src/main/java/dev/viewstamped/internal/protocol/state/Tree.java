@@ -10,21 +10,17 @@ public interface Tree {
 
 	/**
 	 * Look up a value.
-	 * @param key the key
 	 * @return the value, which must not be modified, or {@code null} if there is none
 	 */
 	byte @Nullable [] get(byte[] key);
 
 	/**
 	 * Return whether the tree contains a key.
-	 * @param key the key
-	 * @return {@code true} if the key has a value
 	 */
 	boolean contains(byte[] key);
 
 	/**
 	 * Return the number of entries.
-	 * @return the number of entries
 	 */
 	long size();
 
@@ -51,13 +47,11 @@ public interface Tree {
 
 	/**
 	 * Return the size of the entries as the quota counts it.
-	 * @return the size in bytes
 	 */
 	long sizeBytes();
 
 	/**
 	 * Look up a value that is about to be overwritten, unless that is expensive.
-	 * @param key the key
 	 * @return the value, {@code null} if there is none, or an empty array if it is
 	 * unknown
 	 */

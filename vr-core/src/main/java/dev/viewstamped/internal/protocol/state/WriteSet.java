@@ -42,7 +42,6 @@ public final class WriteSet {
 	/**
 	 * Decode the header of a record. The changes are decoded when they are first applied.
 	 * @param payload the payload of a log entry
-	 * @return the record
 	 * @throws IllegalArgumentException if the payload is malformed
 	 */
 	public static WriteSet decode(byte[] payload) {
@@ -63,7 +62,6 @@ public final class WriteSet {
 
 	/**
 	 * Return the name of the command.
-	 * @return the name
 	 */
 	public String command() {
 		return new String(this.payload, this.commandStart, this.commandLength, StandardCharsets.UTF_8);
@@ -71,7 +69,6 @@ public final class WriteSet {
 
 	/**
 	 * Return the reply for the client.
-	 * @return the reply
 	 */
 	public byte[] reply() {
 		return this.reply;

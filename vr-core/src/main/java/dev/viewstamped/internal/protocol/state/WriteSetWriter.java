@@ -119,7 +119,6 @@ public final class WriteSetWriter {
 
 	/**
 	 * Report all further changes to an observer, with their complete values.
-	 * @param changes the observer
 	 */
 	public void reportTo(ChangeObserver changes) {
 		this.observer = changes;
@@ -127,7 +126,6 @@ public final class WriteSetWriter {
 
 	/**
 	 * Return the effect of the changes on the size of the state.
-	 * @return the growth
 	 */
 	public StateGrowth growth(StateLayout layout) {
 		long[] bytes = new long[layout.areas().size()];
@@ -150,7 +148,6 @@ public final class WriteSetWriter {
 
 	/**
 	 * Return the number of changes in the record.
-	 * @return the number of changed keys
 	 */
 	public int changes() {
 		return this.changes;
@@ -158,7 +155,6 @@ public final class WriteSetWriter {
 
 	/**
 	 * Return the encoded record.
-	 * @return the payload for the log entry
 	 */
 	public byte[] toByteArray() {
 		return this.out.toByteArray();

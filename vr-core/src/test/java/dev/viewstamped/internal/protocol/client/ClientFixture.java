@@ -65,7 +65,6 @@ class ClientFixture {
 	/**
 	 * Create a client that has already registered a session.
 	 * @param targets the number of targets
-	 * @return the fixture
 	 */
 	static ClientFixture registered(int targets) {
 		ClientFixture fixture = new ClientFixture(targets);
@@ -121,7 +120,6 @@ class ClientFixture {
 
 	/**
 	 * Advance the time until the client sends a message.
-	 * @return the message that was sent
 	 */
 	ScriptedNetwork.Sent awaitSent() {
 		for (int i = 0; i < 5000 && this.network.isQuiet(); i++) {

@@ -134,7 +134,6 @@ class ScriptedNetwork implements ClientNetwork {
 
 	/**
 	 * Remove and return the next sent message, ignoring primary and group lookups.
-	 * @return the message
 	 */
 	Sent next() {
 		return this.requests.removeFirst();

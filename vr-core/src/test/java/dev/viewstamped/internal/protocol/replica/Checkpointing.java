@@ -16,7 +16,6 @@ public final class Checkpointing {
 
 	/**
 	 * Return options under which a checkpoint is never due.
-	 * @return the options
 	 */
 	public static CheckpointOptions never() {
 		return new CheckpointOptions(Integer.MAX_VALUE, Long.MAX_VALUE, 0, Integer.MAX_VALUE, Long.MAX_VALUE,
@@ -25,7 +24,6 @@ public final class Checkpointing {
 
 	/**
 	 * Return an executor that runs all work immediately on the calling thread.
-	 * @return the executor
 	 */
 	public static BackgroundExecutor directExecutor() {
 		return new BackgroundExecutor() {

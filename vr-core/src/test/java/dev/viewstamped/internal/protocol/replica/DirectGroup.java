@@ -52,8 +52,6 @@ public final class DirectGroup {
 
 	/**
 	 * Start a process and route the member's address to it.
-	 * @param memberId the member ID
-	 * @return the replica
 	 */
 	public Replica start(int memberId) {
 		return start(memberId, Storage.NONE);

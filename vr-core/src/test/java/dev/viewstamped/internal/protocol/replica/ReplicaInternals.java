@@ -32,7 +32,6 @@ public interface ReplicaInternals {
 
 	/**
 	 * Create a view of the given replica.
-	 * @param replica the replica
 	 * @return a live view that reflects every subsequent step
 	 */
 	static ReplicaInternals of(Replica replica) {
@@ -41,26 +40,21 @@ public interface ReplicaInternals {
 
 	/**
 	 * Return the ID of the replica's group.
-	 * @return the group ID
 	 */
 	UUID groupId();
 
 	/**
 	 * Return the replica's incarnation number.
-	 * @return the incarnation
 	 */
 	long incarnation();
 
 	/**
 	 * Return the latest incarnation of the given member that the replica knows of.
-	 * @param memberId the member ID
-	 * @return the incarnation
 	 */
 	long knownIncarnation(int memberId);
 
 	/**
 	 * Return the replica's current epoch, whose log it holds.
-	 * @return the epoch number of its configuration
 	 */
 	long epoch();
 
@@ -78,7 +72,6 @@ public interface ReplicaInternals {
 	 * Encode the payload of an entry that starts an epoch.
 	 * @param next the new epoch
 	 * @param replaced the previous configuration
-	 * @return the payload
 	 */
 	static byte[] payload(NextEpoch next, Configuration replaced) {
 		return new MembershipPayload.Change(next.configuration(), next.incarnations(), replaced)
@@ -88,7 +81,6 @@ public interface ReplicaInternals {
 	/**
 	 * Encode the payload of an entry that upgrades the group to newer versions.
 	 * @param next the new versions
-	 * @return the payload
 	 */
 	static byte[] payload(Versions next) {
 		return new MembershipPayload.NewVersions(next).encode();
@@ -96,8 +88,6 @@ public interface ReplicaInternals {
 
 	/**
 	 * Return the versions to which the given entry upgrades the group.
-	 * @param entry the entry
-	 * @return the versions
 	 */
 	static Versions versions(Entry entry) {
 		return MembershipPayload.NewVersions.decode(entry.payload()).versions();
@@ -106,8 +96,6 @@ public interface ReplicaInternals {
 	/**
 	 * Return the versions that the group had agreed on when the given checkpoint was
 	 * taken.
-	 * @param checkpoint the checkpoint
-	 * @return the versions
 	 */
 	static Versions versions(Checkpoint checkpoint) {
 		byte[] section = checkpoint.snapshot().section("replica");
@@ -148,14 +136,12 @@ public interface ReplicaInternals {
 	 * Return the log entry with the given op-number.
 	 * @param opNumber an op-number greater than {@link #baseOpNumber()}, up to the last
 	 * op-number
-	 * @return the entry
 	 */
 	Entry entry(long opNumber);
 
 	/**
 	 * Return the viewstamp of an entry, even if the entry is no longer in the log.
 	 * @param opNumber an op-number from 1 to the last op-number
-	 * @return the viewstamp
 	 */
 	default Viewstamp viewstamp(long opNumber) {
 		return (opNumber > baseOpNumber()) ? entry(opNumber).viewstamp() : history().viewstamp(opNumber);
@@ -163,7 +149,6 @@ public interface ReplicaInternals {
 
 	/**
 	 * Return the commands in the log that are not applied yet.
-	 * @return the command entries
 	 */
 	default List<Entry> unappliedCommands() {
 		return List.of();
@@ -178,13 +163,11 @@ public interface ReplicaInternals {
 	/**
 	 * Return a digest of the client table that covers the sessions, their finished
 	 * requests and the cached replies.
-	 * @return the digest
 	 */
 	long clientTableDigest();
 
 	/**
 	 * Return whether the replica currently holds a read lease.
-	 * @return {@code true} if it holds a lease
 	 */
 	default boolean hasLease() {
 		return false;

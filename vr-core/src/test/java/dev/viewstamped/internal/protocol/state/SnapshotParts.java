@@ -25,8 +25,6 @@ public final class SnapshotParts {
 
 	/**
 	 * Merge two snapshots that have no map in common.
-	 * @param first the first snapshot
-	 * @param second the second snapshot
 	 * @return a snapshot with the maps of both
 	 */
 	public static Snapshot union(Snapshot first, Snapshot second) {

@@ -8,7 +8,6 @@ public interface ManagementPorts {
 
 	/**
 	 * Return the port of a member's separate management server.
-	 * @param memberId the member ID
 	 * @return the port, or 0 if it is unknown
 	 */
 	int managementPort(int memberId);

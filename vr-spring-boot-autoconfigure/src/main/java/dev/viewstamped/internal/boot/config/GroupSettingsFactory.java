@@ -61,7 +61,6 @@ public final class GroupSettingsFactory {
 	/**
 	 * Create the settings.
 	 * @param servletApplication whether the application is a servlet web application
-	 * @return the settings
 	 * @throws StartupException if the properties cannot work in this application
 	 */
 	public GroupSettings create(boolean servletApplication) {

@@ -55,7 +55,6 @@ public final class DemoHandler implements HttpRequestHandler {
 	/**
 	 * Create the mapping for this handler.
 	 * @param order an order that precedes the Actuator's mapping
-	 * @return the mapping
 	 */
 	public SimpleUrlHandlerMapping mapping(int order) {
 		return new SimpleUrlHandlerMapping(Map.of(this.endpoint.path() + "/demo/**", this), order);

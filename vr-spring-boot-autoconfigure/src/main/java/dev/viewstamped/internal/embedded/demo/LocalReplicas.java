@@ -13,28 +13,24 @@ public interface LocalReplicas {
 
 	/**
 	 * Return a member's replica.
-	 * @param memberId the member ID
 	 * @return the replica, or {@code null} unless the member's application is running
 	 */
 	@Nullable VrNode node(int memberId);
 
 	/**
 	 * Return the client of a member's application.
-	 * @param memberId the member ID
 	 * @return the client, or {@code null} unless the member's application is running
 	 */
 	@Nullable VrOperations operations(int memberId);
 
 	/**
 	 * Kill a running member, and wait until it has released its ports and its directory.
-	 * @param memberId the member ID
 	 */
 	void crash(int memberId);
 
 	/**
 	 * Start a crashed member on its previous ports, and wait until its application has
 	 * started.
-	 * @param memberId the member ID
 	 */
 	void restart(int memberId);
 

@@ -95,8 +95,6 @@ public final class Activity implements CommandObserver, GroupExtension.Factory {
 
 	/**
 	 * Return the samples that were taken at or after a time, oldest first.
-	 * @param epochMillis the time
-	 * @return the samples
 	 */
 	public synchronized List<Sample> samplesFrom(long epochMillis) {
 		return this.samples.stream().filter((sample) -> sample.epochMillis() >= epochMillis).toList();

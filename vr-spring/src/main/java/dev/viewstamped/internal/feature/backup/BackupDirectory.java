@@ -91,7 +91,6 @@ public final class BackupDirectory {
 
 	/**
 	 * Return the file name of a backup. The names of a group's backups sort by time.
-	 * @param header the header of the backup
 	 * @return a name that is safe in every file system and in an HTTP header
 	 */
 	public static String fileName(BackupHeader header) {
@@ -235,7 +234,6 @@ public final class BackupDirectory {
 		 * Return whether another replica is writing a backup to the directory.
 		 * @param now the current time
 		 * @param patience how recently its draft must have changed
-		 * @return {@code true} if there is such a draft
 		 * @throws IOException if the directory cannot be read
 		 */
 		public boolean hasRival(Instant now, Duration patience) throws IOException {

@@ -26,8 +26,6 @@ public final class BackupFiles {
 
 	/**
 	 * Read and verify only the header of a backup.
-	 * @param file the file
-	 * @return the header
 	 * @throws IOException if the file cannot be read or has no valid header
 	 */
 	public static BackupHeader readHeader(Path file) throws IOException {
@@ -38,9 +36,6 @@ public final class BackupFiles {
 
 	/**
 	 * Read and verify only the header of one group's backup.
-	 * @param file the file
-	 * @param number the number of the group
-	 * @return the header
 	 * @throws IOException if the file cannot be read or has no valid header for the group
 	 */
 	public static BackupHeader readHeader(Path file, int number) throws IOException {
@@ -51,8 +46,6 @@ public final class BackupFiles {
 
 	/**
 	 * Verify every byte of a backup, in constant memory.
-	 * @param file the file
-	 * @return the header
 	 * @throws IOException if the file cannot be read or is not a valid backup
 	 */
 	public static BackupHeader verify(Path file) throws IOException {
@@ -63,9 +56,6 @@ public final class BackupFiles {
 
 	/**
 	 * Verify a file, and read one group's backup from it.
-	 * @param file the file
-	 * @param number the number of the group
-	 * @return the backup
 	 * @throws IOException if the file cannot be read or is not a valid backup
 	 */
 	public static BackupFile read(Path file, int number) throws IOException {

@@ -63,7 +63,6 @@ public final class Backups {
 	 * {@code false} to wait, as a linearizable read does, until that includes every
 	 * acknowledged command
 	 * @param target receives the backup once it is built
-	 * @return the header of the backup
 	 * @throws BackupBusyException if this replica is taking another backup
 	 * @throws BackupRefusedException if there are several groups, and the backup is stale
 	 * or this is a witness

@@ -108,7 +108,6 @@ public final class EventPublisher implements Publisher {
 
 	/**
 	 * Return the class of a published event.
-	 * @param event the event
 	 * @return the class, or {@code null} if this process does not have it
 	 */
 	@Nullable Class<?> classOf(Event event) {
@@ -134,7 +133,6 @@ public final class EventPublisher implements Publisher {
 
 	/**
 	 * Register the parameter type of a listener.
-	 * @param type the type
 	 * @throws IllegalArgumentException if events of this type cannot be deserialized, or
 	 * if another class has the same name
 	 */

@@ -103,7 +103,6 @@ final class Outbox {
 	/**
 	 * Record a failed attempt, and park the event if that was its last one. Repeating the
 	 * command is harmless.
-	 * @param command the attempt
 	 * @return what became of the event
 	 */
 	@ReplicatedCommand("vr.outbox.failed")

@@ -144,7 +144,6 @@ final class RecentChanges {
 	/**
 	 * Find changes for a client-only application.
 	 * @param query the maps and the op-number after which to start
-	 * @return a page of changes
 	 */
 	@ReplicatedQuery("vr.changes")
 	FindChanges.Page find(FindChanges query) {

@@ -26,7 +26,6 @@ public interface Cluster {
 	/**
 	 * Evict a pod so that it is recreated. Fails if a different pod now has the same
 	 * name.
-	 * @param pod the pod to evict
 	 * @return {@code true} if the pod was evicted, or {@code false} if the disruption
 	 * budget currently forbids it
 	 */
@@ -40,7 +39,6 @@ public interface Cluster {
 
 	/**
 	 * Write the marker, provided that it has not been modified since it was read.
-	 * @param marker the marker to write
 	 * @return {@code false} if the marker was modified concurrently
 	 */
 	boolean writeMarker(Marker marker);

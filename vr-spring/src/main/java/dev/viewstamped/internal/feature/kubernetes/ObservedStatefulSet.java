@@ -54,7 +54,6 @@ public record ObservedStatefulSet(String resourceVersion, int replicas, @Nullabl
 	/**
 	 * Return whether a pod still needs to be replaced.
 	 * @param pod the pod to check
-	 * @return {@code true} if the pod was not created from the current template
 	 */
 	public boolean isOutdated(ObservedPod pod) {
 		return pod.name().ordinal() < this.replicas && !this.updateRevision.isEmpty()

@@ -61,7 +61,6 @@ public final class PodAddresses {
 
 	/**
 	 * Return the name of the StatefulSet.
-	 * @return the name
 	 */
 	public String set() {
 		return this.set;
@@ -70,7 +69,6 @@ public final class PodAddresses {
 	/**
 	 * Return whether an address follows the pods in the initial configuration.
 	 * @param address an address as host:port
-	 * @return {@code true} if the address is that of the initial witness
 	 */
 	public boolean isWitness(String address) {
 		return address.equals(this.witness);

@@ -18,7 +18,6 @@ public record PodName(String set, int ordinal) {
 
 	/**
 	 * Parse a pod name.
-	 * @param name the name to parse
 	 * @return the parsed name, or {@code null} if it does not end with a hyphen and a
 	 * number
 	 */

@@ -45,7 +45,6 @@ record LeaseDeadline(long sinceNanos, long sinceWallNanos, long usableNanos) {
 	/**
 	 * Return the lease length that makes the replicas expire the lease after the given
 	 * delay. No holder relies on such a lease.
-	 * @param delay the delay
 	 */
 	static long leaseMillisForDelay(Duration delay) {
 		long millis = delay.toMillis();

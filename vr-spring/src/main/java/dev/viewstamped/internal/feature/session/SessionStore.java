@@ -78,7 +78,6 @@ public final class SessionStore implements GroupExtension {
 	/**
 	 * Return the number of anonymous sessions that were evicted while this replica was
 	 * the primary.
-	 * @return the number of evictions
 	 */
 	public long evictions() {
 		return this.evictions.get();

@@ -59,7 +59,6 @@ public final class TimerExtension implements GroupExtension {
 
 	/**
 	 * Return the dispatcher of the local replica.
-	 * @return the dispatcher
 	 * @throws IllegalStateException in client mode
 	 */
 	public TimerDispatcher dispatcher() {

@@ -61,7 +61,6 @@ public final class ChangeFeed implements ChangeObserver {
 
 	/**
 	 * Return the number of the local replica's group. May be called from any thread.
-	 * @return the number
 	 */
 	public int group() {
 		return this.group;
@@ -70,7 +69,6 @@ public final class ChangeFeed implements ChangeObserver {
 	/**
 	 * Return the log position up to which all changes have been applied and reported to
 	 * listeners. May be called from any thread.
-	 * @return the op-number
 	 */
 	public long appliedNumber() {
 		return this.appliedNumber;
@@ -164,7 +162,6 @@ public final class ChangeFeed implements ChangeObserver {
 	 * Return a signal for the changes to one key. May be used only on the replica's loop.
 	 * @param map the name of the map
 	 * @param key the encoded key
-	 * @return the signal
 	 */
 	public ChangeSignal signalFor(String map, byte[] key) {
 		return this.awaited.of(List.of(map), key);

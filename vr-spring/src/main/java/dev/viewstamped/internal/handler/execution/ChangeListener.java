@@ -18,7 +18,6 @@ public interface ChangeListener<K, V> {
 
 	/**
 	 * Called when a command has changed the map.
-	 * @param change the change
 	 */
 	void onChange(Change<K, V> change);
 
@@ -72,7 +71,6 @@ public interface ChangeListener<K, V> {
 		 * @param encoded the serialized change
 		 * @param <K> the key type
 		 * @param <V> the value type
-		 * @return the change
 		 */
 		public static <K, V> Change<K, V> of(ReplicatedMap<K, V> map, int group, EncodedChange encoded) {
 			return new Change<>((TypedMap<K, V>) map, group, encoded.opNumber(), encoded.key(), encoded.before(),
@@ -134,7 +132,6 @@ public interface ChangeListener<K, V> {
 
 		/**
 		 * Return whether the key was removed, without decoding a value.
-		 * @return {@code true} if the key has no value after the command
 		 */
 		public boolean isRemoval() {
 			return this.encodedAfter == null;

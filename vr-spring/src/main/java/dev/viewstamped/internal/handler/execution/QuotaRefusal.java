@@ -16,7 +16,6 @@ public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Exce
 	/**
 	 * Describe the refusal and the remedy.
 	 * @param command the name of the command
-	 * @return the message
 	 */
 	public String message(String command) {
 		StateArea share = this.excess.share();

@@ -58,7 +58,6 @@ final class ServiceReader {
 	/**
 	 * Run a long poll.
 	 * @param signal supplies the signal to wait for if there is nothing to report yet
-	 * @return the result
 	 */
 	HandlerResult runQuery(Handler handler, LongPoll<Object> poll, Supplier<ChangeSignal> signal) {
 		try {

@@ -126,7 +126,6 @@ public final class ServiceStateMachine implements StateMachine {
 	/**
 	 * Return the number of commands that the state quota refused while this replica was
 	 * the primary. May be called from any thread.
-	 * @return the number of refusals
 	 */
 	public long quotaRefusals() {
 		return this.refusals.get();
@@ -144,7 +143,6 @@ public final class ServiceStateMachine implements StateMachine {
 
 	/**
 	 * Return the feed of committed changes to this replica's state.
-	 * @return the change feed
 	 */
 	public ChangeFeed changes() {
 		return this.changes;
@@ -172,7 +170,6 @@ public final class ServiceStateMachine implements StateMachine {
 
 	/**
 	 * Return the application level of the applied state. Must be called on the loop.
-	 * @return the level that the group has agreed on
 	 */
 	public int level() {
 		return this.changes.versions().level();
@@ -201,7 +198,6 @@ public final class ServiceStateMachine implements StateMachine {
 
 	/**
 	 * Return what carries the context of calls to the handlers.
-	 * @return the propagation
 	 */
 	public ContextPropagation propagation() {
 		return this.propagation;
@@ -209,7 +205,6 @@ public final class ServiceStateMachine implements StateMachine {
 
 	/**
 	 * Return the source of snapshots for reads on other threads.
-	 * @return the snapshots
 	 */
 	public LocalSnapshots snapshots() {
 		return this.snapshots;
@@ -228,7 +223,6 @@ public final class ServiceStateMachine implements StateMachine {
 	/**
 	 * Return whether the calling thread is inside a handler or a read. May be called on
 	 * any thread.
-	 * @return {@code true} inside a handler or a read
 	 */
 	public boolean isHandling() {
 		return this.maps.handlers().isRunning();

@@ -45,7 +45,6 @@ public interface Transaction {
 	/**
 	 * Called on the loop when the command's entry has been appended, whatever its
 	 * outcome.
-	 * @param opNumber the op-number of the entry
 	 */
 	void appended(long opNumber);
 

@@ -31,7 +31,6 @@ public interface Transactions {
 	/**
 	 * Return what to add to op-numbers, so that IDs which derive from them differ between
 	 * groups. May be called on any thread.
-	 * @return the offset
 	 */
 	default long opNumberOffset() {
 		return 0;
@@ -39,8 +38,6 @@ public interface Transactions {
 
 	/**
 	 * Return whether a name is that of a command or query from another group.
-	 * @param name the name
-	 * @return {@code true} if {@link #execute} or {@link #answer} handles it
 	 */
 	default boolean handles(@Nullable String name) {
 		return false;
@@ -65,7 +62,6 @@ public interface Transactions {
 	 * @param name the name of the query
 	 * @param query the query
 	 * @param applied the applied state
-	 * @return the result
 	 */
 	default HandlerResult answer(String name, byte[] query, StateView applied) {
 		throw new IllegalStateException("No handler for the query '%s'".formatted(name));
@@ -109,7 +105,6 @@ public interface Transactions {
 	/**
 	 * Called after a command's entry has been applied, as long as the entry of a
 	 * {@link Transaction} may be waiting for that.
-	 * @param opNumber its op-number
 	 */
 	default void applied(long opNumber) {
 	}

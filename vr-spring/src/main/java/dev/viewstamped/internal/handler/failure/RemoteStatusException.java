@@ -39,7 +39,6 @@ public final class RemoteStatusException extends ResponseStatusException {
 
 	/**
 	 * Return whether the original exception had a problem detail, and not only a status.
-	 * @return {@code true} if the body is meant for the response
 	 */
 	public boolean hasProblem() {
 		return this.problem;

@@ -49,7 +49,6 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	 * Create the codec for a partitioned map. Its keys are ordered within each partition.
 	 * @param <K> the type of the keys
 	 * @param type the class of the keys
-	 * @return the codec
 	 * @throws IllegalArgumentException if the type is not supported
 	 */
 	public static <K> KeyCodec<K> partitioned(Class<K> type) {
@@ -72,7 +71,6 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	/**
 	 * Return the partition that a partition key of this partitioned map selects.
 	 * @param key the partition key, or a record that starts with it
-	 * @return the partition
 	 * @throws IllegalArgumentException if the key has the wrong type
 	 */
 	public Partition partitionOf(Object key) {
@@ -90,7 +88,6 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 
 	/**
 	 * Encode a key of a partitioned map so that it is ordered across partitions.
-	 * @param key the key
 	 * @return bytes that can be compared with those of {@link #ordered(byte[])}
 	 */
 	public byte[] encodeOrdered(K key) {

@@ -49,7 +49,6 @@ public final class Partition {
 	/**
 	 * Return the partition of a key.
 	 * @param key a key; a record stands for its first component
-	 * @return the partition
 	 * @throws IllegalArgumentException if the key is not a valid partition key
 	 */
 	public static Partition of(Object key) {
@@ -80,7 +79,6 @@ public final class Partition {
 
 	/**
 	 * Check that the values of a type are partition keys.
-	 * @param type the type
 	 * @throws IllegalArgumentException if they are not; the message suggests a fix
 	 */
 	public static void checkType(Class<?> type) {
@@ -92,7 +90,6 @@ public final class Partition {
 	 * Return the partition whose prefix is part of a stored key.
 	 * @param stored the key
 	 * @param offset the position of the prefix
-	 * @return the partition
 	 */
 	public static Partition at(byte[] stored, int offset) {
 		int length = (stored[offset + 2] & 0xff) << Byte.SIZE | stored[offset + 3] & 0xff;
@@ -101,8 +98,6 @@ public final class Partition {
 
 	/**
 	 * Return the slot at the start of a prefix or a stored key.
-	 * @param stored the prefix or key
-	 * @return the slot
 	 */
 	public static int slotOf(byte[] stored) {
 		return (stored[0] & 0xff) << Byte.SIZE | stored[1] & 0xff;
@@ -110,8 +105,6 @@ public final class Partition {
 
 	/**
 	 * Return the bytes with which the prefixes of all partitions in a slot begin.
-	 * @param slot the slot
-	 * @return the bytes
 	 */
 	public static byte[] slotPrefix(int slot) {
 		return new byte[] { (byte) (slot >>> Byte.SIZE), (byte) slot };
@@ -128,7 +121,6 @@ public final class Partition {
 	/**
 	 * Return whether a prefix is that of a whole slot.
 	 * @param prefix the prefix of a partition or a slot
-	 * @return {@code true} for a slot
 	 */
 	public static boolean isSlot(byte[] prefix) {
 		return prefix.length == Short.BYTES;

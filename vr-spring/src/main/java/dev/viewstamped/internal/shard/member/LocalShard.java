@@ -26,7 +26,6 @@ public interface LocalShard {
 	/**
 	 * Return whether the local replica was the primary a moment ago. Safety never depends
 	 * on the answer.
-	 * @return {@code true} if it was
 	 */
 	boolean isPrimary();
 
@@ -39,7 +38,6 @@ public interface LocalShard {
 	/**
 	 * Run a task on the replica's loop, after the current one. It may be dropped if the
 	 * replica stops or discards its state.
-	 * @param task the task
 	 */
 	void execute(Runnable task);
 

@@ -28,7 +28,6 @@ public final class ShardStatistics {
 
 	/**
 	 * Return the number of transactions that have committed changes in another group.
-	 * @return the number
 	 */
 	public long committed() {
 		return this.committed.get();
@@ -37,7 +36,6 @@ public final class ShardStatistics {
 	/**
 	 * Return the number of transactions whose handler has run, but changed nothing in
 	 * another group, because it only read there or failed.
-	 * @return the number
 	 */
 	public long unchanged() {
 		return this.unchanged.get();
@@ -45,7 +43,6 @@ public final class ShardStatistics {
 
 	/**
 	 * Return the number of attempts that ended before their handler ran.
-	 * @return the number
 	 */
 	public long aborted() {
 		return this.aborted.get();
@@ -53,7 +50,6 @@ public final class ShardStatistics {
 
 	/**
 	 * Return how often a handler has waited for entries from another group.
-	 * @return the number
 	 */
 	public long fetches() {
 		return this.fetches.get();
@@ -61,7 +57,6 @@ public final class ShardStatistics {
 
 	/**
 	 * Return the number of requests that have waited for a lock.
-	 * @return the number
 	 */
 	public long waits() {
 		return this.waits.get();
@@ -69,7 +64,6 @@ public final class ShardStatistics {
 
 	/**
 	 * Return the number of slots that this replica has moved into its group.
-	 * @return the number
 	 */
 	public long movedSlots() {
 		return this.movedSlots.get();

@@ -53,7 +53,6 @@ public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cu
 	/**
 	 * Return the ID of group 0. Only directories that agree on it have comparable
 	 * versions.
-	 * @return the ID
 	 */
 	public UUID firstId() {
 		return Objects.requireNonNull(this.groups.get(0).id());
@@ -61,7 +60,6 @@ public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cu
 
 	/**
 	 * Return whether all groups have registered since the last restore.
-	 * @return {@code true} if every group has an ID
 	 */
 	public boolean complete() {
 		for (ShardEntry group : this.groups) {
@@ -79,8 +77,6 @@ public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cu
 	/**
 	 * Return the group to which a slot is due. Jump consistent hashing (Lamping and
 	 * Veach, 2014) moves slots only to a group that joins, or from the one that drains.
-	 * @param slot the slot
-	 * @return the number of the group
 	 */
 	public int homeOf(int slot) {
 		int active = this.groups.size() - (this.groups.get(this.groups.size() - 1).draining() ? 1 : 0);

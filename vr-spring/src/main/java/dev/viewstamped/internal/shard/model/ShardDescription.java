@@ -86,7 +86,6 @@ public record ShardDescription(int number, @Nullable UUID id, @Nullable Director
 
 	/**
 	 * Return the number of slots that the group serves.
-	 * @return the number
 	 */
 	public int slots() {
 		return (int) Arrays.stream(this.slotVersions).filter((version) -> version > 0).count();

@@ -79,7 +79,6 @@ public final class Router {
 
 	/**
 	 * Return whether calls without partition keys need this router too.
-	 * @return {@code true} if this process knows of several groups
 	 */
 	public boolean hasSeveralGroups() {
 		return this.topology.directory() != null || this.links.first() != this.links.local();
@@ -109,7 +108,6 @@ public final class Router {
 	 * @param token the token of a causal read
 	 * @param timeout the time for all requests together
 	 * @param blocking whether the caller only blocks on the future
-	 * @return the reply
 	 */
 	public CompletableFuture<QueryReply> query(Footprint footprint, byte[] payload, Consistency consistency,
 			@Nullable ReadToken token, Duration timeout, boolean blocking) {

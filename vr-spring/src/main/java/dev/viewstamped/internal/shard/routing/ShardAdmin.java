@@ -51,8 +51,6 @@ public final class ShardAdmin {
 
 	/**
 	 * Start to move all slots away from the highest group, which then retires.
-	 * @param number the number of that group
-	 * @return the directory in which it is draining
 	 */
 	public CompletableFuture<Directory> drain(int number) {
 		return send(this.links.first(), null, new Drain(number))

@@ -19,14 +19,12 @@ public interface ShardLink {
 
 	/**
 	 * Return the client for requests that may wait for a lock.
-	 * @return the client
 	 */
 	VrClient calls();
 
 	/**
 	 * Return the client for requests that never wait for a lock. It has its own session,
 	 * so that a waiting request cannot hold up the one that would release its lock.
-	 * @return the client
 	 */
 	VrClient settlements();
 
@@ -49,7 +47,6 @@ public interface ShardLink {
 	 * @param query the query
 	 * @param afterOpNumber the op-number that the state must have reached
 	 * @param timeout the maximum time to wait
-	 * @return the reply
 	 * @throws VrException if there is no reply
 	 */
 	default QueryReply fetch(byte[] query, long afterOpNumber, Duration timeout) {

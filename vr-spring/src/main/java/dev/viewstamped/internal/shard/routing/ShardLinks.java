@@ -24,7 +24,6 @@ public interface ShardLinks {
 
 	/**
 	 * Return the link to a group, and open it if necessary.
-	 * @param group the group
 	 * @return {@link #first()} for group 0, and {@link #local()} for the local group
 	 */
 	ShardLink to(ShardEntry group);

@@ -99,8 +99,6 @@ public final class Topology {
 
 	/**
 	 * Return the group that probably owns a slot.
-	 * @param slot the slot
-	 * @return the number of the group
 	 */
 	public int ownerOf(int slot) {
 		return this.owners[slot];

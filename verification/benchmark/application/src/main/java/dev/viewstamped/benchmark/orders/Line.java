@@ -14,7 +14,6 @@ public record Line(String article, int quantity, BigDecimal price) {
 	/**
 	 * Create a line that differs from those of the neighboring numbers.
 	 * @param number any number that is not negative
-	 * @return the line
 	 */
 	public static Line of(long number) {
 		return new Line("article-" + (1000 + number % 9000), (int) (1 + number % 9),

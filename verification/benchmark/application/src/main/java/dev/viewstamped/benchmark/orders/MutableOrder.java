@@ -27,7 +27,6 @@ public class MutableOrder {
 	/**
 	 * Create an unchanged order.
 	 * @param key the key from which its ID is derived
-	 * @return the order
 	 */
 	public static MutableOrder of(String key) {
 		Order template = Order.of(key);
@@ -44,7 +43,6 @@ public class MutableOrder {
 	 * Replace a line, which starts the next revision.
 	 * @param index the index of the line
 	 * @param line the new line
-	 * @return the line that was replaced
 	 */
 	public Line replaceLine(int index, Line line) {
 		this.revision++;

@@ -32,7 +32,6 @@ public record Order(UUID id, long revision, Status status, Instant placedAt, Lis
 	/**
 	 * Create an unchanged order.
 	 * @param key the key from which its ID is derived
-	 * @return the order
 	 */
 	public static Order of(String key) {
 		Map<String, String> attributes = new LinkedHashMap<>();
@@ -47,7 +46,6 @@ public record Order(UUID id, long revision, Status status, Instant placedAt, Lis
 	 * Return the next revision of this order, with one line replaced.
 	 * @param index the index of the line
 	 * @param line the new line
-	 * @return the changed copy
 	 */
 	public Order withLine(int index, Line line) {
 		List<Line> changed = new ArrayList<>(this.lines);

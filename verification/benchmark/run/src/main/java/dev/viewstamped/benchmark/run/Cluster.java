@@ -100,7 +100,6 @@ final class Cluster implements AutoCloseable {
 
 	/**
 	 * Restart a terminated replica with the same directory.
-	 * @param id the replica ID
 	 * @return the new process, which is not ready yet
 	 */
 	Child restart(int id) throws IOException {

@@ -37,7 +37,6 @@ final class Compilers {
 
 	/**
 	 * Return the CPU time that the compilers used since the last call.
-	 * @return the CPU time in seconds
 	 */
 	double takenSeconds() throws IOException {
 		Map<Path, Long> before = this.cpuNanos;

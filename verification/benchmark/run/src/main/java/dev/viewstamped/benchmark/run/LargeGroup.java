@@ -136,7 +136,6 @@ final class LargeGroup implements AutoCloseable {
 	/**
 	 * Return the heap usage of a replica after a full garbage collection.
 	 * @param role the replica's role, in lower case
-	 * @return the usage in bytes
 	 */
 	long heapBytes(String role) throws IOException, InterruptedException {
 		return this.endpoints.get(find(role)).post("/heap");
@@ -145,7 +144,6 @@ final class LargeGroup implements AutoCloseable {
 	/**
 	 * Return the heap usage of the log, as a replica reports it.
 	 * @param role the replica's role, in lower case
-	 * @return the usage in bytes
 	 */
 	long logBytes(String role) throws IOException, InterruptedException {
 		return Long.parseLong(this.endpoints.get(find(role)).field("log\":\\{[^}]*\"bytes"));

@@ -72,7 +72,6 @@ public record ProtocolSection(long timestampNanos, long payloadBytes, History hi
 	/**
 	 * Decode a section.
 	 * @param bytes the encoded section
-	 * @return the section
 	 * @throws IllegalArgumentException if the bytes are not a section that this version
 	 * can read
 	 */

@@ -105,7 +105,6 @@ public final class MembershipPayload {
 
 		/**
 		 * Return the membership after this entry.
-		 * @param viewstamp the viewstamp of the entry
 		 */
 		Membership applyTo(Membership before, Viewstamp viewstamp) {
 			List<Standby> standbys = new ArrayList<>(before.standbys());

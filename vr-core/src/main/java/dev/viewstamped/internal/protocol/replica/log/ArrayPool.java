@@ -15,7 +15,6 @@ final class ArrayPool {
 	/**
 	 * Take an array with arbitrary contents.
 	 * @param length the minimum length, which the array does not greatly exceed
-	 * @return the array
 	 */
 	byte[] take(int length) {
 		byte[] spare = this.arrays.pollLast();
@@ -28,7 +27,6 @@ final class ArrayPool {
 
 	/**
 	 * Return an array that is no longer in use to the pool.
-	 * @param array the array
 	 */
 	void release(byte[] array) {
 		this.arrays.addLast(array);

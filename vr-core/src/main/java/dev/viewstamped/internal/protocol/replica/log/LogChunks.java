@@ -194,7 +194,6 @@ final class LogChunks {
 
 		/**
 		 * Remove the last entry.
-		 * @param slot its slot
 		 */
 		void removeLast(int slot) {
 			unpack();

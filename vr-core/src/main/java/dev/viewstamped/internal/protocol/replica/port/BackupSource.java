@@ -14,14 +14,12 @@ public interface BackupSource {
 
 	/**
 	 * Read only the header, to find out whether the file has been replaced.
-	 * @return the header
 	 * @throws IOException if the file cannot be read
 	 */
 	BackupHeader readHeader() throws IOException;
 
 	/**
 	 * Read and verify the backup.
-	 * @return the backup
 	 * @throws IOException if the file cannot be read, is damaged, or needs more memory or
 	 * newer versions than this process has
 	 */

@@ -30,7 +30,6 @@ public record CapturedState(UUID groupId, Viewstamp viewstamp, long timestampNan
 	 * @param takenAt the current time
 	 * @param onPage receives the length of each page that had to be encoded, and may
 	 * block or throw
-	 * @return the backup
 	 */
 	public BackupFile toBackup(String group, Instant takenAt, IntConsumer onPage) {
 		return BackupFile.of(group, this.groupId, this.timestampNanos, this.versions, takenAt,

@@ -23,7 +23,6 @@ public record ClockReport(long correctionNanos, long errorNanos, double lead, Li
 
 	/**
 	 * Return whether a majority of the clocks agrees on the time.
-	 * @return {@code true} if the error is known
 	 */
 	public boolean isAgreed() {
 		return this.errorNanos >= 0;
@@ -31,7 +30,6 @@ public record ClockReport(long correctionNanos, long errorNanos, double lead, Li
 
 	/**
 	 * Find the clock of a member.
-	 * @param memberId the member ID
 	 * @return the clock, or {@code null} if the report does not cover that member
 	 */
 	public @Nullable MemberClock of(int memberId) {
@@ -55,7 +53,6 @@ public record ClockReport(long correctionNanos, long errorNanos, double lead, Li
 
 		/**
 		 * Return whether the clock shows a wrong time or runs at a wrong rate.
-		 * @return {@code true} if an operator should correct it
 		 */
 		public boolean isWrong() {
 			return this.aheadNanos != 0 || this.wrongRate;

@@ -21,8 +21,6 @@ public interface Network {
 
 	/**
 	 * Send a message to another member.
-	 * @param memberId the ID of the member
-	 * @param message the message
 	 */
 	void send(int memberId, PeerMessage message);
 
@@ -63,7 +61,6 @@ public interface Network {
 	/**
 	 * Exchange messages only with replicas that support the protocol version that the
 	 * group has agreed on. Called at startup and whenever the version changes.
-	 * @param protocol the protocol version
 	 */
 	default void require(int protocol) {
 	}

@@ -29,7 +29,6 @@ public record PersistentState(UUID groupId, Configuration configuration, long vi
 	 * Return whether this state belongs to the incarnation that a group expects.
 	 * @param location the location of the group
 	 * @param memberId the ID of a member or standby in that group
-	 * @return {@code true} if a process may resume from this state
 	 */
 	public boolean isOfIncarnationIn(GroupLocation location, int memberId) {
 		return this.groupId.equals(location.groupId())

@@ -73,7 +73,6 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	 * @param location the location of the group
 	 * @param id the ID of the member or standby in that group
 	 * @param newProcessId the process ID of the new incarnation
-	 * @return the new settings
 	 */
 	public ReplicaOptions inGroup(GroupLocation location, int id, UUID newProcessId) {
 		return new ReplicaOptions(id, newProcessId, location.membership().configuration(), false,
@@ -84,8 +83,6 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	/**
 	 * Return settings for the next incarnation of this replica in the same process, after
 	 * it has discarded its state. That incarnation never bootstraps a new group.
-	 * @param newProcessId the process ID of the new incarnation
-	 * @return the new settings
 	 */
 	public ReplicaOptions forNextIncarnation(UUID newProcessId) {
 		return new ReplicaOptions(this.memberId, newProcessId, this.configuration, false, this.bootstrapDelayNanos,
@@ -96,7 +93,6 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	/**
 	 * Return a copy of these settings with a different bootstrap delay.
 	 * @param delayNanos how long to wait before bootstrapping
-	 * @return the new settings
 	 */
 	public ReplicaOptions withBootstrapDelay(long delayNanos) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap, delayNanos,
@@ -107,7 +103,6 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	/**
 	 * Return a copy of these settings with different upgrade options.
 	 * @param newUpgrades the replica's build and the upgrade policy
-	 * @return the new settings
 	 */
 	public ReplicaOptions withUpgrades(UpgradeOptions newUpgrades) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
@@ -117,8 +112,6 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 
 	/**
 	 * Return a copy of these settings with different instructions for operators.
-	 * @param newAdvice the instructions
-	 * @return the new settings
 	 */
 	public ReplicaOptions withAdvice(Advice newAdvice) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
@@ -129,7 +122,6 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	/**
 	 * Return a copy of these settings with a backup for a new group to start from.
 	 * @param source the backup, or {@code null} if a new group starts empty
-	 * @return the new settings
 	 */
 	public ReplicaOptions withBackup(@Nullable BackupSource source) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
@@ -139,8 +131,6 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 
 	/**
 	 * Return a copy of these settings for a different kind of member.
-	 * @param newKind the kind
-	 * @return the new settings
 	 */
 	public ReplicaOptions withKind(MemberKind newKind) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
@@ -151,7 +141,6 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	/**
 	 * Return the memory limit for uncommitted entries. The same limit applies to requests
 	 * that are waiting to be appended.
-	 * @return the limit in bytes
 	 */
 	public long maxUncommittedBytes() {
 		return this.checkpoints.maxLogBytes() / UNCOMMITTED_LOG_DIVISOR;

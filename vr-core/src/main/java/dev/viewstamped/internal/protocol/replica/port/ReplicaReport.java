@@ -51,7 +51,6 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	/**
 	 * Return a copy of this report with a different configuration.
 	 * @param other the new configuration
-	 * @return the new report
 	 */
 	public ReplicaReport withConfiguration(Configuration other) {
 		return new ReplicaReport(this.groupId, this.memberId, this.role, this.status, this.view, this.primary,
@@ -62,7 +61,6 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	/**
 	 * Return a copy of this report with a different condition.
 	 * @param other the condition that prevents the replica from serving
-	 * @return the new report
 	 */
 	public ReplicaReport withCondition(Condition other) {
 		return new ReplicaReport(this.groupId, this.memberId, this.role, this.status, this.view, this.primary,
@@ -76,7 +74,6 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	 * @param newStatus the new status
 	 * @param reachable the number of members in contact
 	 * @param newCondition the condition that prevents the replica from serving
-	 * @return the new report
 	 */
 	public ReplicaReport outOfGroup(Status newStatus, int reachable, Condition newCondition) {
 		return new ReplicaReport(this.groupId, this.memberId, Role.NONE, newStatus, this.view, UNKNOWN, this.opNumber,
@@ -87,7 +84,6 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	/**
 	 * Return whether the replica is normal, has applied the entries that it recovered,
 	 * and is in contact with a quorum.
-	 * @return {@code true} if the replica can serve
 	 */
 	public boolean available() {
 		boolean recovering = this.condition != null && this.condition.code() == Code.RECOVERING;

@@ -35,7 +35,6 @@ public record ReplicaStatistics(long viewChanges, long pendingRequests, int sess
 
 	/**
 	 * Return a copy of these statistics with no work in progress.
-	 * @return the statistics without pending requests or a transfer
 	 */
 	public ReplicaStatistics asIdle() {
 		return new ReplicaStatistics(this.viewChanges, 0, this.sessions, this.firstOpNumber, this.logBytes,

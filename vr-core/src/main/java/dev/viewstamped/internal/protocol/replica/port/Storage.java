@@ -49,7 +49,6 @@ public interface Storage {
 
 	/**
 	 * Append an entry to the stored log.
-	 * @param entry the entry
 	 */
 	void append(Entry entry);
 
@@ -79,7 +78,6 @@ public interface Storage {
 	 * Offer a new checkpoint of the current state. The storage decides whether it is
 	 * worth writing. Once it is written, the storage no longer needs the log before the
 	 * previously written checkpoint.
-	 * @param checkpoint the checkpoint
 	 */
 	void checkpoint(Checkpoint checkpoint);
 
@@ -87,7 +85,6 @@ public interface Storage {
 	 * Record the commit-number. It is written with the next write, so it needs no flush.
 	 * It is never written ahead of earlier calls, because it refers to the log that they
 	 * produced.
-	 * @param commitNumber the commit-number
 	 */
 	void commit(long commitNumber);
 

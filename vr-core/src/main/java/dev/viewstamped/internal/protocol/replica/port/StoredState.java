@@ -26,7 +26,6 @@ public record StoredState(PersistentState persistentState, @Nullable Checkpoint 
 	/**
 	 * Hand over the entries in order and forget them. The log packs the entries that it
 	 * receives, so they would otherwise be in the heap twice.
-	 * @param log receives the entries
 	 */
 	public void drainEntriesTo(Consumer<Entry> log) {
 		Deque<Entry> remaining = new ArrayDeque<>(this.entries);

@@ -29,7 +29,6 @@ public record WitnessReport(MemberKind kind, SortedMap<Integer, MemberKind> witn
 
 	/**
 	 * Return whether a member or standby is known to be a witness.
-	 * @param memberId its ID
 	 * @return {@code true} for both kinds of witness
 	 */
 	public boolean isWitness(int memberId) {
