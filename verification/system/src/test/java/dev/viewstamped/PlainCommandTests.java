@@ -60,10 +60,11 @@ class PlainCommandTests {
 				Stock stock = cluster.replica(cluster.backup()).getBean(Stock.class);
 				Runnable calls = () -> IntStream.range(0, CALLS).forEach((call) -> stock.add("tea", 1));
 				calls.run();
-				Map<String, Long> busy = MethodCounts.during(calls);
-				Set<String> path = busy.keySet()
+				Set<String> path = MethodCounts.during(calls)
+					.entrySet()
 					.stream()
-					.filter((method) -> busy.get(method) >= CALLS)
+					.filter((method) -> method.getValue() >= CALLS)
+					.map(Map.Entry::getKey)
 					.collect(Collectors.toSet());
 				assertThat(filesOf(path.stream())).contains("internal/handler/execution/CommandExecution")
 					.noneMatch((file) -> file.startsWith("internal/feature/") || file.startsWith("internal/shard/"));
