@@ -26,8 +26,11 @@ public final class FailureTranslator {
 	/** The transmitted failure code of a command that the state quota refused. */
 	public static final String STATE_FULL = "vr.state-full";
 
-	/** The failure code of a command that ran for too long. */
-	public static final String TIMEOUT = "timeout";
+	/**
+	 * The transmitted failure code of a command that ran for too long. Applications see
+	 * {@code timeout}, which is also the code of a handler's {@code TimeoutException}.
+	 */
+	public static final String TIMEOUT = "vr.timeout";
 
 	/**
 	 * Precedes the reason in the transmitted failure code of a {@link HandlerRefusal}.
@@ -149,8 +152,9 @@ public final class FailureTranslator {
 						.findFirst()
 						.orElse(Reason.OTHER));
 		}
-		return new CommandFailedException(code, failure.message(), (HttpError.WEB_PRESENT && failure.status() > 0)
-				? WebErrors.standIn(failure.status(), failure.message()) : null);
+		return new CommandFailedException(code.equals(TIMEOUT) ? "timeout" : code, failure.message(),
+				(HttpError.WEB_PRESENT && failure.status() > 0) ? WebErrors.standIn(failure.status(), failure.message())
+						: null);
 	}
 
 	private static @Nullable Throwable standIn(Failure failure, Failure.Details details, @Nullable Throwable status) {

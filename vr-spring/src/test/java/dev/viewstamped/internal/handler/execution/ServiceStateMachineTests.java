@@ -166,6 +166,22 @@ class ServiceStateMachineTests {
 		assertThat(answer(new Put("a", "1"), false).work()).isNotNull();
 	}
 
+	@Test
+	void onlyAbortedCommandIsBannedFromEventLoop() {
+		learnThatPutIsQuick();
+		this.store.duringPut = () -> {
+			throw new TimeoutException();
+		};
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> execute(new Put("a", "1")))
+			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo("timeout"));
+		assertThat(answer(new Put("a", "1"), false).work()).as("after an exception with the same code").isNull();
+		answer(new Put("a", "1"), true);
+		byte[] aborted = this.replica.service().abort();
+		this.replica.service().appended(++this.opNumber, aborted);
+		this.replica.apply(this.opNumber, aborted);
+		assertThat(answer(new Put("a", "1"), false).work()).as("after an abort").isNotNull();
+	}
+
 	private void learnThatPutIsQuick() {
 		for (int i = 0; i < 100; i++) {
 			execute(new Put("a", "1"));
@@ -266,6 +282,11 @@ class ServiceStateMachineTests {
 	}
 
 	record All() implements Query<Map<String, String>> {
+
+	}
+
+	@SuppressWarnings("serial")
+	static class TimeoutException extends RuntimeException {
 
 	}
 
