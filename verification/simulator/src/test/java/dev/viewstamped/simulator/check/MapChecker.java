@@ -185,9 +185,8 @@ public final class MapChecker {
 			this.progress.count(Kind.DUPLICATE_REFUSED, 1);
 		}
 		else {
-			check(failure instanceof CommandFailedException failed
-					&& Set.of("timeout", "vr.envelope-wanted").contains(failed.getCode()), "NO-HANDLER-FAILURE",
-					"op %d failed with %s: %s", op, failure, execution);
+			check(failure instanceof CommandFailedException failed && failed.getCode().equals("timeout"),
+					"NO-HANDLER-FAILURE", "op %d failed with %s: %s", op, failure, execution);
 		}
 	}
 

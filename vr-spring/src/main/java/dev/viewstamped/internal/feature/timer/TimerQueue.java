@@ -17,6 +17,7 @@ import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.AttachedEntries;
 import dev.viewstamped.internal.handler.execution.AttachedEntries.StoredKey;
 import dev.viewstamped.internal.handler.execution.CallIds;
+import dev.viewstamped.internal.handler.execution.DecodedCall;
 import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.StateView;
@@ -209,13 +210,7 @@ final class TimerQueue implements AttachedEntries {
 
 	private @Nullable Partition firstPartitionOf(byte[] command) {
 		Handler handler = this.registry.command(this.mapper.nameIn(command));
-		if (handler == null || !this.mapper.canDecode(command, handler.type())) {
-			return null;
-		}
-		return handler.type()
-			.partitions()
-			.footprintOf(handler.name(), this.mapper.decode(command, handler.type()))
-			.first();
+		return (handler != null) ? new DecodedCall(handler, command, this.mapper).footprint().first() : null;
 	}
 
 	/**

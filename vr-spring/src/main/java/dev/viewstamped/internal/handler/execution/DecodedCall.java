@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * partition keys is decoded on the loop, because they decide whether it can run. Any
  * other call is decoded on the thread of its handler.
  */
-final class DecodedCall {
+public final class DecodedCall {
 
 	private final Handler handler;
 
@@ -25,7 +25,7 @@ final class DecodedCall {
 	/** Why the partition keys are unknown, which is reported as the call's failure. */
 	private @Nullable Throwable failure;
 
-	DecodedCall(Handler handler, byte[] payload, PayloadMapper mapper) {
+	public DecodedCall(Handler handler, byte[] payload, PayloadMapper mapper) {
 		this.handler = handler;
 		this.payload = payload;
 		this.mapper = mapper;
@@ -50,7 +50,7 @@ final class DecodedCall {
 		return this.handler;
 	}
 
-	Footprint footprint() {
+	public Footprint footprint() {
 		return this.footprint;
 	}
 
