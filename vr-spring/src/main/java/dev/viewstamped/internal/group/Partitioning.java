@@ -8,6 +8,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
@@ -15,10 +16,10 @@ import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.runtime.NodeRuntime;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
-import dev.viewstamped.internal.shard.BackupExport;
 import dev.viewstamped.internal.shard.ShardMember;
 import dev.viewstamped.internal.shard.member.ShardStatistics;
 import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.internal.shard.model.ShardState;
 import dev.viewstamped.internal.shard.routing.Router;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
 import dev.viewstamped.internal.shard.routing.ShardLink;
@@ -194,12 +195,12 @@ public final class Partitioning implements CallRouter.OtherGroups {
 	}
 
 	/**
-	 * Let other processes fetch this group's part of a backup, unless this is a witness.
-	 * @param export supplies the part
+	 * Let a feature answer the queries of other members, unless this is a witness.
+	 * @see ShardMember#answerFeatureQueriesWith
 	 */
-	public void exportBackupsWith(BackupExport export) {
+	public void answerFeatureQueriesWith(BiFunction<byte[], ShardState, Object> answers) {
 		if (this.member != null) {
-			this.member.exportBackupsWith(export);
+			this.member.answerFeatureQueriesWith(answers);
 		}
 	}
 

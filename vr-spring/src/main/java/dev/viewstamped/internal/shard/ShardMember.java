@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -42,6 +43,7 @@ import dev.viewstamped.internal.shard.model.ShardMessage;
 import dev.viewstamped.internal.shard.model.ShardMessage.Advance;
 import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
 import dev.viewstamped.internal.shard.model.ShardMessage.Describe;
+import dev.viewstamped.internal.shard.model.ShardMessage.FeatureQuery;
 import dev.viewstamped.internal.shard.model.ShardMessage.Fetch;
 import dev.viewstamped.internal.shard.model.ShardMessage.Forget;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
@@ -109,7 +111,8 @@ public final class ShardMember implements Transactions {
 	/** Whether the slots or the directory have changed since the last tick. */
 	private boolean changed = true;
 
-	private volatile @Nullable BackupQueries backups;
+	private volatile BiFunction<byte[], ShardState, Object> featureQueries = (query, state) -> Deferral
+		.busy("no feature of its replica answers the query");
 
 	private byte @Nullable [] cachedBytes;
 
@@ -146,8 +149,12 @@ public final class ShardMember implements Transactions {
 		service.plugins().setTransactions(this);
 	}
 
-	public void exportBackupsWith(BackupExport export) {
-		this.backups = new BackupQueries(export, this.context.local().number());
+	/**
+	 * Let a feature answer each {@link FeatureQuery}, on a query thread.
+	 * @param answers returns the bytes of the reply, or a {@link Deferral}
+	 */
+	public void answerFeatureQueriesWith(BiFunction<byte[], ShardState, Object> answers) {
+		this.featureQueries = answers;
 	}
 
 	public ShardStatistics statistics() {
@@ -341,9 +348,10 @@ public final class ShardMember implements Transactions {
 				return ShardDescription.of(state, this.context.local().number(),
 						this.context.service().plugins().backlogSize(state::tree));
 			}
-			BackupQueries backupQueries = this.backups;
-			return (backupQueries != null) ? backupQueries.answer(addressed.message(), state)
-					: Deferral.busy("group %s takes no backups".formatted(this.context.local().number()));
+			if (addressed.message() instanceof FeatureQuery query) {
+				return this.featureQueries.apply(query.query(), state);
+			}
+			throw new IllegalArgumentException("it is not a query");
 		}
 		catch (MalformedDataException | RuntimeException ex) {
 			return unserved(name, ex);

@@ -54,7 +54,8 @@ public final class BackupExtension implements GroupExtension {
 		this.worker = new Worker(group.threads(), "backup");
 		this.backups = new Backups(group);
 		this.export = new PartExport(group, this.backups);
-		group.partitioning().exportBackupsWith(this.export);
+		group.partitioning()
+			.answerFeatureQueriesWith((query, applied) -> PartQueries.answer(this.export, query, applied));
 		boolean first = group.settings().links().number() == 0;
 		this.schedule = (first && StringUtils.hasText(directory)) ? createSchedule(directory, interval, retain) : null;
 		if (!first && StringUtils.hasText(directory)) {

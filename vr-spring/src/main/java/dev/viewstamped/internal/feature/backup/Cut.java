@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.viewstamped.CommandRejectedException;
@@ -46,6 +46,8 @@ final class Cut {
 
 	private final ShardAdmin admin;
 
+	private final PartQueries queries;
+
 	private final List<ShardEntry> groups;
 
 	private final Duration timeout;
@@ -67,6 +69,7 @@ final class Cut {
 	 */
 	Cut(ShardAdmin admin, List<ShardEntry> groups, Duration timeout, Time time, Runnable onProgress) {
 		this.admin = admin;
+		this.queries = new PartQueries(admin, this.id);
 		this.groups = groups;
 		this.timeout = timeout;
 		this.time = time;
@@ -96,7 +99,7 @@ final class Cut {
 			return header;
 		}
 		finally {
-			end(this.reserved, this.admin::discardPart);
+			end(this.reserved, this.queries::discard);
 		}
 	}
 
@@ -105,7 +108,7 @@ final class Cut {
 	 */
 	private void reserve() {
 		for (ShardEntry group : this.groups) {
-			if (!call(group, () -> this.admin.reservePart(group, this.id))) {
+			if (!call(group, () -> this.queries.reserve(group))) {
 				throw new BackupBusyException("Another replica is taking a backup of all groups");
 			}
 			this.reserved.add(group);
@@ -127,14 +130,14 @@ final class Cut {
 				pause(group);
 			}
 			for (ShardEntry group : this.groups) {
-				Directory directory = retry(group, startNanos, () -> this.admin.capturePart(group, this.id));
+				Directory directory = retry(group, startNanos, () -> this.queries.capture(group));
 				if (group.number() == 0 && !idsOf(directory.groups()).equals(idsOf(this.groups))) {
 					throw new BackupBusyException("A group has just joined or left");
 				}
 			}
 		}
 		finally {
-			unconfirmed = end(paused, this.admin::resume);
+			unconfirmed = end(paused, (group) -> this.admin.resume(group, this.id));
 		}
 		if (!unconfirmed.isEmpty()) {
 			throw failure(unconfirmed.get(0), "its pause may have ended before all groups had captured their state");
@@ -160,11 +163,8 @@ final class Cut {
 	 * Send a last request to some groups, whose effect a time limit would also have.
 	 * @return the groups that have not answered with {@code true}
 	 */
-	private List<ShardEntry> end(List<ShardEntry> targets,
-			BiFunction<ShardEntry, UUID, CompletableFuture<Boolean>> request) {
-		List<CompletableFuture<Boolean>> replies = targets.stream()
-			.map((group) -> request.apply(group, this.id))
-			.toList();
+	private List<ShardEntry> end(List<ShardEntry> targets, Function<ShardEntry, CompletableFuture<Boolean>> request) {
+		List<CompletableFuture<Boolean>> replies = targets.stream().map(request).toList();
 		List<ShardEntry> unconfirmed = new ArrayList<>(targets);
 		for (int i = 0; i < targets.size(); i++) {
 			try {
@@ -206,7 +206,7 @@ final class Cut {
 	private void keepAlive() {
 		if (this.time.monotonicNanos() - this.keptAliveNanos > KEEP_ALIVE_NANOS) {
 			this.keptAliveNanos = this.time.monotonicNanos();
-			this.reserved.forEach((group) -> this.admin.reservePart(group, this.id));
+			this.reserved.forEach((group) -> this.queries.reserve(group));
 		}
 	}
 
@@ -273,8 +273,7 @@ final class Cut {
 
 		private ByteArrayInputStream receive(long opNumber) {
 			while (true) {
-				byte[] bytes = call(this.group,
-						() -> Cut.this.admin.readPart(this.group, Cut.this.id, opNumber, this.receivedBytes));
+				byte[] bytes = call(this.group, () -> Cut.this.queries.read(this.group, opNumber, this.receivedBytes));
 				if (bytes.length > 0) {
 					this.receivedBytes += bytes.length;
 					return new ByteArrayInputStream(bytes);

@@ -13,7 +13,6 @@ import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
-import dev.viewstamped.internal.shard.BackupExport;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -23,8 +22,12 @@ import org.jspecify.annotations.Nullable;
  * Supplies this group's part of one backup at a time. A thread captures the state and
  * encodes it, and stays one chunk ahead of the reader. It gives up if the reader has not
  * been in contact for {@link BackupSlot#STALL_TIMEOUT}.
+ * <p>
+ * The methods never block, and any call may be repeated. They throw a {@link VrException}
+ * if this replica cannot serve it, which is a retryable {@link CommandRejectedException}
+ * if another replica may be able to.
  */
-final class PartExport implements BackupExport {
+final class PartExport {
 
 	private static final int CHUNK_BYTES = 256 * 1024;
 
@@ -47,8 +50,11 @@ final class PartExport implements BackupExport {
 		this.backups = backups;
 	}
 
-	@Override
-	public synchronized boolean reserve(UUID cut) {
+	/**
+	 * Reserve this replica for a backup, or extend the reservation.
+	 * @return {@code false} if it is reserved for another backup
+	 */
+	synchronized boolean reserve(UUID cut) {
 		checkOpen();
 		if (this.current == null || this.current.isAbandoned()) {
 			this.current = new Reservation(cut);
@@ -70,8 +76,12 @@ final class PartExport implements BackupExport {
 		return this.current;
 	}
 
-	@Override
-	public synchronized boolean capture(UUID cut) {
+	/**
+	 * Begin to capture the applied state, which is {@linkplain ShardAdmin#cutOf part of
+	 * the cut}.
+	 * @return whether the state has been captured
+	 */
+	synchronized boolean capture(UUID cut) {
 		if (!reserve(cut)) {
 			throw new CommandRejectedException("its replica is busy with another backup", true);
 		}
@@ -84,8 +94,13 @@ final class PartExport implements BackupExport {
 		return reservation.opNumber > 0;
 	}
 
-	@Override
-	public synchronized byte[] read(UUID cut, long opNumber, long offset) {
+	/**
+	 * Return the next bytes of the part. The first ones include its header.
+	 * @param opNumber the op-number in that header, or 0 if the caller has yet to read it
+	 * @param offset the number of bytes that the caller has
+	 * @return the bytes, or none if they are not ready
+	 */
+	synchronized byte[] read(UUID cut, long opNumber, long offset) {
 		checkOpen();
 		Reservation reservation = reservationOf(cut);
 		if (reservation == null || !reservation.started || offset > reservation.endOfOffered()
@@ -102,8 +117,10 @@ final class PartExport implements BackupExport {
 		return (offset == reservation.offset) ? reservation.offered : NONE;
 	}
 
-	@Override
-	public synchronized void discard(UUID cut) {
+	/**
+	 * End the reservation, and release the captured state.
+	 */
+	synchronized void discard(UUID cut) {
 		if (reservationOf(cut) != null) {
 			this.current = null;
 			notifyAll();

@@ -192,10 +192,10 @@ public sealed interface ShardMessage<R> {
 	}
 
 	/**
-	 * Stops a group from granting locks and deciding transactions, for a backup. The
-	 * group stores this record while the pause lasts.
+	 * Stops a group from granting locks and deciding transactions, for a consistent cut.
+	 * The group stores this record while the pause lasts.
 	 *
-	 * @param cut the ID of the backup
+	 * @param cut the ID of the cut
 	 * @param maxMillis the time after which the group resumes by itself
 	 */
 	record Pause(UUID cut, long maxMillis) implements ShardMessage<Boolean> {
@@ -204,48 +204,17 @@ public sealed interface ShardMessage<R> {
 	/**
 	 * Ends a pause.
 	 *
-	 * @param cut the ID of the backup
+	 * @param cut the ID of the cut
 	 */
 	record Resume(UUID cut) implements ShardMessage<Boolean> {
 	}
 
 	/**
-	 * Query for {@code BackupExport.reserve}.
+	 * A query that a feature defines and answers.
 	 *
-	 * @param cut the ID of the backup
+	 * @param query the feature's encoding of it
 	 */
-	record ReservePart(UUID cut) implements ShardMessage<Boolean> {
-
-	}
-
-	/**
-	 * Query for {@code BackupExport.capture}. It is deferred until the state has been
-	 * captured.
-	 *
-	 * @param cut the ID of the backup
-	 */
-	record CapturePart(UUID cut) implements ShardMessage<Directory> {
-
-	}
-
-	/**
-	 * Query for {@code BackupExport.read}.
-	 *
-	 * @param cut the ID of the backup
-	 * @param opNumber the op-number of the part, or 0 for any
-	 * @param offset the position in the part
-	 */
-	record ReadPart(UUID cut, long opNumber, long offset) implements ShardMessage<byte[]> {
-
-	}
-
-	/**
-	 * Query for {@code BackupExport.discard}.
-	 *
-	 * @param cut the ID of the backup
-	 */
-	record DiscardPart(UUID cut) implements ShardMessage<Boolean> {
-
+	record FeatureQuery(byte[] query) implements ShardMessage<byte[]> {
 	}
 
 	/**

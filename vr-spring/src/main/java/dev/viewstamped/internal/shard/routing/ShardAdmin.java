@@ -12,18 +12,15 @@ import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.shard.model.ShardCodec;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardMessage;
-import dev.viewstamped.internal.shard.model.ShardMessage.CapturePart;
-import dev.viewstamped.internal.shard.model.ShardMessage.DiscardPart;
 import dev.viewstamped.internal.shard.model.ShardMessage.Drain;
+import dev.viewstamped.internal.shard.model.ShardMessage.FeatureQuery;
 import dev.viewstamped.internal.shard.model.ShardMessage.Pause;
-import dev.viewstamped.internal.shard.model.ShardMessage.ReadPart;
-import dev.viewstamped.internal.shard.model.ShardMessage.ReservePart;
 import dev.viewstamped.internal.shard.model.ShardMessage.Resume;
 import dev.viewstamped.internal.shard.model.ShardState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations on several groups that an operator or a backup requests. The futures
+ * The operations on several groups that an operator or a feature requests. The futures
  * fail with a {@link VrException}, which is a {@link CommandRejectedException} if the
  * group has refused. Thread-safe.
  */
@@ -82,46 +79,16 @@ public final class ShardAdmin {
 	}
 
 	/**
-	 * Call {@code BackupExport.reserve} in a group.
-	 * @param group the group
-	 * @param cut the ID of the backup
-	 * @return {@code false} if the group is busy with another backup
+	 * Send the query of a feature to a group. It is linearizable, so it usually reaches
+	 * the same replica as the one before it. A stale one would move on to another replica
+	 * for good whenever an answer is late.
 	 */
-	public CompletableFuture<Boolean> reservePart(ShardEntry group, UUID cut) {
-		return ask(group, new ReservePart(cut));
-	}
-
-	/**
-	 * Call {@code BackupExport.capture} in a paused group. The rejection is retryable as
-	 * long as the pause lasts.
-	 * @param group the group
-	 * @param cut the ID of the backup
-	 * @return the group's directory, once its state has been captured
-	 */
-	public CompletableFuture<Directory> capturePart(ShardEntry group, UUID cut) {
-		return ask(group, new CapturePart(cut));
-	}
-
-	/**
-	 * Call {@code BackupExport.read} in a group.
-	 * @param group the group
-	 * @param cut the ID of the backup
-	 * @param opNumber the op-number of the part, or 0 if it is not known yet
-	 * @param offset the position in the part
-	 * @return the bytes, or none if they are not ready
-	 */
-	public CompletableFuture<byte[]> readPart(ShardEntry group, UUID cut, long opNumber, long offset) {
-		return ask(group, new ReadPart(cut, opNumber, offset));
-	}
-
-	/**
-	 * Call {@code BackupExport.discard} in a group.
-	 * @param group the group
-	 * @param cut the ID of the backup
-	 * @return completes when the group has answered
-	 */
-	public CompletableFuture<Boolean> discardPart(ShardEntry group, UUID cut) {
-		return ask(group, new DiscardPart(cut));
+	public CompletableFuture<byte[]> query(ShardEntry group, byte[] query) {
+		FeatureQuery message = new FeatureQuery(query);
+		return this.links.to(group)
+			.settlements()
+			.query(this.codec.encode(group.id(), message), Consistency.LINEARIZABLE, 0, TIMEOUT)
+			.thenApply((reply) -> ShardCodec.decodeReply(message, reply.result()));
 	}
 
 	/**
@@ -138,17 +105,6 @@ public final class ShardAdmin {
 		return link.settlements()
 			.submit(this.codec.encode(to, message), TIMEOUT)
 			.thenApply((reply) -> ShardCodec.decodeReply(message, reply.result()));
-	}
-
-	/**
-	 * A linearizable query usually reaches the same replica as the one before it. A stale
-	 * one moves on to another replica for good whenever an answer is late.
-	 */
-	private <R> CompletableFuture<R> ask(ShardEntry group, ShardMessage<R> query) {
-		return this.links.to(group)
-			.settlements()
-			.query(this.codec.encode(group.id(), query), Consistency.LINEARIZABLE, 0, TIMEOUT)
-			.thenApply((reply) -> ShardCodec.decodeReply(query, reply.result()));
 	}
 
 }

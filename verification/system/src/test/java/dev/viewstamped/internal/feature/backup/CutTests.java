@@ -331,9 +331,7 @@ class CutTests {
 	}
 
 	private static boolean isExporting(ShardEntry group, UUID cut) {
-		return member(0).partitioning()
-			.admin()
-			.readPart(group, cut, 0, 0)
+		return new PartQueries(member(0).partitioning().admin(), cut).read(group, 0, 0)
 			.handle((bytes, failure) -> failure == null)
 			.join();
 	}
