@@ -29,7 +29,7 @@ public final class Layers {
 			below("internal.shard.", "model", "routing", "member", "transaction", "move directory"),
 			below("internal.", "shard", "template", "group web template.validation", "template.proxy"),
 			below("internal.feature.", "event timer idempotency maintenance activity backup", "lock",
-					"leader kubernetes session"),
+					"leader kubernetes session", "layout"),
 			below("", "integration shedlock"),
 			// vr-spring-boot-autoconfigure
 			below("internal.", "embedded.demo"),

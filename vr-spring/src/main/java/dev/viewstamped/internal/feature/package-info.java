@@ -1,5 +1,5 @@
 /**
- * Features built on the service layer, such as locks, timers, events and HTTP sessions.
+ * Features built on handlers and maps, such as locks, timers, events and HTTP sessions.
  */
 @NullMarked
 package dev.viewstamped.internal.feature;

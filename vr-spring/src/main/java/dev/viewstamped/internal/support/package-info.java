@@ -1,5 +1,5 @@
 /**
- * Types that several parts of the service layer share.
+ * Types that handlers, maps and features share.
  */
 @NullMarked
 package dev.viewstamped.internal.support;

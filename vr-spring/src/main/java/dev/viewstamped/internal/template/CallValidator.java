@@ -5,8 +5,8 @@ import dev.viewstamped.internal.map.CurrentHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the constraints of the application's calls. Keeps the service layer independent
- * of Bean Validation, which is optional.
+ * Checks the constraints of the application's calls. Keeps the rest of the library
+ * independent of Bean Validation, which is optional.
  */
 public interface CallValidator {
 

@@ -1,5 +1,5 @@
 /**
- * The client side of the service layer, which submits commands and queries.
+ * The caller's side, which submits commands and queries.
  */
 @NullMarked
 package dev.viewstamped.internal.template;

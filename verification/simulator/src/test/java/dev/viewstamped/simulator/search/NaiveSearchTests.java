@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 class NaiveSearchTests {
 
 	@Test
-	void findsD1TruncatingStateTransfer() {
+	void findsTruncatingStateTransfer() {
 		String ours = "int primary = this.state.participants().primaryToAsk(view);";
 		NaiveRule
 			.replace(ours,
@@ -26,7 +26,7 @@ class NaiveSearchTests {
 	}
 
 	@Test
-	void findsD2DoViewChangeFromDeadIncarnation() {
+	void findsDoViewChangeFromDeadIncarnation() {
 		String known = "message.header().incarnation() < this.state.crashVector().get(message.header().from())";
 		String naive = "message.header().incarnation() < 0";
 		NaiveRule
@@ -38,7 +38,7 @@ class NaiveSearchTests {
 	}
 
 	@Test
-	void findsD3RestartMistakenForFirstBoot() {
+	void findsRestartMistakenForFirstBoot() {
 		NaiveRule.replace(
 				"if (this.state.configuration().size() == 1) { if (allMayBootstrap(this.responses) && this.restore.agreesWith(List.of())) { this.founding = this.restore.build(this.restore.propose(List.of())); this.proposed = supported(); form(this.state.randomId());",
 				"if (this.state.configuration().size() > 0) { if (true) { form(new UUID(0, 1));")
@@ -46,7 +46,7 @@ class NaiveSearchTests {
 	}
 
 	@Test
-	void findsD6DuplicateStartViewReplacingLog() {
+	void findsDuplicateStartViewReplacingLog() {
 		NaiveRule.replace(
 				"if (message.history().opNumber() > this.state.log().opNumber()) { this.stateTransfer.fillGap(); } return;",
 				"this.state.log().replaceAfter(Math.min(this.state.log().opNumber(), message.history().opNumber()), "

@@ -15,6 +15,9 @@ package dev.viewstamped.internal.protocol.state;
 public record StateArea(int index, String label, int percent, Reserve reserve, boolean auxiliary, String consequence,
 		String remedy) {
 
+	/** The usual consequence of a full share. */
+	public static final String REJECTED = "commands that add to this share are rejected";
+
 	/**
 	 * When an area that is smaller than the reserve may grow, even if the rest of the
 	 * state has filled the quota.

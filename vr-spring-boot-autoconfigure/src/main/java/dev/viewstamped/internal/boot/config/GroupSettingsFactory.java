@@ -9,9 +9,9 @@ import java.util.UUID;
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
+import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
-import dev.viewstamped.internal.group.StandardLayout;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
@@ -188,7 +188,7 @@ public final class GroupSettingsFactory {
 		VrProperties.Limits.StateShares shares = this.properties.limits().stateShares();
 		return new GroupSettings(this.settings.client(), this.settings.transport(memberId, memberCount, this.processId),
 				addresses, this.settings.links(), timing.requestTimeout(), timing.viewChangeTimeout(),
-				new StandardLayout(shares.sessions(), shares.outbox(), shares.timers()),
+				StandardLayout.of(shares.sessions(), shares.outbox(), shares.timers()),
 				this.properties.limits().parked(), this.heap, replica);
 	}
 

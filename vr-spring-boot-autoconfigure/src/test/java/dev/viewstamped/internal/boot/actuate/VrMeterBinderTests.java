@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import dev.viewstamped.internal.group.StandardLayout;
+import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.status.ControllerReport;

@@ -10,6 +10,7 @@ import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.GroupEvent;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
@@ -18,6 +19,8 @@ import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +71,16 @@ public final class EventExtension implements GroupExtension {
 			this.handlers.add(new OutboxOperations(outbox));
 			group.monitor().addListener(this::statusChanged);
 		}
+	}
+
+	/**
+	 * Declare the maps of events, with the outbox's share of the quota. The events of the
+	 * latest command do not count, because the next publishing command replaces them.
+	 */
+	public static List<Maps> maps(int outboxPercent) {
+		StateArea outbox = new StateArea(2, "outbox", outboxPercent, Reserve.ON_REMOVAL, false, StateArea.REJECTED,
+				"Fix the listener that is failing or falling behind, retry or discard parked events");
+		return List.of(new Maps("vr.outbox", outbox, true), new Maps(EventPublisher.MAP, null, true));
 	}
 
 	private void statusChanged(GroupEvent event) {

@@ -5,7 +5,6 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
-import dev.viewstamped.internal.group.StandardLayout;
 
 /**
  * Issues the fencing tokens for lock grants. A token is the replicated time of the grant
@@ -15,10 +14,13 @@ import dev.viewstamped.internal.group.StandardLayout;
  */
 final class FencingTokens {
 
+	/** The name of the value that holds the last token. */
+	static final String VALUE = "vr.lock.token";
+
 	private final ReplicatedValue<Long> last;
 
 	FencingTokens(ReplicatedState state) {
-		this.last = state.value(StandardLayout.FENCING_TOKEN, Long.class, 0L);
+		this.last = state.value(VALUE, Long.class, 0L);
 	}
 
 	long next(CommandContext context) {

@@ -146,11 +146,11 @@ final class LockCommands {
 	 * @param waitMillis how long to delay the response while there are no new ones
 	 */
 	@UsesGlobalState
-	record FindAsked(UUID session, List<Long> known, long waitMillis) implements LongPoll<List<Long>> {
+	record FindRecalled(UUID session, List<Long> known, long waitMillis) implements LongPoll<List<Long>> {
 
 		@Override
 		public List<String> maps() {
-			return List.of(LockTable.ASKED);
+			return List.of(LockTable.RECALLED_REQUESTS);
 		}
 
 		@Override

@@ -36,7 +36,7 @@ record LockResponse(Outcome outcome, long fencingToken, long grantedAt) {
 	}
 
 	boolean isWaiting() {
-		return this.outcome == Outcome.WAITING || this.outcome == Outcome.ASKING;
+		return this.outcome == Outcome.WAITING || this.outcome == Outcome.RECALLING;
 	}
 
 	/**
@@ -57,7 +57,7 @@ record LockResponse(Outcome outcome, long fencingToken, long grantedAt) {
 		WAITING,
 
 		/** The request is waiting for a lock that its holder may only be caching. */
-		ASKING,
+		RECALLING,
 
 		/** Another request holds the lock, and this one does not wait. */
 		REFUSED,

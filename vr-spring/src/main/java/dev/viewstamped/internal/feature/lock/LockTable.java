@@ -18,8 +18,8 @@ import dev.viewstamped.ValueType;
 import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.ClaimLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.EndLease;
-import dev.viewstamped.internal.feature.lock.LockCommands.FindAsked;
 import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
+import dev.viewstamped.internal.feature.lock.LockCommands.FindRecalled;
 import dev.viewstamped.internal.feature.lock.LockCommands.ListLeases;
 import dev.viewstamped.internal.feature.lock.LockCommands.ListedLease;
 import dev.viewstamped.internal.feature.lock.LockCommands.ReleaseLock;
@@ -28,8 +28,11 @@ import dev.viewstamped.internal.feature.lock.LockCommands.RenewLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
 import dev.viewstamped.internal.feature.lock.LockCommands.UseLock;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
+import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.group.TimeShift;
 import dev.viewstamped.internal.handler.execution.InternalCommandContext;
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +48,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockTable {
 
-	static final String REQUESTS = "vr.lock.claims";
+	static final String REQUESTS = "vr.lock.requests";
 
-	static final String ASKED = "vr.lock.asked";
+	static final String RECALLED_REQUESTS = "vr.lock.recalled";
 
 	/**
 	 * The maximum number of requests that one command removes, so that it does not hold
@@ -66,7 +69,7 @@ public final class LockTable {
 	 * For each session, the sequence numbers of the requests that need its process's
 	 * attention.
 	 */
-	private final ReplicatedMap<UUID, List<Long>> asked;
+	private final ReplicatedMap<UUID, List<Long>> recalled;
 
 	private final FencingTokens tokens;
 
@@ -86,8 +89,17 @@ public final class LockTable {
 		this.requests = state.map(REQUESTS, LockRequestId.class, LockRequest.class);
 		this.tokens = new FencingTokens(state);
 		this.leases = state.map("vr.lock.leases", LockRequestId.class, LockLease.class);
-		this.asked = state.map(ASKED, UUID.class, new ValueType<List<Long>>() {
+		this.recalled = state.map(RECALLED_REQUESTS, UUID.class, new ValueType<List<Long>>() {
 		});
+	}
+
+	/**
+	 * Declare the maps of locks. A restored group starts without requests and leases, but
+	 * with the last fencing token.
+	 */
+	public static List<Maps> maps() {
+		StateArea locks = new StateArea(4, "locks", 100, Reserve.ALWAYS, false, StateArea.REJECTED, "Release locks");
+		return List.of(new Maps(FencingTokens.VALUE, locks, true), new Maps("vr.lock", locks, false));
 	}
 
 	ReplicatedMap<LockRequestId, LockRequest> requests() {
@@ -146,7 +158,7 @@ public final class LockTable {
 		this.requests.put(id, request);
 		if (request(holder).state() == RequestState.CACHED) {
 			this.requests.put(holder, request(holder).with(RequestState.RECALLED));
-			ask(holder);
+			recall(holder);
 		}
 		return find(id);
 	}
@@ -155,40 +167,40 @@ public final class LockTable {
 	 * Ask a request's process to check the request and report whether it is using the
 	 * lock.
 	 */
-	private void ask(LockRequestId id) {
-		List<Long> numbers = new ArrayList<>(asked(id.session()));
+	private void recall(LockRequestId id) {
+		List<Long> numbers = new ArrayList<>(recalled(id.session()));
 		if (!numbers.contains(id.number())) {
 			numbers.add(id.number());
-			this.asked.put(id.session(), numbers);
+			this.recalled.put(id.session(), numbers);
 		}
 	}
 
-	private void clearAsked(LockRequestId id) {
-		List<Long> numbers = new ArrayList<>(asked(id.session()));
+	private void clearRecall(LockRequestId id) {
+		List<Long> numbers = new ArrayList<>(recalled(id.session()));
 		if (numbers.remove(Long.valueOf(id.number()))) {
 			if (numbers.isEmpty()) {
-				this.asked.remove(id.session());
+				this.recalled.remove(id.session());
 			}
 			else {
-				this.asked.put(id.session(), numbers);
+				this.recalled.put(id.session(), numbers);
 			}
 		}
 	}
 
-	private List<Long> asked(UUID session) {
-		List<Long> numbers = this.asked.get(session);
+	private List<Long> recalled(UUID session) {
+		List<Long> numbers = this.recalled.get(session);
 		return (numbers != null) ? numbers : List.of();
 	}
 
-	@ReplicatedQuery("vr.lock.asked")
-	List<Long> find(FindAsked query) {
-		return asked(query.session());
+	@ReplicatedQuery("vr.lock.recalled")
+	List<Long> find(FindRecalled query) {
+		return recalled(query.session());
 	}
 
 	@ReplicatedCommand("vr.lock.use")
 	boolean use(UseLock command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
-		clearAsked(command.id());
+		clearRecall(command.id());
 		LockRequest request = this.requests.get(command.id());
 		if (request != null && request.maybeUnused()) {
 			this.requests.put(command.id(), request.with(RequestState.HELD));
@@ -199,7 +211,7 @@ public final class LockTable {
 	@ReplicatedCommand("vr.lock.renew")
 	boolean renew(RenewLock command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
-		clearAsked(command.id());
+		clearRecall(command.id());
 		LockRequest request = this.requests.get(command.id());
 		if (request == null || request.state() == RequestState.WAITING) {
 			return false;
@@ -224,7 +236,7 @@ public final class LockTable {
 	boolean release(ReleaseLock command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
 		LockRequestId id = command.id();
-		clearAsked(id);
+		clearRecall(id);
 		if (this.requests.containsKey(id)) {
 			return remove(id, context);
 		}
@@ -267,7 +279,7 @@ public final class LockTable {
 		}
 		else {
 			this.leases.remove(command.id());
-			this.asked.remove(command.id().session());
+			this.recalled.remove(command.id().session());
 		}
 		return more;
 	}
@@ -310,7 +322,7 @@ public final class LockTable {
 			return false;
 		}
 		if (this.leases.containsKey(LockRequestId.ofSession(holder.session()))) {
-			ask(holder);
+			recall(holder);
 		}
 		return remove(holder, context);
 	}
@@ -324,7 +336,7 @@ public final class LockTable {
 		LockRequest request = this.requests.get(id);
 		if (request != null && request.state() == RequestState.WAITING) {
 			LockRequestId holder = Objects.requireNonNull(holder(request.lock()));
-			return LockResponse.of(request(holder).maybeUnused() ? Outcome.ASKING : Outcome.WAITING);
+			return LockResponse.of(request(holder).maybeUnused() ? Outcome.RECALLING : Outcome.WAITING);
 		}
 		return LockResponse.of(request);
 	}

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.feature.lock.LockCommands.FindAsked;
 import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
+import dev.viewstamped.internal.feature.lock.LockCommands.FindRecalled;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.ChangeListener;
@@ -171,7 +171,7 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	void recheck() {
 		LockSession openSession = this.session;
 		if (this.listening && openSession != null && openSession.isOpen() && !this.requests.isEmpty()) {
-			this.operations.submitQuery(new FindAsked(openSession.id(), List.of(), 0), ReadOptions.linearizable())
+			this.operations.submitQuery(new FindRecalled(openSession.id(), List.of(), 0), ReadOptions.linearizable())
 				.whenCompleteAsync((found, failure) -> {
 					if (failure != null) {
 						logger.debug("Failed to query which locks other instances are waiting for", failure);
@@ -201,7 +201,7 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 		if (!openSession.isOpen()) {
 			return;
 		}
-		FindAsked poll = new FindAsked(openSession.id(), known, this.failing ? 0 : WAIT_MILLIS);
+		FindRecalled poll = new FindRecalled(openSession.id(), known, this.failing ? 0 : WAIT_MILLIS);
 		this.operations.submitQuery(poll, ReadOptions.linearizable()).whenComplete((found, failure) -> {
 			this.failing = failure != null;
 			if (failure != null) {

@@ -23,8 +23,11 @@ import dev.viewstamped.internal.feature.session.SessionCommands.FindSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.FindSessionsOfUser;
 import dev.viewstamped.internal.feature.session.SessionCommands.FoundSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
+import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.handler.execution.InternalCommandContext;
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -73,6 +76,17 @@ public final class SessionStore implements GroupExtension {
 		this.attributes = state.map("vr.session.attributes", AttributeKey.class, byte[].class);
 		this.users = state.map("vr.session.users", UserKey.class, Boolean.class);
 		this.anonymous = new AnonymousSessions(state);
+	}
+
+	/**
+	 * Declare the maps of sessions, with their share of the quota.
+	 */
+	public static List<Maps> maps(int percent) {
+		return List.of(new Maps("vr.session",
+				new StateArea(1, "sessions", percent, Reserve.ALWAYS, false,
+						"anonymous sessions are evicted, and new sessions are rejected if there are none to evict",
+						"Store less data in sessions, shorten their timeout"),
+				true));
 	}
 
 	/**

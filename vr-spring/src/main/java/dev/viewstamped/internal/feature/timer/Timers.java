@@ -1,11 +1,13 @@
 package dev.viewstamped.internal.feature.timer;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.CallRouting;
 import dev.viewstamped.internal.handler.Footprint;
@@ -20,6 +22,8 @@ import dev.viewstamped.internal.handler.execution.CommandScheduler;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
@@ -49,6 +53,15 @@ public final class Timers implements CommandScheduler {
 		this.queue = new TimerQueue(service.maps(), service.registry(), service.mapper(), service.maxCommandBytes(),
 				maxParked);
 		this.selector = new TimerSelector(this.queue, service);
+	}
+
+	/**
+	 * Declare the maps of timers, with their share of the quota.
+	 */
+	public static List<Maps> maps(int percent) {
+		// Timers that expire sessions or leases are bounded by the number of those
+		return List.of(new Maps("vr.timer", new StateArea(3, "timers", percent, Reserve.ON_REMOVAL, true,
+				StateArea.REJECTED, "Cancel timers, retry or discard parked ones"), true));
 	}
 
 	/**

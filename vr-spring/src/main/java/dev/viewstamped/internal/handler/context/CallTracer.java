@@ -6,7 +6,7 @@ import dev.viewstamped.internal.handler.HandlerKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records calls in the application's traces. Keeps the service layer independent of
+ * Records calls in the application's traces. Keeps the rest of the library independent of
  * Micrometer, which is optional.
  */
 public interface CallTracer {

@@ -5,7 +5,7 @@ import dev.viewstamped.internal.handler.CallEnvelope;
 
 /**
  * The place where the application's security framework keeps the user of a thread. Keeps
- * the service layer independent of Spring Security, which is optional.
+ * the rest of the library independent of Spring Security, which is optional.
  */
 public interface PrincipalHolder {
 

@@ -128,9 +128,9 @@ final class CommandExecution {
 			if (hasFailedFetch()) {
 				return defer();
 			}
-			int maxReplyBytes = this.environment.maxReplyBytes();
-			if (reply.length > maxReplyBytes) {
-				return failureRecord(this.failures.resultTooLarge(failedCall(), reply.length, maxReplyBytes),
+			int maxPayloadBytes = this.environment.maxPayloadBytes();
+			if (reply.length > maxPayloadBytes) {
+				return failureRecord(this.failures.resultTooLarge(failedCall(), reply.length, maxPayloadBytes),
 						FailureCause.EXCEPTION);
 			}
 			WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);

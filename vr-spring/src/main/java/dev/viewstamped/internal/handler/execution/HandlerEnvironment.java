@@ -20,12 +20,12 @@ import dev.viewstamped.internal.map.CurrentHandler;
  * @param propagation carries the context of calls to the handlers
  * @param plugins what features add to a command
  * @param nanoTime the clock that measures how long handlers take
- * @param maxReplyBytes the maximum size of a command's result
+ * @param maxPayloadBytes the maximum size of a command's result
  * @param inlineHandlers whether fast handlers may run on the event loop
  * @param hasGlobalState whether this is group 0
  */
 record HandlerEnvironment(PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers,
-		ContextPropagation propagation, Plugins plugins, LongSupplier nanoTime, int maxReplyBytes,
+		ContextPropagation propagation, Plugins plugins, LongSupplier nanoTime, int maxPayloadBytes,
 		boolean inlineHandlers, boolean hasGlobalState) {
 
 	boolean mayRunInline(Handler handler) {

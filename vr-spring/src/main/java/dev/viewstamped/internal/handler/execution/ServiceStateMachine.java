@@ -89,13 +89,13 @@ public final class ServiceStateMachine implements StateMachine {
 	/**
 	 * Create a service.
 	 * @param groupNumber the number of this group among those of the application
-	 * @param maxReplyBytes the maximum size of a command's result
+	 * @param maxPayloadBytes the maximum size of a command, and of its result
 	 * @param layout the areas of the state
 	 * @param inlineHandlers whether fast handlers may run on the event loop
 	 * @param nanoTime the clock that measures how long handlers take
 	 */
 	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int groupNumber,
-			int maxReplyBytes, StateLayout layout, boolean inlineHandlers, LongSupplier nanoTime) {
+			int maxPayloadBytes, StateLayout layout, boolean inlineHandlers, LongSupplier nanoTime) {
 		this.registry = registry;
 		this.mapper = mapper;
 		this.maps = maps;
@@ -105,7 +105,7 @@ public final class ServiceStateMachine implements StateMachine {
 		HandlerFailures failures = new HandlerFailures(mapper.failures(), () -> this.memberId,
 				() -> this.fatalErrorListeners.forEach(Runnable::run));
 		this.environment = new HandlerEnvironment(mapper, failures, maps.handlers(), this.propagation, this.plugins,
-				nanoTime, maxReplyBytes, inlineHandlers, groupNumber == 0);
+				nanoTime, maxPayloadBytes, inlineHandlers, groupNumber == 0);
 		this.watchdog = new CommandWatchdog(failures);
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
 		this.queries = new QueryDispatcher(registry, maps, this.changes, this.snapshots, this::view, this.environment);
@@ -176,7 +176,7 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	public int maxCommandBytes() {
-		return this.environment.maxReplyBytes();
+		return this.environment.maxPayloadBytes();
 	}
 
 	/**

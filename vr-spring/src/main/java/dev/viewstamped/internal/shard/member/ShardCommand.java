@@ -63,7 +63,7 @@ public final class ShardCommand {
 	/**
 	 * Mark the entry as one that listeners must not report as changes of the application.
 	 */
-	public void movesEntries() {
+	public void markAsMove() {
 		this.name = Transactions.MOVED_ENTRIES;
 	}
 

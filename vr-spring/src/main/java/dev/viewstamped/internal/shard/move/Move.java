@@ -198,7 +198,7 @@ final class Move {
 					+ "were stored by map(). Drop one of the two")
 				.formatted(tree.map(), this.source.number())));
 		}
-		command.movesEntries();
+		command.markAsMove();
 		for (RawEntry entry : RawEntries.decode(chunk.entries())) {
 			if (entry.tree().equals(tree.name())) {
 				tree.set(command.changes(), entry.key(), entry.value());

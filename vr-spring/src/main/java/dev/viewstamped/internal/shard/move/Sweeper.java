@@ -69,7 +69,7 @@ public final class Sweeper {
 	 * @return whether there were any
 	 */
 	boolean remove(BitSet slots, ShardCommand command) {
-		command.movesEntries();
+		command.markAsMove();
 		ShardState head = command.head();
 		LockedEntries entries = new LockedEntries(head, this.context.service().plugins());
 		int removed = 0;

@@ -21,7 +21,7 @@ import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.group.StandardLayout;
+import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;

@@ -91,7 +91,7 @@ class LockLeaseTests {
 		HeldLock lock = client.locks.lock("stock");
 		this.world.run(new RenewSession(WAITING.session(), "waiting", Duration.ofDays(1).toMillis(), true));
 		this.world.run(new ClaimLock(WAITING, lock.name(), "thread", true, false, 0));
-		assertThat(this.world.query(new FindClaim(WAITING, 0)).outcome()).isEqualTo(Outcome.ASKING);
+		assertThat(this.world.query(new FindClaim(WAITING, 0)).outcome()).isEqualTo(Outcome.RECALLING);
 		this.world.pass(ROUND);
 		assertThat(this.world.query(new FindClaim(WAITING, 0)).outcome()).isEqualTo(Outcome.WAITING);
 		lock.close();

@@ -13,8 +13,8 @@ import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.ClaimLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.EndLease;
-import dev.viewstamped.internal.feature.lock.LockCommands.FindAsked;
 import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
+import dev.viewstamped.internal.feature.lock.LockCommands.FindRecalled;
 import dev.viewstamped.internal.feature.lock.LockCommands.ReleaseLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.RenewLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
@@ -114,11 +114,11 @@ class LockTableTests {
 	@Test
 	void cachedLockIsRecalled() {
 		run(new ClaimLock(new LockRequestId(SHOP, 1), "stock", "thread", true, true, 0));
-		assertThat(request(DEPOT, 1, false).outcome()).isEqualTo(Outcome.ASKING);
+		assertThat(request(DEPOT, 1, false).outcome()).isEqualTo(Outcome.RECALLING);
 		assertThat(find(SHOP, 1).outcome()).isEqualTo(Outcome.WANTED);
-		assertThat(this.group.query(new FindAsked(SHOP, List.of(), 0))).containsExactly(1L);
+		assertThat(this.group.query(new FindRecalled(SHOP, List.of(), 0))).containsExactly(1L);
 		run(new UseLock(new LockRequestId(SHOP, 1)));
-		assertThat(this.group.query(new FindAsked(SHOP, List.of(), 0))).isEmpty();
+		assertThat(this.group.query(new FindRecalled(SHOP, List.of(), 0))).isEmpty();
 		assertThat(find(DEPOT, 1).outcome()).isEqualTo(Outcome.WAITING);
 		assertThat(find(SHOP, 1).outcome()).isEqualTo(Outcome.GRANTED);
 	}

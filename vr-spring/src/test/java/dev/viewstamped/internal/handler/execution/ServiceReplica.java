@@ -17,8 +17,8 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.feature.event.EventPublisher;
 import dev.viewstamped.internal.feature.idempotency.IdempotencySettings;
 import dev.viewstamped.internal.feature.idempotency.IdempotencyStore;
+import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.feature.timer.Timers;
-import dev.viewstamped.internal.group.StandardLayout;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
@@ -37,8 +37,8 @@ import dev.viewstamped.internal.template.VrTemplate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The service layer of one replica, with its own handler bean. The test plays the role of
- * the protocol.
+ * The service of one replica, with its own handler bean. The test plays the role of the
+ * protocol.
  */
 public final class ServiceReplica {
 

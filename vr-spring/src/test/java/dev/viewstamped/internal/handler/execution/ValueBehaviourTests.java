@@ -52,7 +52,7 @@ class ValueBehaviourTests {
 	@ParameterizedTest
 	@EnumSource(names = { "STORE", "READ" })
 	void generatedValueIsRefusedOrIndistinguishable(Purpose purpose) {
-		GeneratedValues.verify(Integer.getInteger("seeds", 700), purpose,
+		GeneratedValues.verify(Integer.getInteger("values.seeds", 700), purpose,
 				List.of(Box.class, Bean.class, Immutable.class));
 	}
 

@@ -32,8 +32,6 @@ public final class NormalCase {
 
 	private final CommitAnnouncements announcements;
 
-	private final LogApplier applier;
-
 	private long lastSentNanos;
 
 	private long lastProgressNanos;
@@ -56,7 +54,6 @@ public final class NormalCase {
 		this.state = state;
 		this.stateTransfer = stateTransfer;
 		this.announcements = new CommitAnnouncements(state, applier);
-		this.applier = applier;
 	}
 
 	/**

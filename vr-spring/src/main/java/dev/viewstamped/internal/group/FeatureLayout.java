@@ -1,0 +1,75 @@
+package dev.viewstamped.internal.group;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateLayout;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link StateLayout} that follows from what features declare about their maps. All
+ * other maps belong to the application.
+ */
+public final class FeatureLayout implements StateLayout {
+
+	private static final Maps OTHERS = new Maps("", APPLICATION, true);
+
+	private final List<Maps> declared;
+
+	private final List<StateArea> areas;
+
+	/**
+	 * Create a layout.
+	 * @param declared the declarations, of which the first that matches a map applies
+	 */
+	public FeatureLayout(List<Maps> declared) {
+		this.declared = declared;
+		this.areas = Stream.concat(Stream.of(OTHERS), declared.stream())
+			.map(Maps::area)
+			.filter(Objects::nonNull)
+			.distinct()
+			.sorted(Comparator.comparingInt(StateArea::index))
+			.toList();
+	}
+
+	@Override
+	public List<StateArea> areas() {
+		return this.areas;
+	}
+
+	@Override
+	public @Nullable StateArea areaOf(String map) {
+		return declarationOf(map).area();
+	}
+
+	@Override
+	public boolean survivesRestore(String map) {
+		return declarationOf(map).restored();
+	}
+
+	private Maps declarationOf(String map) {
+		if (map.startsWith(HandlerRegistry.OWN_PREFIX)) {
+			for (Maps maps : this.declared) {
+				if (map.startsWith(maps.prefix())) {
+					return maps;
+				}
+			}
+		}
+		return OTHERS;
+	}
+
+	/**
+	 * The maps of a feature whose names start alike.
+	 *
+	 * @param prefix the start of their names
+	 * @param area the area in which they count, or {@code null} if the quota ignores them
+	 * @param restored whether a group that is restored from a backup has their entries
+	 */
+	public record Maps(String prefix, @Nullable StateArea area, boolean restored) {
+	}
+
+}
