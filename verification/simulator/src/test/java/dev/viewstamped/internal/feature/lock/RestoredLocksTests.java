@@ -38,7 +38,7 @@ class RestoredLocksTests {
 
 	@Test
 	void restoringTheLockTableIsCaught() {
-		NaiveRule.replace("areaOf(map) != LOCKS", "true")
+		NaiveRule.replace("return declarationOf(map).restored();", "return true;")
 			.isCaughtBy(getClass(), "lockThatWasAcquiredAfterTheBackupIsLost", "two holders");
 	}
 
