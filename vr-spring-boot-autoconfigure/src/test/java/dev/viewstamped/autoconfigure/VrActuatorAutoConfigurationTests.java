@@ -119,14 +119,14 @@ class VrActuatorAutoConfigurationTests {
 					+ "\"status\":\"normal\",\"view\":6,\"epoch\":0,"
 					+ "\"primary\":{\"memberId\":0,\"address\":\"localhost:8080\"},"
 					+ "\"opNumber\":128,\"commitNumber\":126,\"checkpointNumber\":0,\"storage\":\"memory\","
-					+ "\"build\":{\"protocol\":9},\"versions\":{\"protocol\":9},"
+					+ "\"build\":{\"protocol\":1},\"versions\":{\"protocol\":1},"
 					+ "\"configuration\":[{\"memberId\":0,\"address\":\"localhost:8080\"},"
 					+ "{\"memberId\":1,\"address\":\"localhost:8081\"},{\"memberId\":2,\"address\":\"localhost:9002\"}],"
-					+ "\"quorum\":{\"size\":3,\"needed\":2,\"reachable\":2,\"replication\":2,\"viewChange\":2,"
+					+ "\"quorum\":{\"size\":3,\"reachable\":2,\"replication\":2,\"viewChange\":2,"
 					+ "\"tolerates\":{\"anyMembers\":1,\"backups\":1},\"toleratesNow\":{\"anyMembers\":0,\"backups\":0}},"
 					+ "\"checkpoint\":{\"opNumber\":0,\"digest\":\"" + "0".repeat(64) + "\"},"
 					+ "\"log\":{\"firstOpNumber\":1,\"entries\":128,\"bytes\":4096},"
-					+ "\"peers\":[{\"memberId\":1,\"connected\":true,\"reachable\":false,\"silentMillis\":0,\"build\":{\"protocol\":9},"
+					+ "\"peers\":[{\"memberId\":1,\"connected\":true,\"reachable\":false,\"silentMillis\":0,\"build\":{\"protocol\":1},"
 					+ "\"lag\":3,\"roundTripMillis\":0.412},"
 					+ "{\"memberId\":2,\"connected\":false,\"reachable\":false}]}");
 			assertThat(get(context, "/actuator/vr/view").body())

@@ -102,11 +102,19 @@ public final class Releases {
 			// It is never deployed with the application, and must follow every level
 			this.byMember.put(memberId, NEWEST);
 			this.checker.started(memberId, NEWEST);
-			return options.withUpgrades(new UpgradeOptions(new Build(ALL.get(0), "1"), this.soakNanos));
+			return options.withUpgrades(upgrades(new Build(ALL.get(0), "1")));
 		}
 		this.checker.started(memberId, of(memberId));
 		String name = Integer.toString(1 + ALL.indexOf(of(memberId)));
-		return options.withUpgrades(new UpgradeOptions(new Build(of(memberId), name), this.soakNanos));
+		return options.withUpgrades(upgrades(new Build(of(memberId), name)));
+	}
+
+	/**
+	 * Random runs start their log as a deployed group does. Stories start with an empty
+	 * one, so that their op-numbers count their commands.
+	 */
+	private UpgradeOptions upgrades(Build build) {
+		return new UpgradeOptions(build, this.soakNanos, this.cluster.options().faultNanos() > 0);
 	}
 
 	/**

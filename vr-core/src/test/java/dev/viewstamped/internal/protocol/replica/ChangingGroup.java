@@ -116,7 +116,7 @@ public final class ChangingGroup extends TickedProcesses {
 				new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
 				new ReplicaLimits(MAX_IN_FLIGHT, 10, 1 << 16, 32, 8, 1 << 16, 0, 1 << 16, 2_000_000_000),
 				this.checkpoints)
-			.withUpgrades(new UpgradeOptions(this.builds.getOrDefault(id, Build.OLDEST), UpgradeOptions.NEVER));
+			.withUpgrades(new UpgradeOptions(this.builds.getOrDefault(id, Build.OLDEST), UpgradeOptions.NEVER, false));
 	}
 
 	/**

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * the newer versions for the soak time before it appends the entry. The entry takes
  * effect when it is applied. Not in the paper.
  * <p>
- * A new group has nothing to roll back to. If all its initial members support more than
- * {@link Versions#FIRST}, its first entry sets those versions, and requests wait for that
+ * A new group has nothing to roll back to. Its first entry sets the versions that all its
+ * initial members support and starts the replicated time, so requests wait for that
  * entry.
  */
 public final class Upgrade {
@@ -104,11 +104,12 @@ public final class Upgrade {
 	/**
 	 * Start a view. If the log is empty, the primary holds back requests until the
 	 * versions of the initial members are in effect.
-	 * @param initialVersions the newest versions that all initial members support
+	 * @param initialVersions the newest versions that all initial members support, or
+	 * {@code null} if this process expects no entry for them
 	 */
-	public void enteredView(Versions initialVersions) {
+	public void enteredView(@Nullable Versions initialVersions) {
 		this.pendingInitialVersions = null;
-		if (this.state.isPrimary() && this.state.log().opNumber() == 0 && !Versions.FIRST.cover(initialVersions)) {
+		if (this.state.isPrimary() && this.state.log().opNumber() == 0 && initialVersions != null) {
 			this.pendingInitialVersions = initialVersions;
 			this.sequencer.awaitUpgrade(1);
 		}

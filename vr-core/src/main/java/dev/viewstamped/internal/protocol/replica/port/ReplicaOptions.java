@@ -53,7 +53,8 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 				throw new IllegalArgumentException(
 						"Member " + memberId + " bootstraps the group as its first member, so it cannot be a witness");
 			}
-			upgrades = new UpgradeOptions(upgrades.build().ofWitness(), upgrades.soakNanos());
+			upgrades = new UpgradeOptions(upgrades.build().ofWitness(), upgrades.soakNanos(),
+					upgrades.recordsFirstVersions());
 		}
 	}
 

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
 import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
  * Rolling upgrade settings: the versions that this replica supports, and the soak time
@@ -9,13 +10,20 @@ import dev.viewstamped.internal.protocol.model.Build;
  * @param build the build that this replica runs
  * @param soakNanos how long all members must have supported newer versions before the
  * group upgrades, or {@link #NEVER} to leave the upgrade to an operator
+ * @param recordsFirstVersions whether a new group starts with an upgrade entry even if it
+ * has only {@link Versions#FIRST}. That entry starts the replicated time, which reads and
+ * backups need. Without it the log starts empty, as in the paper
  */
-public record UpgradeOptions(Build build, long soakNanos) {
+public record UpgradeOptions(Build build, long soakNanos, boolean recordsFirstVersions) {
 
 	/** Never upgrade automatically, and leave the decision to an operator. */
 	public static final long NEVER = -1;
 
 	/** The options of a replica that supports only the versions of the oldest build. */
-	public static final UpgradeOptions OLDEST = new UpgradeOptions(Build.OLDEST, NEVER);
+	public static final UpgradeOptions OLDEST = new UpgradeOptions(Build.OLDEST, NEVER, false);
+
+	public UpgradeOptions(Build build, long soakNanos) {
+		this(build, soakNanos, true);
+	}
 
 }

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces read consistency at any replica (§6.3). Queues each read until the replica has
@@ -177,11 +178,12 @@ public final class Reads {
 	 * Start a view. Like commands, the reads of a new group wait for its first entry,
 	 * which sets the versions of the initial members. A backup can count on that entry
 	 * only in view 0, because a later primary may not be one of those members.
-	 * @param initialVersions the newest versions that all initial members support
+	 * @param initialVersions the newest versions that all initial members support, or
+	 * {@code null} if this process expects no entry for them
 	 */
-	public void enteredView(Versions initialVersions) {
+	public void enteredView(@Nullable Versions initialVersions) {
 		boolean primaryKnowsThem = this.state.isPrimary() || this.state.view() == 0;
-		this.indexes.setMinimum((primaryKnowsThem && !Versions.FIRST.cover(initialVersions)) ? 1 : 0);
+		this.indexes.setMinimum((primaryKnowsThem && initialVersions != null) ? 1 : 0);
 	}
 
 	/**

@@ -137,11 +137,13 @@ public final class Bootstrap {
 
 	/**
 	 * Return the newest versions that all initial members support.
-	 * @return the versions, or {@link Versions#FIRST} if this process did not take part
-	 * in the bootstrap
+	 * @return the versions, or {@code null} if this process did not take part in the
+	 * bootstrap or the log starts empty
 	 */
-	public Versions initialVersions() {
-		return this.formed ? this.proposed : Versions.FIRST;
+	public @Nullable Versions initialVersions() {
+		boolean recorded = this.state.options().upgrades().recordsFirstVersions()
+				|| !Versions.FIRST.cover(this.proposed);
+		return (this.formed && recorded) ? this.proposed : null;
 	}
 
 	private Versions supported() {
