@@ -260,7 +260,7 @@ class MutationTests {
 					NaiveRule.replace("KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(job.map()))",
 							"KeyRange.ALL.cursor(work.tree(job.map()))"),
 					"S24-MIGRATED-ONCE")
-				.from(128));
+				.from(258));
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")

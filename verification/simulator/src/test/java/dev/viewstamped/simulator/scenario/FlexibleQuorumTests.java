@@ -50,6 +50,9 @@ class FlexibleQuorumTests {
 					"""
 							new dev.viewstamped.internal.protocol.replica.core.Quorums(this.applier.lastMembership().configuration())
 								.reachedByReplicationQuorum(reached)""")
+			.and("public final class NormalCase {", "public final class NormalCase { private final LogApplier applier;")
+			.and("this.announcements = new CommitAnnouncements(state, applier);",
+					"this.announcements = new CommitAnnouncements(state, applier); this.applier = applier;")
 			.isCaughtBy(getClass(), "quorumsChangeOnlyWithTheEpoch", "HELD-BY-QUORUM");
 	}
 
