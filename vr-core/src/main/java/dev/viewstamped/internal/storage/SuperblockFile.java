@@ -164,7 +164,7 @@ final class SuperblockFile {
 		return new StorageException(
 				"The directory %s was written by a development build from before the first release, whose format is not supported"
 					.formatted(this.directory.location()),
-				"Delete the directory or set vr.storage.directory to another one. To keep the data, export it with the build that wrote it",
+				"Set vr.storage.directory to another directory. To keep the data, read it with the application's queries on the build that wrote it",
 				null);
 	}
 

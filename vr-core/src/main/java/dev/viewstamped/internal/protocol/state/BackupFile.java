@@ -163,7 +163,7 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 		if (Arrays.equals(Arrays.copyOf(prefix, known), PRERELEASE_MAGIC)) {
 			throw new InvalidBackupException(
 					"The backup was taken by a development build from before the first release, "
-							+ "whose format is not supported. Restore it with that build, and export the data from there");
+							+ "whose format is not supported. Remove vr.restore.from to start empty. To keep the data, restore it with that build and read it with the application's queries");
 		}
 		if (!Arrays.equals(prefix, 0, known, MAGIC, 0, known)) {
 			throw new InvalidBackupException("The file is not a backup: it does not start with 'VRBKFILE'. "
