@@ -6,9 +6,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 /**
  * The compiled production classes of the library's modules.
  */
-final class LibraryClasses {
+public final class LibraryClasses {
 
-	static final JavaClasses ALL = new ClassFileImporter().importPaths(SourceTree.LIBRARY.stream()
+	public static final JavaClasses ALL = new ClassFileImporter().importPaths(SourceTree.LIBRARY.stream()
 		.map((module) -> SourceTree.ROOT.resolve(module).resolve("target/classes"))
 		.toList());
 

@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import dev.viewstamped.LibraryClasses;
 import dev.viewstamped.internal.feature.kubernetes.KubernetesCluster;
 import dev.viewstamped.internal.feature.kubernetes.Marker;
 import dev.viewstamped.internal.feature.kubernetes.ObservedStatefulSet;
@@ -72,9 +71,8 @@ class ApiAccessTests {
 
 	@Test
 	void coversAllApiServerCallers() {
-		Set<String> callers = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-			.importPackages("dev.viewstamped.internal.feature.kubernetes")
-			.stream()
+		Set<String> callers = LibraryClasses.ALL.stream()
+			.filter((type) -> type.getPackageName().equals("dev.viewstamped.internal.feature.kubernetes"))
 			.filter((type) -> type.getDirectDependenciesFromSelf()
 				.stream()
 				.anyMatch((dependency) -> dependency.getTargetClass().isEquivalentTo(KubernetesClient.class)))
