@@ -22,10 +22,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class StarterPrograms {
 
-	private static final Pattern DEPENDENCY = Pattern.compile("spring-boot-(?!test|session|webflux|http-codec).*"
-			+ "|spring-(core|beans|context|aop|expression|web|webmvc|websocket)-.*"
-			+ "|micrometer-(core|commons|observation|jakarta9)-.*"
-			+ "|(tomcat|jackson|logback|slf4j|log4j|jul|commons-logging|jakarta.annotation|jspecify|HdrHistogram)-.*");
+	private static final Pattern DEPENDENCY = Pattern
+		.compile("vr-(core|spring|spring-boot-autoconfigure)-\\d.*(?<!-tests\\.jar)"
+				+ "|spring-boot-(?!test|session|webflux|http-codec).*"
+				+ "|spring-(core|beans|context|aop|expression|web|webmvc|websocket)-.*"
+				+ "|micrometer-(core|commons|observation|jakarta9)-.*"
+				+ "|(tomcat|jackson|logback|slf4j|log4j|jul|commons-logging|jakarta.annotation|jspecify|HdrHistogram)-.*");
 
 	private static final Path FOLDER = Path.of("target", "starter-programs").toAbsolutePath();
 
