@@ -92,7 +92,7 @@ class DirectoryFormatTests {
 				.hasMessageContaining("was written by a development build from before the first release")
 				.extracting((ex) -> ((StorageException) ex).getRemedy())
 				.asString()
-				.startsWith("Delete the directory");
+				.startsWith("Set vr.storage.directory to another directory");
 			assertThat(directory.contents()).isEqualTo(before);
 		}
 	}
