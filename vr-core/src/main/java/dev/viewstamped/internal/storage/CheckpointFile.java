@@ -34,4 +34,14 @@ record CheckpointFile(CheckpointId id, long generation, long bytes, long written
 		return fileName.startsWith(PREFIX);
 	}
 
+	/**
+	 * Parse the op-number from a file name.
+	 * @return the op-number, or -1 if the file is no complete checkpoint of the
+	 * generation
+	 */
+	static long opNumber(String fileName, long generation) {
+		return fileName.matches(PREFIX + "[0-9]{1,19}-" + generation) ? Long.parseUnsignedLong(fileName.split("-")[1])
+				: -1;
+	}
+
 }

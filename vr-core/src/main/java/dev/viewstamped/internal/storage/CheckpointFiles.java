@@ -1,10 +1,14 @@
 package dev.viewstamped.internal.storage;
 
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads checkpoint files. A file is written under a temporary name, synced,
@@ -13,11 +17,14 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
  * Each file holds a full checkpoint. It is written once the journal since the previous
  * checkpoint exceeds half the size of the state, so checkpoint writes amount to at most
  * about twice the journal writes. The file needs no checksums, because the superblock
- * holds the digest of the checkpoint, which covers the digests of all its pages.
+ * holds the digest of the checkpoint, which covers the digests of all its pages. The file
+ * starts with a copy of that digest, for the case that the superblock is lost.
  */
 final class CheckpointFiles {
 
 	private static final String TEMP_SUFFIX = ".tmp";
+
+	private static final int DIGEST_BYTES = 4 * Long.BYTES;
 
 	private final StorageDirectory directory;
 
@@ -43,6 +50,13 @@ final class CheckpointFiles {
 		String fileName = CheckpointFile.fileName(checkpoint.opNumber(), generation);
 		this.directory.delete(fileName + TEMP_SUFFIX);
 		SequentialOutput out = new SequentialOutput(this.directory, fileName + TEMP_SUFFIX, progress);
+		Digest digest = checkpoint.digest();
+		out.write(ByteBuffer.allocate(DIGEST_BYTES)
+			.putLong(digest.first())
+			.putLong(digest.second())
+			.putLong(digest.third())
+			.putLong(digest.fourth())
+			.array());
 		checkpoint.write(out);
 		out.flush();
 		return new CheckpointFile(new CheckpointId(checkpoint.viewstamp(), checkpoint.digest()), generation,
@@ -61,23 +75,28 @@ final class CheckpointFiles {
 
 	/**
 	 * Read a checkpoint.
+	 * @param expected the digest in the superblock, or {@code null} to rely on the one in
+	 * the file
 	 * @throws MalformedDataException if the file is missing or corrupt
+	 * @throws IOException if an I/O error occurs
 	 * @throws StorageException if the file is intact, but was written by an incompatible
 	 * version
 	 */
-	Checkpoint read(CheckpointFile file) throws MalformedDataException {
+	Checkpoint read(String fileName, @Nullable Digest expected) throws IOException {
 		try {
-			if (this.directory.size(file.fileName()) < 0) {
-				throw new IOException("The file is missing");
+			if (this.directory.size(fileName) < DIGEST_BYTES) {
+				throw new MalformedDataException("The file is missing or truncated");
 			}
-			return Checkpoint.read(file.id().digest(), SequentialInput.open(this.directory, file.fileName()));
+			DataInputStream in = new DataInputStream(SequentialInput.open(this.directory, fileName));
+			Digest own = new Digest(in.readLong(), in.readLong(), in.readLong(), in.readLong());
+			return Checkpoint.read((expected != null) ? expected : own, in);
 		}
-		catch (IOException ex) {
-			throw new MalformedDataException("'%s' cannot be read: %s".formatted(file.fileName(), ex.getMessage()));
+		catch (MalformedDataException ex) {
+			throw new MalformedDataException("'%s' cannot be read: %s".formatted(fileName, ex.getMessage()));
 		}
 		catch (IllegalStateException ex) {
 			throw new StorageException(
-					"The checkpoint '%s' in %s is intact but cannot be read: %s".formatted(file.fileName(),
+					"The checkpoint '%s' in %s is intact but cannot be read: %s".formatted(fileName,
 							this.directory.location(), ex.getMessage()),
 					"Run the version of the library that wrote the checkpoint", ex);
 		}

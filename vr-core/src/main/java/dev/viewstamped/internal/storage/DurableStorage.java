@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replica's on-disk storage, consisting of a write-ahead journal with group commit and
  * of checkpoint files that bound the journal's length. Each instance serves one
- * incarnation of a replica. All methods except {@link #report()} and {@link #close()} are
- * called on the replica's loop.
+ * incarnation of a replica. All methods except {@link #report()}, {@link #salvage()} and
+ * {@link #close()} are called on the replica's loop.
  */
 public final class DurableStorage implements Storage, AutoCloseable {
 
@@ -132,25 +132,20 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	/**
 	 * Read the state that {@link #load()} will return.
 	 * @return the state, or {@code null} if there is none
-	 * @throws StorageException if the existing state cannot be made durable or was
-	 * written by an incompatible version of this library. The replica must not start in
-	 * that case, and no data is lost
+	 * @throws StorageException if the existing state cannot be read or made durable, or
+	 * was written by an incompatible version of this library. The replica must not start
+	 * in that case, and no data is lost
 	 */
 	public @Nullable StoredState readAhead() {
 		if (this.worker == null) {
-			try {
-				StateLoader.Loaded loaded = new StateLoader(this.context, new CheckpointFiles(this.directory),
-						this.listener::onNotice)
-					.load(this.identity);
-				this.found = loaded.state();
-				this.hasState = this.found != null;
-				this.lost = loaded.lost();
-				this.submittedBytes = this.context.meter().bytes();
-				this.worker = new StorageWorker(this.queue, loaded.files(), this.listener, this::isStopped, this::fail);
-			}
-			catch (IOException ex) {
-				throw StorageException.unwritable(this.directory, ex);
-			}
+			StateLoader.Loaded loaded = new StateLoader(this.context, new CheckpointFiles(this.directory),
+					this.listener::onNotice)
+				.load(this.identity);
+			this.found = loaded.state();
+			this.hasState = this.found != null;
+			this.lost = loaded.lost();
+			this.submittedBytes = this.context.meter().bytes();
+			this.worker = new StorageWorker(this.queue, loaded.files(), this.listener, this::isStopped, this::fail);
 		}
 		return this.found;
 	}
@@ -159,6 +154,18 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	public @Nullable String whyStateLost() {
 		StorageWorker current = this.worker;
 		return (current != null && current.superblock().state() == Superblock.State.LOST) ? this.lost : null;
+	}
+
+	@Override
+	public @Nullable StoredState salvage() {
+		StorageWorker current = this.worker;
+		try {
+			return (current != null && whyStateLost() != null) ? new Salvage(this.directory).read(current.superblock())
+					: null;
+		}
+		catch (IOException ex) {
+			throw StorageException.unreadable(this.directory, ex);
+		}
 	}
 
 	@Override

@@ -2,10 +2,13 @@ package dev.viewstamped.internal.storage;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
@@ -73,9 +76,7 @@ public final class FileDirectory implements StorageDirectory {
 		FileChannel channel = null;
 		try {
 			Files.createDirectories(directory, OwnerOnly.DIRECTORY.attributes(directory));
-			if (!Files.isReadable(directory) || !Files.isWritable(directory)) {
-				throw unusable(directory, "this process does not have read and write permission", null);
-			}
+			directory.getFileSystem().provider().checkAccess(directory, AccessMode.READ, AccessMode.WRITE);
 			Path real = directory.toRealPath();
 			LOCKS.values().removeIf((lock) -> !lock.isOpen());
 			if (LOCKS.containsKey(real)) {
@@ -94,7 +95,9 @@ public final class FileDirectory implements StorageDirectory {
 		}
 		catch (IOException ex) {
 			close(channel);
-			throw unusable(directory, ex.toString(), ex);
+			throw unusable(directory, (ex instanceof AccessDeniedException)
+					? "this process does not have read and write permission for " + ex.getMessage() : ex.toString(),
+					ex);
 		}
 	}
 
@@ -115,7 +118,7 @@ public final class FileDirectory implements StorageDirectory {
 				null);
 	}
 
-	private static StorageException unusable(Path directory, String reason, @Nullable Throwable cause) {
+	private static StorageException unusable(Path directory, String reason, Throwable cause) {
 		return new StorageException("The directory %s (%s) cannot be used: %s".formatted(directory, PROPERTY, reason),
 				"Set " + PROPERTY + " to a directory that this process can create, read and write", cause);
 	}
@@ -141,6 +144,9 @@ public final class FileDirectory implements StorageDirectory {
 		List<String> names = new ArrayList<>();
 		try (Stream<Path> files = this.shortage.retry(() -> Files.list(this.path))) {
 			files.forEach((file) -> names.add(String.valueOf(file.getFileName())));
+		}
+		catch (UncheckedIOException ex) {
+			throw ex.getCause();
 		}
 		names.remove(LOCK);
 		return names;
@@ -270,7 +276,8 @@ public final class FileDirectory implements StorageDirectory {
 
 	private FileChannel channel(String name, boolean create) throws IOException {
 		FileChannel channel = this.channels.get(name);
-		if (channel == null) {
+		// An interrupt of any thread that uses a channel closes it
+		if (channel == null || !channel.isOpen()) {
 			Path file = this.path.resolve(name);
 			channel = create
 					? this.shortage.retry(

@@ -17,8 +17,6 @@ import dev.viewstamped.internal.protocol.replica.port.PersistentState;
  */
 final class Journal {
 
-	private static final int COPY_BYTES = 1 << 20;
-
 	private final JournalContext context;
 
 	private final Deque<Segment> full = new ArrayDeque<>();
@@ -28,6 +26,8 @@ final class Journal {
 	private PersistentState persistentState;
 
 	private long commitNumber;
+
+	private long lastOpNumber;
 
 	private long fullBytes;
 
@@ -44,12 +44,15 @@ final class Journal {
 	 * @param context the journal context
 	 * @param generation the generation of the journal
 	 * @param segment the number of the first segment
+	 * @param baseOpNumber the op-number after which the log starts
 	 * @param persistentState the persistent state
 	 * @throws IOException if an I/O error occurs
 	 */
-	static Journal create(JournalContext context, long generation, long segment, PersistentState persistentState)
-			throws IOException {
-		return new Journal(context, new SegmentHeader(generation, segment, 0), persistentState);
+	static Journal create(JournalContext context, long generation, long segment, long baseOpNumber,
+			PersistentState persistentState) throws IOException {
+		Journal journal = new Journal(context, new SegmentHeader(generation, segment, 0), persistentState);
+		journal.lastOpNumber = baseOpNumber;
+		return journal;
 	}
 
 	/**
@@ -59,35 +62,29 @@ final class Journal {
 	 * @param context the journal context
 	 * @param generation the generation of the journal
 	 * @param scan the result of scanning the journal
+	 * @param unsynced the end of the last segment, which may not be durable
 	 * @param persistentState the persistent state
 	 * @throws IOException if an I/O error occurs
 	 */
-	static Journal resume(JournalContext context, long generation, JournalScan scan, PersistentState persistentState)
-			throws IOException {
+	static Journal resume(JournalContext context, long generation, JournalScan scan, ByteBuffer unsynced,
+			PersistentState persistentState) throws IOException {
 		Segment last = scan.last();
-		rewrite(context.directory(), last, scan.unsyncedFrom());
+		String fileName = SegmentHeader.fileName(last.number());
+		context.directory().write(fileName, last.bytes() - unsynced.remaining(), unsynced);
+		context.directory().sync(fileName);
 		Journal journal = new Journal(context, new SegmentHeader(generation, last.number() + 1, last.bytes()),
 				persistentState);
 		for (Segment segment : scan.segments()) {
 			journal.full.add(segment);
 			journal.fullBytes += segment.bytes();
 		}
-		journal.commitNumber = scan.replay().commitNumber();
+		journal.commitNumber = persistentState.commitNumber();
+		journal.lastOpNumber = scan.replay().lastOpNumber();
 		journal.sync();
 		context.directory().syncDirectory();
-		context.directory().trim(SegmentHeader.fileName(last.number()), last.bytes());
+		context.directory().trim(fileName, last.bytes());
 		journal.mark();
 		return journal;
-	}
-
-	private static void rewrite(StorageDirectory directory, Segment segment, long from) throws IOException {
-		String fileName = SegmentHeader.fileName(segment.number());
-		for (long position = from; position < segment.bytes(); position += COPY_BYTES) {
-			ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(COPY_BYTES, segment.bytes() - position));
-			directory.read(fileName, position, chunk);
-			directory.write(fileName, position, chunk.flip());
-		}
-		directory.sync(fileName);
 	}
 
 	long firstSegment() {
@@ -126,6 +123,7 @@ final class Journal {
 
 	void append(Entry entry) throws IOException {
 		this.active.append(entry);
+		this.lastOpNumber = entry.opNumber();
 	}
 
 	void persist(PersistentState newState) throws IOException {
@@ -136,6 +134,16 @@ final class Journal {
 	void replace(long keepUpTo, List<Entry> suffix, PersistentState newState) throws IOException {
 		this.active.replace(keepUpTo, suffix, newState);
 		this.persistentState = newState;
+		this.lastOpNumber = keepUpTo + suffix.size();
+	}
+
+	/**
+	 * Repeat the persistent state and the end of the log. Damage to earlier records then
+	 * costs nothing, as far as a checkpoint covers their entries.
+	 * @throws IOException if an I/O error occurs
+	 */
+	void restate() throws IOException {
+		replace(this.lastOpNumber, List.of(), this.persistentState);
 	}
 
 	void commit(long newCommitNumber) throws IOException {

@@ -1,16 +1,18 @@
 package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and validates the write-ahead journal at startup, distinguishing a torn tail from
- * corruption. A tail that was never synced is truncated, since it was never acknowledged.
- * Any other damage invalidates the whole journal, because acknowledged data may be
- * missing.
+ * Reads and validates the write-ahead journal without changing it, distinguishing a torn
+ * tail from corruption. A tail that was never synced is truncated, since it was never
+ * acknowledged. Any other damage is a gap, and the {@link LogReplay} decides whether the
+ * records after it make up for it.
  */
 final class JournalScan {
 
@@ -24,8 +26,10 @@ final class JournalScan {
 
 	private final List<Segment> segments = new ArrayList<>();
 
-	JournalScan(StorageDirectory directory, long generation, SyncedMark mark, long checkpointOpNumber) {
-		this.replay = new LogReplay(checkpointOpNumber);
+	private @Nullable String damage;
+
+	JournalScan(StorageDirectory directory, long generation, SyncedMark mark, LogReplay replay) {
+		this.replay = replay;
 		this.directory = directory;
 		this.generation = generation;
 		this.mark = mark;
@@ -34,25 +38,28 @@ final class JournalScan {
 	/**
 	 * Read all segments, starting with the given one.
 	 * @param first the number of the first segment
-	 * @throws IOException if a segment cannot be read, or a
-	 * {@link MalformedDataException} if it is corrupt
+	 * @throws IOException if an I/O error occurs
 	 */
 	void read(long first) throws IOException {
-		if (this.mark.generation() > this.generation) {
-			throw new MalformedDataException("The superblock is older than the journal");
-		}
-		List<SegmentHeader> headers = headers(first);
-		for (int i = 0; i < headers.size(); i++) {
-			long end = (i + 1 < headers.size()) ? headers.get(i + 1).previousEnd() : -1;
-			readSegment(headers.get(i).segment(), end);
-			if (i == 0 && this.replay.persistentState() == null) {
-				throw damaged(first, SegmentHeader.BYTES);
+		long last = lastSegment(first);
+		for (long segment = first; segment <= last; segment++) {
+			if (header(segment) == null) {
+				gap(segment, 0);
 			}
+			SegmentHeader next = (segment < last) ? header(segment + 1) : null;
+			readSegment(segment, (next != null) ? next.previousEnd() : -1);
 		}
-		Segment last = last();
-		if (isMarked(last.number() + 1, 0) || isMarked(last.number(), last.bytes())) {
-			throw damaged(last.number(), last.bytes());
+		if (isMarked(last, last().bytes())) {
+			gap(last, last().bytes());
 		}
+	}
+
+	/**
+	 * Describe the first gap.
+	 * @return the description, or {@code null} if there is no gap
+	 */
+	@Nullable String damage() {
+		return this.damage;
 	}
 
 	List<Segment> segments() {
@@ -71,31 +78,33 @@ final class JournalScan {
 	}
 
 	/**
-	 * Return the position in the last segment from which data may not be durable.
+	 * Read the end of the last segment, from the position at which data may not be
+	 * durable.
+	 * @throws IOException if an I/O error occurs
 	 */
-	long unsyncedFrom() {
+	ByteBuffer readUnsynced() throws IOException {
 		boolean marked = this.mark.generation() == this.generation && this.mark.segment() == last().number();
-		return marked ? this.mark.position() : 0;
+		long from = marked ? this.mark.position() : 0;
+		ByteBuffer unsynced = ByteBuffer.allocate(Math.toIntExact(last().bytes() - from));
+		this.directory.read(SegmentHeader.fileName(last().number()), from, unsynced);
+		return unsynced.clear();
 	}
 
-	private List<SegmentHeader> headers(long first) throws IOException {
-		long last = first - 1;
+	private long lastSegment(long first) throws IOException {
+		long last = first;
 		for (String name : this.directory.list()) {
 			last = Math.max(last, SegmentHeader.segment(name));
 		}
 		while (last > first && isUnused(last)) {
 			last--;
 		}
-		List<SegmentHeader> headers = new ArrayList<>();
-		for (long segment = first; segment <= last || segment == first; segment++) {
-			boolean exists = this.directory.size(SegmentHeader.fileName(segment)) >= 0;
-			SegmentHeader header = exists ? SegmentHeader.read(this.directory, segment) : null;
-			if (header == null || header.generation() != this.generation) {
-				throw damaged(segment, 0);
-			}
-			headers.add(header);
-		}
-		return headers;
+		return last;
+	}
+
+	private @Nullable SegmentHeader header(long segment) throws IOException {
+		boolean exists = this.directory.size(SegmentHeader.fileName(segment)) >= 0;
+		SegmentHeader header = exists ? SegmentHeader.read(this.directory, segment) : null;
+		return (header != null && header.generation() == this.generation) ? header : null;
 	}
 
 	/**
@@ -122,30 +131,54 @@ final class JournalScan {
 				&& this.mark.isAfter(new SyncedMark(this.generation, segment, position));
 	}
 
+	/**
+	 * Replay a segment.
+	 * @param expectedEnd the position at which its records end, or -1 if that is unknown
+	 */
 	private void readSegment(long segment, long expectedEnd) throws IOException {
 		SegmentReader reader = new SegmentReader(this.directory, this.generation, segment);
 		long position = SegmentHeader.BYTES;
 		long maxOpNumber = 0;
-		while (position != expectedEnd) {
+		while (expectedEnd < 0 || position < expectedEnd) {
 			SegmentReader.Found record = reader.read(position);
-			if (record == null) {
+			if (record != null) {
+				maxOpNumber = Math.max(maxOpNumber, apply(record, segment, position));
+				position = record.end();
+			}
+			else if (expectedEnd >= 0 || isMarkedWithin(segment, position) || reader.isKnownToBeSynced(position)) {
+				gap(segment, position);
+				position = reader.nextRecord(position);
+				if (position < 0) {
+					position = Math.max(expectedEnd, SegmentHeader.BYTES);
+					break;
+				}
+			}
+			else {
 				break;
 			}
-			maxOpNumber = Math.max(maxOpNumber, this.replay.apply(record, position));
-			position = record.end();
 		}
-		long end = this.replay.incompleteFrom(position);
-		this.replay.dropIncomplete();
-		boolean damaged = (expectedEnd >= 0) ? end != expectedEnd : reader.isKnownToBeSynced(end);
-		if (damaged) {
-			throw damaged(segment, position);
-		}
-		this.segments.add(new Segment(segment, end, maxOpNumber));
+		this.segments.add(new Segment(segment, this.replay.endSegment(position), maxOpNumber));
 	}
 
-	private static MalformedDataException damaged(long segment, long position) {
-		return new MalformedDataException(
-				"'%s' is damaged at position %s".formatted(SegmentHeader.fileName(segment), position));
+	private boolean isMarkedWithin(long segment, long position) {
+		return this.mark.segment() == segment && isMarked(segment, position);
+	}
+
+	private long apply(SegmentReader.Found record, long segment, long position) {
+		try {
+			return this.replay.apply(record, position);
+		}
+		catch (MalformedDataException ex) {
+			gap(segment, position);
+			return 0;
+		}
+	}
+
+	private void gap(long segment, long position) {
+		this.replay.gap();
+		if (this.damage == null) {
+			this.damage = "'%s' is damaged at position %s".formatted(SegmentHeader.fileName(segment), position);
+		}
 	}
 
 }

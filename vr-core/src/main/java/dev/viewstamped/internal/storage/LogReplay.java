@@ -8,23 +8,26 @@ import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays journal records at startup to rebuild the log, the commit-number and the
- * persistent protocol state, such as the view-number.
+ * Replays journal records to rebuild the log after a checkpoint, the commit-number and
+ * the persistent protocol state, such as the view-number.
+ * <p>
+ * A <em>gap</em> is a run of damaged records, which may have held anything. After a gap,
+ * the persistent state is known again at the next record of it. The log is known again
+ * once a record replaces everything after the checkpoint, or adds an entry of the same
+ * view as the one before it. The primary of that view created both, so nothing in the gap
+ * has changed the log up to there.
  */
 final class LogReplay {
 
-	private static final byte[] NO_PAYLOAD = {};
-
 	private final long checkpointOpNumber;
 
-	/** The entries after the checkpoint. */
+	/** The consecutive entries after the checkpoint. */
 	private final List<Entry> entries = new ArrayList<>();
-
-	/** The op-number of the first entry in the journal, or 0 if there is none. */
-	private long firstOpNumber;
 
 	private long lastOpNumber;
 
@@ -34,65 +37,66 @@ final class LogReplay {
 
 	private @Nullable Replacement replacement;
 
+	private boolean logKnown = true;
+
+	private boolean stateKnown;
+
+	/** Whether a gap may hide the start of the current replacement. */
+	private boolean afterGap;
+
 	/**
 	 * Create a replay.
-	 * @param checkpointOpNumber the op-number of the checkpoint. Entries up to it are
-	 * checked but not retained, because in total they can be larger than the heap
+	 * @param baseOpNumber the op-number at which the log ends if it has no records
+	 * @param checkpointOpNumber the op-number of the checkpoint. Entries up to it are not
+	 * retained, because in total they can be larger than the heap
 	 */
-	LogReplay(long checkpointOpNumber) {
+	LogReplay(long baseOpNumber, long checkpointOpNumber) {
+		this.lastOpNumber = baseOpNumber;
 		this.checkpointOpNumber = checkpointOpNumber;
 	}
 
 	/**
-	 * A sequence of records that takes effect atomically.
+	 * Return whether the result is the same as it would be without any gaps.
 	 */
-	private static final class Replacement {
-
-		private final long start;
-
-		private final long keepUpTo;
-
-		private final List<Entry> suffix = new ArrayList<>();
-
-		private @Nullable PersistentState persistentState;
-
-		private Replacement(long start, long keepUpTo) {
-			this.start = start;
-			this.keepUpTo = keepUpTo;
-		}
-
-	}
-
-	List<Entry> entries() {
-		return this.entries;
-	}
-
-	long firstOpNumber() {
-		return this.firstOpNumber;
+	boolean isComplete() {
+		return this.logKnown && this.stateKnown;
 	}
 
 	long lastOpNumber() {
 		return this.lastOpNumber;
 	}
 
-	@Nullable PersistentState persistentState() {
-		return this.persistentState;
-	}
-
-	long commitNumber() {
-		return this.commitNumber;
+	/**
+	 * Return what the records add up to, which is a prefix of the log unless the replay
+	 * is complete.
+	 * @return the state, or {@code null} if no record held a persistent state
+	 */
+	@Nullable StoredState state(@Nullable Checkpoint checkpoint) {
+		long committed = Math.min(heldOpNumber(), Math.max(this.checkpointOpNumber, this.commitNumber));
+		return (this.persistentState != null)
+				? new StoredState(this.persistentState.withCommitNumber(committed), checkpoint, this.entries) : null;
 	}
 
 	/**
-	 * Return the position at which an incomplete replacement starts.
-	 * @param fallback the value to return if there is none
+	 * Drop the replacement that is still open at the end of a segment, if any.
+	 * @param end the position after the last valid record
+	 * @return the position after the last record that took effect
 	 */
-	long incompleteFrom(long fallback) {
-		return (this.replacement != null) ? this.replacement.start : fallback;
+	long endSegment(long end) {
+		Replacement incomplete = this.replacement;
+		this.replacement = null;
+		return (incomplete != null) ? incomplete.start : end;
 	}
 
-	void dropIncomplete() {
-		this.replacement = null;
+	/**
+	 * Skip records that were synced and are damaged now. A replacement is synced as a
+	 * whole, so one that is open took effect.
+	 */
+	void gap() {
+		finishReplacement();
+		this.logKnown = false;
+		this.stateKnown = false;
+		this.afterGap = true;
 	}
 
 	/**
@@ -108,13 +112,17 @@ final class LogReplay {
 		long opNumber = 0;
 		switch (record.type()) {
 			case ENTRY -> {
-				Entry entry = withoutObsoletePayload(ModelCodec.readEntry(body));
+				Entry entry = ModelCodec.readEntry(body);
 				opNumber = entry.opNumber();
-				if (this.replacement != null) {
+				if (this.replacement == null) {
+					append(entry);
+				}
+				else if (opNumber > this.checkpointOpNumber) {
 					this.replacement.suffix.add(entry);
 				}
 				else {
-					append(entry);
+					// Has the same effect as appending the entry, without retaining it
+					this.replacement.keepUpTo = opNumber;
 				}
 			}
 			case PERSISTENT_STATE -> {
@@ -126,69 +134,96 @@ final class LogReplay {
 					restoreState(read);
 				}
 			}
-			case COMMIT -> this.commitNumber = Math.max(this.commitNumber, body.readNumber());
+			case COMMIT -> commit(body.readNumber());
 			case REPLACE_BEGIN -> {
 				if (this.replacement != null) {
 					throw new MalformedDataException("A log replacement starts inside another replacement");
 				}
 				this.replacement = new Replacement(position, body.readNumber());
 			}
-			case REPLACE_END -> replace();
+			case REPLACE_END -> {
+				if (this.replacement == null && !this.afterGap) {
+					throw new MalformedDataException("A log replacement ends that has no start");
+				}
+				finishReplacement();
+				this.afterGap = false;
+			}
 		}
 		body.expectEnd();
 		return opNumber;
 	}
 
-	private Entry withoutObsoletePayload(Entry entry) {
-		if (entry.opNumber() > this.checkpointOpNumber) {
-			return entry;
-		}
-		return new Entry(entry.epoch(), entry.view(), entry.opNumber(), entry.timestampNanos(), entry.operation(),
-				entry.client(), entry.session(), entry.requestNumber(), entry.acknowledged(), NO_PAYLOAD);
-	}
-
-	private void replace() throws MalformedDataException {
-		Replacement complete = this.replacement;
-		if (complete == null || complete.persistentState == null) {
-			throw new MalformedDataException("The journal contains the end of a log replacement that has no start");
-		}
+	private void finishReplacement() {
+		Replacement finished = this.replacement;
 		this.replacement = null;
-		truncate(complete.keepUpTo);
-		for (Entry entry : complete.suffix) {
-			append(entry);
+		if (finished != null) {
+			truncate(finished.keepUpTo);
+			finished.suffix.forEach(this::append);
+			if (finished.persistentState != null) {
+				restoreState(finished.persistentState);
+			}
 		}
-		restoreState(complete.persistentState);
 	}
 
 	private void restoreState(PersistentState read) {
 		this.persistentState = read;
-		this.commitNumber = Math.max(this.commitNumber, read.commitNumber());
+		this.stateKnown = true;
+		commit(read.commitNumber());
 	}
 
-	private void append(Entry entry) throws MalformedDataException {
+	/**
+	 * A commit-number after a gap may refer to entries that replaced those held here.
+	 */
+	private void commit(long number) {
+		if (this.logKnown) {
+			this.commitNumber = Math.max(this.commitNumber, number);
+		}
+	}
+
+	private void append(Entry entry) {
 		truncate(entry.opNumber() - 1);
-		if (this.firstOpNumber == 0) {
-			this.firstOpNumber = entry.opNumber();
-		}
-		else if (entry.opNumber() != this.lastOpNumber + 1) {
-			throw new MalformedDataException(
-					"Op %s cannot follow op %s".formatted(entry.opNumber(), this.lastOpNumber));
-		}
 		this.lastOpNumber = entry.opNumber();
-		if (entry.opNumber() > this.checkpointOpNumber) {
+		if (entry.opNumber() == heldOpNumber() + 1 && (this.logKnown || continuesView(entry))) {
 			this.entries.add(entry);
+			this.logKnown = true;
 		}
+	}
+
+	private boolean continuesView(Entry entry) {
+		Entry previous = this.entries.get(this.entries.size() - 1);
+		return previous.epoch() == entry.epoch() && previous.view() == entry.view();
 	}
 
 	private void truncate(long keepUpTo) {
-		while (!this.entries.isEmpty() && this.entries.get(this.entries.size() - 1).opNumber() > keepUpTo) {
+		while (!this.entries.isEmpty() && heldOpNumber() > keepUpTo) {
 			this.entries.remove(this.entries.size() - 1);
 		}
-		this.lastOpNumber = Math.min(this.lastOpNumber, keepUpTo);
-		if (this.lastOpNumber < this.firstOpNumber) {
-			this.firstOpNumber = 0;
-			this.lastOpNumber = 0;
+		this.lastOpNumber = keepUpTo;
+		this.logKnown = keepUpTo <= this.checkpointOpNumber || (this.logKnown && keepUpTo <= heldOpNumber());
+	}
+
+	private long heldOpNumber() {
+		return this.checkpointOpNumber + this.entries.size();
+	}
+
+	/**
+	 * A sequence of records that takes effect atomically.
+	 */
+	private static final class Replacement {
+
+		private final long start;
+
+		private long keepUpTo;
+
+		private final List<Entry> suffix = new ArrayList<>();
+
+		private @Nullable PersistentState persistentState;
+
+		private Replacement(long start, long keepUpTo) {
+			this.start = start;
+			this.keepUpTo = keepUpTo;
 		}
+
 	}
 
 }

@@ -65,12 +65,24 @@ final class SegmentReader {
 	 * @throws IOException if the file cannot be read
 	 */
 	boolean isKnownToBeSynced(long position) throws IOException {
+		return find(position, position + 1) >= 0;
+	}
+
+	/**
+	 * Return the position of the next valid record, or -1 if there is none.
+	 * @throws IOException if the file cannot be read
+	 */
+	long nextRecord(long position) throws IOException {
+		return find(position, 0);
+	}
+
+	private long find(long position, long minBatchStart) throws IOException {
 		for (long at = position; at < this.size; at += RecordFrame.ALIGNMENT) {
-			if (read(at, position + 1) != null) {
-				return true;
+			if (read(at, minBatchStart) != null) {
+				return at;
 			}
 		}
-		return false;
+		return -1;
 	}
 
 	private @Nullable Found read(long position, long minBatchStart) throws IOException {

@@ -95,13 +95,13 @@ final class StateFiles {
 			this.checkpointFiles.publish(file);
 			files.add(file);
 		}
-		Journal next = Journal.create(this.context, generation, segment, persistentState);
+		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
+		Journal next = Journal.create(this.context, generation, segment, base, persistentState);
 		for (Entry entry : suffix) {
 			next.append(entry);
 		}
 		next.sync();
 		directory.syncDirectory();
-		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
 		write(new Superblock(this.context.newestFormat().forProtocol(persistentState.protocol()),
 				this.superblock.identity(), Superblock.State.STORED, generation, segment, base, files));
 		next.mark();

@@ -1,19 +1,22 @@
 package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
-import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Restores a replica's state from the superblock, checkpoint and journal at startup, or
- * marks the state as lost if the files are corrupt.
+ * marks the state as lost if data is wrong, truncated or missing. An I/O error says
+ * nothing about the data, so it fails the start instead. Every read precedes the first
+ * write.
  */
 final class StateLoader {
 
@@ -50,66 +53,92 @@ final class StateLoader {
 	/**
 	 * Read the stored state, and make sure that it is durable.
 	 * @param identity the owner of the directory
-	 * @throws IOException if a write fails, in which case no data is lost
+	 * @throws StorageException if an I/O error occurs, in which case no data is lost
 	 */
-	Loaded load(StorageIdentity identity) throws IOException {
-		this.context.spare().open();
-		if (!this.superblockFile.exists()) {
-			boolean hasLeftoverFiles = this.directory.list()
-				.stream()
-				.anyMatch((name) -> SegmentHeader.segment(name) > 0 || CheckpointFile.isName(name));
-			Superblock created = Superblock.empty(identity);
-			return hasLeftoverFiles ? lost(created, "The superblock is missing") : create(created, null);
-		}
-		Superblock found = this.superblockFile.read();
-		if (found == null) {
-			return lost(Superblock.empty(identity), "No slot of the superblock is readable");
-		}
-		if (found.state() != Superblock.State.STORED) {
-			this.superblockFile.write(found);
-			boolean lost = found.state() == Superblock.State.LOST;
-			return new Loaded(files(found, null), null, lost ? reportUntrusted() : null);
-		}
-		return loadStored(found);
-	}
-
-	private Loaded loadStored(Superblock found) throws IOException {
-		JournalScan scan;
-		Checkpoints checkpoints;
-		StoredState state;
+	Loaded load(StorageIdentity identity) {
+		Writes writes;
 		try {
-			checkpoints = readCheckpoints(found);
-			scan = new JournalScan(this.directory, found.generation(), SyncedMark.read(this.directory),
-					checkpoints.opNumber());
-			scan.read(found.firstSegment());
-			state = state(found, scan.replay(), checkpoints.latest());
+			writes = read(identity);
 		}
 		catch (IOException ex) {
-			return lost(found, String.valueOf(ex.getMessage()));
+			throw StorageException.unreadable(this.directory, ex);
 		}
-		Superblock current = found.upgradedFor(state.persistentState(), this.context.newestFormat())
-			.withCheckpoints(checkpoints.readable(), found.journalBase(), found.firstSegment());
-		// The data just read may not be durable yet, so sync it before deleting anything
-		this.superblockFile.write(current);
-		removeObsoleteFiles(found.firstSegment(), scan.last().number(), checkpoints.readable());
-		Journal journal = Journal.resume(this.context, found.generation(), scan, state.persistentState());
-		return new Loaded(files(current, journal), state, null);
+		try {
+			return writes.perform();
+		}
+		catch (IOException ex) {
+			throw StorageException.unwritable(this.directory, ex);
+		}
 	}
 
-	private StoredState state(Superblock found, LogReplay replay, @Nullable Checkpoint checkpoint)
-			throws MalformedDataException {
-		PersistentState persistentState = replay.persistentState();
-		boolean empty = replay.firstOpNumber() == 0;
-		long first = empty ? found.journalBase() + 1 : replay.firstOpNumber();
-		long last = empty ? found.journalBase() : replay.lastOpNumber();
-		if (persistentState == null || first > found.journalBase() + 1 || last < found.latestOpNumber()) {
-			throw new MalformedDataException("The journal contains entries %s to %s, but at least %s to %s are required"
-				.formatted(first, last, found.journalBase() + 1, found.latestOpNumber()));
+	private Writes read(StorageIdentity identity) throws IOException {
+		this.context.spare().open();
+		List<String> names = this.directory.list();
+		Superblock found = this.superblockFile.read();
+		if (found == null) {
+			Superblock created = Superblock.empty(identity);
+			if (this.superblockFile.exists()) {
+				return () -> lost(created, "No slot of the superblock is readable");
+			}
+			boolean hasLeftoverFiles = names.stream()
+				.anyMatch((name) -> SegmentHeader.segment(name) > 0 || CheckpointFile.isName(name));
+			return () -> hasLeftoverFiles ? lost(created, "The superblock is missing") : create(created, null);
 		}
-		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
+		if (found.state() != Superblock.State.STORED) {
+			return () -> {
+				this.superblockFile.write(found);
+				boolean lost = found.state() == Superblock.State.LOST;
+				return new Loaded(files(found, null), null, lost ? reportUntrusted() : null);
+			};
+		}
+		try {
+			return readStored(found, names);
+		}
+		catch (MalformedDataException ex) {
+			return () -> lost(found, String.valueOf(ex.getMessage()));
+		}
+	}
 
-		long commitNumber = Math.min(last, Math.max(base, replay.commitNumber()));
-		return new StoredState(persistentState.withCommitNumber(commitNumber), checkpoint, replay.entries());
+	private Writes readStored(Superblock found, List<String> names) throws IOException {
+		SyncedMark mark = SyncedMark.read(this.directory);
+		if (mark.generation() > found.generation()) {
+			throw new MalformedDataException("The superblock is older than the journal");
+		}
+		Checkpoints checkpoints = readCheckpoints(found);
+		LogReplay replay = new LogReplay(found.journalBase(), checkpoints.opNumber());
+		JournalScan scan = new JournalScan(this.directory, found.generation(), mark, replay);
+		scan.read(found.firstSegment());
+		StoredState state = replay.state(checkpoints.latest());
+		if (state == null || !replay.isComplete() || replay.lastOpNumber() < found.latestOpNumber()) {
+			throw new MalformedDataException(Objects.requireNonNullElse(scan.damage(),
+					"The journal lacks records after op " + checkpoints.opNumber()));
+		}
+		if (scan.damage() != null) {
+			this.messages.accept(("In the directory %s, %s. Nothing is lost, because a checkpoint and later records "
+					+ "make up for it. Check the disk")
+				.formatted(this.directory.location(), scan.damage()));
+		}
+		ByteBuffer unsynced = scan.readUnsynced();
+		Superblock current = found.upgradedFor(state.persistentState(), this.context.newestFormat())
+			.withCheckpoints(checkpoints.readable(), found.journalBase(), found.firstSegment());
+		return () -> {
+			// The data just read may not be durable yet, so sync it before deleting
+			// anything
+			this.superblockFile.write(current);
+			removeObsoleteFiles(names, found.firstSegment(), scan.last().number(), checkpoints.readable());
+			Journal journal = Journal.resume(this.context, found.generation(), scan, unsynced, state.persistentState());
+			return new Loaded(files(current, journal), state, null);
+		};
+	}
+
+	/**
+	 * The writes that finish the loading.
+	 */
+	@FunctionalInterface
+	private interface Writes {
+
+		Loaded perform() throws IOException;
+
 	}
 
 	/**
@@ -126,11 +155,11 @@ final class StateLoader {
 
 	}
 
-	private Checkpoints readCheckpoints(Superblock found) throws MalformedDataException {
+	private Checkpoints readCheckpoints(Superblock found) throws IOException {
 		List<CheckpointFile> readable = new ArrayList<>(found.checkpoints());
 		for (CheckpointFile file : found.checkpoints()) {
 			try {
-				return new Checkpoints(this.checkpointFiles.read(file), readable);
+				return new Checkpoints(this.checkpointFiles.read(file.fileName(), file.id().digest()), readable);
 			}
 			catch (MalformedDataException ex) {
 				readable.remove(file);
@@ -144,10 +173,10 @@ final class StateLoader {
 		return new Checkpoints(null, readable);
 	}
 
-	private void removeObsoleteFiles(long firstSegment, long lastSegment, List<CheckpointFile> checkpoints)
-			throws IOException {
+	private void removeObsoleteFiles(List<String> present, long firstSegment, long lastSegment,
+			List<CheckpointFile> checkpoints) throws IOException {
 		List<String> names = checkpoints.stream().map(CheckpointFile::fileName).toList();
-		for (String name : this.directory.list()) {
+		for (String name : present) {
 			long segment = SegmentHeader.segment(name);
 			boolean obsolete = CheckpointFile.isName(name) && !names.contains(name);
 			if (obsolete || (segment > 0 && (segment < firstSegment || segment > lastSegment))) {

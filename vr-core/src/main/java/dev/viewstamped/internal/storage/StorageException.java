@@ -25,7 +25,9 @@ public class StorageException extends RuntimeException {
 
 	static StorageException unreadable(StorageDirectory directory, Exception cause) {
 		return new StorageException("The directory %s cannot be read: %s".formatted(directory.location(), cause),
-				"Check the disk, or set vr.storage.directory to another directory", cause);
+				"The data is unchanged. Check the disk, and start the application again. If the error persists and the "
+						+ "other members have the state, start this member with an empty vr.storage.directory",
+				cause);
 	}
 
 	static StorageException unwritable(StorageDirectory directory, Exception cause) {

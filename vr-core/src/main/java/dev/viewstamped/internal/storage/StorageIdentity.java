@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -74,9 +75,10 @@ public record StorageIdentity(String groupName, int memberId) {
 			return;
 		}
 		try {
+			List<String> names = directory.list();
 			directory.delete(SuperblockFile.FILE);
 			directory.syncDirectory();
-			for (String name : directory.list()) {
+			for (String name : names) {
 				if (SegmentHeader.segment(name) > 0 || CheckpointFile.isName(name) || name.equals(SyncedMark.FILE)) {
 					directory.delete(name);
 				}

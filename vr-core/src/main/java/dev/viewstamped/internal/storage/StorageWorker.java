@@ -2,6 +2,7 @@ package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -195,6 +196,7 @@ final class StorageWorker {
 			}
 		}
 		else if (task instanceof StorageQueue.Offer offer) {
+			Objects.requireNonNull(journal).restate();
 			this.offered = offer.checkpoint();
 		}
 	}

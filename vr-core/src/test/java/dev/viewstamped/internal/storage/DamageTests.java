@@ -162,7 +162,7 @@ class DamageTests {
 		MemoryDirectory directory = this.run.directory.afterRestart();
 		for (String name : directory.list()) {
 			if (CheckpointFile.isName(name)) {
-				directory.flip(name, 30, 2);
+				directory.flip(name, 62, 2);
 			}
 		}
 		ScriptedRun next = new ScriptedRun(directory, Expected.NOTHING);

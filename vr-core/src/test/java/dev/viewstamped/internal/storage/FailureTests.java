@@ -49,6 +49,25 @@ class FailureTests {
 		assertThat(run.check(last.open(), last)).isEqualTo(run.last());
 	}
 
+	@Test
+	void errorOfAnyReadFailsTheStartAndChangesNothing() {
+		ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
+		run.runFullScript();
+		ScriptedRun whole = new ScriptedRun(run.directory.afterRestart(), Expected.NOTHING);
+		Expected expected = run.check(whole.open(), whole);
+		assertThat(whole.directory.reads()).isGreaterThan(20);
+		for (int read = 1; read <= whole.directory.reads(); read++) {
+			MemoryDirectory directory = run.directory.afterRestart();
+			directory.failRead(read);
+			assertThatThrownBy(new ScriptedRun(directory, Expected.NOTHING)::open).isInstanceOf(StorageException.class)
+				.hasMessageContaining("cannot be read")
+				.hasRootCauseMessage("Input/output error");
+			assertThat(directory.operations()).isZero();
+			ScriptedRun next = new ScriptedRun(directory, Expected.NOTHING);
+			assertThat(run.check(next.open(), next)).isEqualTo(expected);
+		}
+	}
+
 	private static int operations() {
 		ScriptedRun whole = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
 		whole.runFullScript();

@@ -2,6 +2,8 @@ package dev.viewstamped.internal.storage;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -31,6 +33,10 @@ final class MemoryDirectory implements StorageDirectory {
 	private int failAt = Integer.MAX_VALUE;
 
 	private boolean failsOnlySync;
+
+	private int reads;
+
+	private int failReadAt = Integer.MAX_VALUE;
 
 	/**
 	 * The effect of a power loss on unsynced writes.
@@ -97,6 +103,42 @@ final class MemoryDirectory implements StorageDirectory {
 	 */
 	void failAt(int operation) {
 		this.failAt = operation;
+	}
+
+	/**
+	 * Make one read fail, of a file, of its size or of the directory.
+	 * @param read the number of the read, counted from now
+	 */
+	void failRead(int read) {
+		this.failReadAt = this.reads + read;
+	}
+
+	int reads() {
+		return this.reads;
+	}
+
+	private void countRead() throws IOException {
+		if (++this.reads == this.failReadAt) {
+			throw new IOException("Input/output error");
+		}
+	}
+
+	/**
+	 * Return a view of this directory in which reads are counted and can fail.
+	 */
+	StorageDirectory withReadErrors() {
+		return (StorageDirectory) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { StorageDirectory.class }, (proxy, method, arguments) -> {
+					if (List.of("list", "size", "read").contains(method.getName())) {
+						countRead();
+					}
+					try {
+						return method.invoke(this, arguments);
+					}
+					catch (InvocationTargetException ex) {
+						throw ex.getCause();
+					}
+				});
 	}
 
 	/**

@@ -114,8 +114,8 @@ final class ScriptedRun implements StorageListener {
 	}
 
 	@Nullable StoredState open() {
-		this.opened = DurableStorage.open(this.directory, Samples.IDENTITY, Samples.SMALL, this.lanes, this,
-				this.newest);
+		this.opened = DurableStorage.open(this.directory.withReadErrors(), Samples.IDENTITY, Samples.SMALL, this.lanes,
+				this, this.newest);
 		return storage().load();
 	}
 

@@ -297,6 +297,11 @@ public final class DiskModel {
 		}
 
 		@Override
+		public @Nullable StoredState salvage() {
+			return this.storage.salvage();
+		}
+
+		@Override
 		public void append(Entry entry) {
 			written(List.of(entry));
 			add((disk) -> disk.append(entry));

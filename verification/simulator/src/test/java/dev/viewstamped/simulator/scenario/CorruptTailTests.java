@@ -48,8 +48,9 @@ class CorruptTailTests {
 
 	@Test
 	void truncatingJournalAtCorruptionIsCaught() {
-		NaiveRule.replace("end != expectedEnd : reader.isKnownToBeSynced(end)", "end != expectedEnd : false")
-			.and("if (isMarked(last.number() + 1, 0) || isMarked(last.number(), last.bytes())) {", "if (false) {")
+		NaiveRule.replace("isMarkedWithin(segment, position) || reader.isKnownToBeSynced(position)", "false")
+			.and("if (isMarked(last, last().bytes())) {", "if (false) {")
+			.and("marked ? this.mark.position() : 0", "0")
 			.isCaughtBy(getClass(), "memberWithCorruptJournalRecovers", "S4-DISK-REMEMBERS");
 	}
 

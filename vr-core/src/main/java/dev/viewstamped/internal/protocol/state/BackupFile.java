@@ -15,6 +15,7 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.Versions;
 
@@ -260,12 +261,12 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 		}
 	}
 
-	private static Checkpoint readCheckpoint(BackupHeader header, InputStream in) throws InvalidBackupException {
+	private static Checkpoint readCheckpoint(BackupHeader header, InputStream in) throws IOException {
 		Checkpoint checkpoint;
 		try {
 			checkpoint = Checkpoint.read(header.digest(), in);
 		}
-		catch (IOException | IllegalStateException ex) {
+		catch (MalformedDataException | IllegalStateException ex) {
 			throw new InvalidBackupException("The state in the backup cannot be read. " + ex.getMessage(), ex);
 		}
 		if (!checkpoint.viewstamp().equals(header.viewstamp())

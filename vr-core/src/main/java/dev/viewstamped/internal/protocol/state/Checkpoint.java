@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.Digest;
 import org.jspecify.annotations.Nullable;
 
@@ -191,7 +192,8 @@ public final class Checkpoint {
 	 * @param digest the expected digest of the checkpoint
 	 * @param in the source stream. It is read in small pieces up to the end of the
 	 * checkpoint, and is not closed.
-	 * @throws IOException if reading fails or the data does not match the digest
+	 * @throws MalformedDataException if the data does not match the digest
+	 * @throws IOException if reading fails
 	 * @throws IllegalStateException if the data matches but another version of this
 	 * library wrote it
 	 */

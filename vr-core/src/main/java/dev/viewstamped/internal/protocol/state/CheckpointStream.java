@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.Digest;
 
 /**
@@ -84,10 +85,11 @@ final class CheckpointStream {
 	}
 
 	private byte[] next() throws IOException {
-		int length = this.in.readInt();
+		byte[] prefix = this.in.readNBytes(Integer.BYTES);
+		int length = (prefix.length == Integer.BYTES) ? ByteBuffer.wrap(prefix).getInt() : 0;
 		byte[] page = (length >= PageBytes.EMPTY_LENGTH) ? this.in.readNBytes(length) : new byte[0];
 		if (page.length == 0 || page.length < length) {
-			throw new IOException(
+			throw new MalformedDataException(
 					"The checkpoint is damaged: a page of %s bytes is missing or truncated".formatted(length));
 		}
 		return page;
@@ -114,7 +116,7 @@ final class CheckpointStream {
 	}
 
 	private static IOException damaged() {
-		return new IOException("The checkpoint is damaged: a page does not match its digest");
+		return new MalformedDataException("The checkpoint is damaged: a page does not match its digest");
 	}
 
 }

@@ -4,11 +4,14 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests for {@link BackupFile}.
@@ -44,6 +48,24 @@ class BackupFileTests {
 		assertThat(read.header()).isEqualTo(this.backup.header());
 		assertThat(read.checkpoint().snapshot().map("entries").get(new byte[] { 2 })).containsExactly(2, 2);
 		assertThat(BackupFile.sizeBytes(read.header())).isEqualTo(this.file.length);
+	}
+
+	@Test
+	void readErrorInTheStateIsNotReportedAsDamage() {
+		IOException error = new IOException("Input/output error");
+		InputStream failing = new InputStream() {
+
+			@Override
+			public int read() throws IOException {
+				throw error;
+			}
+
+		};
+		Iterator<InputStream> reads = List
+			.of(new ByteArrayInputStream(this.file), new ByteArrayInputStream(this.file),
+					new SequenceInputStream(new ByteArrayInputStream(this.file, 0, HEADER_END + 10), failing))
+			.iterator();
+		assertThatThrownBy(() -> BackupFile.read(reads::next, 0)).isSameAs(error);
 	}
 
 	@Test

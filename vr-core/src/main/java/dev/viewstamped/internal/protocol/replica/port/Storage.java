@@ -48,6 +48,22 @@ public interface Storage {
 	}
 
 	/**
+	 * Read what is still intact of a state that was {@linkplain #whyStateLost() lost}:
+	 * the newest readable checkpoint, the longest intact prefix of the log after it, and
+	 * the last intact persistent state. The result may lack acknowledged entries, so a
+	 * replica must never resume from it. Its views and its configuration may be later
+	 * than its log, but its commit-number is valid for that log.
+	 * <p>
+	 * Changes nothing on disk, and may block. May be called on any thread, as long as no
+	 * new state is being stored.
+	 * @return the remains, or {@code null} if no state was lost or nothing is usable
+	 * @throws RuntimeException if the disk cannot be read
+	 */
+	default @Nullable StoredState salvage() {
+		return null;
+	}
+
+	/**
 	 * Append an entry to the stored log.
 	 */
 	void append(Entry entry);
