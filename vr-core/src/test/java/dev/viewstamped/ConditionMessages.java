@@ -2,6 +2,7 @@ package dev.viewstamped;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 
 /**
  * Renders conditions as operators see them, for a replica in memory mode.
@@ -12,7 +13,7 @@ public final class ConditionMessages {
 	}
 
 	public static String of(Condition condition) {
-		return new ConditionText(false).of(condition);
+		return new ConditionText(false, OperatorCommands.GENERIC).of(condition);
 	}
 
 }

@@ -33,7 +33,7 @@ public final class Layers {
 			below("", "integration shedlock"),
 			// vr-spring-boot-autoconfigure
 			below("internal.", "embedded.demo"),
-			below("internal.boot.", "actuate config diagnostics", "web console", "context"),
+			below("internal.boot.", "actuate config diagnostics", "web", "console", "context"),
 			below("", "autoconfigure", "internal.embedded"),
 			// vr-spring-boot-test
 			below("", "embedded"))

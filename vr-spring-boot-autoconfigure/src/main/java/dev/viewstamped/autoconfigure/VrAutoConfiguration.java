@@ -37,6 +37,7 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.ReplicaGroupBuilder;
 import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.group.TimeShift;
+import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.Departure;
 import dev.viewstamped.internal.runtime.HeapBudget;
@@ -165,6 +166,7 @@ public final class VrAutoConfiguration {
 					(group) -> new BackupExtension(group, backup.directory(), backup.interval(), backup.retain()));
 		}
 		departure.ifAvailable(builder::departure);
+		this.context.getBeanProvider(OperatorCommands.class).ifAvailable(builder::operatorCommands);
 		this.context.getBeanProvider(CallValidator.Factory.class).ifAvailable(builder::validator);
 		this.context.getBeanProvider(TimeShift.class).ifAvailable(builder::timeShift);
 		extensions.orderedStream().forEach(builder::extension);

@@ -7,6 +7,7 @@ import dev.viewstamped.internal.boot.actuate.ConsoleUrls;
 import dev.viewstamped.internal.boot.actuate.ReconfigurationBodyAdvice;
 import dev.viewstamped.internal.boot.actuate.VrEndpoint;
 import dev.viewstamped.internal.boot.actuate.VrEndpointWebExtension;
+import dev.viewstamped.internal.boot.actuate.WriteAuthorization;
 import dev.viewstamped.internal.feature.activity.Activity;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
@@ -52,6 +53,11 @@ public final class VrEndpointAutoConfiguration {
 		groups.ifAvailable(endpoint::addGroups);
 		consoleUrls.ifAvailable((urls) -> endpoint.addConsole(activity.getObject(), urls));
 		return endpoint;
+	}
+
+	@Bean
+	WriteAuthorization vrWriteAuthorization(VrEndpointProperties properties) {
+		return new WriteAuthorization(properties.roles());
 	}
 
 	@Bean

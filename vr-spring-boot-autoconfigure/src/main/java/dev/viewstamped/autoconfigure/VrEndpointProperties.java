@@ -10,9 +10,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties for the {@code vr} Actuator endpoint.
  *
  * @param showValues When to show the application's data, such as the entries of maps, the
- * arguments of timers, events and failure messages.
- * @param roles Roles used to determine whether a user is authorized to be shown the
- * application's data. When empty, all authenticated users are authorized.
+ * names of locks, the arguments of timers, events and failure messages.
+ * @param roles Roles of which a user needs one for backups and write operations, and to
+ * be authorized to be shown the application's data. When empty, only the application's
+ * rules restrict the operations, and all authenticated users are authorized.
  */
 @ConfigurationProperties("management.endpoint.vr")
 public record VrEndpointProperties(@DefaultValue("never") Show showValues, @DefaultValue Set<String> roles) {

@@ -1,6 +1,7 @@
 package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.internal.boot.actuate.VrEndpointWebExtension;
+import dev.viewstamped.internal.boot.actuate.WriteAuthorization;
 import dev.viewstamped.internal.boot.console.ConsoleFiles;
 import dev.viewstamped.internal.boot.console.ConsoleHandlerMapping;
 import dev.viewstamped.internal.boot.console.ConsoleSettings;
@@ -8,6 +9,7 @@ import dev.viewstamped.internal.boot.console.CrossSiteWriteInterceptor;
 import dev.viewstamped.internal.boot.console.CrossSiteWriteWebFilter;
 import dev.viewstamped.internal.boot.console.DemoHandler;
 import dev.viewstamped.internal.boot.console.ExposedEndpoint;
+import dev.viewstamped.internal.boot.console.OpenEndpointWarning;
 import dev.viewstamped.internal.embedded.demo.Demo;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -22,6 +24,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.servlet.ServletContextInitializer;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -46,6 +49,12 @@ class VrManagementContextConfiguration {
 		return new ExposedEndpoint(() -> endpoints.getObject().getEndpoints(), properties.getBasePath());
 	}
 
+	@Bean
+	OpenEndpointWarning vrOpenEndpointWarning(ExposedEndpoint endpoint, VrEndpointProperties properties,
+			ApplicationContext context) {
+		return new OpenEndpointWarning(endpoint, properties.roles(), context);
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnWebApplication(type = Type.SERVLET)
 	@ConditionalOnClass(DispatcherServlet.class)
@@ -60,8 +69,9 @@ class VrManagementContextConfiguration {
 		}
 
 		@Bean
-		HandlerMapping vrDemoHandlerMapping(ObjectProvider<Demo> demo, ExposedEndpoint endpoint) {
-			return new DemoHandler(demo.getIfAvailable(), endpoint).mapping(ORDER);
+		HandlerMapping vrDemoHandlerMapping(ObjectProvider<Demo> demo, ExposedEndpoint endpoint,
+				WriteAuthorization authorization) {
+			return new DemoHandler(demo.getIfAvailable(), endpoint, authorization).mapping(ORDER);
 		}
 
 		@Bean

@@ -235,19 +235,21 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 *
 	 * @param secret Shared secret for applications that only send commands and queries.
 	 * It does not grant member or operator access. Defaults to 'vr.transport.secret',
-	 * which allows a client to act as a member.
+	 * which allows a client to act as a member. Must have at least 16 characters.
+	 * @param acceptedSecret Further secret that a replica accepts from clients, but does
+	 * not use itself. Set it while 'vr.client.secret' is rotated. Unset by default.
 	 * @param window Maximum number of in-flight requests per client session. The value
 	 * configured on the current primary applies.
 	 * @param maxSessions Maximum number of client sessions in the client table. The value
 	 * configured on the current primary applies.
 	 */
-	public record Client(@Nullable String secret, @DefaultValue("1024") int window,
+	public record Client(@Nullable String secret, @Nullable String acceptedSecret, @DefaultValue("1024") int window,
 			@DefaultValue("1024") int maxSessions) {
 
 		@Override
 		public String toString() {
-			return "Client[secret=" + hidden(this.secret) + ", window=" + this.window + ", maxSessions="
-					+ this.maxSessions + "]";
+			return "Client[secret=" + hidden(this.secret) + ", acceptedSecret=" + hidden(this.acceptedSecret)
+					+ ", window=" + this.window + ", maxSessions=" + this.maxSessions + "]";
 		}
 
 	}
@@ -351,7 +353,9 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * the context path.
 	 * @param secret Shared secret with which both ends of a connection between members
 	 * authenticate each other. Not required if all members run on this machine, in which
-	 * case only local connections are accepted.
+	 * case only local connections are accepted. Must have at least 16 characters.
+	 * @param acceptedSecret Further secret that a replica accepts from members, but does
+	 * not use itself. Set it while 'vr.transport.secret' is rotated. Unset by default.
 	 * @param trustedNetwork Whether only members and clients can reach this application,
 	 * so that connections from other machines need no secret. Anyone who can reach it can
 	 * then read and modify all data, and impersonate members.
@@ -361,15 +365,15 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * Tomcat: replace its default protocol handler, close its port early during a
 	 * graceful shutdown, and take over the sockets of the group's own connections.
 	 */
-	public record Transport(@DefaultValue("/vr") String path, @Nullable String secret,
+	public record Transport(@DefaultValue("/vr") String path, @Nullable String secret, @Nullable String acceptedSecret,
 			@DefaultValue("false") boolean trustedNetwork, @Nullable String sslBundle,
 			@DefaultValue("true") boolean customizeTomcat) {
 
 		@Override
 		public String toString() {
-			return "Transport[path=" + this.path + ", secret=" + hidden(this.secret) + ", trustedNetwork="
-					+ this.trustedNetwork + ", sslBundle=" + this.sslBundle + ", customizeTomcat="
-					+ this.customizeTomcat + "]";
+			return "Transport[path=" + this.path + ", secret=" + hidden(this.secret) + ", acceptedSecret="
+					+ hidden(this.acceptedSecret) + ", trustedNetwork=" + this.trustedNetwork + ", sslBundle="
+					+ this.sslBundle + ", customizeTomcat=" + this.customizeTomcat + "]";
 		}
 
 	}

@@ -1,13 +1,20 @@
 package dev.viewstamped.autoconfigure;
 
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
+import dev.viewstamped.internal.boot.actuate.LocalOperations;
 import dev.viewstamped.internal.boot.config.OnReplicaCondition;
 import dev.viewstamped.internal.boot.config.SecretCheck;
+import dev.viewstamped.internal.boot.config.TransportPath;
+import dev.viewstamped.internal.boot.web.CurlCommands;
 import dev.viewstamped.internal.boot.web.LocalConnections;
+import dev.viewstamped.internal.boot.web.OperatorFilter;
+import dev.viewstamped.internal.boot.web.OperatorSecret;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.transport.ConnectionUpgradeStrategy;
@@ -21,6 +28,8 @@ import org.apache.commons.logging.LogFactory;
 import org.apache.coyote.ProtocolHandler;
 import org.apache.coyote.http11.Http11NioProtocol;
 
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -34,10 +43,13 @@ import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
@@ -49,7 +61,8 @@ import org.springframework.web.socket.server.support.WebSocketHttpRequestHandler
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the WebSocket endpoints on which
- * a replica accepts connections from other members and from clients.
+ * a replica accepts connections from other members and from clients, and for the
+ * operations of an operator on its machine.
  */
 @AutoConfiguration(after = VrAutoConfiguration.class)
 @ConditionalOnClass({ WebSocketHandler.class, HandlerMapping.class })
@@ -101,6 +114,38 @@ public final class VrWebSocketAutoConfiguration {
 		WebSocketHttpRequestHandler endpoint = new WebSocketHttpRequestHandler(handler, handshakes);
 		endpoint.setHandshakeInterceptors(interceptors);
 		return endpoint;
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(WebEndpointResponse.class)
+	static class OperatorConfiguration {
+
+		@Bean
+		OperatorSecret vrOperatorSecret(VrProperties properties) {
+			return new OperatorSecret(properties.transport(), Path.of(System.getProperty("java.io.tmpdir")),
+					new SecureRandom());
+		}
+
+		@Bean
+		CurlCommands vrOperatorCommands(OperatorSecret secret, VrProperties properties, Environment environment) {
+			return new CurlCommands(secret, TransportPath.of(environment, properties.transport()), environment);
+		}
+
+		/**
+		 * The web server creates its filters before the other beans, which is too early
+		 * for the group.
+		 */
+		@Bean
+		FilterRegistrationBean<OperatorFilter> vrOperatorFilter(OperatorSecret secret,
+				ObjectProvider<ReplicaGroup> group, VrProperties properties, Environment environment) {
+			FilterRegistrationBean<OperatorFilter> registration = new FilterRegistrationBean<>(
+					new OperatorFilter(secret, () -> new LocalOperations(group.getObject())));
+			registration.addUrlPatterns(
+					TransportPath.of(environment, properties.transport()).withinContext() + OperatorFilter.PATH + "*");
+			registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
+			return registration;
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -21,17 +21,19 @@ class ConfigurationMetadataTests {
 	 */
 	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.witness.keep", "vr.restore.from",
 			"vr.backup.directory", "vr.group", "vr.members", "vr.address", "vr.member-id", "vr.join",
-			"vr.client.secret", "vr.transport.secret", "vr.transport.ssl-bundle", "vr.kubernetes.namespace",
-			"vr.application.release", "vr.limits.state-size", "vr.idempotency.max-size", "vr.idempotency.scope-headers",
-			"vr.console.home-url", "vr.console.notice", "vr.groups.first", "vr.kubernetes.bootstrap-marker");
+			"vr.client.secret", "vr.client.accepted-secret", "vr.transport.secret", "vr.transport.accepted-secret",
+			"vr.transport.ssl-bundle", "vr.kubernetes.namespace", "vr.application.release", "vr.limits.state-size",
+			"vr.idempotency.max-size", "vr.idempotency.scope-headers", "vr.console.home-url", "vr.console.notice",
+			"vr.groups.first", "vr.kubernetes.bootstrap-marker");
 
 	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
 			"vr.member-id", "vr.join", "vr.bootstrap", "vr.witness.keep", "vr.restore.from", "vr.embedded.replicas",
 			"vr.backup.directory", "vr.backup.interval", "vr.backup.retain", "vr.storage.mode", "vr.storage.directory",
 			"vr.timing.heartbeat-interval", "vr.timing.view-change-timeout", "vr.timing.request-timeout",
 			"vr.pipeline.max-requests", "vr.pipeline.max-batch", "vr.client.window", "vr.client.max-sessions",
-			"vr.client.secret", "vr.transport.trusted-network", "vr.checkpoint.interval", "vr.log.max-entries",
-			"vr.log.max-size", "vr.limits.command-size", "vr.limits.command-time", "vr.limits.state-size",
+			"vr.client.secret", "vr.client.accepted-secret", "vr.transport.accepted-secret",
+			"vr.transport.trusted-network", "vr.checkpoint.interval", "vr.log.max-entries", "vr.log.max-size",
+			"vr.limits.command-size", "vr.limits.command-time", "vr.limits.state-size",
 			"vr.limits.state-shares.sessions", "vr.limits.state-shares.outbox", "vr.limits.state-shares.timers",
 			"vr.limits.parked", "vr.handlers.inline", "vr.reads.lease", "vr.transport.path", "vr.transport.secret",
 			"vr.transport.ssl-bundle", "vr.transport.customize-tomcat", "vr.drain.timeout", "vr.upgrade.soak",

@@ -193,7 +193,7 @@ class JoinGroupTests {
 	private void start(int index, String arg) {
 		this.running.put(index, new SpringApplicationBuilder(Application.class, Cache.class)
 			.web(WebApplicationType.SERVLET)
-			.properties("spring.jmx.enabled=false", "vr.transport.secret=hush", "vr.group=test",
+			.properties("spring.jmx.enabled=false", "vr.transport.secret=hush-hush-hush-hush", "vr.group=test",
 					"vr.timing.request-timeout=10s", "vr.drain.timeout=2s", "spring.main.banner-mode=off",
 					"vr.storage.mode=" + this.mode, "vr.storage.directory=" + this.directory.resolve("place-" + index))
 			.run("--server.port=" + this.ports.get(index), arg));

@@ -184,7 +184,7 @@ class ThreeApplicationsTests {
 
 	private ConfigurableApplicationContext run(String... args) {
 		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.SERVLET)
-			.properties("spring.jmx.enabled=false", "vr.transport.secret=hush", "vr.group=test",
+			.properties("spring.jmx.enabled=false", "vr.transport.secret=hush-hush-hush-hush", "vr.group=test",
 					"server.servlet.context-path=/ctx", "vr.timing.request-timeout=10s", "vr.drain.timeout=1s",
 					"spring.main.banner-mode=off")
 			.initializers((context) -> {

@@ -144,14 +144,13 @@ class VrAutoConfigurationTests {
 
 	@Test
 	void propertiesBind() {
-		this.contextRunner
-			.withPropertyValues("vr.mode=client", "vr.group=g", "vr.members=a:1,b:2", "vr.address=b:2",
-					"vr.member-id=1", "vr.bootstrap=never", "vr.embedded.replicas=3", "vr.storage.directory=/data",
-					"vr.timing.heartbeat-interval=10ms", "vr.timing.view-change-timeout=200ms",
-					"vr.timing.request-timeout=1s", "vr.pipeline.max-requests=1", "vr.pipeline.max-batch=2",
-					"vr.client.window=3", "vr.client.max-sessions=4", "vr.checkpoint.interval=5",
-					"vr.log.max-entries=6", "vr.log.max-size=7KB", "vr.limits.command-size=8KB", "vr.reads.lease=true",
-					"vr.transport.path=/a/b", "vr.transport.secret=hush", "vr.client.secret=hushhush")
+		this.contextRunner.withPropertyValues("vr.mode=client", "vr.group=g", "vr.members=a:1,b:2", "vr.address=b:2",
+				"vr.member-id=1", "vr.bootstrap=never", "vr.embedded.replicas=3", "vr.storage.directory=/data",
+				"vr.timing.heartbeat-interval=10ms", "vr.timing.view-change-timeout=200ms",
+				"vr.timing.request-timeout=1s", "vr.pipeline.max-requests=1", "vr.pipeline.max-batch=2",
+				"vr.client.window=3", "vr.client.max-sessions=4", "vr.checkpoint.interval=5", "vr.log.max-entries=6",
+				"vr.log.max-size=7KB", "vr.limits.command-size=8KB", "vr.reads.lease=true", "vr.transport.path=/a/b",
+				"vr.transport.secret=hush-hush-hush-hush", "vr.client.secret=hush-of-the-clients")
 			.run((context) -> {
 				VrProperties properties = context.getBean(VrProperties.class);
 				assertThat(properties.mode()).isEqualTo(Mode.CLIENT);
@@ -176,7 +175,7 @@ class VrAutoConfigurationTests {
 				assertThat(properties.reads().lease()).isTrue();
 				assertThat(properties.transport().path()).isEqualTo("/a/b");
 				assertThat(properties.transport().secret()).isEqualTo("hush");
-				assertThat(properties.client().secret()).isEqualTo("hushhush");
+				assertThat(properties.client().secret()).isEqualTo("hush-of-the-clients");
 				assertThat(properties.toString()).doesNotContain("hush");
 				assertThat(context.getBean(VrConnectionDetails.class).getMembers()).containsExactly("a:1", "b:2");
 			});

@@ -70,10 +70,11 @@ class VrClientAutoConfigurationTests {
 	@Test
 	void runWithOnlyTransportSecretWarns(CapturedOutput output) {
 		this.contextRunner
-			.withPropertyValues("vr.members=localhost:1", "vr.client.secret=hush", "vr.transport.secret=hush")
+			.withPropertyValues("vr.members=localhost:1", "vr.client.secret=hush-hush-hush-hush",
+					"vr.transport.secret=hush-hush-hush-hush")
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).doesNotContain("vr.client.secret");
-		this.contextRunner.withPropertyValues("vr.members=localhost:1", "vr.transport.secret=hush")
+		this.contextRunner.withPropertyValues("vr.members=localhost:1", "vr.transport.secret=hush-hush-hush-hush")
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("'vr.client.secret' is not set, so this client uses the members' secret");
 	}

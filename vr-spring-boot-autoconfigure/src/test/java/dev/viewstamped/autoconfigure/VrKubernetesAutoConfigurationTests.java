@@ -44,7 +44,8 @@ class VrKubernetesAutoConfigurationTests {
 		.withBean(KubernetesClient.class, this.api::client)
 		.withBean(Adder.class)
 		.withPropertyValues(MEMBERS, "POD_NAME=vr-0", "POD_NAMESPACE=ns", "vr.member-id=0",
-				"management.endpoints.web.exposure.include=vr", "vr.drain.timeout=1ms", "vr.transport.secret=hush");
+				"management.endpoints.web.exposure.include=vr", "vr.drain.timeout=1ms",
+				"vr.transport.secret=hush-hush-hush-hush");
 
 	@AfterEach
 	void close() {

@@ -95,7 +95,9 @@ class VrReplicaAutoConfigurationTests {
 
 	@Test
 	void runWithSecretDoesNotWarn(CapturedOutput output) {
-		this.webRunner.withPropertyValues(THREE, "vr.member-id=1", "vr.transport.secret=hush", "vr.transport.path=/p")
+		this.webRunner
+			.withPropertyValues(THREE, "vr.member-id=1", "vr.transport.secret=hush-hush-hush-hush",
+					"vr.transport.path=/p")
 			.run((context) -> assertThat(context.getBean(SimpleUrlHandlerMapping.class).getUrlMap())
 				.containsOnlyKeys("/p/peer", "/p/client"));
 		assertThat(output).doesNotContain("'vr.transport.secret' is not set").doesNotContain("hush");
@@ -300,7 +302,8 @@ class VrReplicaAutoConfigurationTests {
 	@Test
 	void runWithUserDefinedConnectionDetailsUsesTheirMembers(CapturedOutput output) {
 		this.webRunner.withBean(VrConnectionDetails.class, () -> () -> List.of("h:0", "h:0", "h:0"))
-			.withPropertyValues("vr.members=a:1", "vr.member-id=2", "server.port=0", "vr.transport.secret=hush")
+			.withPropertyValues("vr.members=a:1", "vr.member-id=2", "server.port=0",
+					"vr.transport.secret=hush-hush-hush-hush")
 			.run((context) -> {
 				assertThat(memberId(context.getBean(VrNode.class))).isEqualTo(2);
 				ReplicaReport replica = Objects.requireNonNull(context.getBean(VrNode.class).report().replica());

@@ -89,14 +89,13 @@ class WitnessTests {
 	}
 
 	private static void start(Class<?> application, String... arguments) {
-		instances.add(
-				new SpringApplicationBuilder(application)
-					.properties("server.port=" + (firstPort + instances.size()), "spring.main.banner-mode=off",
-							"spring.main.lazy-initialization=true", "vr.group=shop", "vr.transport.secret=hush",
-							"vr.checkpoint.interval=1", "vr.drain.timeout=0s", "vr.timing.request-timeout=30s",
-							"server.shutdown=immediate", "management.endpoints.web.exposure.include=health,vr",
-							"management.endpoint.vr.access=unrestricted")
-					.run(arguments));
+		instances
+			.add(new SpringApplicationBuilder(application).properties("server.port=" + (firstPort + instances.size()),
+					"spring.main.banner-mode=off", "spring.main.lazy-initialization=true", "vr.group=shop",
+					"vr.transport.secret=hush-hush-hush-hush", "vr.checkpoint.interval=1", "vr.drain.timeout=0s",
+					"vr.timing.request-timeout=30s", "server.shutdown=immediate",
+					"management.endpoints.web.exposure.include=health,vr", "management.endpoint.vr.access=unrestricted")
+				.run(arguments));
 	}
 
 	@AfterAll
@@ -195,7 +194,7 @@ class WitnessTests {
 	void clientThatKnowsOnlyTheWitnessFindsTheGroup() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
 			.withPropertyValues("vr.mode=client", "vr.members=" + address(STATE_WITNESS), "vr.group=shop",
-					"vr.transport.secret=hush", "vr.timing.request-timeout=30s")
+					"vr.transport.secret=hush-hush-hush-hush", "vr.timing.request-timeout=30s")
 			.run((client) -> assertThat(client.getBean(VrOperations.class).query(new Count(), ReadOptions.stale()))
 				.isNotNegative());
 	}

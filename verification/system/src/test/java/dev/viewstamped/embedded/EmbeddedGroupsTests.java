@@ -65,7 +65,8 @@ class EmbeddedGroupsTests {
 		.groups(2)
 		.size(1)
 		.properties(Map.of("vr.group", "ledger", "server.servlet.context-path", "/ledger", "vr.transport.secret",
-				"members", "vr.client.secret", "clients", "vr.timing.request-timeout", TIMEOUT))
+				"secret-of-the-members", "vr.client.secret", "secret-of-the-clients", "vr.timing.request-timeout",
+				TIMEOUT))
 		.timeout(TIMEOUT)
 		.build();
 
@@ -122,7 +123,7 @@ class EmbeddedGroupsTests {
 		String account = accountIn(1, "client");
 		String token = vr(0).executeForResult(new Deposit(account, 0)).token();
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
-			.withPropertyValues("vr.mode=client", "vr.group=ledger", "vr.client.secret=clients",
+			.withPropertyValues("vr.mode=client", "vr.group=ledger", "vr.client.secret=secret-of-the-clients",
 					"vr.timing.request-timeout=60s", "vr.members=" + cluster.baseUrl(0).replace("http", "ws") + "/vr")
 			.run((client) -> {
 				VrOperations vr = client.getBean(VrOperations.class);

@@ -220,7 +220,7 @@ class GroupLinksVerification {
 
 	private ConfigurableApplicationContext start(int index, String... properties) {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(LedgerApplication.class)
-			.properties("vr.group=ledger", "vr.transport.secret=hush", "vr.timing.request-timeout=30s",
+			.properties("vr.group=ledger", "vr.transport.secret=hush-hush-hush-hush", "vr.timing.request-timeout=30s",
 					"vr.drain.timeout=0s", "server.shutdown=immediate", "spring.main.banner-mode=off")
 			.properties(properties)
 			.run("--server.port=" + (this.firstPort + index));

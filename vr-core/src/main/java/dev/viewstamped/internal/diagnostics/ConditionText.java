@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.TransferReport;
 
 /**
@@ -20,8 +21,11 @@ public final class ConditionText {
 
 	private final boolean durable;
 
-	public ConditionText(boolean durable) {
+	private final OperatorCommands commands;
+
+	public ConditionText(boolean durable, OperatorCommands commands) {
 		this.durable = durable;
+		this.commands = commands;
 	}
 
 	public String of(Condition condition) {
@@ -103,9 +107,9 @@ public final class ConditionText {
 					+ "vr.restore.from set to the backup and vr.bootstrap=auto. Without vr.restore.from, they bootstrap an empty group")
 				.formatted(it.withoutState(), it.needed(), (it.ownCommitNumber() < 0)
 						? "This replica has no state either. If possible, bring back a member that has it. Otherwise, "
-								+ "save a survivor's state with POST /actuator/vr/backup?consistency=stale, or use an earlier backup"
+								+ "save a survivor's state with the command that its condition gives, or use an earlier backup"
 						: "This replica has the state up to op " + it.ownCommitNumber()
-								+ " and serves only stale reads. Save its state with POST /actuator/vr/backup?consistency=stale",
+								+ " and serves only stale reads. To save its state, run " + staleBackup(),
 						this.durable ? "move their data directories away, " : "");
 		}
 		if (condition instanceof Condition.CannotRecover it) {
@@ -142,12 +146,16 @@ public final class ConditionText {
 			.formatted(condition.witness(), condition.baseOpNumber(), condition.stableOpNumber(), condition.lagging());
 	}
 
-	private static String missingEntries(Condition.MissingEntries condition) {
+	private String staleBackup() {
+		return this.commands.of("backup?consistency=stale", "-f -X POST -o survivor.vrbackup");
+	}
+
+	private String missingEntries(Condition.MissingEntries condition) {
 		return ("No view can start, because ops %s to %s are missing. The witness dropped them when its log overflowed, "
 				+ "and only members %s had them. Bring back one of these members with its state. If that state is lost, "
-				+ "so are these commands: save a survivor's state with POST /actuator/vr/backup?consistency=stale, and "
-				+ "restore a new group from it")
-			.formatted(condition.fromOpNumber(), condition.toOpNumber(), condition.holders());
+				+ "so are these commands: restore a new group from a survivor's state. To save that of this replica, "
+				+ "if it keeps the state, run %s")
+			.formatted(condition.fromOpNumber(), condition.toOpNumber(), condition.holders(), staleBackup());
 	}
 
 	private static String bootstrapRefused(Condition.BootstrapRefused condition) {

@@ -9,7 +9,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 
 import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
@@ -18,6 +17,7 @@ import dev.viewstamped.internal.runtime.NodeRuntime;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.shard.ShardMember;
 import dev.viewstamped.internal.shard.member.ShardStatistics;
+import dev.viewstamped.internal.shard.model.ShardCodec;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardState;
 import dev.viewstamped.internal.shard.routing.Router;
@@ -86,8 +86,7 @@ public final class Partitioning implements CallRouter.OtherGroups {
 		// A retry after the stop must still run, because that fails its call
 		this.retries.setRejectedExecutionHandler((task, executor) -> task.run());
 		this.router = new Router(this.topology, links, this::retry, System::nanoTime, new Random());
-		SharedSecret secret = new SharedSecret(settings.transport().secret());
-		UnaryOperator<byte[]> mac = (message) -> secret.sign("group message", message);
+		ShardCodec.Mac mac = new GroupMac(settings.transport().secret());
 		this.admin = new ShardAdmin(this.topology, links, mac);
 		LocalReplica replica = settings.replica();
 		this.member = (replica != null && !settings.isWitness())
@@ -235,6 +234,22 @@ public final class Partitioning implements CallRouter.OtherGroups {
 	 */
 	public @Nullable ShardStatistics statistics() {
 		return (this.member != null) ? this.member.statistics() : null;
+	}
+
+	private record GroupMac(SharedSecret secret) implements ShardCodec.Mac {
+
+		private static final String PURPOSE = "group message";
+
+		@Override
+		public byte[] sign(byte[] message) {
+			return this.secret.sign(PURPOSE, message);
+		}
+
+		@Override
+		public boolean verify(byte[] signature, byte[] message) {
+			return this.secret.verify(signature, PURPOSE, message);
+		}
+
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.Departure;
@@ -41,6 +42,8 @@ public final class ReplicaGroupBuilder {
 	};
 
 	private TimeShift timeShift = TimeShift.NONE;
+
+	private OperatorCommands commands = OperatorCommands.GENERIC;
 
 	private boolean listening;
 
@@ -134,12 +137,21 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
+	 * Set the commands that the replica's conditions offer to operators.
+	 */
+	public ReplicaGroupBuilder operatorCommands(OperatorCommands commands) {
+		this.commands = commands;
+		return this;
+	}
+
+	/**
 	 * Build the group without starting it. A durable replica locks its directory now, so
 	 * the caller must close the group.
 	 */
 	public ReplicaGroup build() {
-		ReplicaGroup group = new ReplicaGroup(this.settings, new PayloadMapper(this.jsonCustomizers), this::guarded,
-				this.validator, this.observer, this.departure, this.timeShift, this.onFatalError);
+		ReplicaGroup group = new ReplicaGroup(this.settings, new PayloadMapper(this.jsonCustomizers),
+				(options) -> guarded(options.withAdvice(options.advice().withCommands(this.commands))), this.validator,
+				this.observer, this.departure, this.timeShift, this.onFatalError);
 		try {
 			this.extensions.forEach(group::add);
 			return group;

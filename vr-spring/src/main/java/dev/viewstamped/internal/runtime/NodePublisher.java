@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Time;
@@ -46,6 +47,8 @@ final class NodePublisher {
 
 	private final long viewChangeTimeoutNanos;
 
+	private final OperatorCommands commands;
+
 	private final NodeWatch watch;
 
 	private final Consumer<NodeReport> publisher;
@@ -64,17 +67,19 @@ final class NodePublisher {
 	 * @param time the clock
 	 * @param viewChangeTimeoutNanos the time without a message after which a member
 	 * counts as out of contact
+	 * @param commands the commands that conditions offer
 	 * @param initial the replica's report before it has started
 	 * @param publisher the consumer of the reports
 	 */
 	NodePublisher(String group, ReplicaTransport transport, NodeStorage storage, Time time, long viewChangeTimeoutNanos,
-			ReplicaReport initial, Consumer<NodeReport> publisher) {
+			OperatorCommands commands, ReplicaReport initial, Consumer<NodeReport> publisher) {
 		this.group = group;
 		this.transport = transport;
 		this.storage = storage;
 		this.time = time;
 		this.viewChangeTimeoutNanos = viewChangeTimeoutNanos;
 		this.watch = new NodeWatch(logger, viewChangeTimeoutNanos);
+		this.commands = commands;
 		this.last = initial;
 		this.publisher = publisher;
 	}
@@ -147,7 +152,8 @@ final class NodePublisher {
 		long now = this.time.monotonicNanos();
 		this.publishedNanos = now;
 		this.last = report;
-		NodeReport node = new NodeReport(this.group, report, report.primary(), diagnosis, connections, counters,
+		NodeReport node = new NodeReport(this.group, report, report.primary(),
+				(diagnosis != null) ? diagnosis.withCommands(this.commands) : null, connections, counters,
 				this.storage.report());
 		this.healthy = diagnosis == null && node.isAvailable();
 		this.publisher.accept(node);

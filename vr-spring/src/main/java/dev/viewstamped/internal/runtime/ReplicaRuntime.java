@@ -125,7 +125,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 				new Diagnosis(ReplicaReports.NOT_STARTED), List.of(), new TransportCounters(0, 0, 0, 0),
 				this.storage.report()), (task) -> threads.newThread("status", task).start());
 		NodePublisher publisher = new NodePublisher(transportSettings.group(), this.transport, this.storage, time,
-				options.timing().viewChangeTimeoutNanos(), initial, this::publish);
+				options.timing().viewChangeTimeoutNanos(), options.advice().commands(), initial, this::publish);
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 
 		ReplicaLoop.Context context = new ReplicaLoop.Context(this.transport, events, this.storage, publisher, loopTime,

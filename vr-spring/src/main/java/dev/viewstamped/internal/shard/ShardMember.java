@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.handler.Footprint;
@@ -130,7 +129,7 @@ public final class ShardMember implements Transactions {
 	 * @param random the source of the IDs of attempts
 	 */
 	public ShardMember(ServiceStateMachine service, LocalShard local, ShardLinks links, Topology topology,
-			UnaryOperator<byte[]> mac, Duration commandTimeout, LongSupplier nanoTime, RandomGenerator random) {
+			ShardCodec.Mac mac, Duration commandTimeout, LongSupplier nanoTime, RandomGenerator random) {
 		this.codec = new ShardCodec(mac);
 		this.context = new ShardContext(service, local, links, topology, new Messenger(local, links, this.codec),
 				new ShardStatistics(), commandTimeout, nanoTime, random);

@@ -10,6 +10,7 @@ import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -22,11 +23,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param condition the condition
  * @param unreachable the connections that keep the condition from being resolved
+ * @param commands the commands that the description offers
  */
-public record Diagnosis(Condition condition, List<ConnectionReport> unreachable) {
+public record Diagnosis(Condition condition, List<ConnectionReport> unreachable, OperatorCommands commands) {
+
+	public Diagnosis(Condition condition, List<ConnectionReport> unreachable) {
+		this(condition, unreachable, OperatorCommands.GENERIC);
+	}
 
 	public Diagnosis(Condition condition) {
 		this(condition, List.of());
+	}
+
+	public Diagnosis withCommands(OperatorCommands newCommands) {
+		return new Diagnosis(this.condition, this.unreachable, newCommands);
 	}
 
 	public Code code() {
@@ -38,7 +48,7 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable)
 	 * @param durable whether the replica stores its state on disk
 	 */
 	public GroupCondition describe(boolean durable) {
-		String message = new ConditionText(durable).of(this.condition);
+		String message = new ConditionText(durable, this.commands).of(this.condition);
 		if (!this.unreachable.isEmpty()) {
 			message += this.unreachable.stream()
 				.map((it) -> it.address() + " (" + Objects.requireNonNullElse(it.problem(), "knows no primary") + ")")

@@ -185,11 +185,13 @@ final class InboundConnection extends Connection {
 	private void onProof(ByteBuffer frame, ConnectionRole requestedRole) throws IOException {
 		Signed<Introduction> proof = HandshakeFrames.readProof(frame);
 		this.handshakeDone = true;
-		if (!this.secret.verify(proof.signature(), HandshakeFrames.CONNECT, this.helloFrame, this.challengeFrame,
-				proof.payload())) {
+		SharedSecret proven = this.secret.signerOf(proof.signature(), HandshakeFrames.CONNECT, this.helloFrame,
+				this.challengeFrame, proof.payload());
+		if (proven == null) {
 			refuse(Refusal.unauthorized(requestedRole, context().addressBook().identity().describe()));
 			return;
 		}
+		this.secret = proven;
 		this.authenticatedPayload = proof.payload();
 		this.connections.onAuthenticated(this, requestedRole, proof.content());
 	}

@@ -3,6 +3,8 @@ package dev.viewstamped.internal.transport;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.List;
+import java.util.stream.Stream;
 
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -10,10 +12,13 @@ import javax.crypto.spec.SecretKeySpec;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.StringUtils;
+
 /**
  * Signs and verifies handshake transcripts and the commands between groups with
  * HMAC-SHA256, so that the sender proves that it knows the shared secret without sending
- * it. Without a secret, a signature is empty.
+ * it. Without a secret, a signature is empty. While the secret is rotated, the signatures
+ * of further secrets are accepted too.
  */
 public final class SharedSecret {
 
@@ -23,7 +28,16 @@ public final class SharedSecret {
 
 	private final @Nullable SecretKeySpec key;
 
-	public SharedSecret(@Nullable String secret) {
+	private final List<SharedSecret> alsoAccepted;
+
+	/**
+	 * Create a secret.
+	 * @param secret the secret that signs, or {@code null} for no authentication
+	 * @param alsoAccepted secrets that only verify. Those that are {@code null} or blank
+	 * are ignored
+	 */
+	public SharedSecret(@Nullable String secret, @Nullable String... alsoAccepted) {
+		this.alsoAccepted = Stream.of(alsoAccepted).filter(StringUtils::hasText).map(SharedSecret::new).toList();
 		this.key = (secret != null && !secret.isEmpty())
 				? new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM) : null;
 	}
@@ -64,8 +78,20 @@ public final class SharedSecret {
 	 * Verify a signature in constant time.
 	 * @param purpose the purpose for which it must have been created
 	 */
-	boolean verify(byte[] signature, String purpose, byte[]... parts) {
-		return MessageDigest.isEqual(sign(purpose, parts), signature);
+	public boolean verify(byte[] signature, String purpose, byte[]... parts) {
+		return signerOf(signature, purpose, parts) != null;
+	}
+
+	/**
+	 * Return the accepted secret that has made a signature, and with which its sender can
+	 * therefore verify an answer.
+	 * @return the secret, or {@code null} if the signature is not valid
+	 */
+	@Nullable SharedSecret signerOf(byte[] signature, String purpose, byte[]... parts) {
+		return Stream.concat(Stream.of(this), this.alsoAccepted.stream())
+			.filter((secret) -> MessageDigest.isEqual(secret.sign(purpose, parts), signature))
+			.findFirst()
+			.orElse(null);
 	}
 
 }

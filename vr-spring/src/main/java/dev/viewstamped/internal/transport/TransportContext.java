@@ -33,10 +33,6 @@ final class TransportContext {
 
 	private final AddressBook addressBook;
 
-	private final SharedSecret secret;
-
-	private final SharedSecret clientSecret;
-
 	private final RandomGenerator random;
 
 	private final LongSupplier nanoTime;
@@ -74,8 +70,6 @@ final class TransportContext {
 		this.settings = settings;
 		this.protocols = protocols;
 		this.addressBook = new AddressBook(settings, addresses);
-		this.secret = new SharedSecret(settings.secret());
-		this.clientSecret = new SharedSecret(settings.clientSecret());
 		this.random = random;
 		this.nanoTime = nanoTime;
 		this.readIdleListener = readIdleListener;
@@ -106,7 +100,7 @@ final class TransportContext {
 	}
 
 	SharedSecret secret(ConnectionRole role) {
-		return (role == ConnectionRole.CLIENT) ? this.clientSecret : this.secret;
+		return (role == ConnectionRole.CLIENT) ? this.settings.clientSecret() : this.settings.secret();
 	}
 
 	TransportMeter meter() {

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param processId a random, unique ID of this process
  * @param memberCount the number of members in the initial configuration, or 0 for a
  * process that joins a running group and was not given that list
- * @param secret the shared secret that authenticates connections between members, or
- * {@code null} for no authentication
+ * @param secret the shared secret that authenticates connections between members
  * @param clientSecret the shared secret for client connections, which do not need the
  * members' secret
  * @param sslContext the context for outbound {@code wss} connections, or {@code null} for
@@ -30,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param maxQueueBytes the maximum size of a connection's send queue, in bytes
  * @param ioTimeout how long a send may block before the connection is aborted
  */
-public record TransportSettings(String group, int memberId, UUID processId, int memberCount, @Nullable String secret,
-		@Nullable String clientSecret, @Nullable Supplier<SSLContext> sslContext, int maxCommandBytes,
-		int maxQueueBytes, Duration ioTimeout) {
+public record TransportSettings(String group, int memberId, UUID processId, int memberCount, SharedSecret secret,
+		SharedSecret clientSecret, @Nullable Supplier<SSLContext> sslContext, int maxCommandBytes, int maxQueueBytes,
+		Duration ioTimeout) {
 
 	/**
 	 * The member ID of a process that is not a member.

@@ -35,6 +35,7 @@ import dev.viewstamped.internal.storage.FileDirectory;
 import dev.viewstamped.internal.storage.StorageDirectory;
 import dev.viewstamped.internal.storage.StorageException;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.transport.SharedSecret;
 import dev.viewstamped.internal.transport.TransportSettings;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -188,8 +189,8 @@ class DurableRuntimeTests {
 				Checkpointing.never());
 		ClientOptions client = new ClientOptions(1000, 1000, 1 << 20, timeout.toNanos(), timeout.toNanos(),
 				timeout.toNanos());
-		TransportSettings transport = new TransportSettings("test", 0, processId, 1, null, null, null, 1 << 20, 1 << 20,
-				timeout);
+		TransportSettings transport = new TransportSettings("test", 0, processId, 1, new SharedSecret(null),
+				new SharedSecret(null), null, 1 << 20, 1 << 20, timeout);
 		StateMachine service = new Appender();
 		StorageSettings opener = new StorageSettings("test",
 				() -> new FragileDirectory(FileDirectory.open(this.path), this.broken), DurableOptions.defaults());

@@ -37,6 +37,7 @@ import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.transport.SharedSecret;
 import dev.viewstamped.internal.transport.TransportSettings;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -317,8 +318,8 @@ class ReplicaRuntimeTests {
 		ReplicaOptions options = options();
 		ClientOptions client = new ClientOptions(1000, 1000, 1 << 20, timeout.toNanos(), timeout.toNanos(),
 				timeout.toNanos());
-		TransportSettings transport = new TransportSettings("test", 0, options.processId(), 1, null, null, null,
-				1 << 20, 1 << 20, timeout);
+		TransportSettings transport = new TransportSettings("test", 0, options.processId(), 1, new SharedSecret(null),
+				new SharedSecret(null), null, 1 << 20, 1 << 20, timeout);
 		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
 				service, null, new SystemTime(Clock.systemUTC()), random, null, threads, () -> this.onFatalError.run());
 	}

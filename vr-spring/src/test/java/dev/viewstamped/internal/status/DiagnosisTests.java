@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
+import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -161,7 +162,7 @@ public class DiagnosisTests {
 		Stream.of(Condition.Failed.Activity.values())
 			.forEach((activity) -> conditions.add(new Condition.Failed(activity, 1, new IllegalStateException())));
 		assertThat(conditions).<Class<?>>map(Object::getClass).contains(Condition.class.getPermittedSubclasses());
-		assertThat(conditions).map(new ConditionText(false)::of).doesNotHaveDuplicates();
+		assertThat(conditions).map(new ConditionText(false, OperatorCommands.GENERIC)::of).doesNotHaveDuplicates();
 	}
 
 	private static @Nullable GroupCondition diagnose(ReplicaReport replica, List<ConnectionReport> connections,

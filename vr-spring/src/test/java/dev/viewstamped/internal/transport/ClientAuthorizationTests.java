@@ -137,8 +137,8 @@ class ClientAuthorizationTests {
 	}
 
 	private static TransportSettings settings(int memberId, @Nullable String secret, String clientSecret) {
-		return new TransportSettings("test", memberId, UUID.randomUUID(), 2, secret, clientSecret, null, 1 << 20,
-				1 << 22, Duration.ofSeconds(2));
+		return new TransportSettings("test", memberId, UUID.randomUUID(), 2, new SharedSecret(secret),
+				new SharedSecret(clientSecret), null, 1 << 20, 1 << 22, Duration.ofSeconds(2));
 	}
 
 	private static ConditionFactory eventually() {

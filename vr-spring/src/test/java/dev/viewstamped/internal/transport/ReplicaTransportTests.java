@@ -248,8 +248,9 @@ class ReplicaTransportTests {
 		Ports ports = new Ports(2);
 		try (ServerSocket silent = new ServerSocket(0)) {
 			ports.set(1, silent.getLocalPort());
-			TransportSettings longTimeout = new TransportSettings("test", 0, UUID.randomUUID(), 2, "a secret",
-					"a secret", null, 1 << 20, 1 << 22, Duration.ofMinutes(5));
+			TransportSettings longTimeout = new TransportSettings("test", 0, UUID.randomUUID(), 2,
+					new SharedSecret("a secret"), new SharedSecret("a secret"), null, 1 << 20, 1 << 22,
+					Duration.ofMinutes(5));
 			TransportNode first = start(longTimeout, ports, ports);
 			try (Socket unanswered = silent.accept()) {
 				TransportNode second = start(1, ports);

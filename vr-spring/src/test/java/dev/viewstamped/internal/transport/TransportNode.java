@@ -133,8 +133,8 @@ class TransportNode implements AutoCloseable {
 	}
 
 	static TransportSettings settings(String group, int memberId, int members, @Nullable String secret) {
-		return new TransportSettings(group, memberId, UUID.randomUUID(), members, secret, secret, null, 1 << 20,
-				1 << 22, Duration.ofSeconds(2));
+		return new TransportSettings(group, memberId, UUID.randomUUID(), members, new SharedSecret(secret),
+				new SharedSecret(secret), null, 1 << 20, 1 << 22, Duration.ofSeconds(2));
 	}
 
 	static PeerMessage message(int from, long number) {

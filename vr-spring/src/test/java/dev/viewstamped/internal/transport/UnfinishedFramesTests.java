@@ -131,8 +131,8 @@ class UnfinishedFramesTests {
 	}
 
 	private static TransportSettings settings(int memberId) {
-		return new TransportSettings("test", memberId, new UUID(memberId, 1), 1, "a secret", "a secret", null, MEGABYTE,
-				MEGABYTE, Duration.ofMillis(20));
+		return new TransportSettings("test", memberId, new UUID(memberId, 1), 1, new SharedSecret("a secret"),
+				new SharedSecret("a secret"), null, MEGABYTE, MEGABYTE, Duration.ofMillis(20));
 	}
 
 	/**

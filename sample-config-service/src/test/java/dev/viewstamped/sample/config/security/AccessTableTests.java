@@ -271,7 +271,7 @@ class AccessTableTests {
 	@CsvSource({ "vr.mode=client, vr.members", "vr.address=localhost:1, vr.join" })
 	void processWithoutTransportSecretIsRefused(String kind, String addresses) {
 		new WebApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
-			.withPropertyValues("vr.group=config", "vr.transport.secret=password", kind,
+			.withPropertyValues("vr.group=config", "vr.transport.secret=not-the-secret-of-the-group", kind,
 					addresses + "=localhost:" + this.port)
 			.run((context) -> Awaitility.await()
 				.atMost(Duration.ofMinutes(1))

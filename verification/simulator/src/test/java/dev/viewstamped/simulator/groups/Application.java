@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.VrOperations;
@@ -33,6 +32,7 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.shard.ShardMember;
 import dev.viewstamped.internal.shard.member.LocalShard;
+import dev.viewstamped.internal.shard.model.ShardCodec;
 import dev.viewstamped.internal.shard.routing.Router;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
 import dev.viewstamped.internal.shard.routing.Topology;
@@ -61,7 +61,7 @@ final class Application {
 	/** Shared by all runs, because analyzing the classes takes longer than a run. */
 	private static final PayloadMapper MAPPER = new PayloadMapper();
 
-	private static final UnaryOperator<byte[]> MAC = (bytes) -> new byte[] { (byte) bytes.length };
+	private static final ShardCodec.Mac MAC = (bytes) -> new byte[] { (byte) bytes.length };
 
 	private final SimulatedProcess process;
 

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.boot.actuate;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.security.Principal;
 import java.util.Objects;
 
 import dev.viewstamped.VrException;
@@ -65,7 +66,7 @@ final class BackupDownload {
 			BackupHeader header = backups.take(STALE.equalsIgnoreCase(consistency), this::write);
 			Objects.requireNonNull(this.body).finish();
 			logger.info("Sent the backup %s (%s bytes) to %s".formatted(BackupDirectory.fileName(header),
-					BackupFile.sizeBytes(header), this.request.getRemoteAddr()));
+					BackupFile.sizeBytes(header), recipient()));
 		}
 		catch (BackupBusyException | BackupRefusedException ex) {
 			return GroupOperations.messageResponse(GroupOperations.CONFLICT, String.valueOf(ex.getMessage()));
@@ -75,10 +76,14 @@ final class BackupDownload {
 				return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
 						String.valueOf(ex.getMessage()));
 			}
-			logger.warn("The backup that %s was downloading is incomplete: %s".formatted(this.request.getRemoteAddr(),
-					ex.getMessage()));
+			logger.warn("The backup that %s was downloading is incomplete: %s".formatted(recipient(), ex.getMessage()));
 		}
 		return new WebEndpointResponse<>(WebEndpointResponse.STATUS_OK);
+	}
+
+	private String recipient() {
+		Principal user = this.request.getUserPrincipal();
+		return ((user != null) ? WriteAuthorization.describe(user) + " at " : "") + this.request.getRemoteAddr();
 	}
 
 	private void write(BackupHeader header, BackupDirectory.Content content) throws IOException {

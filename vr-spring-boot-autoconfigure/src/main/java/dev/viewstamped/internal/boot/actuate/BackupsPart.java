@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.web.context.request.RequestAttributes;
-import org.springframework.web.context.request.RequestContextHolder;
 
 /**
  * The part {@code backups} of the {@link VrEndpoint}, and its action {@code backup}.
@@ -42,9 +41,10 @@ final class BackupsPart implements EndpointPart {
 	}
 
 	/**
-	 * Send a backup as the response to the current HTTP request.
+	 * Send a backup as the response to an HTTP request.
+	 * @param request the request, or {@code null} if the caller does not use HTTP
 	 */
-	WebEndpointResponse<OperationResponseBody> download() {
+	WebEndpointResponse<OperationResponseBody> download(@Nullable RequestAttributes request) {
 		if (!this.node.report().kind().keepsState()) {
 			return withoutState();
 		}
@@ -52,7 +52,6 @@ final class BackupsPart implements EndpointPart {
 			return GroupOperations.messageResponse(GroupOperations.CONFLICT,
 					"This application is only a client of the group and has no state to back up. Ask a replica");
 		}
-		RequestAttributes request = RequestContextHolder.getRequestAttributes();
 		return (request != null) ? new BackupDownload(request).send(this.extension.backups()) : GroupOperations
 			.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST, "A backup can be downloaded only over HTTP");
 	}

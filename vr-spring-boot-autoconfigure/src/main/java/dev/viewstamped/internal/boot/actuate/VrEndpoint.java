@@ -32,6 +32,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.util.MimeTypeUtils;
+import org.springframework.web.context.request.RequestContextHolder;
 
 /**
  * Actuator {@link Endpoint @Endpoint} that shows the status of this node and its group,
@@ -288,7 +289,7 @@ public class VrEndpoint {
 			@Nullable List<String> members, @Nullable String replicationQuorumMax) {
 		return switch (action) {
 			case "repair" -> repair();
-			case "backup" -> this.backups.download();
+			case "backup" -> this.backups.download(RequestContextHolder.getRequestAttributes());
 			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members, replicationQuorumMax);
 			case "leadership-transfer" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
 			case "upgrade" -> this.group.perform(OperatorCommand.UPGRADE);

@@ -27,6 +27,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Advice;
 import dev.viewstamped.internal.protocol.replica.port.BackupSource;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
@@ -38,6 +39,7 @@ import dev.viewstamped.internal.storage.DurableOptions;
 import dev.viewstamped.internal.storage.FileDirectory;
 import dev.viewstamped.internal.support.StartupException;
 import dev.viewstamped.internal.transport.MemberAddresses;
+import dev.viewstamped.internal.transport.SharedSecret;
 import dev.viewstamped.internal.transport.TransportSettings;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -195,13 +197,7 @@ class NodeSettings {
 	}
 
 	private String path() {
-		return trim(this.environment.getProperty("server.servlet.context-path"))
-				+ trim(this.environment.getProperty("spring.mvc.servlet.path")) + this.properties.transport().path();
-	}
-
-	private static String trim(@Nullable String path) {
-		String trimmed = StringUtils.trimTrailingCharacter((path != null) ? path : "", '/');
-		return (trimmed.isEmpty() || trimmed.startsWith("/")) ? trimmed : "/" + trimmed;
+		return TransportPath.of(this.environment, this.properties.transport()).full();
 	}
 
 	/**
@@ -244,7 +240,8 @@ class NodeSettings {
 		return new ReplicaOptions(memberId, processId, new Configuration(0, members), mayBootstrap, timing, limits,
 				checkpoints())
 			.withUpgrades(upgrades())
-			.withAdvice(new Advice("Start a replica there with vr.join=%s", "POST /actuator/vr/upgrade"))
+			.withAdvice(new Advice("Start a replica there with vr.join=%s", "POST /actuator/vr/upgrade",
+					OperatorCommands.GENERIC))
 			.withKind(kind());
 	}
 
@@ -329,10 +326,14 @@ class NodeSettings {
 		Duration ioTimeout = (viewChangeTimeout.compareTo(SHORTEST_IO_TIMEOUT) > 0) ? viewChangeTimeout
 				: SHORTEST_IO_TIMEOUT;
 		int queueBytes = Math.max(this.heap.sendQueueBytes(), LARGEST_COMMANDS_PER_QUEUE * commandBytes());
-		String secret = this.properties.transport().secret();
-		String clientSecret = this.properties.client().secret();
-		return new TransportSettings(group(), memberId, processId, memberCount, secret,
-				(clientSecret != null) ? clientSecret : secret, sslContext(), commandBytes(), queueBytes, ioTimeout);
+		VrProperties.Transport transport = this.properties.transport();
+		VrProperties.Client client = this.properties.client();
+		SharedSecret secret = new SharedSecret(transport.secret(), transport.acceptedSecret());
+		SharedSecret clientSecret = (client.secret() != null)
+				? new SharedSecret(client.secret(), client.acceptedSecret())
+				: new SharedSecret(transport.secret(), transport.acceptedSecret(), client.acceptedSecret());
+		return new TransportSettings(group(), memberId, processId, memberCount, secret, clientSecret, sslContext(),
+				commandBytes(), queueBytes, ioTimeout);
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.boot.config;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Collections;
 import java.util.regex.Pattern;
 
@@ -24,8 +26,21 @@ public record ReceivedRequest(HttpServletRequest request) {
 		}
 	}
 
-	public boolean hasProxyHeader() {
-		return Collections.list(this.request.getHeaderNames()).stream().anyMatch(PROXY_HEADER.asMatchPredicate());
+	/**
+	 * Return whether a process on this machine has sent the request, and does not say
+	 * that it forwards it for someone else.
+	 */
+	public boolean isFromThisMachine() {
+		if (Collections.list(this.request.getHeaderNames()).stream().anyMatch(PROXY_HEADER.asMatchPredicate())) {
+			return false;
+		}
+		try {
+			return (!mayHaveForgedAddress() || InetAddress.getByName(this.request.getLocalAddr()).isLoopbackAddress())
+					&& LocalHosts.isLocal(InetAddress.getByName(this.request.getRemoteAddr()));
+		}
+		catch (UnknownHostException ex) {
+			return false;
+		}
 	}
 
 	/**

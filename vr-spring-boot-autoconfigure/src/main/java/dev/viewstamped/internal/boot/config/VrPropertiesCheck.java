@@ -51,6 +51,8 @@ public final class VrPropertiesCheck {
 
 	private static final int MAX_RETAINED_BACKUPS = 1000;
 
+	private static final int MIN_SECRET_LENGTH = 16;
+
 	private static final int MAX_WINDOW = 1 << 20;
 
 	private static final int MAX_SESSIONS = 1 << 20;
@@ -294,6 +296,27 @@ public final class VrPropertiesCheck {
 			throw StartupException.ofProperty(property, secret, "the placeholder was not resolved",
 					"Set the environment variable or property that it names.");
 		}
+		if (secret != null && secret.strip().codePoints().count() < MIN_SECRET_LENGTH) {
+			throw StartupException.ofProperty(property, "******",
+					"the secret has fewer than " + MIN_SECRET_LENGTH + " characters, so it can be guessed",
+					"Generate a secret with 'openssl rand -hex 32', and set it on " + where + ".");
+		}
+	}
+
+	/**
+	 * An empty value counts as unset, so that a deployment can keep the property between
+	 * rotations.
+	 */
+	private static void checkAcceptedSecret(String prefix, @Nullable String accepted, boolean hasSecret) {
+		if (!StringUtils.hasText(accepted)) {
+			return;
+		}
+		checkSecret(prefix + ".accepted-secret", accepted, "all members", "after the rotation");
+		if (!hasSecret) {
+			throw StartupException.ofProperty(prefix + ".accepted-secret", "******",
+					"'" + prefix + ".secret' is not set, and a group cannot get its first secret while it runs",
+					"Remove the property. Stop all members, and start them with '" + prefix + ".secret'.");
+		}
 	}
 
 	private void checkTransport(Transport transport, @Nullable SslBundles sslBundles) {
@@ -304,6 +327,9 @@ public final class VrPropertiesCheck {
 		checkSecret("vr.transport.secret", transport.secret(), "all members", "if they all run on one machine");
 		checkSecret("vr.client.secret", this.properties.client().secret(), "all members and clients",
 				"to use 'vr.transport.secret' for both");
+		checkAcceptedSecret("vr.transport", transport.acceptedSecret(), transport.secret() != null);
+		checkAcceptedSecret("vr.client", this.properties.client().acceptedSecret(),
+				transport.secret() != null || this.properties.client().secret() != null);
 		String bundle = transport.sslBundle();
 		if (bundle != null) {
 			List<String> known = (sslBundles != null) ? sslBundles.getBundleNames() : List.of();

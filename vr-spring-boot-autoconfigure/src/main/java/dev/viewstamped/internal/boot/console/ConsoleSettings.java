@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import dev.viewstamped.autoconfigure.VrConsoleProperties;
+import dev.viewstamped.internal.boot.web.JsonResponses;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.boot.console;
 
 import java.io.IOException;
 
+import dev.viewstamped.internal.boot.web.JsonResponses;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;

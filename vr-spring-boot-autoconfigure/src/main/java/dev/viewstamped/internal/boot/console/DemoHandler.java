@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.boot.console;
 
 import java.io.IOException;
+import java.security.Principal;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import dev.viewstamped.internal.boot.actuate.WriteAuthorization;
 import dev.viewstamped.internal.boot.config.ReceivedRequest;
+import dev.viewstamped.internal.boot.web.JsonResponses;
 import dev.viewstamped.internal.embedded.demo.Demo;
 import dev.viewstamped.internal.embedded.demo.DemoLoad;
 import jakarta.servlet.ServletRequestEvent;
@@ -19,6 +22,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.HttpRequestHandler;
@@ -42,12 +46,16 @@ public final class DemoHandler implements HttpRequestHandler {
 
 	private final ExposedEndpoint endpoint;
 
+	private final WriteAuthorization authorization;
+
 	/**
 	 * Create a handler.
 	 * @param demo the demo, or {@code null} to respond with 404
 	 * @param endpoint the endpoint, whose path and access level apply
+	 * @param authorization decides who may write
 	 */
-	public DemoHandler(@Nullable Demo demo, ExposedEndpoint endpoint) {
+	public DemoHandler(@Nullable Demo demo, ExposedEndpoint endpoint, WriteAuthorization authorization) {
+		this.authorization = authorization;
 		this.demo = demo;
 		this.endpoint = endpoint;
 	}
@@ -81,6 +89,9 @@ public final class DemoHandler implements HttpRequestHandler {
 			JsonResponses.sendMessage(response, HttpStatus.METHOD_NOT_ALLOWED,
 					"The endpoint is read-only. Set 'management.endpoint.vr.access' to 'unrestricted'.");
 		}
+		else if (!this.authorization.permits(new RequestUser(request), operation.replace(" ", " demo/"))) {
+			JsonResponses.sendMessage(response, HttpStatus.FORBIDDEN, WriteAuthorization.REFUSAL);
+		}
 		else if (!onMember) {
 			switchLoad(this.demo.load(), request.getMethod().equals("POST"), response);
 		}
@@ -103,9 +114,8 @@ public final class DemoHandler implements HttpRequestHandler {
 	 */
 	static boolean isFromLoopback(HttpServletRequest request) {
 		ReceivedRequest received = new ReceivedRequest(request);
-		return LOOPBACK.matcher(received.request().getRemoteAddr()).matches()
-				&& LOOPBACK.matcher(received.request().getServerName()).matches() && !received.mayHaveForgedAddress()
-				&& !received.hasProxyHeader();
+		return received.isFromThisMachine() && LOOPBACK.matcher(received.request().getRemoteAddr()).matches()
+				&& LOOPBACK.matcher(received.request().getServerName()).matches() && !received.mayHaveForgedAddress();
 	}
 
 	private static void switchLoad(DemoLoad load, boolean on, HttpServletResponse response) throws IOException {
@@ -137,6 +147,20 @@ public final class DemoHandler implements HttpRequestHandler {
 	private static Map<String, Object> describe(DemoLoad load) {
 		Duration remaining = load.remaining();
 		return Map.of("running", !remaining.isZero(), "remainingSeconds", (long) Math.ceil(remaining.toNanos() / 1e9));
+	}
+
+	private record RequestUser(HttpServletRequest request) implements SecurityContext {
+
+		@Override
+		public @Nullable Principal getPrincipal() {
+			return this.request.getUserPrincipal();
+		}
+
+		@Override
+		public boolean isUserInRole(String role) {
+			return this.request.isUserInRole(role);
+		}
+
 	}
 
 	/**

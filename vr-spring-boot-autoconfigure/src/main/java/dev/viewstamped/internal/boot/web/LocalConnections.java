@@ -1,14 +1,10 @@
 package dev.viewstamped.internal.boot.web;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import dev.viewstamped.internal.boot.config.LocalHosts;
 import dev.viewstamped.internal.boot.config.ReceivedRequest;
 import dev.viewstamped.internal.boot.config.SecretCheck;
-import jakarta.servlet.http.HttpServletRequest;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -32,28 +28,19 @@ public final class LocalConnections implements HandshakeInterceptor {
 
 	@Override
 	public boolean beforeHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,
-			Map<String, Object> attributes) throws UnknownHostException {
+			Map<String, Object> attributes) {
 		ReceivedRequest received = new ReceivedRequest(((ServletServerHttpRequest) request).getServletRequest());
-		if (isLocal(received)) {
+		// A browser on this machine connects for a page from anywhere
+		if (received.isFromThisMachine() && request.getHeaders().getOrigin() == null) {
 			return true;
 		}
 		if (!this.warned.getAndSet(true)) {
 			logger.warn("Refused a connection from " + received.request().getRemoteAddr()
-					+ ". Connections from other machines are refused because 'vr.transport.secret' is not set. "
+					+ ". Connections from other machines, proxies and browsers are refused because 'vr.transport.secret' is not set. "
 					+ SecretCheck.REMEDY);
 		}
 		response.setStatusCode(HttpStatus.FORBIDDEN);
 		return false;
-	}
-
-	private static boolean isLocal(ReceivedRequest received) throws UnknownHostException {
-		if (received.hasProxyHeader()) {
-			return false;
-		}
-		HttpServletRequest request = received.request();
-		boolean certain = !received.mayHaveForgedAddress()
-				|| InetAddress.getByName(request.getLocalAddr()).isLoopbackAddress();
-		return certain && LocalHosts.isLocal(InetAddress.getByName(request.getRemoteAddr()));
 	}
 
 	@Override

@@ -7,6 +7,8 @@ import java.util.List;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
 import dev.viewstamped.internal.support.StartupException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -82,6 +84,25 @@ class VrPropertiesCheckTests {
 					"Property '" + property + "' has the value '${NO_SUCH_VARIABLE}': the placeholder was not resolved",
 					"Set the environment variable or property that it names.", property + "=${NO_SUCH_VARIABLE}");
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "vr.transport.secret", "vr.transport.accepted-secret", "vr.client.secret",
+			"vr.client.accepted-secret" })
+	void secretOfFewerThanSixteenCharactersIsRejectedAndNotShown(String property) {
+		WebApplicationContextRunner runner = run("vr.transport.secret=0123456789abcdef");
+		runner.withPropertyValues(property + "=0123456789abcde")
+			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
+				.hasMessageContainingAll("'" + property + "'", "fewer than 16 characters", "openssl rand")
+				.hasMessageNotContaining("0123456789"));
+		runner.withPropertyValues(property + "=0123456789abcdeg").run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
+	void acceptedSecretWithoutASecretIsRejected() {
+		run("vr.transport.accepted-secret=0123456789abcdef")
+			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
+				.hasMessageContaining("'vr.transport.secret' is not set"));
 	}
 
 	private WebApplicationContextRunner run(String... properties) {

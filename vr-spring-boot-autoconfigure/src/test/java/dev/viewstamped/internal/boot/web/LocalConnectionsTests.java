@@ -58,8 +58,8 @@ class LocalConnectionsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Real-IP", "Via" })
-	void proxiedConnectionIsRejected(String header) throws Exception {
+	@ValueSource(strings = { "Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Real-IP", "Via", "Origin" })
+	void connectionOfAProxyOrABrowserIsRejected(String header) throws Exception {
 		this.request.addHeader(header, "127.0.0.1");
 		assertThat(isAccepted()).isFalse();
 	}

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,9 +49,9 @@ public final class ShardCodec {
 	/** Encodes the messages that need no MAC. */
 	public static final ShardCodec UNSIGNED = new ShardCodec((bytes) -> new byte[0]);
 
-	private final UnaryOperator<byte[]> mac;
+	private final Mac mac;
 
-	public ShardCodec(UnaryOperator<byte[]> mac) {
+	public ShardCodec(Mac mac) {
 		this.mac = mac;
 	}
 
@@ -74,7 +73,7 @@ public final class ShardCodec {
 		body.writeRaw(header);
 		body.writeOptional(to, ByteWriter::writeUuid);
 		body.writeRaw(ShardJson.write(message));
-		byte[] signature = this.mac.apply(body.toByteArray());
+		byte[] signature = this.mac.sign(body.toByteArray());
 		ByteWriter out = new ByteWriter(body.position() + signature.length + Long.BYTES * 2);
 		out.writeRaw(header);
 		out.writeBytes(signature);
@@ -92,8 +91,7 @@ public final class ShardCodec {
 		ByteReader in = new ByteReader(payload, header.length, payload.length - header.length);
 		byte[] signature = in.readBytes();
 		byte[] body = Arrays.copyOfRange(payload, payload.length - in.remaining(), payload.length);
-		if (type != Describe.class
-				&& !MessageDigest.isEqual(signature, this.mac.apply(KeyRange.concat(header, body)))) {
+		if (type != Describe.class && !this.mac.verify(signature, KeyRange.concat(header, body))) {
 			throw new MalformedDataException("it is not signed with this group's vr.transport.secret. "
 					+ "Give the members of all groups the same secret");
 		}
@@ -142,6 +140,20 @@ public final class ShardCodec {
 		catch (MalformedDataException ex) {
 			throw new DeferredException(Deferral.busy("a reply cannot be read: " + ex.getMessage()));
 		}
+	}
+
+	/**
+	 * Signs and verifies messages with the members' secret, on any thread.
+	 */
+	@FunctionalInterface
+	public interface Mac {
+
+		byte[] sign(byte[] message);
+
+		default boolean verify(byte[] signature, byte[] message) {
+			return MessageDigest.isEqual(signature, sign(message));
+		}
+
 	}
 
 	/**

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.state.Tree;
@@ -40,7 +39,7 @@ public final class ShardAdmin {
 	 * @param links the links to all groups
 	 * @param mac computes a MAC with the members' secret
 	 */
-	public ShardAdmin(Topology topology, ShardLinks links, UnaryOperator<byte[]> mac) {
+	public ShardAdmin(Topology topology, ShardLinks links, ShardCodec.Mac mac) {
 		this.topology = topology;
 		this.links = links;
 		this.codec = new ShardCodec(mac);

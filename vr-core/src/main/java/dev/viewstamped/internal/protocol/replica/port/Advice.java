@@ -6,10 +6,16 @@ package dev.viewstamped.internal.protocol.replica.port;
  *
  * @param join how to start a standby, with {@code %s} for the addresses of the members
  * @param upgrade how to finalize a rolling upgrade
+ * @param commands the commands for an operator on this replica's machine
  */
-public record Advice(String join, String upgrade) {
+public record Advice(String join, String upgrade, OperatorCommands commands) {
 
 	/** Instructions that name no property or URL. */
-	public static final Advice GENERIC = new Advice("Start a replica there that joins %s", "finalize the upgrade");
+	public static final Advice GENERIC = new Advice("Start a replica there that joins %s", "finalize the upgrade",
+			OperatorCommands.GENERIC);
+
+	public Advice withCommands(OperatorCommands newCommands) {
+		return new Advice(this.join, this.upgrade, newCommands);
+	}
 
 }

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.boot.console;
+package dev.viewstamped.internal.boot.web;
 
 import java.io.IOException;
 import java.util.Map;
@@ -14,19 +14,19 @@ import org.springframework.http.MediaType;
 /**
  * Writes small JSON responses that do not depend on the application's message converters.
  */
-final class JsonResponses {
+public final class JsonResponses {
 
 	private JsonResponses() {
 	}
 
-	static void sendMessage(HttpServletResponse response, HttpStatus status, String message) throws IOException {
+	public static void sendMessage(HttpServletResponse response, HttpStatus status, String message) throws IOException {
 		send(response, status, Map.of("message", message));
 	}
 
 	/**
 	 * Send a response, which is complete when this method returns.
 	 */
-	static void send(HttpServletResponse response, HttpStatus status, Object body) throws IOException {
+	public static void send(HttpServletResponse response, HttpStatus status, Object body) throws IOException {
 		byte[] json = JsonMapper.shared().writeValueAsBytes(body);
 		response.setStatus(status.value());
 		response.setContentType(MediaType.APPLICATION_JSON_VALUE);

@@ -1,0 +1,110 @@
+package dev.viewstamped.internal.boot.web;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+import dev.viewstamped.autoconfigure.VrProperties.Transport;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
+
+/**
+ * What an operator on this machine must know. That is {@code vr.transport.secret}. A
+ * replica without one writes a random secret to a file that only its own user can read,
+ * because a request from this machine may also come from a proxy that does not say so.
+ */
+public final class OperatorSecret implements AutoCloseable {
+
+	static final String HEADER = "VR-Secret";
+
+	private static final int RANDOM_BYTES = 32;
+
+	private static final Log logger = LogFactory.getLog(OperatorSecret.class);
+
+	private final List<String> accepted;
+
+	private final @Nullable Path file;
+
+	/**
+	 * Create the secret.
+	 * @param directory where to write the secret if the transport has none
+	 */
+	public OperatorSecret(Transport transport, Path directory, RandomGenerator random) {
+		if (transport.secret() != null) {
+			this.accepted = Stream.of(transport.secret(), transport.acceptedSecret())
+				.filter(StringUtils::hasText)
+				.toList();
+			this.file = null;
+		}
+		else {
+			byte[] secret = new byte[RANDOM_BYTES];
+			random.nextBytes(secret);
+			this.accepted = List.of(HexFormat.of().formatHex(secret));
+			this.file = directory.resolve("vr-operator-" + HexFormat.of().toHexDigits(random.nextLong()))
+				.toAbsolutePath();
+			writeFileIfMissing();
+		}
+	}
+
+	/**
+	 * Write the file, which a cleaner of temporary files may have deleted.
+	 */
+	void writeFileIfMissing() {
+		if (this.file == null || Files.exists(this.file)) {
+			return;
+		}
+		try {
+			// A temporary file is accessible only to its owner
+			Path draft = Files.createTempFile(this.file.getParent(), "vr-operator-", null);
+			Files.move(Files.writeString(draft, HEADER + ":" + this.accepted.get(0)), this.file);
+		}
+		catch (IOException ex) {
+			logger.warn("Cannot write " + this.file + " (" + ex + "), so an operator on this machine can take a backup "
+					+ "only through the Actuator. Set 'vr.transport.secret', or make 'java.io.tmpdir' writable");
+		}
+	}
+
+	/**
+	 * Return a shell command that prints the header. A secret among the arguments of curl
+	 * would be visible to all users of the machine.
+	 */
+	String printCommand() {
+		return (this.file != null) ? "cat '" + this.file + "'" : "printf %s " + HEADER + ": $VR_TRANSPORT_SECRET";
+	}
+
+	/**
+	 * Check the value of the header, in constant time.
+	 */
+	boolean matches(@Nullable String header) {
+		// The web server has decoded each byte as one character
+		return header != null && this.accepted.stream()
+			.anyMatch((secret) -> MessageDigest.isEqual(withoutWhitespace(header, StandardCharsets.ISO_8859_1),
+					withoutWhitespace(secret, StandardCharsets.UTF_8)));
+	}
+
+	/**
+	 * Neither the shell nor a header preserves whitespace, such as the line breaks of a
+	 * generated secret.
+	 */
+	private static byte[] withoutWhitespace(String text, Charset charset) {
+		return text.replaceAll("\\s", "").getBytes(charset);
+	}
+
+	@Override
+	public void close() throws IOException {
+		if (this.file != null) {
+			Files.deleteIfExists(this.file);
+		}
+	}
+
+}
