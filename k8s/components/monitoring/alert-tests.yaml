@@ -205,6 +205,22 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrClockErrorHigh"}', value: 1}]}
+- name: VrClockStep
+  interval: 1m
+  input_series:
+  - series: vr_clock_step_seconds{job="vr", instance="vr-0"}
+    values: 0x19 -86400x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 20m, exp_samples: [{labels: '{alertname="VrClockStep"}', value: 1}]}
+- name: VrTimeAhead
+  interval: 1m
+  input_series:
+  - series: vr_time_ahead_seconds{job="vr", instance="vr-0"}
+    values: 2x19 3000x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrTimeAhead"}', value: 1}]}
 - name: VrStateNearQuota
   interval: 1m
   input_series:

@@ -160,6 +160,21 @@ spec:
       annotations:
         summary: The error of the group's time is above a second, or unknown because no majority of the clocks agrees.
         runbook: docs/operations.md#clocks
+    - alert: VrClockStep
+      expr: max by (namespace, job) (abs(vr_clock_step_seconds)) > 0
+      labels:
+        severity: critical
+      annotations:
+        summary: The clocks have stepped by more than an hour. Unless they are corrected within five minutes, the group's time follows.
+        runbook: docs/operations.md#when-most-clocks-step
+    - alert: VrTimeAhead
+      expr: max by (namespace, job) (vr_time_ahead_seconds) > 60
+      for: 1m
+      labels:
+        severity: warning
+      annotations:
+        summary: The group's time is more than a minute ahead of the clocks, so timers and expiry run at half speed.
+        runbook: docs/operations.md#when-most-clocks-step
     - alert: VrStateNearQuota
       expr: max by (namespace, job) (vr_state_size_bytes / vr_state_quota_bytes) > 0.8
       for: 5m

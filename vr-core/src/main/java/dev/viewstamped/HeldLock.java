@@ -25,8 +25,8 @@ public interface HeldLock extends AutoCloseable {
 	 * or the previous token plus one if that is greater. Threads of the same process that
 	 * hold the lock in succession may receive the same token.
 	 * @return a token greater than that of every earlier holder in another process. This
-	 * also holds after the group is recreated, unless a majority of the new group's
-	 * clocks are behind the previous token
+	 * also holds after the group is recreated, unless the previous token is ahead of the
+	 * new group's clocks and of the state that it starts with
 	 */
 	long fencingToken();
 

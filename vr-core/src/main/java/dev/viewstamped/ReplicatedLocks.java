@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A process that is partitioned from the group for longer detects the loss with its own
  * clock, before any other process can acquire the lock. This requires clocks to advance
- * at nearly the same <em>rate</em>, but not to be synchronized. A paused process cannot
+ * at nearly the same <em>rate</em>, but not to be synchronized. A holder whose wall clock
+ * steps ahead loses its lock as if that much time had passed. A paused process cannot
  * detect the loss in time, so a resource that two holders must never write to has to
  * check the {@link HeldLock#fencingToken() fencing token}.
  * <p>

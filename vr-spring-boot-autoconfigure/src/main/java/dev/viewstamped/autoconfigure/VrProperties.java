@@ -141,8 +141,10 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 *
 	 * @param from Backup file that a new group starts from. Set it on every initial
 	 * member. Ignored if any member has state. By default, a new group starts empty.
+	 * @param resetTime Whether the restored group starts at the time of the clocks even
+	 * if the backup's time is later. Set it on every initial member or on none.
 	 */
-	public record Restore(@Nullable Path from) {
+	public record Restore(@Nullable Path from, @DefaultValue("false") boolean resetTime) {
 	}
 
 	/**

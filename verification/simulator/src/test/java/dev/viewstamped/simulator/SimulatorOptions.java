@@ -336,6 +336,14 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 	}
 
 	/**
+	 * Return whether most wall clocks step together. Runs with leases suspend machines,
+	 * and a lease is not safe if the wall clock is set back meanwhile.
+	 */
+	public boolean stepsClocks() {
+		return this.faultNanos > 0 && !this.leases && random(this.seed, 27).nextBoolean();
+	}
+
+	/**
 	 * Return whether the run with the given seed uses leases.
 	 */
 	static boolean leases(long seed) {

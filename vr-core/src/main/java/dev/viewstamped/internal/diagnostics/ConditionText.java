@@ -189,6 +189,10 @@ public final class ConditionText {
 						it.getValue().digest()))
 				.collect(Collectors.joining(", ", "The backups differ: ", ". Copy the same file to all members")));
 		}
+		if (!condition.keepingTime().isEmpty()) {
+			sentences.add("Members " + condition.keepingTime() + " lack vr.restore.reset-time=true, which others have. "
+					+ "Set it on all members or on none");
+		}
 		if (!condition.problems().isEmpty() || !condition.differing().isEmpty()) {
 			sentences.add("A file that is replaced is read again without a restart");
 		}

@@ -93,7 +93,8 @@ public final class PeerMessageCodec {
 					out.writeLong(pong.sentAtNanos());
 					out.writeLong(pong.wallClockNanos());
 					out.writeLong(pong.monotonicNanos());
-				}, (in) -> new Pong(readHeader(in), in.readLong(), in.readLong(), in.readLong())),
+					out.writeLong(pong.followedNanos());
+				}, (in) -> new Pong(readHeader(in), in.readLong(), in.readLong(), in.readLong(), in.readLong())),
 				type(3, Prepare.class, (out, prepare) -> {
 					out.writeBoolean(prepare.earlyCommit());
 					ModelCodec.write(out, prepare.crashVector());
@@ -264,11 +265,12 @@ public final class PeerMessageCodec {
 		out.writeOptional(status.verified(), ModelCodec::write);
 		out.writeOptional(status.problem(), ByteWriter::writeString);
 		out.writeLong(status.wallClockNanos());
+		out.writeBoolean(status.resetsTime());
 	}
 
 	private static RestoreStatus readRestoreStatus(ByteReader in) throws MalformedDataException {
 		return new RestoreStatus(in.readOptional(ModelCodec::readCheckpointId),
-				in.readOptional((text) -> text.readString(MAX_PROBLEM_BYTES)), in.readLong());
+				in.readOptional((text) -> text.readString(MAX_PROBLEM_BYTES)), in.readLong(), in.readBoolean());
 	}
 
 	private static void write(ByteWriter out, Founding founding) {

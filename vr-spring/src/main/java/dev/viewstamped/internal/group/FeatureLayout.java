@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +23,15 @@ public final class FeatureLayout implements StateLayout {
 
 	private final List<StateArea> areas;
 
+	private final Counters counters;
+
 	/**
 	 * Create a layout.
 	 * @param declared the declarations, of which the first that matches a map applies
+	 * @param counters advances the features' counters for a new group
 	 */
-	public FeatureLayout(List<Maps> declared) {
+	public FeatureLayout(List<Maps> declared, Counters counters) {
+		this.counters = counters;
 		this.declared = declared;
 		this.areas = Stream.concat(Stream.of(OTHERS), declared.stream())
 			.map(Maps::area)
@@ -51,6 +56,11 @@ public final class FeatureLayout implements StateLayout {
 		return declarationOf(map).restored();
 	}
 
+	@Override
+	public Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
+		return this.counters.afterSkipping(maps, timestampNanos, skipped);
+	}
+
 	private Maps declarationOf(String map) {
 		if (map.startsWith(HandlerRegistry.OWN_PREFIX)) {
 			for (Maps maps : this.declared) {
@@ -70,6 +80,16 @@ public final class FeatureLayout implements StateLayout {
 	 * @param restored whether a group that is restored from a backup has their entries
 	 */
 	public record Maps(String prefix, @Nullable StateArea area, boolean restored) {
+	}
+
+	/**
+	 * A feature's part of {@link StateLayout#afterSkipping}.
+	 */
+	@FunctionalInterface
+	public interface Counters {
+
+		Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped);
+
 	}
 
 }

@@ -10,11 +10,12 @@ import dev.viewstamped.internal.protocol.replica.clock.RateMeter;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logs a warning when a member's clock shows a wrong time or runs at a wrong rate, and
- * when the group serves although no majority of its clocks agrees. Each problem is logged
- * once, and again when it ends.
+ * when the group serves although no majority of its clocks agrees or its time is far from
+ * theirs. Each problem is logged once, and again when it ends.
  */
 final class ClockWatch {
 
@@ -29,6 +30,10 @@ final class ClockWatch {
 	private final Set<Integer> drifting = new HashSet<>();
 
 	private final Problem disagreement = new Problem();
+
+	private final Problem step = new Problem();
+
+	private final Problem ahead = new Problem();
 
 	/**
 	 * Create a watch.
@@ -56,6 +61,18 @@ final class ClockWatch {
 			watchRate(node, clock);
 		}
 		watchAgreement(node, clocks, serving, now);
+		watchTime(node, this.step, TimeWarnings.step(clocks), "No step of the clocks is held back any more", now);
+		watchTime(node, this.ahead, TimeWarnings.ahead(clocks), "The group's time is no longer far ahead of the clocks",
+				now);
+	}
+
+	private void watchTime(String node, Problem problem, @Nullable String warning, String resolution, long now) {
+		if (warning == null && problem.end()) {
+			this.log.info(node + ": " + resolution);
+		}
+		if (problem.isDue(warning != null, now)) {
+			this.log.warn(node + ": " + warning);
+		}
 	}
 
 	private void watchOffset(String node, MemberClock clock, long now) {

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.status;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -168,6 +169,12 @@ public final class NodeWatch {
 				.formatted(name(report), backup.opNumber(), backup.takenAt(), Header.format(replica.groupId()),
 						restored.founding().opNumber(), Header.format(backup.groupId()),
 						(report.storage() != null) ? "have lost their directories" : "have stopped"));
+		if (restored.founding().timestampNanos() < backup.timestampNanos()) {
+			this.log.warn(
+					"%s: Set the time back from %s to %s. Timers and expiry times in the backup keep their dates. Remove 'vr.restore.reset-time' now"
+						.formatted(name(report), Instant.ofEpochSecond(0, backup.timestampNanos()),
+								Instant.ofEpochSecond(0, restored.founding().timestampNanos())));
+		}
 		if (!backup.group().equals(report.group())) {
 			this.log.warn(name(report) + ": The backup was taken from a group with another name, '" + backup.group()
 					+ "'. Check that 'vr.restore.from' names the right file");

@@ -80,8 +80,18 @@ class ClockWatchTests {
 		assertThat(output).contains("Compare the clocks");
 	}
 
+	@Test
+	void stepAndTimeAheadAreLoggedOnceWithTheirEnds(CapturedOutput output) {
+		observe(5, new ClockReport(0, 1, 7200 * SECOND, 0, 1, List.of()));
+		observe(5, new ClockReport(0, 1, 0, 600 * SECOND, 1, List.of()));
+		observe(5, offset(0));
+		assertThat(List.of("stepped forward by 2 hours", "No step of the clocks", "is 10 min ahead",
+				"no longer far ahead"))
+			.allSatisfy((text) -> assertThat(lines(output, text)).hasSize(1));
+	}
+
 	private static ClockReport withoutAgreement(@Nullable Long... offsetsNanos) {
-		return new ClockReport(0, -1, 1,
+		return new ClockReport(0, -1, 0, 0, 1,
 				IntStream.range(0, offsetsNanos.length)
 					.mapToObj((member) -> new MemberClock(member, offsetsNanos[member], 0, 1, false, true))
 					.toList());
@@ -95,12 +105,12 @@ class ClockWatchTests {
 	}
 
 	private static ClockReport offset(long seconds) {
-		return new ClockReport(0, 1, 1,
+		return new ClockReport(0, 1, 0, 0, 1,
 				List.of(new MemberClock(2, seconds * SECOND, seconds * SECOND, 1, false, true)));
 	}
 
 	private static ClockReport rate(double rate, boolean wrong) {
-		return new ClockReport(0, 1, 1, List.of(new MemberClock(2, 0L, 0, rate, wrong, !wrong)));
+		return new ClockReport(0, 1, 0, 0, 1, List.of(new MemberClock(2, 0L, 0, rate, wrong, !wrong)));
 	}
 
 	private static List<String> lines(CapturedOutput output, String text) {

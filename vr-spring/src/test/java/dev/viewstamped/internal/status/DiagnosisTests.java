@@ -148,7 +148,7 @@ public class DiagnosisTests {
 				new Condition.Joining("b:1", members, 1), fetching, new Condition.EnteringEpoch(2, fetching),
 				new Condition.Standby(3, 1, 0, null), new Condition.StateLost(List.of(1), 2, -1),
 				new Condition.CannotRecover(2, 3), new Condition.BootstrapRefused(List.of(1), null),
-				new Condition.RestoreBlocked(List.of(1), Map.of(), Map.of()),
+				new Condition.RestoreBlocked(List.of(1), Map.of(), Map.of(), List.of(2)),
 				new Condition.Retired(members, 0, 1, false), new Condition.NotAMember("b:1", members),
 				new Condition.Superseded(0), REFUSAL, new Condition.OtherGroup(new UUID(0, 1), 1, new UUID(0, 2)),
 				new Condition.OtherMembers(List.of(0), List.of(1)),

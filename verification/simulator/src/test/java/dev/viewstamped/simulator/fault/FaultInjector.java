@@ -63,6 +63,9 @@ public final class FaultInjector {
 		repeat(options.clogIntervalNanos(), this::clog);
 		repeat(options.clientCrashIntervalNanos(), this::crashClient);
 		repeat(3 * options.pauseIntervalNanos(), this::setClock);
+		if (options.stepsClocks()) {
+			new ClockSteps(this, this.cluster).start();
+		}
 		if (options.hasWrongClockRate()) {
 			count(Kind.WRONG_CLOCK_RATE);
 		}
@@ -163,6 +166,10 @@ public final class FaultInjector {
 		return this.cluster.replicas()
 			.stream()
 			.anyMatch((other) -> other != except && other.isInitialMember() && other.memberState().isReliable());
+	}
+
+	boolean isActive() {
+		return this.active;
 	}
 
 	public void count(Kind kind) {
@@ -392,8 +399,8 @@ public final class FaultInjector {
 		CRASH, KILL, POWER_LOSS, LOST_DISK, CORRUPT_SECTOR, SYNC_ERROR, FULL_DISK, PAUSE, LINK, ONE_WAY_LINK, ISOLATION,
 		ONE_WAY_ISOLATION, HALVES, ONE_WAY_HALVES, RANDOM, ONE_WAY_RANDOM, BRIDGE, ONE_WAY_BRIDGE, RING, ONE_WAY_RING,
 		CLOGGED_LINK, BROKEN_CONNECTION, CLIENT_ISOLATION, CLIENT_CRASH, CLOCK_STEP_FORWARD, CLOCK_STEP_BACK,
-		WRONG_CLOCK_RATE, NEWER_RELEASE, OLDER_RELEASE, SESSION_EVICTION, REPEATED_REQUEST, LEFT_CRASHED, LEFT_PAUSED,
-		LEFT_ISOLATED, LEFT_DEAF, LEFT_MUTE, LEFT_WITH_ONE_LINK;
+		CLOCKS_STEP_BY_MINUTES, CLOCKS_STEP_BY_DAYS, WRONG_CLOCK_RATE, NEWER_RELEASE, OLDER_RELEASE, SESSION_EVICTION,
+		REPEATED_REQUEST, LEFT_CRASHED, LEFT_PAUSED, LEFT_ISOLATED, LEFT_DEAF, LEFT_MUTE, LEFT_WITH_ONE_LINK;
 
 		public String text() {
 			return name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -106,6 +106,11 @@ public final class SimulatedBackup {
 				return open(memberId);
 			}
 
+			@Override
+			public boolean resetsTime() {
+				return SimulatedBackup.this.copies.get(memberId) == Copy.WITH_TIME_RESET;
+			}
+
 		};
 	}
 
@@ -137,6 +142,9 @@ public final class SimulatedBackup {
 
 		/** The backup itself. */
 		INTACT,
+
+		/** The backup itself, at a founder that is configured to set the time back. */
+		WITH_TIME_RESET,
 
 		/** A file that cannot be read. */
 		DAMAGED,

@@ -136,6 +136,8 @@ class MutationTests {
 				.replace("Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos())",
 						"this.state.time().wallClockNanos()")
 				.and("&& entry.timestampNanos() > lastTimestampNanos()", ""), "TIMESTAMPS"),
+			Mutation.of("follows every step of the clocks",
+					NaiveRule.replace("Math.abs(clocks - this.baseNanos) > MAX_STEP_NANOS", "false"), "S8-CLOCK-STEP"),
 			Mutation.of("sequences requests although it is a backup",
 					NaiveRule.replace("if (this.state.isPrimary()) { this.routes.learn(",
 							"if (this.state.isNormal()) { this.routes.learn("),

@@ -38,6 +38,7 @@ public final class SimulatedNetwork implements Network {
 		InvariantViolation.check(message.header().from() == this.memberId && memberId != this.memberId, "SENDER",
 				"member %d sent to %d %s", this.memberId, memberId, message);
 		this.cluster.witnessChecker().sent(this.cluster.replica(this.memberId), memberId, message);
+		this.cluster.clockStepChecker().sent(message);
 		this.cluster.checker().sent(message);
 		SimulatedReplica receiver = this.cluster.find(memberId);
 		this.cluster.packets()

@@ -21,6 +21,7 @@ import dev.viewstamped.simulator.EventQueue;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.SimulatorOptions;
 import dev.viewstamped.simulator.check.Applied;
+import dev.viewstamped.simulator.check.ClockStepChecker;
 import dev.viewstamped.simulator.check.ExpectedQuorums;
 import dev.viewstamped.simulator.check.GroupEpochs;
 import dev.viewstamped.simulator.check.HealedReplicas;
@@ -78,6 +79,8 @@ public final class Cluster {
 	private final SimulatedWitnesses witnesses;
 
 	private final WitnessChecker witnessChecker = new WitnessChecker(this);
+
+	private final ClockStepChecker clockStepChecker = new ClockStepChecker();
 
 	private final @Nullable SimulatedBackup backup;
 
@@ -363,6 +366,10 @@ public final class Cluster {
 
 	public WitnessChecker witnessChecker() {
 		return this.witnessChecker;
+	}
+
+	public ClockStepChecker clockStepChecker() {
+		return this.clockStepChecker;
 	}
 
 	public Releases releases() {

@@ -150,6 +150,27 @@ class RestoreTests {
 	}
 
 	@Test
+	void timeIsSetBackOnlyIfEveryFounderAsksForIt() {
+		Founding kept = foundingOf(behindTheBackup());
+		Story story = behindTheBackup().happens(gives(A, Copy.WITH_TIME_RESET)).happens(gives(B, Copy.WITH_TIME_RESET));
+		assertBlocked(story, "Members [2] lack vr.restore.reset-time=true", A, B, C);
+		Founding reset = foundingOf(story.happens(gives(C, Copy.WITH_TIME_RESET)));
+		assertThat(reset.timestampNanos()).as("the time").isLessThan(kept.timestampNanos() - 1_000_000_000_000L);
+		assertThat(reset.opNumber()).isEqualTo(kept.opNumber());
+	}
+
+	@Test
+	void settingTheTimeBackForOneFounderIsCaught() {
+		NaiveRule.replace("&& other.resetsTime() == resetsTime()", "")
+			.isCaughtBy(getClass(), "timeIsSetBackOnlyIfEveryFounderAsksForIt", "no group has formed");
+	}
+
+	private static Story behindTheBackup() {
+		long jump = -2 * 365 * 24 * HOUR_TIMEOUTS;
+		return Story.restoring(3).clockJumps(A, jump).clockJumps(B, jump).clockJumps(C, jump);
+	}
+
+	@Test
 	void restoringTheSameBackupAgainRepeatsNoOpNumber() {
 		AtomicLong used = new AtomicLong();
 		Story story = serves(Story.restoring(3), 3).inspect(A, (report) -> used.set(report.opNumber()));

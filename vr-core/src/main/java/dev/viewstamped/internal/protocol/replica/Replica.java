@@ -169,6 +169,7 @@ public final class Replica {
 			return;
 		}
 		this.state.readClock();
+		this.state.clocks().tick();
 		if (this.state.status() == Status.RECOVERING) {
 			// Bootstrap comes first: a replica that proposes a new group must not recover
 			if (this.state.options().located() == null) {

@@ -85,6 +85,17 @@ public final class Snapshot {
 	}
 
 	/**
+	 * Return a copy of this snapshot in which a map has only the given entry.
+	 */
+	public Snapshot withOnlyEntry(String map, byte[] key, byte[] value) {
+		StateMap entries = new StateMap();
+		entries.put(key, value);
+		SortedMap<String, PageTree> changed = new TreeMap<>(this.trees);
+		changed.put(MAP + map, entries.share());
+		return new Snapshot(changed);
+	}
+
+	/**
 	 * Return a copy of this snapshot with an additional section.
 	 * @param name the name of the section
 	 * @param bytes the contents of the section

@@ -38,4 +38,17 @@ public interface StateLayout {
 		return true;
 	}
 
+	/**
+	 * Advance the counters that a new group must not repeat, although it does not know
+	 * how far the old group got.
+	 * @param maps the maps that the new group takes over
+	 * @param timestampNanos the replicated time of those maps
+	 * @param skipped how many op-numbers the new group skips. That is more than the
+	 * microseconds for which the old group can have continued.
+	 * @return the maps of the founding checkpoint
+	 */
+	default Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
+		return maps;
+	}
+
 }

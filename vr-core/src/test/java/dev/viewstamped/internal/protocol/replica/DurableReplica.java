@@ -135,7 +135,7 @@ public final class DurableReplica implements Network, Time, EchoService {
 	}
 
 	public void pong(long view, int from) {
-		receive(new Pong(header(view, from), monotonicNanos(), wallClockNanos(), monotonicNanos()));
+		receive(new Pong(header(view, from), monotonicNanos(), wallClockNanos(), monotonicNanos(), 0));
 	}
 
 	public void prepare(long view, Viewstamp parent, Entry... entries) {

@@ -45,7 +45,8 @@ public final class SampleBackups {
 	 */
 	public static Checkpoint restore(BackupFile backup, StateLayout layout, long nowNanos) {
 		RestorableState state = new RestorableState(backup, layout);
-		return state.checkpoint(state.foundingAt(nowNanos), new Configuration(0, List.of(new Member(0, "new:8080"))));
+		return state.checkpoint(state.foundingAt(nowNanos, false),
+				new Configuration(0, List.of(new Member(0, "new:8080"))));
 	}
 
 }

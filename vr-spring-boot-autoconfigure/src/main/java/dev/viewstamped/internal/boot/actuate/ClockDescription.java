@@ -3,6 +3,7 @@ package dev.viewstamped.internal.boot.actuate;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.status.TimeWarnings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,10 @@ final class ClockDescription {
 		MemberClock own = clocks.of(replica.memberId());
 		return (own != null)
 				? describe(own, new JsonObject().with("agreed", clocks.isAgreed())
-					.with("errorMillis", clocks.isAgreed() ? NodeDescription.millis(clocks.errorNanos()) : null))
+					.with("errorMillis", clocks.isAgreed() ? NodeDescription.millis(clocks.errorNanos()) : null)
+					.with("stepMillis", (clocks.stepNanos() != 0) ? NodeDescription.millis(clocks.stepNanos()) : null)
+					.with("timeAheadMillis",
+							(TimeWarnings.ahead(clocks) != null) ? NodeDescription.millis(clocks.aheadNanos()) : null))
 				: null;
 	}
 

@@ -2,9 +2,13 @@ package dev.viewstamped.internal.boot.actuate;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.viewstamped.GroupCondition;
+import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateQuota;
@@ -12,6 +16,7 @@ import dev.viewstamped.internal.protocol.state.StateQuota.Usage;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.status.TimeWarnings;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -65,6 +70,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		if (replica != null) {
 			describe(builder, replica);
 			describe(builder, replica.statistics().quota());
+			describe(builder, report.clock());
 		}
 		else if (report.primary() >= 0) {
 			builder.withDetail("primary", report.primary());
@@ -95,6 +101,19 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 			.toList();
 		if (!warnings.isEmpty()) {
 			builder.withDetail("quotaWarning", String.join(". ", warnings));
+		}
+	}
+
+	/**
+	 * Nor does a wrong time affect the status. It is the same on all replicas, so the
+	 * application would be out of service everywhere.
+	 */
+	private static void describe(Health.Builder builder, ClockReport clocks) {
+		String warning = Stream.of(TimeWarnings.step(clocks), TimeWarnings.ahead(clocks))
+			.filter(Objects::nonNull)
+			.collect(Collectors.joining(". "));
+		if (!warning.isEmpty()) {
+			builder.withDetail("clockWarning", warning);
 		}
 	}
 

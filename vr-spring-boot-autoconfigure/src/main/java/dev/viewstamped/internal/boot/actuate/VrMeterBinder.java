@@ -116,6 +116,10 @@ public class VrMeterBinder implements MeterBinder {
 				"How far the group's time can be from a right clock, or NaN if no majority of the clocks agrees",
 				(replica) -> replica.statistics().clock().isAgreed()
 						? seconds(replica.statistics().clock().errorNanos()) : Double.NaN);
+		gauge(meters.in(SECONDS), "vr.clock.step", "Step of the clocks that the group's time does not follow yet",
+				(replica) -> seconds(replica.statistics().clock().stepNanos()));
+		gauge(meters.in(SECONDS), "vr.time.ahead", "How far the group's time is ahead of the clocks",
+				(replica) -> seconds(replica.statistics().clock().aheadNanos()));
 		if (report.kind().keepsState()) {
 			bindState(meters);
 			bindCheckpoints(meters);

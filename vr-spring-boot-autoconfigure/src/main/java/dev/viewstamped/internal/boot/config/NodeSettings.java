@@ -226,8 +226,10 @@ class NodeSettings {
 
 	private @Nullable BackupSource backup() {
 		Path file = this.properties.restore().from();
-		return (file != null && !file.toString().isBlank()) ? new RestoreFile(file.toAbsolutePath(),
-				this.properties.groups().number(), upgrades().build().newest(), this.heap) : null;
+		return (file != null && !file.toString().isBlank())
+				? new RestoreFile(file.toAbsolutePath(), this.properties.groups().number(), upgrades().build().newest(),
+						this.heap, this.properties.restore().resetTime())
+				: null;
 	}
 
 	private ReplicaOptions replica(List<Member> members, int memberId, UUID processId, boolean mayBootstrap) {

@@ -85,7 +85,7 @@ public final class Reports {
 	 */
 	static NodeReport withFastClock() {
 		return replica(Role.PRIMARY, Status.NORMAL, 2, null,
-				new ClockReport(0, 24_100_000, 1,
+				new ClockReport(0, 24_100_000, 0, 0, 1,
 						List.of(new MemberClock(0, 0L, 0, 1, false, true),
 								new MemberClock(1, 3_500_000_000L, 3_499_000_000L, 1.200004, true, false),
 								new MemberClock(2, null, 0, Double.NaN, false, false))));
@@ -95,7 +95,7 @@ public final class Reports {
 		return replica(role, status, reachable, condition, ClockReport.NONE);
 	}
 
-	private static NodeReport replica(Role role, Status status, int reachable, @Nullable Condition condition,
+	static NodeReport replica(Role role, Status status, int reachable, @Nullable Condition condition,
 			ClockReport clocks) {
 		UUID groupId = (status == Status.RECOVERING) ? Header.NO_GROUP : GROUP_ID;
 		int primary = (status == Status.NORMAL) ? 0 : -1;

@@ -1,13 +1,16 @@
 package dev.viewstamped.internal.boot.actuate;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.ConnectionReport;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -81,6 +84,22 @@ class VrHealthIndicatorTests {
 		assertThat(indicator.health().getDetails()).containsKey("reason");
 		given(guard.admitsTraffic(any())).willReturn(true);
 		assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
+	}
+
+	@Test
+	void healthNamesAStepOfTheClocksAndATimeThatIsFarAhead() {
+		long day = Duration.ofDays(1).toNanos();
+		assertThat(clockWarning(365 * day, 0)).asString().startsWith("The clocks have stepped forward by 365 days");
+		assertThat(clockWarning(0, day)).asString().contains("24 hours ahead", "vr.restore.reset-time=true");
+		assertThat(clockWarning(0, Duration.ofSeconds(60).toNanos())).isNull();
+	}
+
+	private static @Nullable Object clockWarning(long stepNanos, long aheadNanos) {
+		Health health = health(
+				Reports.replica(Role.PRIMARY, dev.viewstamped.internal.protocol.replica.port.Status.NORMAL, 3, null,
+						new ClockReport(0, 0, stepNanos, aheadNanos, 1, List.of())));
+		assertThat(health.getStatus()).isEqualTo(Status.UP);
+		return health.getDetails().get("clockWarning");
 	}
 
 	@Test

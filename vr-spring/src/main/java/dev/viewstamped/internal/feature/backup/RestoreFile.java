@@ -20,8 +20,10 @@ import dev.viewstamped.internal.runtime.HeapBudget;
  * @param number the number of the group, which selects its part of the file
  * @param supported the newest versions that this process supports
  * @param heap the replica's share of the heap
+ * @param resetsTime whether to set the time back to the clocks
  */
-public record RestoreFile(Path file, int number, Versions supported, HeapBudget heap) implements BackupSource {
+public record RestoreFile(Path file, int number, Versions supported, HeapBudget heap,
+		boolean resetsTime) implements BackupSource {
 
 	/** The other half is for the log, the connections and the application. */
 	private static final int HEAP_PER_BACKUP = 2;

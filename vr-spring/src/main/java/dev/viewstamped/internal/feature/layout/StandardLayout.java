@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.feature.event.EventExtension;
+import dev.viewstamped.internal.feature.lock.FencingTokens;
 import dev.viewstamped.internal.feature.lock.LockTable;
 import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.feature.timer.Timers;
@@ -28,7 +29,7 @@ public final class StandardLayout {
 			.of(SessionStore.maps(sessionsPercent), EventExtension.maps(outboxPercent), Timers.maps(timersPercent),
 					LockTable.maps())
 			.flatMap(List::stream)
-			.toList());
+			.toList(), FencingTokens::afterSkipping);
 	}
 
 }

@@ -1,10 +1,13 @@
 package dev.viewstamped.internal.feature.lock;
 
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 
 /**
  * Issues the fencing tokens for lock grants. A token is the replicated time of the grant
@@ -12,15 +15,32 @@ import dev.viewstamped.ReplicatedValue;
  * greater. Tokens therefore keep increasing when a new group replaces one that lost its
  * state, and they stay below 2^53 until the year 2255.
  */
-final class FencingTokens {
+public final class FencingTokens {
 
 	/** The name of the value that holds the last token. */
 	static final String VALUE = "vr.lock.token";
+
+	/** The key under which a replicated value is stored. */
+	private static final byte[] KEY = {};
 
 	private final ReplicatedValue<Long> last;
 
 	FencingTokens(ReplicatedState state) {
 		this.last = state.value(VALUE, Long.class, 0L);
+	}
+
+	/**
+	 * Raise the last token of a restored or recovered group above every token that the
+	 * old group can have issued since. Tokens then increase even if the time is set back.
+	 * @see StateLayout#afterSkipping
+	 */
+	public static Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
+		// A witness has no JSON mapper for the value, a number that may be in quotes
+		byte[] stored = maps.map(VALUE).get(KEY);
+		long last = (stored != null) ? Long.parseLong(new String(stored, StandardCharsets.US_ASCII).replace("\"", ""))
+				: 0;
+		long raised = Math.max(last, TimeUnit.NANOSECONDS.toMicros(timestampNanos)) + skipped;
+		return maps.withOnlyEntry(VALUE, KEY, Long.toString(raised).getBytes(StandardCharsets.US_ASCII));
 	}
 
 	long next(CommandContext context) {

@@ -29,7 +29,7 @@ class RestoreFileTests {
 
 	@Test
 	void missingFileIsReportedWithItsPath() {
-		RestoreFile missing = new RestoreFile(this.directory.resolve("missing"), 0, LEVEL_2, HEAP);
+		RestoreFile missing = new RestoreFile(this.directory.resolve("missing"), 0, LEVEL_2, HEAP, false);
 		String message = "vr.restore.from=" + missing.file() + ": The file does not exist";
 		assertThatIOException().isThrownBy(missing::read).withMessage(message);
 		assertThatIOException().isThrownBy(missing::readHeader).withMessage(message);
@@ -38,22 +38,23 @@ class RestoreFileTests {
 	@Test
 	void backupOfALaterApplicationLevelIsRefused() throws IOException {
 		Path file = write(LEVEL_2);
-		assertThat(new RestoreFile(file, 0, LEVEL_2, HEAP).read().header().versions()).isEqualTo(LEVEL_2);
+		assertThat(new RestoreFile(file, 0, LEVEL_2, HEAP, false).read().header().versions()).isEqualTo(LEVEL_2);
 		assertThatIOException()
-			.isThrownBy(new RestoreFile(file, 0, new Versions(Versions.NEWEST_PROTOCOL, 1), HEAP)::read)
+			.isThrownBy(new RestoreFile(file, 0, new Versions(Versions.NEWEST_PROTOCOL, 1), HEAP, false)::read)
 			.withMessageContaining("requires application level 2, but vr.application.level is 1");
 	}
 
 	@Test
 	void backupOfALaterProtocolIsRefused() throws IOException {
 		Path file = write(new Versions(Versions.NEWEST_PROTOCOL + 1, 0));
-		assertThatIOException().isThrownBy(new RestoreFile(file, 0, LEVEL_2, HEAP)::read)
+		assertThatIOException().isThrownBy(new RestoreFile(file, 0, LEVEL_2, HEAP, false)::read)
 			.withMessageContaining("requires protocol " + (Versions.NEWEST_PROTOCOL + 1));
 	}
 
 	@Test
 	void backupThatWouldFillTheHeapIsRefused() throws IOException {
-		assertThatIOException().isThrownBy(new RestoreFile(write(LEVEL_2), 0, LEVEL_2, new HeapBudget(100))::read)
+		assertThatIOException()
+			.isThrownBy(new RestoreFile(write(LEVEL_2), 0, LEVEL_2, new HeapBudget(100), false)::read)
 			.withMessageContaining("larger -Xmx");
 	}
 

@@ -86,6 +86,13 @@ final class LockWorld {
 	}
 
 	/**
+	 * Set the time that commands see back to where it began.
+	 */
+	synchronized void resetTime() {
+		this.group.clockOffsetNanos = -this.opNumber * 1000;
+	}
+
+	/**
 	 * Advance the simulated time.
 	 */
 	void pass(Duration time) {

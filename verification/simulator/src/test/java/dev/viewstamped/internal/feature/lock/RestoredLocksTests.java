@@ -42,6 +42,29 @@ class RestoredLocksTests {
 			.isCaughtBy(getClass(), "lockThatWasAcquiredAfterTheBackupIsLost", "two holders");
 	}
 
+	/**
+	 * The time of the restored group is not ahead of the old group's.
+	 */
+	@Test
+	void tokensExceedThoseThatWereIssuedAfterTheBackup() throws Exception {
+		BackupFile withoutToken = this.world.backUp();
+		long last = this.survivor.locks.lock("first").fencingToken();
+		this.world.restore(withoutToken);
+		this.world.resetTime();
+		long raised = this.other.locks.lock("first").fencingToken();
+		assertThat(raised).as("token").isGreaterThan(last + 1_000_000);
+		this.world.restore(this.world.backUp());
+		this.world.resetTime();
+		assertThat(this.world.new Process(1, false).locks.lock("first").fencingToken()).as("token")
+			.isGreaterThan(raised + 1_000_000);
+	}
+
+	@Test
+	void keepingTheTokenOfTheBackupIsCaught() {
+		NaiveRule.replace("return this.counters.afterSkipping(maps, timestampNanos, skipped);", "return maps;")
+			.isCaughtBy(getClass(), "tokensExceedThoseThatWereIssuedAfterTheBackup", "token");
+	}
+
 	@Test
 	void lockInTheBackupIsFreeAndItsHolderCanAcquireLocksAgain() throws Exception {
 		HeldLock before = this.survivor.locks.lock("stock");

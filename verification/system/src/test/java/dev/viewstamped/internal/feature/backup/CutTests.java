@@ -239,7 +239,7 @@ class CutTests {
 	}
 
 	private static RestoreFile restoreFile(Path file, int number) {
-		return new RestoreFile(file, number, new Versions(Versions.NEWEST_PROTOCOL, 0), new HeapBudget(1 << 30));
+		return new RestoreFile(file, number, new Versions(Versions.NEWEST_PROTOCOL, 0), new HeapBudget(1 << 30), false);
 	}
 
 	@Test

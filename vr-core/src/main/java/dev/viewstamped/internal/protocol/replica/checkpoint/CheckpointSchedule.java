@@ -11,8 +11,8 @@ import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
  * configured length. A checkpoint is due when, since the last one, the time has entered a
  * new slot and so has either the op-number or the byte count. Slot boundaries are
  * absolute, so members whose settings differed for a while agree again once their
- * settings match. Replicated time may stall for a long period after the primary's clock
- * was ahead. A checkpoint is then due after many slots of op-numbers or bytes.
+ * settings match. Replicated time can be slow while it is ahead of the clocks, so a
+ * checkpoint is also due after many slots of op-numbers or bytes.
  */
 final class CheckpointSchedule {
 

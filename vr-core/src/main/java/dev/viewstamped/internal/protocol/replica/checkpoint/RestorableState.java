@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.checkpoint;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 import dev.viewstamped.Viewstamp;
@@ -21,11 +23,12 @@ import org.jspecify.annotations.Nullable;
  * The part of a backup that a new group inherits, and from which each founder builds the
  * <i>founding checkpoint</i>. Not in the paper.
  * <p>
- * The group inherits the maps, the agreed versions, and the time as a lower bound. It
- * does not inherit the members and the client table, which belong to the old group, nor
- * the lock table. That table would know the session of a client that lived through the
- * restore, but not the locks that it acquired after the backup. Its renewals would
- * succeed, and it would never learn that others can acquire those locks.
+ * The group inherits the maps, the agreed versions, and the time as a lower bound unless
+ * the operator resets it. It does not inherit the members and the client table, which
+ * belong to the old group, nor the lock table. That table would know the session of a
+ * client that lived through the restore, but not the locks that it acquired after the
+ * backup. Its renewals would succeed, and it would never learn that others can acquire
+ * those locks.
  */
 public final class RestorableState {
 
@@ -44,6 +47,8 @@ public final class RestorableState {
 	/** The maps, or {@code null} at a witness that keeps only the log. */
 	private final @Nullable Snapshot maps;
 
+	private final StateLayout layout;
+
 	private final long timestampNanos;
 
 	private final Versions versions;
@@ -58,6 +63,7 @@ public final class RestorableState {
 		this.header = backup.header();
 		this.id = Checkpoints.idOf(backup.checkpoint());
 		this.maps = backup.checkpoint().snapshot().forRestore(layout);
+		this.layout = layout;
 		this.timestampNanos = section.timestampNanos();
 		this.versions = section.membership().versions();
 	}
@@ -70,6 +76,7 @@ public final class RestorableState {
 		this.header = header;
 		this.id = new CheckpointId(header.viewstamp(), header.digest());
 		this.maps = null;
+		this.layout = StateLayout.UNDIVIDED;
 		this.timestampNanos = header.timestampNanos();
 		this.versions = header.versions();
 	}
@@ -87,10 +94,14 @@ public final class RestorableState {
 	 * used since the backup. The minimum is added to that, so that restoring the same
 	 * backup again also skips the op-numbers of the earlier restore.
 	 * @param nowNanos the time that a majority of the founders' clocks has reached
+	 * @param resetsTime whether to start at that time even if the backup's is later
 	 */
-	public Founding foundingAt(long nowNanos) {
-		long startNanos = Math.max(this.timestampNanos, nowNanos);
-		long skipped = MIN_SKIPPED_OPS + (startNanos - this.timestampNanos) / NANOS_PER_OP;
+	public Founding foundingAt(long nowNanos, boolean resetsTime) {
+		long startNanos = resetsTime ? nowNanos : Math.max(this.timestampNanos, nowNanos);
+		// A time that was ahead of the clocks does not show the backup's age. Only the
+		// coordinator proposes, so its header may decide
+		long takenNanos = Math.min(this.timestampNanos, Instant.EPOCH.until(this.header.takenAt(), ChronoUnit.NANOS));
+		long skipped = MIN_SKIPPED_OPS + Math.max(0, nowNanos - takenNanos) / NANOS_PER_OP;
 		return new Founding(this.id, this.id.opNumber() + skipped, startNanos);
 	}
 
@@ -109,7 +120,9 @@ public final class RestorableState {
 		}
 		ProtocolSection section = new ProtocolSection(founding.timestampNanos(), 0, history, membership,
 				new ClientTableSnapshot(List.of()));
-		return Checkpoint.take(viewstamp, this.maps.with(ProtocolSection.NAME, section.encode()));
+		Snapshot founded = this.layout.afterSkipping(this.maps, this.timestampNanos,
+				founding.opNumber() - this.id.opNumber());
+		return Checkpoint.take(viewstamp, founded.with(ProtocolSection.NAME, section.encode()));
 	}
 
 }

@@ -8,7 +8,9 @@ import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.clock.Agreement;
 import dev.viewstamped.internal.protocol.replica.clock.Interval;
+import dev.viewstamped.internal.protocol.replica.clock.LogTime;
 import dev.viewstamped.internal.protocol.replica.clock.Rates;
+import dev.viewstamped.internal.protocol.replica.clock.StepGuard;
 import dev.viewstamped.internal.protocol.replica.clock.WallClockSamples;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * The {@link Agreement} is computed whenever a reading arrives, and not for each command.
  * Without one, the wider {@link ClockBounds} apply, because a primary that refused to
  * assign timestamps would block a group that can otherwise serve.
+ * <p>
+ * Either gives the <i>time of the clocks</i>. The group's time differs from it only while
+ * the {@link StepGuard} holds back a step, or while the log is ahead ({@link LogTime}).
  */
 public final class ClusterClock {
 
@@ -36,6 +41,10 @@ public final class ClusterClock {
 
 	private final ClockBounds bounds;
 
+	private final StepGuard steps;
+
+	private final LogTime logTime = new LogTime();
+
 	private @Nullable Agreement agreement;
 
 	/** When the agreement expires, by the monotonic clock. */
@@ -44,6 +53,7 @@ public final class ClusterClock {
 	ClusterClock(ReplicaState state) {
 		this.state = state;
 		this.bounds = new ClockBounds(state);
+		this.steps = new StepGuard(state.timing().viewChangeTimeoutNanos());
 	}
 
 	public void on(Pong pong) {
@@ -51,6 +61,9 @@ public final class ClusterClock {
 		if (pong.sentAtNanos() <= now) {
 			Peer peer = this.state.peer(pong.header().from());
 			peer.clockRate.add(pong.sentAtNanos(), now, pong.monotonicNanos());
+			if (pong.followedNanos() != 0) {
+				this.steps.learn(pong.followedNanos() - now);
+			}
 			addReading(peer, pong.wallClockNanos(), pong.sentAtNanos(), now);
 		}
 	}
@@ -70,6 +83,25 @@ public final class ClusterClock {
 		this.agreement = isAlone() ? null : Agreement.find(samples(now), this.state.quorums().majority(),
 				this.state.timing().viewChangeTimeoutNanos());
 		this.agreedUntilNanos = now + WallClockSamples.maxAgeNanos(this.state.timing());
+		tick();
+	}
+
+	public void tick() {
+		long clocks = clamp(this.state.time().wallClockNanos());
+		long now = this.state.time().monotonicNanos();
+		long logged = this.state.log().lastTimestampNanos();
+		this.logTime.update(logged, now);
+		if (clocks != 0) {
+			this.steps.update(clocks - now, isAlone() || agreementAt(now) != null, logged - now, now);
+		}
+	}
+
+	/**
+	 * Return the time that this replica tells others to measure steps from.
+	 * @return nanoseconds since the Unix epoch, or 0 if it knows none
+	 */
+	long followedNanos() {
+		return this.steps.hasTime() ? this.state.time().inputNanos() + this.steps.followedNanos() : 0;
 	}
 
 	/**
@@ -97,7 +129,29 @@ public final class ClusterClock {
 	 * @return nanoseconds since the Unix epoch, or 0 if too few clocks are known
 	 */
 	public long wallClockNanos() {
-		return clamp(this.state.time().wallClockNanos());
+		long clocks = clamp(this.state.time().wallClockNanos());
+		if (clocks == 0 && !this.steps.hasTime()) {
+			return 0;
+		}
+		long now = this.state.time().inputNanos();
+		return Math.max(withoutStep(clocks, now), earliestNanos(now));
+	}
+
+	private long earliestNanos(long now) {
+		return this.logTime.atHalfSpeed(this.state.log().lastTimestampNanos(), now);
+	}
+
+	/**
+	 * Take a step that is held back out of the time of the clocks. A step backwards may
+	 * be the correction of a time that no entry has, so only the log can overrule it.
+	 */
+	private long withoutStep(long clocks, long now) {
+		long step = (clocks != 0) ? this.steps.step(clocks - now) : 0;
+		if (step >= 0) {
+			return clocks - step;
+		}
+		long vouched = this.logTime.atFullSpeed(this.state.log().lastTimestampNanos(), now);
+		return Math.max(clocks, Math.min(clocks - step, vouched));
 	}
 
 	private long clamp(long own) {
@@ -129,7 +183,8 @@ public final class ClusterClock {
 	public ClockReport report() {
 		long own = this.state.time().wallClockNanos();
 		long now = this.state.time().monotonicNanos();
-		long time = clamp(own);
+		long clocksTime = clamp(own);
+		long time = withoutStep(clocksTime, now);
 		List<Member> members = this.state.configuration().members();
 		double[] measured = new double[members.size()];
 		for (int i = 0; i < measured.length; i++) {
@@ -144,7 +199,12 @@ public final class ClusterClock {
 				clocks.add(describe(id, this.state.peer(id).wallClock.latest(), time, now, rates));
 			}
 		}
-		return new ClockReport((time != 0) ? time - own : 0, errorNanos(own, now, rates), rates.lead(), clocks);
+		if (time == 0) {
+			return new ClockReport(0, -1, 0, 0, rates.lead(), clocks);
+		}
+		long groupTime = Math.max(time, earliestNanos(now));
+		return new ClockReport(groupTime - own, errorNanos(clocksTime, groupTime, now, rates), clocksTime - time,
+				Math.max(0, groupTime - clocksTime), rates.lead(), clocks);
 	}
 
 	private double rate(int memberId) {
@@ -169,22 +229,23 @@ public final class ClusterClock {
 	}
 
 	/**
-	 * Timestamps never decrease, so they stay ahead of the interval until it has caught
-	 * up with the last one. Between two readings, the interval advances with this
-	 * replica's monotonic clock, so the error grows with the drift of that clock.
+	 * The group's time is outside the interval while it is ahead of the clocks, or holds
+	 * back a step. Between two readings, the interval advances with this replica's
+	 * monotonic clock, so the error grows with the drift of that clock.
 	 */
-	private long errorNanos(long own, long now, Rates rates) {
+	private long errorNanos(long clocksTime, long groupTime, long now, Rates rates) {
 		if (isAlone()) {
-			return Math.max(0, this.state.log().lastTimestampNanos() - own);
+			return Math.abs(groupTime - clocksTime);
 		}
 		Agreement agreed = agreementAt(now);
 		if (agreed == null) {
 			return -1;
 		}
-		long aheadNanos = this.state.log().lastTimestampNanos() - (now + agreed.interval().lastNanos());
+		long outsideNanos = (groupTime != clocksTime)
+				? Math.abs(groupTime - now - agreed.interval().clamp(groupTime - now)) : 0;
 		long ageNanos = now - (this.agreedUntilNanos - WallClockSamples.maxAgeNanos(this.state.timing()));
 		double drift = Math.abs(1 - 1 / rates.relativeToMedian(1));
-		return agreed.errorNanos() + Math.max(0, aheadNanos) + (long) (Math.min(drift, 1) * ageNanos);
+		return agreed.errorNanos() + outsideNanos + (long) (Math.min(drift, 1) * ageNanos);
 	}
 
 }

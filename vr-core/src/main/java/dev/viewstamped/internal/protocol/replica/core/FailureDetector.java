@@ -162,8 +162,9 @@ public final class FailureDetector {
 	}
 
 	public void on(Ping ping) {
-		this.state.send(ping.header().from(), new Pong(this.state.header(), ping.sentAtNanos(),
-				this.state.time().wallClockNanos(), this.state.time().monotonicNanos()));
+		this.state.send(ping.header().from(),
+				new Pong(this.state.header(), ping.sentAtNanos(), this.state.time().wallClockNanos(),
+						this.state.time().monotonicNanos(), this.state.clocks().followedNanos()));
 	}
 
 	public void on(Pong pong) {

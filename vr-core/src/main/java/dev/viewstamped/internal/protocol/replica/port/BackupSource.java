@@ -25,4 +25,12 @@ public interface BackupSource {
 	 */
 	BackupFile read() throws IOException;
 
+	/**
+	 * Return whether the group starts at the time of the clocks even if the backup's time
+	 * is later. Never blocks.
+	 */
+	default boolean resetsTime() {
+		return false;
+	}
+
 }

@@ -10,16 +10,23 @@ import org.jspecify.annotations.Nullable;
  * @param correctionNanos the offset from the replica's wall clock to the group's time
  * @param errorNanos how far the group's time can be from the nearest right clock, or -1
  * if no majority of the clocks agrees
+ * @param stepNanos the step of the clocks that the group's time does not follow yet,
+ * which is negative for a step backwards, or 0
+ * @param aheadNanos how far the group's time is ahead of the clocks, or 0
  * @param lead how many times as fast as the slowest member's clock the replica's own
  * runs, as last measured, and at least 1
  * @param members the clocks of this replica and of the other members
  */
-public record ClockReport(long correctionNanos, long errorNanos, double lead, List<MemberClock> members) {
+public record ClockReport(long correctionNanos, long errorNanos, long stepNanos, long aheadNanos, double lead,
+		List<MemberClock> members) {
 
 	/**
 	 * The report of a replica that has read no clock yet.
 	 */
-	public static final ClockReport NONE = new ClockReport(0, -1, 1, List.of());
+	public static final ClockReport NONE = new ClockReport(0, -1, 0, 0, 1, List.of());
+
+	/** How long a large step of the clocks must last before the group follows it. */
+	public static final long STEP_DELAY_NANOS = 300_000_000_000L;
 
 	/**
 	 * Return whether a majority of the clocks agrees on the time.

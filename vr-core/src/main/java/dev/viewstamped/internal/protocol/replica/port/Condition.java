@@ -195,9 +195,11 @@ public sealed interface Condition {
 	 * @param withoutBackup the members that are not configured to restore one
 	 * @param problems why members cannot use their files, by member ID
 	 * @param differing the backups by member ID if they differ, or else empty
+	 * @param keepingTime the members that would keep the backup's time although others
+	 * would reset it
 	 */
 	record RestoreBlocked(List<Integer> withoutBackup, Map<Integer, String> problems,
-			Map<Integer, CheckpointId> differing) implements Condition {
+			Map<Integer, CheckpointId> differing, List<Integer> keepingTime) implements Condition {
 	}
 
 	/**

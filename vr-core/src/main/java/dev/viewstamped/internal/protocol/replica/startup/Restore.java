@@ -138,7 +138,13 @@ public final class Restore {
 	 */
 	@Nullable RestoreStatus status() {
 		return (this.state.options().backup() != null)
-				? new RestoreStatus(verifiedId(), this.problem, this.state.time().wallClockNanos()) : null;
+				? new RestoreStatus(verifiedId(), this.problem, this.state.time().wallClockNanos(), resetsTime())
+				: null;
+	}
+
+	private boolean resetsTime() {
+		BackupSource source = this.state.options().backup();
+		return source != null && source.resetsTime();
 	}
 
 	private @Nullable CheckpointId verifiedId() {
@@ -155,7 +161,7 @@ public final class Restore {
 		CheckpointId own = verifiedId();
 		return own != null && others.stream()
 			.map(HelloResponse::restore)
-			.allMatch((other) -> other != null && own.equals(other.verified()));
+			.allMatch((other) -> other != null && own.equals(other.verified()) && other.resetsTime() == resetsTime());
 	}
 
 	/**
@@ -170,7 +176,7 @@ public final class Restore {
 		long[] clocks = Stream.concat(Stream.of(status()), others.stream().map(HelloResponse::restore))
 			.mapToLong((founder) -> Objects.requireNonNull(founder).wallClockNanos())
 			.toArray();
-		return this.verified.foundingAt(this.state.quorums().reachedByMajority(clocks));
+		return this.verified.foundingAt(this.state.quorums().reachedByMajority(clocks), resetsTime());
 	}
 
 	/**
@@ -221,10 +227,25 @@ public final class Restore {
 			}
 		});
 		boolean differ = Set.copyOf(backups.values()).size() > 1;
-		if (withoutBackup.isEmpty() && problems.isEmpty() && !differ) {
+		List<Integer> keepingTime = keepingTime(founders);
+		if (withoutBackup.isEmpty() && problems.isEmpty() && !differ && keepingTime.isEmpty()) {
 			return new Condition.Recovering(Phase.READING_BACKUP, backups.size(), founders.size());
 		}
-		return new Condition.RestoreBlocked(withoutBackup, problems, differ ? backups : Map.of());
+		return new Condition.RestoreBlocked(withoutBackup, problems, differ ? backups : Map.of(), keepingTime);
+	}
+
+	/**
+	 * Return the founders that would keep the backup's time, if others would reset it.
+	 */
+	private static List<Integer> keepingTime(SortedMap<Integer, @Nullable RestoreStatus> founders) {
+		List<Integer> keeping = new ArrayList<>();
+		founders.forEach((memberId, status) -> {
+			if (status != null && !status.resetsTime()) {
+				keeping.add(memberId);
+			}
+		});
+		return founders.values().stream().anyMatch((status) -> status != null && status.resetsTime()) ? keeping
+				: List.of();
 	}
 
 	/**

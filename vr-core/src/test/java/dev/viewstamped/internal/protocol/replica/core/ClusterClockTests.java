@@ -83,9 +83,7 @@ class ClusterClockTests {
 	@Test
 	void errorIncludesHowFarTheLastTimestampIsAhead() {
 		receivePongs(0, 0);
-		this.state.log()
-			.append(new Entry(0, 0, 1, this.machine.trueNanos() + 501 * MILLI, Operation.COMMAND, LoneReplica.GROUP, 0,
-					0, 0, new byte[0]));
+		append(this.machine.trueNanos() + 501 * MILLI);
 		assertThat(report().errorNanos()).isEqualTo(502 * MILLI);
 	}
 
@@ -107,7 +105,7 @@ class ClusterClockTests {
 			for (int peer = 1; peer <= 2; peer++) {
 				this.state.clocks()
 					.on(new Pong(header(peer), this.machine.nanos, this.machine.trueNanos(),
-							(long) (rate * period * TIMEOUT)));
+							(long) (rate * period * TIMEOUT), 0));
 			}
 		}
 		long freshNanos = report().errorNanos();
@@ -157,6 +155,85 @@ class ClusterClockTests {
 	}
 
 	@Test
+	void stepLastsOnlyWhileAMajorityIsSeenToAgree() {
+		receivePongs(0, 0);
+		receivePongs(2 * HOUR, 2 * HOUR);
+		for (int second = 0; second < 600; second++) {
+			this.machine.nanos += TIMEOUT;
+			this.state.clocks().tick();
+		}
+		assertThat(timeError()).as("after readings that are outdated").isLessThan(HOUR);
+		this.machine.skewNanos = 2 * HOUR;
+		this.machine.nanos += HOUR;
+		receivePongs(2 * HOUR, 2 * HOUR);
+		assertThat(timeError()).as("after a pause").isLessThan(HOUR);
+		agreeFor(298, 2 * HOUR);
+		assertThat(report().stepNanos()).isCloseTo(2 * HOUR, within(TIMEOUT));
+		agreeFor(2, 2 * HOUR);
+		assertThat(timeError()).isEqualTo(2 * HOUR);
+	}
+
+	@Test
+	void anotherStepStartsTheDelayAgain() {
+		receivePongs(0, 0);
+		agreeFor(200, 2 * HOUR);
+		agreeFor(200, 100 * HOUR);
+		assertThat(timeError()).isLessThan(HOUR);
+	}
+
+	@Test
+	void stepThatThePrimaryHasFollowedIsNotHeldBack() {
+		receivePongs(0, 0);
+		agreeFor(1, 2 * HOUR);
+		append(this.machine.wallClockNanos());
+		agreeFor(1, 2 * HOUR);
+		assertThat(report().stepNanos()).isZero();
+		assertThat(timeError()).isEqualTo(2 * HOUR);
+	}
+
+	@Test
+	void wrongTimeThatNoEntryHasIsForgottenAtOnce() {
+		append(this.machine.trueNanos());
+		agreeFor(1, 0);
+		agreeFor(310, 2 * HOUR);
+		agreeFor(1, 0);
+		assertThat(timeError()).isZero();
+	}
+
+	@Test
+	void stepBackIsFollowedAtHalfSpeedOnceItHasLasted() {
+		append(this.machine.trueNanos());
+		this.state.clocks().tick();
+		agreeFor(1, 0);
+		agreeFor(100, -2 * HOUR);
+		assertThat(timeError()).isCloseTo(0, within(2 * MILLI));
+		agreeFor(299, -2 * HOUR);
+		assertThat(timeError()).isEqualTo(-200 * TIMEOUT);
+		assertThat(report().aheadNanos()).isEqualTo(2 * HOUR - 200 * TIMEOUT);
+	}
+
+	@Test
+	void timeOfADiscardedEntryIsForgotten() {
+		append(this.machine.trueNanos() + HOUR / 2);
+		receivePongs(0, 0);
+		this.state.log().replaceAfter(0, List.of());
+		assertThat(timeError()).isZero();
+	}
+
+	private void agreeFor(int seconds, long skewNanos) {
+		this.machine.skewNanos = skewNanos;
+		for (int second = 0; second < seconds; second++) {
+			this.machine.nanos += TIMEOUT;
+			receivePongs(skewNanos, skewNanos);
+		}
+	}
+
+	private void append(long timestampNanos) {
+		this.state.log()
+			.append(new Entry(0, 0, 1, timestampNanos, Operation.COMMAND, LoneReplica.GROUP, 0, 0, 0, new byte[0]));
+	}
+
+	@Test
 	void onlyMemberFollowsItsOwnClock() {
 		this.state = state(0, 1);
 		receivePongs(HOUR);
@@ -195,7 +272,7 @@ class ClusterClockTests {
 		for (int i = 0; i < skewsNanos.length; i++) {
 			this.state.clocks()
 				.on(new Pong(header(i + 1), this.machine.nanos, this.machine.trueNanos() + skewsNanos[i],
-						this.machine.nanos));
+						this.machine.nanos, 0));
 		}
 	}
 

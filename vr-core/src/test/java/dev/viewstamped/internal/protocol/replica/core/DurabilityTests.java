@@ -337,8 +337,8 @@ class DurabilityTests {
 		assertThat(primary.report().commitNumber()).isOne();
 		for (int beat = 0; beat < 20; beat++) {
 			primary.advance(DurableReplica.TIMEOUT_NANOS / 10);
-			primary.receive(new Pong(DurableReplica.header(1, 0), 0, 0, 0));
-			primary.receive(new Pong(DurableReplica.header(1, 2), 0, 0, 0));
+			primary.receive(new Pong(DurableReplica.header(1, 0), 0, 0, 0, 0));
+			primary.receive(new Pong(DurableReplica.header(1, 2), 0, 0, 0, 0));
 		}
 		assertThat(primary.sent(StartViewChange.class)).noneMatch((message) -> !message.entered());
 		primary.advance(1);

@@ -193,7 +193,7 @@ class ClientRequestsTests {
 	@Test
 	void timestampsIncreaseWhenClockMovesBackwards() {
 		this.replica.wallClockNanos = 100;
-		this.replica.state.clocks().on(new Pong(new Header(LoneReplica.GROUP, 0, 0, 1, 0), 0, 100, 0));
+		this.replica.state.clocks().on(new Pong(new Header(LoneReplica.GROUP, 0, 0, 1, 0), 0, 100, 0, 0));
 		this.replica.request(A, 1, 1, 0, "x");
 		this.replica.request(A, 1, 2, 0, "y");
 		this.replica.wallClockNanos = 50;
