@@ -47,6 +47,10 @@ public final class ConditionText {
 			return (it.primary() < 0) ? "Waiting for a primary" : "Waiting for the primary, member " + it.primary()
 					+ ", to connect to this member. Until then, commands cannot be forwarded to it";
 		}
+		if (condition instanceof Condition.PrimaryUnreachable it) {
+			return "This replica cannot exchange messages with the primary, member " + it.primary()
+					+ ". Check the network between the two, in both directions";
+		}
 		if (condition instanceof Condition.Recovering it) {
 			return ((it.diskProblem() != null) ? it.diskProblem() + ". " : "") + phase(it);
 		}

@@ -82,6 +82,14 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable,
 						.filter((it) -> it.memberId() == replica.primary() && it.problem() != null)
 						.toList());
 		}
+		if (own instanceof Condition.PrimaryUnreachable it) {
+			return new Diagnosis(own,
+					connections.stream()
+						.filter((connection) -> connection.memberId() == it.primary())
+						.map((connection) -> (connection.problem() != null) ? connection
+								: new ConnectionReport(it.primary(), connection.address(), false, "no answer"))
+						.toList());
+		}
 		int missing = replica.quorum().missing();
 		if (missing == 0) {
 			return (own != null) ? new Diagnosis(own) : null;

@@ -68,6 +68,16 @@ public class DiagnosisTests {
 	}
 
 	@Test
+	void conditionOfABrokenLinkNamesThePrimary() {
+		ReplicaReport replica = replica(Status.NORMAL, 3, new Condition.PrimaryUnreachable(1), peer(1, 0), peer(2, 0));
+		GroupCondition condition = diagnose(replica, List.of(new ConnectionReport(1, "host1:8080", true, null),
+				new ConnectionReport(2, "host2:8080", true, null)), null);
+		assertThat(condition).isEqualTo(new GroupCondition(Code.NO_QUORUM, List.of("host1:8080"),
+				"This replica cannot exchange messages with the primary, member 1. Check the network between the two, "
+						+ "in both directions: host1:8080 (no answer)"));
+	}
+
+	@Test
 	void conditionOfRecoveryKeepsItsMessage() {
 		ReplicaReport replica = replica(Status.RECOVERING, 1, new Condition.Recovering(Phase.AWAITING_RESPONSES, 0, 2),
 				peer(1, 0), peer(2, -1));
@@ -145,9 +155,10 @@ public class DiagnosisTests {
 		Condition.Fetching fetching = new Condition.Fetching(Code.STATE_TRANSFER, null, 1, 2);
 		Digest digest = new Digest(1, 2, 3, 4);
 		List<Condition> conditions = new ArrayList<>(List.of(new Condition.NoQuorum(1, 3), new Condition.NoPrimary(0),
-				new Condition.Joining("b:1", members, 1), fetching, new Condition.EnteringEpoch(2, fetching),
-				new Condition.Standby(3, 1, 0, null), new Condition.StateLost(List.of(1), 2, -1),
-				new Condition.CannotRecover(2, 3), new Condition.BootstrapRefused(List.of(1), null),
+				new Condition.PrimaryUnreachable(0), new Condition.Joining("b:1", members, 1), fetching,
+				new Condition.EnteringEpoch(2, fetching), new Condition.Standby(3, 1, 0, null),
+				new Condition.StateLost(List.of(1), 2, -1), new Condition.CannotRecover(2, 3),
+				new Condition.BootstrapRefused(List.of(1), null),
 				new Condition.RestoreBlocked(List.of(1), Map.of(), Map.of(), List.of(2)),
 				new Condition.Retired(members, 0, 1, false), new Condition.NotAMember("b:1", members),
 				new Condition.Superseded(0), REFUSAL, new Condition.OtherGroup(new UUID(0, 1), 1, new UUID(0, 2)),

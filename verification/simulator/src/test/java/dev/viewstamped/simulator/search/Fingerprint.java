@@ -59,11 +59,11 @@ final class Fingerprint {
 			"StepDown.lastProgressNanos");
 
 	/**
-	 * The classes for reconfiguration, upgrades and local callers.
+	 * The classes for reconfiguration, upgrades, pings and local callers.
 	 */
 	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("Participants", "Epochs", "EpochAnnouncements",
 			"StandbyLifecycle", "LeadershipTransfer", "OperatorRequests", "Reconfiguration", "JoinRequests",
-			"ReconfigurationProgress", "Restore", "Upgrade", "UpgradeSuccession");
+			"PrimaryLink", "ReconfigurationProgress", "Restore", "Upgrade", "UpgradeSuccession");
 
 	/** The classes that a replica no longer uses once it has state. */
 	private static final Set<String> WITHOUT_STATE = Set.of("Bootstrap", "CrashRecovery");

@@ -44,7 +44,8 @@ final class Conditions {
 			return betweenEpochs();
 		}
 		if (this.state.isStandby()) {
-			return standby();
+			return this.protocols.primaryLink.isBroken() ? new Condition.PrimaryUnreachable(this.state.primary())
+					: standby();
 		}
 		int missing = this.protocols.failureDetector.quorum().missing();
 		if (missing > 0) {
@@ -54,6 +55,9 @@ final class Conditions {
 				: this.state.witnesses().missingEntries(this.protocols.failureDetector::isInContact);
 		if (missingEntries != null) {
 			return missingEntries;
+		}
+		if (this.protocols.primaryLink.isBroken()) {
+			return new Condition.PrimaryUnreachable(this.state.primary());
 		}
 		if (this.state.isNormal() && !this.protocols.applier.hasCaughtUp()) {
 			return new Condition.Recovering(Phase.APPLYING_LOG, this.protocols.applier.appliedNumber(),

@@ -258,8 +258,10 @@ final class Dispatch {
 			this.protocols.joinRequests.on(origin, locate);
 		}
 		else if (message instanceof LocatePrimary) {
-			// Without a quorum, there may be a later view or no primary at all
-			boolean known = this.state.isNormal() && this.protocols.failureDetector.quorum().hasQuorum();
+			// Without a quorum, there may be a later view or no primary at all. A client
+			// that reaches only this replica must not take the primary for reachable
+			boolean known = this.state.isNormal() && this.protocols.failureDetector.quorum().hasQuorum()
+					&& !this.protocols.primaryLink.isBroken();
 			int primary = known ? this.state.primary() : -1;
 			this.state.network()
 				.reply(origin, new PrimaryLocation(this.state.groupId(), message.client(), this.state.epoch(),

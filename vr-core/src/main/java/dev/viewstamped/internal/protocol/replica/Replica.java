@@ -184,6 +184,7 @@ public final class Replica {
 		this.protocols.stateServer.tick();
 		this.protocols.viewChange.tick();
 		this.protocols.failureDetector.tick();
+		this.protocols.primaryLink.tick();
 		this.protocols.normalCase.tick();
 		this.protocols.sequencer.tick();
 		this.protocols.reads.tick();
@@ -286,6 +287,7 @@ public final class Replica {
 	public void onGap() {
 		this.state.readClock();
 		this.protocols.failureDetector.reset();
+		this.protocols.primaryLink.restart();
 		this.protocols.viewChange.resetTimeouts();
 		this.protocols.reads.dropLease();
 		this.protocols.standbyLifecycle.onPause();

@@ -130,7 +130,7 @@ final class RoutingTable {
 
 		// Failure detection
 		row(Ping.class,                WITH_STATE, KNOWN,        CONTACT,  null,                   ANY_VIEW,     RoutingTable::onPing),
-		row(Pong.class,                WITH_STATE, KNOWN,        CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.failureDetector.on(m)),
+		row(Pong.class,                WITH_STATE, KNOWN,        CONTACT,  null,                   ANY_VIEW,     RoutingTable::onPong),
 
 		// View change (§4.2)
 		row(StartViewChange.class,     ACTIVE,     MEMBERS,      CONTACT,  null,                   TO_VOTER,     (p, m) -> p.viewChange.on(m)),
@@ -220,6 +220,11 @@ final class RoutingTable {
 			protocols.stateTransfer.onNormalView(ping.header().view());
 		}
 		protocols.failureDetector.on(ping);
+	}
+
+	private static void onPong(SubProtocols protocols, Pong pong) {
+		protocols.failureDetector.on(pong);
+		protocols.primaryLink.on(pong);
 	}
 
 	private static void onHelloResponse(SubProtocols protocols, HelloResponse response) {

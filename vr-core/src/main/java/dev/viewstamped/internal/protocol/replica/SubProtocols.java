@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.replica.checkpoint.FetchingMembers;
 import dev.viewstamped.internal.protocol.replica.checkpoint.StateServer;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
+import dev.viewstamped.internal.protocol.replica.core.PrimaryLink;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
@@ -53,6 +54,8 @@ final class SubProtocols implements Transitions.Listener {
 	final Transitions transitions;
 
 	final FailureDetector failureDetector;
+
+	final PrimaryLink primaryLink;
 
 	final Releases releases;
 
@@ -110,6 +113,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.state = state;
 		this.transitions = new Transitions(state, this);
 		this.failureDetector = new FailureDetector(state);
+		this.primaryLink = new PrimaryLink(state);
 		this.releases = new Releases(state, this.failureDetector);
 		this.routes = new ReplyRoutes(state);
 		this.applier = new LogApplier(state, stateMachine, this.routes, this::onApplied);

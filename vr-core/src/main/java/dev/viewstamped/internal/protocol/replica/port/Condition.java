@@ -47,6 +47,14 @@ public sealed interface Condition {
 	}
 
 	/**
+	 * The primary does not respond to this replica, and no view change has replaced it.
+	 *
+	 * @param primary the member ID of the primary
+	 */
+	record PrimaryUnreachable(int primary) implements Condition {
+	}
+
+	/**
 	 * The replica has not reached its first normal view yet.
 	 *
 	 * @param phase the current phase

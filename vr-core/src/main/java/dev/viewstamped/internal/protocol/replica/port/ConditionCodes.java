@@ -15,7 +15,7 @@ final class ConditionCodes {
 	private static final Map<Class<?>, Code> CODES = new HashMap<>();
 
 	static {
-		assign(Code.NO_QUORUM, Condition.NoQuorum.class, Condition.NoPrimary.class);
+		assign(Code.NO_QUORUM, Condition.NoQuorum.class, Condition.NoPrimary.class, Condition.PrimaryUnreachable.class);
 		assign(Code.RECOVERING, Condition.Recovering.class, Condition.Joining.class);
 		assign(Code.STATE_TRANSFER, Condition.EnteringEpoch.class, Condition.Standby.class);
 		assign(Code.STATE_LOST, Condition.StateLost.class, Condition.CannotRecover.class,

@@ -83,11 +83,12 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 
 	/**
 	 * Return whether the replica is normal, has applied the entries that it recovered,
-	 * and is in contact with a quorum.
+	 * and is in contact with a quorum and with the primary.
 	 */
 	public boolean available() {
 		boolean recovering = this.condition != null && this.condition.code() == Code.RECOVERING;
-		return this.status == Status.NORMAL && this.quorum.hasQuorum() && !recovering;
+		return this.status == Status.NORMAL && this.quorum.hasQuorum() && !recovering
+				&& !(this.condition instanceof Condition.PrimaryUnreachable);
 	}
 
 }

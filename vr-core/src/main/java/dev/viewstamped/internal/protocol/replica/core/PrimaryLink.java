@@ -1,0 +1,63 @@
+package dev.viewstamped.internal.protocol.replica.core;
+
+import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+
+/**
+ * Detects that this replica cannot exchange messages with its primary. No view change
+ * follows as long as the others can, so its callers would wait in vain. Only the response
+ * to a ping counts, because it proves both directions.
+ */
+public final class PrimaryLink {
+
+	/** Leaves the members the time to replace a primary that none of them reaches. */
+	private static final int SILENT_TIMEOUTS = 2;
+
+	private final ReplicaState state;
+
+	private Status status = Status.RECOVERING;
+
+	private long epoch;
+
+	private long view;
+
+	/** When the primary last responded, or this replica started to expect that. */
+	private long respondedNanos;
+
+	public PrimaryLink(ReplicaState state) {
+		this.state = state;
+	}
+
+	public void on(Pong pong) {
+		if (pong.header().from() == this.state.primary()) {
+			restart();
+		}
+	}
+
+	public void tick() {
+		if (hasMoved()) {
+			this.status = this.state.status();
+			this.epoch = this.state.epoch();
+			this.view = this.state.view();
+			restart();
+		}
+	}
+
+	/**
+	 * Restart the timeout as if the primary had just responded.
+	 */
+	public void restart() {
+		this.respondedNanos = this.state.nowNanos();
+	}
+
+	public boolean isBroken() {
+		boolean expectsResponses = this.state.isNormal() || this.state.status() == Status.VIEW_CHANGE;
+		return expectsResponses && !hasMoved() && this.state.primary() != this.state.self() && this.state.nowNanos()
+				- this.respondedNanos > SILENT_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
+	}
+
+	private boolean hasMoved() {
+		return this.status != this.state.status() || this.epoch != this.state.epoch() || this.view != this.state.view();
+	}
+
+}
