@@ -81,6 +81,13 @@ spec:
             secretKeyRef:
               name: vr-transport
               key: secret
+        # Set only while the secret is rotated.
+        - name: VR_TRANSPORT_ACCEPTEDSECRET
+          valueFrom:
+            secretKeyRef:
+              name: vr-transport
+              key: accepted-secret
+              optional: true
         # The users and the encryption keys. Each key of the Secret is the name of a property.
         - name: SPRING_CONFIG_IMPORT
           value: configtree:/etc/vr/settings/

@@ -140,7 +140,8 @@ class Container:
             if host != "None":
                 variables |= {f"{name}_SERVICE_HOST": host, f"{name}_SERVICE_PORT": str(port), f"{name}_PORT": f"tcp://{host}:{port}"}
         for variable in self.spec.env:
-            variables[variable.name] = self.value(variable, variables)
+            if (value := self.value(variable, variables)) is not None:
+                variables[variable.name] = value
         return variables
 
     def value(self, variable, earlier):
@@ -149,7 +150,10 @@ class Container:
             return re.sub(r"\$\((\w+)\)", lambda reference: earlier.get(reference[1], reference[0]), variable.value or "")
         if source.field_ref:
             return {"metadata.name": self.pod.metadata.name, "metadata.namespace": self.namespace}[source.field_ref.field_path]
-        return self.secret(source.secret_key_ref.name)[source.secret_key_ref.key].decode()
+        data = self.secret(source.secret_key_ref.name)
+        if source.secret_key_ref.optional and source.secret_key_ref.key not in data:
+            return None
+        return data[source.secret_key_ref.key].decode()
 
     @staticmethod
     def write(file, content, mode=0o644):

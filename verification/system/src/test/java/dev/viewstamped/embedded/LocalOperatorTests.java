@@ -60,7 +60,7 @@ class LocalOperatorTests {
 
 	@BeforeAll
 	static void needsShellAndCurl() {
-		Assumptions.assumeTrue(Stream.of(System.getenv("PATH").split(":"))
+		Assumptions.assumeTrue(Stream.of(String.valueOf(System.getenv("PATH")).split(":"))
 			.anyMatch((path) -> Files.isExecutable(Path.of(path, "curl"))), "needs sh and curl");
 	}
 

@@ -39,7 +39,8 @@ record GroupsRules(List<Manifests> groups) {
 			group.require(group.container().getImage().equals(first.container().getImage()),
 					nameOf(group) + ": has another image");
 			Stream
-				.of("VR_GROUP", "VR_TRANSPORT_SECRET", "VR_TRANSPORT_SSLBUNDLE", "SERVER_SSL_BUNDLE", "VR_RESTORE_FROM")
+				.of("VR_GROUP", "VR_TRANSPORT_SECRET", "VR_TRANSPORT_ACCEPTEDSECRET", "VR_TRANSPORT_SSLBUNDLE",
+						"SERVER_SSL_BUNDLE", "VR_RESTORE_FROM")
 				.forEach((name) -> group.require(group.variable(name).equals(first.variable(name)),
 						name + ": differs between the groups"));
 			selectors(group);
