@@ -108,7 +108,7 @@ export function isMasked(value) {
 }
 
 export function maskNote() {
-	return banner('info', 'Keys, values and failure messages are the application\'s data, so the endpoint masks them. To see them, set ',
+	return banner('info', 'Keys, values, lock names and failure messages are the application\'s data, so the endpoint masks them. To see them, set ',
 		el('code', 'management.endpoint.vr.show-values'), ' to ', el('code', 'when-authorized'), ' or ', el('code', 'always'), '.');
 }
 

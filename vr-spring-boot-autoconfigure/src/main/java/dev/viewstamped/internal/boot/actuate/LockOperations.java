@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
@@ -11,6 +12,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.lock.BreakLock;
 import dev.viewstamped.internal.feature.lock.ListLocks;
 import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -38,16 +40,26 @@ final class LockOperations implements EndpointPart {
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
 		String from = request.from();
-		List<ListedLock> locks = this.operations.query(new ListLocks((from != null) ? from : "", PAGE_SIZE + 1),
-				ReadOptions.stale());
+		// As a position, a name would reveal itself, and would let a caller search for
+		// others
+		if (!request.showValues() && from != null && !from.matches("\\d{1,9}")) {
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
+					"'from' is malformed. Use the value of 'next' from the previous page");
+		}
+		int skipped = (request.showValues() || from == null) ? 0 : Integer.parseInt(from);
+		int end = skipped + PAGE_SIZE;
+		List<ListedLock> locks = this.operations
+			.query(new ListLocks((request.showValues() && from != null) ? from : "", end + 1), ReadOptions.stale());
+		String next = (locks.size() <= end) ? null
+				: request.showValues() ? locks.get(end).lock() : Integer.toString(end);
 		Instant now = this.clock.instant();
 		return new WebEndpointResponse<>(new JsonObject()
-			.with("locks", locks.stream().limit(PAGE_SIZE).map((lock) -> describe(lock, now)).toList())
-			.with("next", (locks.size() > PAGE_SIZE) ? locks.get(PAGE_SIZE).lock() : null));
+			.with("locks", locks.stream().limit(end).skip(skipped).map((lock) -> describe(lock, now, request)).toList())
+			.with("next", next));
 	}
 
-	private static JsonObject describe(ListedLock lock, Instant now) {
-		return new JsonObject().with("name", lock.lock())
+	private static JsonObject describe(ListedLock lock, Instant now, ReadRequest request) {
+		return new JsonObject().with("name", request.text(lock.lock()))
 			.with("process", lock.process())
 			.with("owner", lock.owner())
 			.with("fencingToken", lock.fencingToken())
@@ -57,10 +69,26 @@ final class LockOperations implements EndpointPart {
 			.with("waiting", lock.waiting());
 	}
 
-	WebEndpointResponse<OperationResponseBody> forceRelease(String name, long fencingToken) {
-		String holder = "'" + name + "' from the holder with fencing token " + fencingToken;
+	/**
+	 * Return the name of the lock that a fencing token holds, or {@code null}.
+	 */
+	private @Nullable String nameOf(long fencingToken) {
+		for (String from = "";;) {
+			List<ListedLock> page = this.operations.query(new ListLocks(from, PAGE_SIZE + 1));
+			Optional<ListedLock> held = page.stream().filter((lock) -> lock.fencingToken() == fencingToken).findFirst();
+			if (held.isPresent() || page.size() <= PAGE_SIZE) {
+				return held.map(ListedLock::lock).orElse(null);
+			}
+			from = page.get(PAGE_SIZE).lock();
+		}
+	}
+
+	WebEndpointResponse<OperationResponseBody> forceRelease(@Nullable String name, long fencingToken) {
+		String holder = ((name != null) ? "'" + name + "'" : "the lock") + " from the holder with fencing token "
+				+ fencingToken;
 		try {
-			return this.operations.execute(new BreakLock(name, fencingToken))
+			String lock = (name != null) ? name : nameOf(fencingToken);
+			return (lock != null && this.operations.execute(new BreakLock(lock, fencingToken)))
 					? GroupOperations.messageResponse(WebEndpointResponse.STATUS_OK, "Revoked " + holder)
 					: GroupOperations.messageResponse(GroupOperations.CONFLICT,
 							"Could not revoke " + holder + ", because that token does not currently hold the lock");

@@ -240,14 +240,14 @@ public class VrEndpoint {
 	/**
 	 * Force-release a lock. The holder is notified of the loss.
 	 * @param part must be {@code locks}
-	 * @param name the name of the lock
+	 * @param name the name of the lock, which a caller from whom it is masked omits
 	 * @param fencingToken the fencing token of the expected holder, so that a later
 	 * holder is not affected
 	 * @return 200 if the lock was released, 409 if that holder does not have the lock,
 	 * 503 if no primary responds in time, or 404 if {@code part} is anything else
 	 */
 	@DeleteOperation
-	public WebEndpointResponse<OperationResponseBody> forceRelease(@Selector String part, String name,
+	public WebEndpointResponse<OperationResponseBody> forceRelease(@Selector String part, @Nullable String name,
 			long fencingToken) {
 		LockOperations operations = this.locks;
 		return (LOCKS.equals(part) && operations != null)

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.boot.actuate;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +47,7 @@ class LockOperationsTests {
 		HeldLock lock = Objects.requireNonNull(this.locks.tryLock("stock/äpfel", Duration.ZERO, Duration.ofSeconds(5)));
 		CountDownLatch loss = new CountDownLatch(1);
 		lock.onLoss(loss::countDown);
-		assertThat(this.web.get().uri(LOCKS + "?from=stock")).hasStatusOk()
+		assertThat(this.web.get().uri(LOCKS + "?from=stock").principal(() -> "ada")).hasStatusOk()
 			.bodyJson()
 			.extractingPath("$.locks[0]")
 			.asMap()
@@ -59,6 +61,26 @@ class LockOperationsTests {
 		assertThat(forceRelease(lock)).hasStatusOk();
 		assertThat(loss.await(10, TimeUnit.SECONDS)).isTrue();
 		assertThat(forceRelease(lock)).hasStatus(GroupOperations.CONFLICT);
+	}
+
+	@Test
+	void namesAreMaskedInTheListInItsPositionsAndInARelease() throws InterruptedException {
+		List<HeldLock> held = new ArrayList<>();
+		for (int i = 0; i < 1001; i++) {
+			held.add(this.locks.lock("patient/" + i));
+		}
+		HeldLock last = held.get(999);
+		assertThat(this.web.get().uri(LOCKS)).bodyText()
+			.contains("\"name\":\"******\"", "\"next\":\"1000\"")
+			.doesNotContain("patient");
+		assertThat(this.web.get().uri(LOCKS + "?from=1000")).bodyText()
+			.contains("\"fencingToken\":" + last.fencingToken())
+			.doesNotContain("patient", "next");
+		assertThat(this.web.get().uri(LOCKS + "?from=patient")).hasStatus(400);
+		String release = LOCKS + "?fencingToken=" + last.fencingToken();
+		assertThat(this.web.delete().uri(release)).hasStatusOk().bodyText().doesNotContain("patient");
+		assertThat(this.web.delete().uri(release)).hasStatus(GroupOperations.CONFLICT);
+		held.forEach(HeldLock::close);
 	}
 
 	@Test

@@ -28,7 +28,8 @@ import org.springframework.context.annotation.Configuration;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @SpringBootTest(classes = TwoProcesses.Application.class,
-		properties = { "management.endpoints.web.exposure.include=vr", "management.endpoint.vr.access=unrestricted" })
+		properties = { "management.endpoints.web.exposure.include=vr", "management.endpoint.vr.access=unrestricted",
+				"management.endpoint.vr.show-values=when-authorized" })
 @EmbeddedVr
 @Tag("slow")
 public @interface TwoProcesses {
