@@ -70,6 +70,12 @@ spec:
             secretKeyRef:
               name: vr-transport
               key: secret
+        - name: VR_TRANSPORT_ACCEPTEDSECRET
+          valueFrom:
+            secretKeyRef:
+              name: vr-transport
+              key: accepted-secret
+              optional: true
         - name: SPRING_CONFIG_IMPORT
           value: configtree:/etc/vr/settings/
         - name: VR_STORAGE_MODE
@@ -144,7 +150,7 @@ spec:
         secret:
           secretName: vr-settings
           defaultMode: 288 # 0440
-          # Only the users of the management port. The witness does not get the keys of the application.
+          # Only the users of the management port, with the digests of their passwords. The witness gets no password or key.
           items:
           - key: config.security.users.admin.password
             path: config.security.users.admin.password

@@ -3,8 +3,10 @@ package dev.viewstamped.sample.config;
 import java.io.File;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -16,6 +18,8 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
@@ -33,6 +37,10 @@ class ServiceDefaults implements ApplicationListener<ApplicationContextInitializ
 	private static final String PROPERTY_SOURCE = "configServiceDefaults";
 
 	private static final String TRANSPORT_SECRET = "vr.transport.secret";
+
+	private static final String SESSION_KEY = "config.security.session-key";
+
+	private static final String ENCRYPTION_KEYS = "config.secrets.keys";
 
 	private static final String DIRECTORY = "vr.storage.directory";
 
@@ -67,6 +75,12 @@ class ServiceDefaults implements ApplicationListener<ApplicationContextInitializ
 		}
 		if (mode == AccessMode.AUTHENTICATED) {
 			protectTransport(environment, placement, defaults);
+			if (!environment.containsProperty(SESSION_KEY)) {
+				defaults.put(SESSION_KEY, defaultSessionKey(environment, placement));
+			}
+		}
+		if (placement.isWitness()) {
+			warnOfCredentials(environment);
 		}
 		String notice = mode.notice();
 		if (notice != null) {
@@ -122,9 +136,52 @@ class ServiceDefaults implements ApplicationListener<ApplicationContextInitializ
 							+ "of the group, and read and change everything without signing in.",
 					"Generate a secret with 'openssl rand -base64 32', and set it as 'vr.transport.secret' on all members.");
 		}
+		defaults.put(TRANSPORT_SECRET, randomSecret());
+	}
+
+	/**
+	 * Whoever has this key can sign in as anyone, so it must not follow from the
+	 * transport secret, which a witness has too.
+	 */
+	private static String defaultSessionKey(Environment environment, Placement placement) {
+		Map<String, String> keys = properties(environment, ENCRYPTION_KEYS);
+		if (!keys.isEmpty()) {
+			String active = Binder.get(environment).bind("config.secrets.active-key", String.class).orElse("");
+			return keys.getOrDefault(active, keys.values().iterator().next()).strip();
+		}
+		if (!placement.isSelfContained() && !placement.isWitness()) {
+			logger.warn("Neither '" + SESSION_KEY + "' nor '" + ENCRYPTION_KEYS
+					+ "' is set, so a browser is signed in only at "
+					+ "this process, and only until it stops. Set the same key on all processes but the witness.");
+		}
+		return randomSecret();
+	}
+
+	private static void warnOfCredentials(Environment environment) {
+		List<String> found = new ArrayList<>();
+		properties(environment, ENCRYPTION_KEYS).keySet().forEach((id) -> found.add(ENCRYPTION_KEYS + "." + id));
+		properties(environment, "config.security").forEach((name, value) -> {
+			if (value.startsWith("{noop}")) {
+				found.add("config.security." + name);
+			}
+		});
+		if (environment.containsProperty(SESSION_KEY)) {
+			found.add(SESSION_KEY);
+		}
+		if (!found.isEmpty()) {
+			logger.warn("This witness has " + found + ", which may open secrets or sign in at the full members. "
+					+ "It needs no keys, and only the hashes of passwords.");
+		}
+	}
+
+	private static Map<String, String> properties(Environment environment, String prefix) {
+		return Binder.get(environment).bind(prefix, Bindable.mapOf(String.class, String.class)).orElse(Map.of());
+	}
+
+	private static String randomSecret() {
 		byte[] secret = new byte[32];
 		new SecureRandom().nextBytes(secret);
-		defaults.put(TRANSPORT_SECRET, Base64.getEncoder().encodeToString(secret));
+		return Base64.getEncoder().encodeToString(secret);
 	}
 
 	/**

@@ -3,11 +3,14 @@ package dev.viewstamped.sample.config;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.Environment;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -82,6 +85,28 @@ class ServiceDefaultsTests {
 		assertThatExceptionOfType(FailureAnalyzedException.class)
 			.isThrownBy(() -> with(USER, MEMBERS, "vr.transport.trusted-network=true", "vr.client.secret=s"))
 			.satisfies((ex) -> assertThat(ex.analysis().getAction()).contains("vr.transport.secret"));
+	}
+
+	@Test
+	void sessionKeyFollowsTheActiveEncryptionKeyAndNeverTheTransportSecret() {
+		String key = "config.security.session-key";
+		assertThat(
+				with(USER, "config.secrets.keys.k1=one", "config.secrets.keys.k2=two", "config.secrets.active-key=k2")
+					.getProperty(key))
+			.isEqualTo("two");
+		String[] witness = { USER, MEMBERS, "vr.mode=witness", "vr.transport.secret=s" };
+		assertThat(with(witness).getProperty(key)).isNotEqualTo(with(witness).getProperty(key));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void witnessWarnsOfWhatOpensSecretsOrSignsIn(CapturedOutput output) {
+		with("config.security.users.bob.password={bcrypt}hash", MEMBERS, "vr.mode=witness", "vr.transport.secret=s");
+		assertThat(output).doesNotContain("This witness has");
+		with(USER, MEMBERS, "vr.mode=witness", "vr.transport.secret=s", "config.secrets.keys.k1=one",
+				"config.security.session-key=two");
+		assertThat(output).contains(
+				"This witness has [config.secrets.keys.k1, config.security.users.alice.password, config.security.session-key]");
 	}
 
 	@Test

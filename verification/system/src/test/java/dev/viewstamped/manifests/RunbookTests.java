@@ -73,6 +73,11 @@ class RunbookTests {
 	}
 
 	@Test
+	void usersHaveNoPlainPasswordsBecauseTheWitnessGetsThem() {
+		assertThat(this.runbook).contains("config.security.users.admin.password=").doesNotContain("{noop}");
+	}
+
+	@Test
 	void certificateCoversAllServiceNames() throws IOException, InterruptedException {
 		assumeThat(Path.of("/bin/bash")).isExecutable();
 		String loop = this.runbook.lines().filter((line) -> line.startsWith("for host in ")).findFirst().orElseThrow();

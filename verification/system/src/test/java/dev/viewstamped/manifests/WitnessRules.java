@@ -38,7 +38,9 @@ record WitnessRules(Manifests replicas, Manifests witness) {
 		require(this.witness.value("VR_MEMBERID").equals(memberId), "VR_MEMBERID: has to be " + memberId);
 		require(this.witness.statefulSet().getSpec().getUpdateStrategy().getType().equals("OnDelete"),
 				"Witness: an update would stop it while the primary evicts another pod");
-		Stream.of("VR_GROUP", "VR_TRANSPORT_SECRET", "VR_TRANSPORT_SSLBUNDLE", "SERVER_SSL_BUNDLE", "VR_RESTORE_FROM")
+		Stream
+			.of("VR_GROUP", "VR_TRANSPORT_SECRET", "VR_TRANSPORT_ACCEPTEDSECRET", "VR_TRANSPORT_SSLBUNDLE",
+					"SERVER_SSL_BUNDLE", "VR_RESTORE_FROM")
 			.forEach((name) -> require(this.witness.variable(name).equals(this.replicas.variable(name)),
 					name + ": differs between the witness and the full members"));
 	}
@@ -96,7 +98,7 @@ record WitnessRules(Manifests replicas, Manifests witness) {
 					!secret.getItems().isEmpty() && secret.getItems()
 						.stream()
 						.map(KeyToPath::getKey)
-						.allMatch((key) -> key.startsWith("config.security.")),
+						.allMatch((key) -> key.startsWith("config.security.users.")),
 					"Witness: gets the secrets of the application"));
 	}
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.QueryResult;
@@ -14,6 +15,7 @@ import dev.viewstamped.sample.config.file.PropertyFormat;
 import dev.viewstamped.sample.config.secret.Secrets;
 import dev.viewstamped.sample.config.security.Permissions;
 import dev.viewstamped.sample.config.security.Role;
+import dev.viewstamped.sample.config.store.AuditLog.RecordAction;
 import dev.viewstamped.sample.config.store.ConfigEntry;
 import dev.viewstamped.sample.config.store.ConfigListing;
 import dev.viewstamped.sample.config.store.ConfigSources;
@@ -97,6 +99,7 @@ class ConfigServerController {
 		List<PropertySource> sources = Position.parse(state)
 			.map((awaited) -> sourcesForRefresh(result, awaited, applications))
 			.orElseGet(() -> knownSources(result.value(), applications));
+		recordRead(result.value(), applications, request, response);
 		long revision = result.value().latestRevision();
 		return new CloudEnvironment(decodeSlashes(applications), split(profiles),
 				(label != null) ? decodeSlashes(label) : null, (revision != 0) ? Long.toString(revision) : null, "",
@@ -113,6 +116,7 @@ class ConfigServerController {
 		EffectiveProperties properties = new EffectiveProperties(knownSources(sources, names.application()));
 		PropertyFormat format = PropertyFormat.ofExtension(extension);
 		String content = format.write(resolvePlaceholders ? properties.resolved() : properties.unresolved());
+		recordRead(sources, names.application(), request, response);
 		return ResponseEntity.ok().contentType(format.mediaType()).body(content.getBytes(StandardCharsets.UTF_8));
 	}
 
@@ -162,22 +166,53 @@ class ConfigServerController {
 	 * A secret is never left out, because the value of a weaker source would then apply.
 	 */
 	private PropertySource decrypt(ConfigListing listing, String applications) {
-		Set<String> secretKeys = listing.entries()
+		ownersOfSecrets(listing, applications)
+			.forEach((application) -> this.permissions.require(Role.CLIENT, application));
+		Map<String, String> values = new LinkedHashMap<>();
+		listing.entries().forEach((key, entry) -> values.put(key, this.secrets.reveal(entry.id(), entry.content())));
+		String suffix = listing.profile().equals(FindSources.ALL_PROFILES) ? "" : "-" + listing.profile();
+		return new PropertySource(listing.application() + suffix, values, secretKeys(listing));
+	}
+
+	/**
+	 * Record the secrets that a person is about to receive. If that fails, so does the
+	 * request.
+	 */
+	private void recordRead(ConfigSources sources, String applications, HttpServletRequest request,
+			HttpServletResponse response) {
+		if (!this.permissions.isPerson(request)) {
+			return;
+		}
+		for (ConfigListing listing : sources.listings()) {
+			for (String application : ownersOfSecrets(listing, applications)) {
+				this.operations.execute(new RecordAction(this.permissions.user(), "reveal", application,
+						"Read the secrets of '%s/%s' at revision %s through /config-server: %s".formatted(
+								listing.application(), listing.profile(), listing.revision(),
+								String.join(", ", secretKeys(listing)))),
+						response);
+			}
+		}
+	}
+
+	/**
+	 * Return the applications that the secrets of a source belong to, if it has any. The
+	 * shared secrets belong to each application that they apply to.
+	 */
+	private static List<String> ownersOfSecrets(ConfigListing listing, String applications) {
+		if (secretKeys(listing).isEmpty()) {
+			return List.of();
+		}
+		return listing.application().equals(FindSources.ALL_APPLICATIONS) ? applicationNames(applications)
+				: List.of(listing.application());
+	}
+
+	private static Set<String> secretKeys(ConfigListing listing) {
+		return listing.entries()
 			.values()
 			.stream()
 			.filter((entry) -> entry.content().secret())
 			.map(ConfigEntry::key)
-			.collect(Collectors.toSet());
-		if (!secretKeys.isEmpty()) {
-			// The shared secrets belong to each application that they apply to
-			boolean shared = listing.application().equals(FindSources.ALL_APPLICATIONS);
-			(shared ? applicationNames(applications) : List.of(listing.application()))
-				.forEach((application) -> this.permissions.require(Role.CLIENT, application));
-		}
-		Map<String, String> values = new LinkedHashMap<>();
-		listing.entries().forEach((key, entry) -> values.put(key, this.secrets.reveal(entry.id(), entry.content())));
-		String suffix = listing.profile().equals(FindSources.ALL_PROFILES) ? "" : "-" + listing.profile();
-		return new PropertySource(listing.application() + suffix, values, secretKeys);
+			.collect(Collectors.toCollection(TreeSet::new));
 	}
 
 	/**

@@ -4,7 +4,6 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.VrOperations;
@@ -16,6 +15,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -44,6 +44,8 @@ import org.springframework.security.web.util.matcher.RequestMatcher;
 @Conditional(AccessMode.WithUsers.class)
 @EnableConfigurationProperties(AccessProperties.class)
 class AuthenticatedAccessConfiguration {
+
+	private static final int MIN_SESSION_KEY_LENGTH = 16;
 
 	@Bean
 	SecurityFilterChain authenticatedAccess(HttpSecurity http, ConfiguredUsers users, BrowserSessions sessions,
@@ -107,10 +109,15 @@ class AuthenticatedAccessConfiguration {
 	}
 
 	@Bean
-	EncryptedCookies encryptedCookies(VrProperties vr) {
-		String secret = (vr.transport().secret() != null) ? vr.transport().secret() : vr.client().secret();
-		return new EncryptedCookies(Objects.requireNonNull(secret, "A service with users must have a secret"),
-				Clock.systemUTC());
+	EncryptedCookies encryptedCookies(AccessProperties properties) {
+		// Spring Boot binds a placeholder that it cannot resolve as literal text
+		if (properties.sessionKey().length() < MIN_SESSION_KEY_LENGTH || properties.sessionKey().startsWith("${")) {
+			throw new FailureAnalyzedException(
+					"'config.security.session-key' has fewer than " + MIN_SESSION_KEY_LENGTH
+							+ " characters, or a placeholder that was not resolved.",
+					"Generate a key with 'openssl rand -base64 32'.");
+		}
+		return new EncryptedCookies(properties.sessionKey(), Clock.systemUTC());
 	}
 
 	@Bean

@@ -26,7 +26,7 @@ import org.springframework.security.web.authentication.WebAuthenticationDetails;
 class ConfiguredUsers {
 
 	private static final Pattern PASSWORD = Pattern
-		.compile("\\{bcrypt}\\$2[aby]\\$(0[4-9]|1\\d)\\$[./A-Za-z0-9]{53}|\\{noop}.+");
+		.compile("\\{bcrypt}\\$2[aby]\\$(0[4-9]|1\\d)\\$[./A-Za-z0-9]{53}|\\{SHA-256}[0-9a-f]{64}|\\{noop}.+");
 
 	/** Spring Boot binds a placeholder that it cannot resolve as literal text. */
 	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]+}");
@@ -48,7 +48,7 @@ class ConfiguredUsers {
 		}
 		if (!PASSWORD.matcher(user.password()).matches()) {
 			throw new FailureAnalyzedException("'" + prefix + ".password' is missing or has no valid format.",
-					"Set it to {bcrypt} followed by a hash with a cost of 4 to 19, or to {noop} followed by the password. In YAML, put the value in quotes.");
+					"Set it to {bcrypt} followed by a hash with a cost of 4 to 19, or for a generated password to {SHA-256} followed by its digest in hex or {noop} followed by the password. In YAML, put the value in quotes.");
 		}
 		if (user.roles().isEmpty() || !user.roles().stream().allMatch(Role::isAuthority)) {
 			throw new FailureAnalyzedException(

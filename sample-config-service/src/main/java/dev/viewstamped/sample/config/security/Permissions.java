@@ -4,8 +4,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 import dev.viewstamped.sample.config.store.Scope;
+import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.http.HttpHeaders;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.core.Authentication;
@@ -30,6 +32,21 @@ public class Permissions {
 		Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
 		return (authentication == null || authentication instanceof AnonymousAuthenticationToken) ? null
 				: authentication.getName();
+	}
+
+	/**
+	 * Return whether a request comes from a person, as opposed to an application that
+	 * reads its configuration. An application uses no browser and no session, and its
+	 * user can change nothing.
+	 */
+	public boolean isPerson(HttpServletRequest request) {
+		if (request.getHeader("Sec-Fetch-Site") != null
+				|| String.valueOf(request.getHeader(HttpHeaders.ACCEPT)).contains("application/xhtml+xml")) {
+			return true;
+		}
+		Scope editable = scope(Role.EDITOR);
+		return user() != null && (request.getHeader(HttpHeaders.AUTHORIZATION) == null || editable.all()
+				|| !editable.applications().isEmpty());
 	}
 
 	/**

@@ -29,7 +29,7 @@ class SignOuts {
 
 	@ReplicatedCommand("security.sign-out")
 	void signOut(String user, long startMillis, Duration sessionTimeout) {
-		this.audit.makeRoom();
+		this.audit.makeRoom(null);
 		long latest = Math.max(startMillis, this.sessionStartMillis.getOrDefault(user, 0L));
 		this.sessionStartMillis.put(user, latest, sessionTimeout);
 	}

@@ -4,6 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.viewstamped.Command;
@@ -21,8 +26,9 @@ import org.springframework.stereotype.Component;
 
 /**
  * Who did what, in the order of the revisions. A record is committed together with the
- * changes that it describes. When the log reaches its size, the oldest records are
- * discarded.
+ * changes that it describes. The applications {@linkplain Shares share} the log's size,
+ * and each gives up its own oldest records. A record therefore has a part for each
+ * application that it concerns.
  */
 @Component
 public class AuditLog {
@@ -30,7 +36,7 @@ public class AuditLog {
 	private static final int MAX_COMMENT_LENGTH = 500;
 
 	/** Approximate size of a record, without its texts and changes. */
-	private static final int RECORD_BYTES = 200;
+	private static final int RECORD_BYTES = 260;
 
 	/** Approximate size of a change, without its names. */
 	private static final int CHANGE_BYTES = 100;
@@ -47,76 +53,124 @@ public class AuditLog {
 	 */
 	private static final int ROOM_BYTES = 1024;
 
-	private final ReplicatedMap<Long, AuditRecord> records;
+	/** Stands for the application of an action that concerns the whole service. */
+	private static final String SERVICE = "";
 
-	private final ReplicatedValue<Extent> extent;
+	private final ReplicatedMap<PartKey, Part> parts;
+
+	/** The keys of {@link #parts}, by application. */
+	private final ReplicatedMap<Age, Boolean> ages;
+
+	/** The revision of the latest discarded part of each application. */
+	private final ReplicatedMap<String, Long> discarded;
+
+	private final ReplicatedValue<Long> latestDiscarded;
+
+	private final Shares shares;
 
 	private final CommandContext context;
 
-	private final long maxBytes;
-
 	AuditLog(ReplicatedState state, CommandContext context, StoreProperties properties, VrProperties vr) {
-		this.records = state.map("audit", Long.class, AuditRecord.class);
-		this.extent = state.value("audit-extent", Extent.class, new Extent(0, 0));
+		this.parts = state.map("audit", PartKey.class, Part.class);
+		this.ages = state.map("audit-ages", Age.class, Boolean.class);
+		this.discarded = state.map("audit-discarded", String.class, Long.class);
+		this.latestDiscarded = state.value("audit-latest-discarded", Long.class, 0L);
+		this.shares = new Shares(state, "audit", StoreProperties.maxBytes(properties.audit().maxSize(), 10, vr));
 		this.context = context;
-		this.maxBytes = StoreProperties.maxBytes(properties.audit().maxSize(), 10, vr);
 	}
 
 	@ReplicatedCommand("audit.record")
 	void record(RecordAction command) {
-		makeRoom();
+		// A read must be recorded even if its application has nothing left to give up
+		String application = command.application();
+		makeRoom((application != null && this.shares.bytesOf(application) >= ROOM_BYTES) ? application : null);
 		append(command.author(), command.action(), command.application(), command.description(), List.of());
 	}
 
 	@ReplicatedQuery("audit.page")
 	AuditPage page(FindAuditRecords query) {
 		List<AuditRecord> found = new ArrayList<>();
-		Iterator<AuditRecord> older = this.records.range(null, query.before()).descending().values().iterator();
+		Iterator<Long> older = this.parts
+			.range(null, (query.before() != null) ? new PartKey(query.before(), SERVICE) : null)
+			.descending()
+			.keys()
+			.map(PartKey::revision)
+			.distinct()
+			.iterator();
 		long scannedBytes = 0;
 		Long last = null;
 		while (older.hasNext() && found.size() < query.size() && scannedBytes < MAX_SCANNED_BYTES) {
-			AuditRecord next = older.next();
+			last = older.next();
+			AuditRecord next = merge(partsOf(last));
 			next.within(query.scope()).ifPresent(found::add);
 			scannedBytes += sizeOf(next);
-			last = next.revision();
 		}
-		return new AuditPage(found, older.hasNext() ? last : null, discardedThrough());
+		long discardedThrough = discardedAfter(0).entrySet()
+			.stream()
+			.filter((latest) -> query.scope().includes(latest.getKey()))
+			.mapToLong(Map.Entry::getValue)
+			.max()
+			.orElse(0);
+		return new AuditPage(found, older.hasNext() ? last : null, discardedThrough);
 	}
 
 	void append(@Nullable String author, String action, @Nullable String application, @Nullable String comment,
 			List<KeyChange> changes) {
-		AuditRecord added = new AuditRecord(this.context.opNumber(), this.context.time(), author, action, application,
-				(comment != null) ? abbreviate(comment) : null, changes);
-		this.records.put(added.revision(), added);
-		Extent before = this.extent.get();
-		boolean full = FullState.isReported(this.context);
-		long limitBytes = full ? Math.min(before.sizeBytes(), this.maxBytes) : this.maxBytes;
-		// An action without changes leaves no other trace, so it never loses its own
-		// record
-		if (!full || changes.isEmpty()) {
-			limitBytes = Math.max(limitBytes, sizeOf(added));
+		Map<String, List<KeyChange>> byApplication = changes.isEmpty()
+				? Map.of(Objects.requireNonNullElse(application, SERVICE), changes) : changes.stream()
+					.collect(Collectors.groupingBy(KeyChange::application, TreeMap::new, Collectors.toList()));
+		byApplication.forEach(
+				(owner, own) -> append(owner,
+						new Part(
+								new AuditRecord(this.context.opNumber(), this.context.time(), author, action,
+										application, (comment != null) ? abbreviate(comment) : null, own),
+								byApplication.size())));
+	}
+
+	private void append(String application, Part part) {
+		long bytesBefore = this.shares.bytesOf(application);
+		long addedBytes = sizeOf(part.record());
+		this.parts.put(new PartKey(part.record().revision(), application), part);
+		this.ages.put(new Age(application, part.record().revision()), true);
+		this.shares.add(application, addedBytes);
+		evictWhile(application, (bytes) -> bytes > addedBytes && this.shares.isExceededBy(application));
+		if (FullState.isReported(this.context)) {
+			// An action without changes leaves no other trace, so it never loses its own
+			// record
+			long limitBytes = part.record().changes().isEmpty() ? Math.max(bytesBefore, addedBytes) : bytesBefore;
+			evictWhile(application, (bytes) -> bytes > limitBytes);
 		}
-		this.extent.set(evict(new Extent(before.sizeBytes() + sizeOf(added), before.discardedThrough()), limitBytes));
 	}
 
 	/**
 	 * Discard a few of the oldest records if the {@linkplain FullState state is full}.
 	 * Call this in the handler of a small command that must succeed at the quota.
+	 * @param application the application that gives up records. With {@code null}, for a
+	 * command of the whole service, it is the one that has the most
 	 */
-	public void makeRoom() {
+	public void makeRoom(@Nullable String application) {
 		if (FullState.isReported(this.context)) {
-			Extent before = this.extent.get();
-			this.extent.set(evict(before, Math.max(0, before.sizeBytes() - ROOM_BYTES)));
+			String owner = (application != null) ? application : this.shares.largest().orElse(SERVICE);
+			long limitBytes = this.shares.bytesOf(owner) - ROOM_BYTES;
+			evictWhile(owner, (bytes) -> bytes > limitBytes);
 		}
 	}
 
-	private Extent evict(Extent extent, long limitBytes) {
-		for (int evicted = 0; extent.sizeBytes() > limitBytes && evicted < MAX_EVICTIONS; evicted++) {
-			AuditRecord oldest = this.records.values().findFirst().orElseThrow();
-			this.records.remove(oldest.revision());
-			extent = new Extent(extent.sizeBytes() - sizeOf(oldest), oldest.revision());
-		}
-		return extent;
+	private void evictWhile(String application, LongPredicate isTooLarge) {
+		this.ages.startingWith(application)
+			.keys()
+			.limit(MAX_EVICTIONS)
+			.takeWhile((age) -> isTooLarge.test(this.shares.bytesOf(application)))
+			.forEach(this::remove);
+	}
+
+	private void remove(Age age) {
+		PartKey key = new PartKey(age.revision(), age.application());
+		this.shares.add(age.application(), -sizeOf(Objects.requireNonNull(this.parts.get(key)).record()));
+		this.parts.remove(key);
+		this.ages.remove(age);
+		this.discarded.put(age.application(), age.revision());
+		this.latestDiscarded.set(Math.max(this.latestDiscarded.get(), age.revision()));
 	}
 
 	private static String abbreviate(String comment) {
@@ -125,10 +179,11 @@ public class AuditLog {
 	}
 
 	static long sizeOf(AuditRecord record) {
-		long bytes = RECORD_BYTES + lengthOf(record.author()) + lengthOf(record.application())
+		long bytes = RECORD_BYTES + lengthOf(record.author()) + 3L * lengthOf(record.application())
 				+ lengthOf(record.comment());
 		for (KeyChange change : record.changes()) {
-			bytes += CHANGE_BYTES + change.application().length() + change.profile().length() + change.key().length();
+			bytes += CHANGE_BYTES + 3L * change.application().length() + change.profile().length()
+					+ change.key().length();
 		}
 		return bytes;
 	}
@@ -137,23 +192,45 @@ public class AuditLog {
 		return (text != null) ? text.getBytes(StandardCharsets.UTF_8).length : 0;
 	}
 
+	/**
+	 * Return the record of a revision, or {@code null} unless all its parts are left.
+	 */
 	@Nullable AuditRecord get(long revision) {
-		return this.records.get(revision);
+		List<Part> found = partsOf(revision);
+		return (!found.isEmpty() && found.size() == found.get(0).count()) ? merge(found) : null;
 	}
 
 	/**
-	 * Return the records after the given revision, oldest first. Call this in a handler.
+	 * Return what is left of the records after the given revision, oldest first.
 	 */
-	public Stream<AuditRecord> after(long revision) {
-		return this.records.range(revision + 1, null).values();
+	Stream<AuditRecord> after(long revision) {
+		return this.parts.range(new PartKey(revision + 1, SERVICE), null)
+			.keys()
+			.map(PartKey::revision)
+			.distinct()
+			.map(this::partsOf)
+			.map(AuditLog::merge);
+	}
+
+	private List<Part> partsOf(long revision) {
+		return this.parts.startingWith(revision).values().toList();
+	}
+
+	private static AuditRecord merge(List<Part> parts) {
+		AuditRecord first = parts.get(0).record();
+		return new AuditRecord(first.revision(), first.time(), first.author(), first.action(), first.application(),
+				first.comment(), parts.stream().flatMap((part) -> part.record().changes().stream()).toList());
 	}
 
 	/**
-	 * Return the revision of the latest record that was discarded, or 0 if there is none.
-	 * Call this in a handler.
+	 * Return the applications that have lost a record after the given revision, each with
+	 * the revision of the latest such record.
 	 */
-	public long discardedThrough() {
-		return this.extent.get().discardedThrough();
+	Map<String, Long> discardedAfter(long revision) {
+		return (this.latestDiscarded.get() <= revision) ? Map.of()
+				: this.discarded.entries()
+					.filter((latest) -> latest.getValue() > revision)
+					.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 	}
 
 	/**
@@ -188,14 +265,26 @@ public class AuditLog {
 	 * @param records the records, newest first. There can be fewer than requested
 	 * although there is a next page
 	 * @param nextBefore the start of the next page, or {@code null} if this is the last
-	 * @param discardedThrough the revision of the latest record that was discarded, or 0
+	 * @param discardedThrough the revision of the latest record of the requested
+	 * applications that was discarded, or 0
 	 */
 	public record AuditPage(List<AuditRecord> records, @Nullable Long nextBefore, long discardedThrough) {
 
 	}
 
-	record Extent(long sizeBytes, long discardedThrough) {
+	record PartKey(long revision, String application) {
+	}
 
+	record Age(String application, long revision) {
+	}
+
+	/**
+	 * What a record says about one application.
+	 *
+	 * @param record the record with the changes of that application
+	 * @param count the number of parts that the whole record had
+	 */
+	record Part(AuditRecord record, int count) {
 	}
 
 }

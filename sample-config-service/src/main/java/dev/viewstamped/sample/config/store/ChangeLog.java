@@ -3,6 +3,7 @@ package dev.viewstamped.sample.config.store;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedQuery;
@@ -26,8 +27,7 @@ public class ChangeLog {
 
 	@ReplicatedQuery("changes.page")
 	ChangePage page(FindChanges query) {
-		long missingThrough = this.audit.discardedThrough();
-		Iterator<AuditRecord> later = this.audit.after(Math.max(query.after(), missingThrough)).iterator();
+		Iterator<AuditRecord> later = this.audit.after(query.after()).iterator();
 		List<AuditRecord> found = new ArrayList<>();
 		long bytes = 0;
 		while (later.hasNext() && bytes < PAGE_BYTES) {
@@ -35,7 +35,7 @@ public class ChangeLog {
 			found.add(next);
 			bytes += AuditLog.sizeOf(next);
 		}
-		return new ChangePage(found, later.hasNext(), missingThrough);
+		return new ChangePage(found, later.hasNext(), this.audit.discardedAfter(query.after()));
 	}
 
 	/**
@@ -49,12 +49,12 @@ public class ChangeLog {
 	/**
 	 * Result of {@link FindChanges}.
 	 *
-	 * @param records the records after both the requested revision and
-	 * {@code missingThrough}, oldest first
+	 * @param records the records after the requested revision, oldest first
 	 * @param hasMore whether later records exist
-	 * @param missingThrough the latest revision whose record was discarded, or 0
+	 * @param missingThrough for each application that has lost such a record, the
+	 * revision of the latest one
 	 */
-	public record ChangePage(List<AuditRecord> records, boolean hasMore, long missingThrough) {
+	public record ChangePage(List<AuditRecord> records, boolean hasMore, Map<String, Long> missingThrough) {
 	}
 
 }

@@ -70,7 +70,7 @@ class ConfigStore {
 			applied.forEach((change) -> this.revisions.put(EntryId.prefix(change.application(), change.profile()),
 					this.context.opNumber()));
 			if (applied.stream().allMatch((change) -> change.type() == KeyChange.Type.DELETED)) {
-				this.audit.makeRoom();
+				applied.stream().map(KeyChange::application).distinct().forEach(this.audit::makeRoom);
 			}
 			this.audit.append(command.author(), command.action(), null, command.comment(), applied);
 		}
@@ -109,7 +109,8 @@ class ConfigStore {
 			this.history.discardPlainVersions(id.path());
 		}
 		if (FullState.isReported(this.context)) {
-			this.history.discardDeletedEntries(ROOM_PER_ENTRY + ROOM_PER_CHARACTER * version.textLength());
+			this.history.discardDeletedEntries(id.application(),
+					ROOM_PER_ENTRY + ROOM_PER_CHARACTER * version.textLength());
 		}
 		return new KeyChange(id.application(), id.profile(), id.key(),
 				(current != null) ? KeyChange.Type.UPDATED : KeyChange.Type.CREATED,

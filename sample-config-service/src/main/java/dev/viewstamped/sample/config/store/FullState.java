@@ -18,10 +18,10 @@ import org.springframework.stereotype.Component;
  * would never free space.
  * <p>
  * A command that the quota refuses is therefore sent once more, with a header. Its
- * handler then discards the history of deleted entries, and the audit log replaces old
- * records instead of growing. If the command still does not fit, nothing is discarded. A
- * header is used instead of an argument so that both attempts are the same request for an
- * idempotency key.
+ * handler then discards the history of its application's deleted entries, and the audit
+ * log replaces old records instead of growing. If the command still does not fit, nothing
+ * is discarded. A header is used instead of an argument so that both attempts are the
+ * same request for an idempotency key.
  */
 @Component
 public class FullState implements CallInterceptor {

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import dev.viewstamped.EntryRange;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.autoconfigure.VrProperties;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +16,8 @@ import org.springframework.stereotype.Component;
 /**
  * The earlier versions of entries. The current version is not repeated here, so a key
  * that is written once has no history. The history is bounded for each key and as a
- * whole. The versions that were replaced longest ago are discarded first.
+ * whole, which the applications {@linkplain Shares share}. Of an application's versions,
+ * those that were replaced longest ago are discarded first.
  */
 @Component
 class History {
@@ -30,25 +30,25 @@ class History {
 
 	private final ReplicatedMap<VersionKey, Replaced> versions;
 
-	/** The keys of {@link #versions}, in the order in which they were replaced. */
+	/**
+	 * The keys of {@link #versions}, by application and then in the order in which they
+	 * were replaced.
+	 */
 	private final ReplicatedMap<Age, Boolean> ages;
 
 	/** The current version of each deleted entry that still has earlier versions. */
 	private final ReplicatedMap<String, Version> deletions;
 
-	private final ReplicatedValue<Long> sizeBytes;
+	private final Shares shares;
 
 	private final int maxVersions;
-
-	private final long maxBytes;
 
 	History(ReplicatedState state, StoreProperties properties, VrProperties vr) {
 		this.versions = state.map("history", VersionKey.class, Replaced.class);
 		this.ages = state.map("history-ages", Age.class, Boolean.class);
 		this.deletions = state.map("deletions", String.class, Version.class);
-		this.sizeBytes = state.value("history-size", Long.class, 0L);
 		this.maxVersions = properties.history().maxVersions();
-		this.maxBytes = StoreProperties.maxBytes(properties.history().maxSize(), 4, vr);
+		this.shares = new Shares(state, "history", StoreProperties.maxBytes(properties.history().maxSize(), 4, vr));
 	}
 
 	/**
@@ -56,7 +56,8 @@ class History {
 	 * @param previous the entry before the change, or {@code null} if it did not exist
 	 */
 	void record(String path, @Nullable ConfigEntry previous, Version current) {
-		long bytesBefore = this.sizeBytes.get();
+		String application = applicationOf(path);
+		long bytesBefore = this.shares.bytesOf(application);
 		Version deletion = this.deletions.get(path);
 		if (deletion != null) {
 			removeDeletion(path, deletion);
@@ -67,26 +68,28 @@ class History {
 		}
 		if (current.content() == null) {
 			this.deletions.put(path, current);
-			this.sizeBytes.set(this.sizeBytes.get() + sizeOf(path, current));
+			this.shares.add(application, sizeOf(path, current));
 		}
 		if (deletion != null || previous != null) {
 			trim(path, this.maxVersions);
-			evict(Math.max(this.maxBytes, bytesBefore), Long.MAX_VALUE);
-			evict(this.maxBytes, MAX_EVICTIONS);
+			evict(application, bytesBefore, Long.MAX_VALUE);
+			evict(application, 0, MAX_EVICTIONS);
 		}
 	}
 
 	private void add(String path, Version version, long replacedAt) {
 		this.versions.put(new VersionKey(path, version.revision()), new Replaced(version, replacedAt));
-		this.ages.put(new Age(replacedAt, path, version.revision()), true);
-		this.sizeBytes.set(this.sizeBytes.get() + sizeOf(path, version));
+		this.ages.put(new Age(applicationOf(path), replacedAt, path, version.revision()), true);
+		this.shares.add(applicationOf(path), sizeOf(path, version));
 	}
 
-	private void evict(long limitBytes, long maxEvictions) {
-		if (this.sizeBytes.get() > limitBytes) {
-			this.ages.keys()
+	private void evict(String application, long retainedBytes, long maxEvictions) {
+		if (this.shares.isExceededBy(application)) {
+			this.ages.startingWith(application)
+				.keys()
 				.limit(maxEvictions)
-				.takeWhile((age) -> this.sizeBytes.get() > limitBytes)
+				.takeWhile((age) -> this.shares.isExceededBy(application)
+						&& this.shares.bytesOf(application) > retainedBytes)
 				.forEach((age) -> remove(new VersionKey(age.path(), age.revision())));
 		}
 	}
@@ -110,18 +113,21 @@ class History {
 	}
 
 	/**
-	 * Discard the history of deleted entries until the given amount of space is free.
+	 * Discard the history of an application's deleted entries until the given amount of
+	 * space is free.
 	 */
-	void discardDeletedEntries(long bytes) {
-		long targetBytes = this.sizeBytes.get() - bytes;
-		this.deletions.keys().takeWhile((path) -> this.sizeBytes.get() > targetBytes).forEach((path) -> trim(path, 0));
+	void discardDeletedEntries(String application, long bytes) {
+		long targetBytes = this.shares.bytesOf(application) - bytes;
+		deletions(EntryId.prefix(application)).keys()
+			.takeWhile((path) -> this.shares.bytesOf(application) > targetBytes)
+			.forEach((path) -> trim(path, 0));
 	}
 
 	private void remove(VersionKey key) {
 		Replaced replaced = Objects.requireNonNull(this.versions.get(key));
 		this.versions.remove(key);
-		this.ages.remove(new Age(replaced.replacedAt(), key.path(), key.revision()));
-		this.sizeBytes.set(this.sizeBytes.get() - sizeOf(key.path(), replaced.version()));
+		this.ages.remove(new Age(applicationOf(key.path()), replaced.replacedAt(), key.path(), key.revision()));
+		this.shares.add(applicationOf(key.path()), -sizeOf(key.path(), replaced.version()));
 		Version deletion = this.deletions.get(key.path());
 		if (deletion != null && this.versions.startingWith(key.path()).keys().findAny().isEmpty()) {
 			removeDeletion(key.path(), deletion);
@@ -130,11 +136,15 @@ class History {
 
 	private void removeDeletion(String path, Version deletion) {
 		this.deletions.remove(path);
-		this.sizeBytes.set(this.sizeBytes.get() - sizeOf(path, deletion));
+		this.shares.add(applicationOf(path), -sizeOf(path, deletion));
+	}
+
+	private static String applicationOf(String path) {
+		return EntryId.ofPath(path).application();
 	}
 
 	private static long sizeOf(String path, Version version) {
-		return OVERHEAD_BYTES + 2L * path.length() + version.textLength();
+		return OVERHEAD_BYTES + 2L * path.length() + applicationOf(path).length() + version.textLength();
 	}
 
 	/**
@@ -170,7 +180,7 @@ class History {
 
 	}
 
-	record Age(long replacedAt, String path, long revision) {
+	record Age(String application, long replacedAt, String path, long revision) {
 
 	}
 

@@ -48,11 +48,16 @@ class Batch {
 	/**
 	 * Return why a watcher cannot continue from a position, or {@code null} if it can.
 	 */
-	@Nullable ResetReason resetReason(Position position) {
+	@Nullable ResetReason resetReason(Position position, Selection selection) {
 		if (!position.isInGroupOf(this.latest)) {
 			return ResetReason.OTHER_GROUP;
 		}
-		return (position.revision() < this.page.missingThrough()) ? ResetReason.CHANGES_MISSING : null;
+		boolean missing = this.page.missingThrough()
+			.entrySet()
+			.stream()
+			.anyMatch((lost) -> position.revision() < lost.getValue()
+					&& selection.applications().includes(lost.getKey()));
+		return missing ? ResetReason.CHANGES_MISSING : null;
 	}
 
 	/**

@@ -49,7 +49,7 @@ class Watcher {
 		if (!this.stream.isIdle()) {
 			return;
 		}
-		ResetReason reason = batch.resetReason(this.position);
+		ResetReason reason = batch.resetReason(this.position, this.selection);
 		if (reason != null) {
 			reset(batch.latest(), reason);
 		}

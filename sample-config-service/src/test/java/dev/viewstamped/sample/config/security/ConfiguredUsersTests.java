@@ -11,6 +11,9 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.util.StringUtils;
 
@@ -41,6 +44,15 @@ class ConfiguredUsersTests {
 			.isThrownBy(() -> users("{noop}a", List.of(StringUtils.commaDelimitedListToStringArray(roles))))
 			.satisfies(
 					(ex) -> assertThat(ex.analysis().getDescription()).contains("config.security.users.alice.roles"));
+	}
+
+	@Test
+	void digestOfAPasswordVerifiesItButDoesNotReplaceIt() {
+		String digest = "5e884898da28047151d0e56f8dc6292773603d0d6aabbdd62a11ef721d1542d8";
+		AuthenticationProvider provider = users("{SHA-256}" + digest, List.of("monitor")).authenticationProvider();
+		assertThat(provider.authenticate(new UsernamePasswordAuthenticationToken("alice", "password"))).isNotNull();
+		assertThatExceptionOfType(AuthenticationException.class)
+			.isThrownBy(() -> provider.authenticate(new UsernamePasswordAuthenticationToken("alice", digest)));
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package dev.viewstamped.sample.config.security;
 
 import java.net.HttpCookie;
 import java.net.http.HttpResponse;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.nimbusds.jwt.JWTClaimsSet;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
 import dev.viewstamped.sample.config.ConfigServiceApplication;
@@ -34,6 +36,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -102,6 +106,23 @@ class SignInTests {
 		assertThat(Http.header(signIn(management, login, "root", "password"), "Location")).isEqualTo("/vr-console/");
 		assertThat(send(management, "GET", "/vr-console/", null).statusCode()).isEqualTo(200);
 		assertThat(Http.json(send(second, "GET", SESSION, null)).get("user").asString()).isEqualTo("root");
+	}
+
+	@Test
+	void transportSecretSignsNobodyIn() {
+		for (String property : List.of("vr.transport.secret", "config.security.session-key")) {
+			MockHttpServletResponse forged = new MockHttpServletResponse();
+			new EncryptedCookies(context.getEnvironment().getRequiredProperty(property), Clock.systemUTC()).write(
+					"config-session",
+					new JWTClaimsSet.Builder().subject("mallory")
+						.claim("start", 1)
+						.claim("roles", List.of("operator:*")),
+					TIMEOUT, new MockHttpServletRequest(), forged);
+			assertThat(
+					second.get(SESSION, "Cookie", "config-session=" + forged.getCookies()[0].getValue()).statusCode())
+				.as(property)
+				.isEqualTo(property.startsWith("vr.") ? 401 : 200);
+		}
 	}
 
 	@Test

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -133,6 +134,15 @@ class WatchersTests {
 	}
 
 	@Test
+	void recordsThatAnotherApplicationHasLostResetNoWatcher() {
+		change("bank", "shop", "bank");
+		this.missingThrough = 2;
+		Client client = watch(new Selection(Scope.of(Set.of("bank")), Set.of(), Scope.ALL), 0);
+		settle();
+		assertThat(client.events()).containsExactly("ready 0", "change 1", "change 3");
+	}
+
+	@Test
 	void stalledWatcherIsSentNothingAndIsResetWhenTheLogHasMovedOn() {
 		Client client = watch(ALL, 0);
 		client.idle = false;
@@ -246,12 +256,15 @@ class WatchersTests {
 	private QueryResult<?> answer(Query<?> query, ReadOptions options) {
 		this.queries++;
 		long applied = this.skippedByRestore + this.log.size() - (options.equals(ReadOptions.stale()) ? this.lag : 0);
-		long after = Math.max(this.missingThrough, (query instanceof FindChanges find) ? find.after() : 0);
+		long after = (query instanceof FindChanges find) ? find.after() : 0;
 		List<AuditRecord> later = this.log.stream()
 			.filter((record) -> record.revision() > after && record.revision() <= applied)
+			.filter((record) -> record.revision() > this.missingThrough
+					|| !record.changes().get(0).application().equals("shop"))
 			.toList();
 		return new QueryResult<>(
-				new ChangePage(later.stream().limit(PAGE_SIZE).toList(), later.size() > PAGE_SIZE, this.missingThrough),
+				new ChangePage(later.stream().limit(PAGE_SIZE).toList(), later.size() > PAGE_SIZE,
+						(this.missingThrough > after) ? Map.of("shop", this.missingThrough) : Map.of()),
 				applied, new ReadToken(GROUP, 0, applied).encode());
 	}
 
