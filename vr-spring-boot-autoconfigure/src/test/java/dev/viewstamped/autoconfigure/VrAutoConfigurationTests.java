@@ -174,9 +174,9 @@ class VrAutoConfigurationTests {
 				assertThat(properties.limits().commandSize()).isEqualTo(DataSize.ofKilobytes(8));
 				assertThat(properties.reads().lease()).isTrue();
 				assertThat(properties.transport().path()).isEqualTo("/a/b");
-				assertThat(properties.transport().secret()).isEqualTo("hush");
+				assertThat(properties.transport().secret()).isEqualTo("hush-hush-hush-hush");
 				assertThat(properties.client().secret()).isEqualTo("hush-of-the-clients");
-				assertThat(properties.toString()).doesNotContain("hush");
+				assertThat(properties.toString()).doesNotContain("hush-hush-hush-hush");
 				assertThat(context.getBean(VrConnectionDetails.class).getMembers()).containsExactly("a:1", "b:2");
 			});
 	}

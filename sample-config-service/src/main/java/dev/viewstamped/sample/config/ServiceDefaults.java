@@ -140,7 +140,7 @@ class ServiceDefaults implements ApplicationListener<ApplicationContextInitializ
 	}
 
 	/**
-	 * Whoever has this key can sign in as anyone, so it must not follow from the
+	 * A holder of this key can sign in as anyone, so it must not follow from the
 	 * transport secret, which a witness has too.
 	 */
 	private static String defaultSessionKey(Environment environment, Placement placement) {
