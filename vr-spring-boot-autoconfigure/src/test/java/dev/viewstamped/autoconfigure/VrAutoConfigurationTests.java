@@ -176,7 +176,7 @@ class VrAutoConfigurationTests {
 				assertThat(properties.transport().path()).isEqualTo("/a/b");
 				assertThat(properties.transport().secret()).isEqualTo("hush-hush-hush-hush");
 				assertThat(properties.client().secret()).isEqualTo("hush-of-the-clients");
-				assertThat(properties.toString()).doesNotContain("hush-hush-hush-hush");
+				assertThat(properties.toString()).doesNotContain("hush");
 				assertThat(context.getBean(VrConnectionDetails.class).getMembers()).containsExactly("a:1", "b:2");
 			});
 	}
