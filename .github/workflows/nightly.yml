@@ -44,6 +44,7 @@ jobs:
           - { name: state, tests: 'QuotaVerification,IdempotencyVerification,DeploymentVerification' }
           - { name: members, tests: 'BackupVerification,WitnessVerification' }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
+          - { name: disks, tests: 'DiskFaultVerification' }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5

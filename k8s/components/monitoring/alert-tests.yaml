@@ -137,6 +137,22 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrSlowDisk"}', value: 1}]}
+- name: VrDiskUnavailable
+  interval: 1m
+  input_series:
+  - series: vr_disk_unavailable{job="vr", instance="vr-0"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrDiskUnavailable"}', value: 1}]}
+- name: VrStorageFilesLost
+  interval: 1m
+  input_series:
+  - series: vr_disk_losses_total{job="vr", instance="vr-0"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrStorageFilesLost"}', value: 1}]}
 - name: VrDiskAlmostFull
   interval: 1m
   input_series:

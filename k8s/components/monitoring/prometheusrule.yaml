@@ -111,6 +111,21 @@ spec:
       annotations:
         summary: Syncing the journal takes more than 500 ms on average.
         runbook: docs/operations.md#storage-modes
+    - alert: VrDiskUnavailable
+      expr: vr_disk_unavailable == 1
+      for: 1m
+      labels:
+        severity: critical
+      annotations:
+        summary: The disk of a replica hangs, needs seconds for a write or has lost its files, so the group cannot rely on that replica.
+        runbook: docs/operations.md#members-that-do-not-acknowledge
+    - alert: VrStorageFilesLost
+      expr: increase(vr_disk_losses_total[30m]) > 0
+      labels:
+        severity: warning
+      annotations:
+        summary: Files of a running replica were deleted or replaced.
+        runbook: docs/operations.md#storage-modes
     - alert: VrDiskAlmostFull
       expr: disk_free_bytes / disk_total_bytes < 0.1 and on (job, instance) vr_journal_size_bytes
       for: 5m

@@ -52,8 +52,20 @@ public record GroupCondition(Code code, List<String> unreachable, String message
 		/** An unexpected error stopped the replica or client. */
 		HANDLER_ERROR,
 
-		/** The disk failed or cannot keep up. */
+		/** The disk failed, and the replica has stopped. */
 		STORAGE_ERROR,
+
+		/**
+		 * The disk takes more than a second to answer. The replica keeps serving, and
+		 * resumes by itself.
+		 */
+		SLOW_DISK,
+
+		/**
+		 * The files of the running replica were removed or replaced. It keeps serving,
+		 * and writes its state again.
+		 */
+		FILES_LOST,
 
 		/** The group uses versions that this process does not support. */
 		OUTDATED,

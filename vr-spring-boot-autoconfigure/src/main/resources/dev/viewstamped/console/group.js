@@ -13,6 +13,9 @@ const STATES = {
 	member: { label: 'Member', tone: 'ok' },
 	standby: { label: 'Standby' },
 	'view-change': { label: 'View change', tone: 'warn' },
+	disk: { label: 'Disk problem', tone: 'danger' },
+	'state-transfer': { label: 'Catching up', tone: 'warn' },
+	'no-primary': { label: 'Cut off', tone: 'warn' },
 	recovering: { label: 'Recovering', tone: 'warn' },
 	transitioning: { label: 'Transitioning', tone: 'warn' },
 	retired: { label: 'Retired' },
@@ -47,7 +50,7 @@ export function standbysOf(node) {
 function describe(node, member, standby) {
 	const self = member.memberId === node.memberId;
 	const peer = node.peers?.find((it) => it.memberId === member.memberId) ?? {};
-	const { status = 'normal', build, clock } = self ? node : peer;
+	const { status = 'normal', obstacle, build, clock } = self ? node : peer;
 	const reachable = self || Boolean(peer.reachable && peer.connected);
 	// A retired replica does not learn which member is the primary
 	const role = (node.status === 'retired') ? 'member' : member.witness ? 'witness'
@@ -55,8 +58,9 @@ function describe(node, member, standby) {
 	const state = !reachable ? 'unreachable' : standby ? 'standby' : (status === 'normal') ? role : status;
 	return {
 		...peer, ...member, self, standby, build, clock, reachable, state,
-		available: reachable && (standby || VOTING.includes(status)),
-		...STATES[state] ?? { label: state },
+		// A member that answers but does not acknowledge entries has an obstacle
+		available: reachable && (standby || (VOTING.includes(status) && !obstacle)),
+		...STATES[(state === role && obstacle) || state] ?? { label: state },
 	};
 }
 

@@ -44,7 +44,9 @@ final class LocalProcess {
 				"-XX:-BytecodeVerificationRemote", "-Djdk.net.hosts.file=" + hosts, "-cp", program.classPath(),
 				Program.class.getName(), program.application().getName()));
 		command.addAll(arguments);
-		this.process = new ProcessBuilder(command).redirectErrorStream(true)
+		ProcessBuilder builder = new ProcessBuilder(command);
+		builder.environment().putAll(program.environment());
+		this.process = builder.redirectErrorStream(true)
 			.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
 			.start();
 	}

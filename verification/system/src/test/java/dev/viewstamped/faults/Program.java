@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 import org.springframework.boot.SpringApplication;
 
@@ -14,8 +15,9 @@ import org.springframework.boot.SpringApplication;
  * @param application the configuration class of a Spring Boot application
  * @param jvmOptions the JVM options
  * @param classPath the class path
+ * @param environment additional environment variables
  */
-record Program(Class<?> application, List<String> jvmOptions, String classPath) {
+record Program(Class<?> application, List<String> jvmOptions, String classPath, Map<String, String> environment) {
 
 	static final String TEST_CLASS_PATH = System.getProperty("surefire.test.class.path",
 			System.getProperty("java.class.path"));
@@ -25,6 +27,14 @@ record Program(Class<?> application, List<String> jvmOptions, String classPath) 
 	 */
 	Program(Class<?> application, List<String> jvmOptions) {
 		this(application, jvmOptions, TEST_CLASS_PATH);
+	}
+
+	Program(Class<?> application, List<String> jvmOptions, String classPath) {
+		this(application, jvmOptions, classPath, Map.of());
+	}
+
+	Program with(Map<String, String> variables) {
+		return new Program(this.application, this.jvmOptions, this.classPath, variables);
 	}
 
 	/**

@@ -3,7 +3,6 @@ package dev.viewstamped.internal.diagnostics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.protocol.message.Header;
@@ -242,18 +241,26 @@ public final class ConditionText {
 		}
 		if (condition instanceof Condition.LogMismatch it) {
 			return "This replica stopped because its log conflicts with the log of view %s at op %s. %s"
-				.formatted(it.view(), it.opNumber(), discardState());
+				.formatted(it.view(), it.opNumber(), this.durable
+						? "Call POST /actuator/vr/repair on this replica to discard its state and recover from the other members"
+						: discardState());
 		}
 		if (condition instanceof Condition.Outdated it) {
 			return ("This replica stopped because the group uses %s, but this process supports only %s. Deploy the "
 					+ "release that the other members run")
 				.formatted(it.agreed(), it.supported());
 		}
-		if (condition instanceof Condition.DiskTooSlow it) {
-			return ("This replica stopped because its disk is too slow: %s MB of the log are waiting, and the last "
-					+ "progress was %s s ago. Fix the disk of vr.storage.directory and restart the application")
-				.formatted(it.waitingBytes() >> 20, TimeUnit.NANOSECONDS.toSeconds(it.stalledNanos()));
+		if (condition instanceof Condition.SlowDisk it) {
+			return ("The disk of vr.storage.directory has taken more than %s s to %s. This member counts as unavailable, "
+					+ "and resumes by itself when the disk keeps up. Check the disk, and do not stop another member")
+				.formatted(it.seconds(), it.wholeState() ? "write the state" : "answer");
 		}
+		if (condition instanceof Condition.FilesLost it) {
+			return it.problem()
+					+ ". This member acknowledges nothing until it has written its state again. Do not stop "
+					+ "it, because its state is only in memory";
+		}
+
 		return (condition instanceof Condition.DiskFailed it) ? it.problem() : failure((Condition.Failed) condition);
 	}
 
@@ -276,7 +283,7 @@ public final class ConditionText {
 
 	private String discardState() {
 		return this.durable
-				? "Call POST /actuator/vr/repair on this replica to discard its state and recover from the other members"
+				? "Restart this replica with an empty vr.storage.directory, so that it recovers from the other members"
 				: "Restart this replica so that it recovers the state from the other members";
 	}
 

@@ -10,11 +10,15 @@ package dev.viewstamped.internal.storage;
  * or half the size of the state if that is larger
  * @param checkpointBytesPerSecond the rate limit for writing checkpoint files, which
  * leaves disk bandwidth for the journal
+ * @param backlogBytes the size of the entries that may wait for the disk. Beyond it they
+ * are dropped, and the whole state is written instead
  */
-public record DurableOptions(long segmentBytes, int batchBytes, long checkpointBytes, long checkpointBytesPerSecond) {
+public record DurableOptions(long segmentBytes, int batchBytes, long checkpointBytes, long checkpointBytesPerSecond,
+		long backlogBytes) {
 
 	public DurableOptions {
-		if (segmentBytes < 1 || batchBytes < 1 || checkpointBytes < 1 || checkpointBytesPerSecond < 1) {
+		if (segmentBytes < 1 || batchBytes < 1 || checkpointBytes < 1 || checkpointBytesPerSecond < 1
+				|| backlogBytes < 1) {
 			throw new IllegalArgumentException("All sizes must be positive");
 		}
 	}
@@ -23,7 +27,7 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 	 * Return options that suit most disks.
 	 */
 	public static DurableOptions defaults() {
-		return new DurableOptions(16L << 20, 4 << 20, 8L << 20, 64L << 20);
+		return new DurableOptions(16L << 20, 4 << 20, 8L << 20, 64L << 20, 256L << 20);
 	}
 
 	/**
@@ -34,7 +38,15 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 	public static DurableOptions withoutState() {
 		DurableOptions defaults = defaults();
 		return new DurableOptions(defaults.segmentBytes, defaults.batchBytes, 2L << 20,
-				defaults.checkpointBytesPerSecond);
+				defaults.checkpointBytesPerSecond, defaults.backlogBytes);
+	}
+
+	/**
+	 * Return these options with a backlog of at most the given size.
+	 */
+	public DurableOptions withBacklogAtMost(long bytes) {
+		return new DurableOptions(this.segmentBytes, this.batchBytes, this.checkpointBytes,
+				this.checkpointBytesPerSecond, Math.min(this.backlogBytes, bytes));
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.port.DiskStatus;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
@@ -38,6 +39,9 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	 */
 	private static final long IDLE_NANOS = 250_000_000;
 
+	/** The time between checks of the files, and between attempts to write them again. */
+	private static final long CHECK_NANOS = 500_000_000;
+
 	private final StorageDirectory directory;
 
 	private final StorageIdentity identity;
@@ -50,7 +54,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 
 	private final JournalContext context;
 
-	private final StorageQueue queue = new StorageQueue();
+	private final StorageQueue queue;
 
 	private final AtomicBoolean failed = new AtomicBoolean();
 
@@ -79,6 +83,12 @@ public final class DurableStorage implements Storage, AutoCloseable {
 
 	private long commitChangedNanos;
 
+	private volatile boolean checking;
+
+	private @Nullable Long checkStartNanos;
+
+	private @Nullable Long rewriteNanos;
+
 	private DurableStorage(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
 			StorageLanes lanes, StorageListener listener, DirectoryFormat newest) {
 		this.directory = directory;
@@ -86,6 +96,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		this.options = options;
 		this.lanes = lanes;
 		this.listener = listener;
+		this.queue = new StorageQueue(options.backlogBytes());
 		this.context = JournalContext.of(directory, options, lanes, newest);
 	}
 
@@ -200,6 +211,14 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	@Override
+	public void rewrite(@Nullable Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState) {
+		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
+		add(new StorageQueue.Rewrite(new StorageQueue.Replace(base, checkpoint, suffix, persistentState)));
+		this.bytesAtOffer = this.submittedBytes;
+		this.latest = null;
+	}
+
+	@Override
 	public void checkpoint(Checkpoint checkpoint) {
 		this.latest = checkpoint;
 		this.bytesAtLatest = this.submittedBytes;
@@ -231,7 +250,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	public void finish(Duration timeout) {
 		StorageWorker current = this.worker;
 		Checkpoint last = this.latest;
-		if (current == null || last == null || !this.hasState || isStopped()) {
+		if (current == null || last == null || !this.hasState || isStopped() || this.queue.isAbandoned()) {
 			return;
 		}
 		long endNanos = this.lanes.nanoTime() + timeout.toNanos();
@@ -251,18 +270,56 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		this.commitChanged = true;
 	}
 
+	@Override
+	public DiskStatus poll(long nowNanos) {
+		StorageWorker current = this.worker;
+		if (current == null || !this.hasState || isStopped()) {
+			return DiskStatus.HEALTHY;
+		}
+		writeIdleCommit(nowNanos);
+		long unansweredNanos = check(current, nowNanos);
+		boolean needsRewrite = this.queue.needsRewrite()
+				&& (this.rewriteNanos == null || nowNanos - this.rewriteNanos >= CHECK_NANOS);
+		if (needsRewrite) {
+			this.rewriteNanos = nowNanos;
+		}
+		return new DiskStatus(unansweredNanos, current.loss(), needsRewrite);
+	}
+
+	/**
+	 * Start a check of the files if one is due.
+	 * @return how long the current check has taken so far
+	 */
+	private long check(StorageWorker current, long nowNanos) {
+		if (this.checkStartNanos == null) {
+			this.checkStartNanos = nowNanos;
+		}
+		long elapsedNanos = nowNanos - this.checkStartNanos;
+		if (this.checking) {
+			return elapsedNanos;
+		}
+		if (elapsedNanos >= CHECK_NANOS) {
+			this.checkStartNanos = nowNanos;
+			this.checking = true;
+			this.lanes.execute(Lane.COMMIT, () -> {
+				current.check();
+				this.checking = false;
+			});
+		}
+		return 0;
+	}
+
 	/**
 	 * Write the commit-number once it has stopped changing. It otherwise waits for the
 	 * next entry, however long that takes, and a replica that restarts without a quorum
-	 * could not include the last commands in a backup. Call this every few milliseconds.
-	 * @param nowNanos the monotonic time
+	 * could not include the last commands in a backup.
 	 */
-	public void tick(long nowNanos) {
+	private void writeIdleCommit(long nowNanos) {
 		if (this.commitChanged) {
 			this.commitChanged = false;
 			this.commitChangedNanos = nowNanos;
 		}
-		else if (this.commitUnwritten && this.hasState && nowNanos - this.commitChangedNanos >= IDLE_NANOS) {
+		else if (this.commitUnwritten && nowNanos - this.commitChangedNanos >= IDLE_NANOS) {
 			this.commitUnwritten = false;
 			add(new StorageQueue.Commit());
 			scheduleWrite();
@@ -290,7 +347,8 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		return new StorageReport(this.directory.location(), whyStateLost() != null, this.failed.get(), meter.bytes(),
 				meter.segments(), meter.syncCount(), meter.totalSyncNanos(), meter.lastSyncNanos(),
 				(latest != null) ? latest.opNumber() : 0, (latest != null) ? latest.bytes() : 0, age,
-				(current != null) ? current.writingOpNumber() : 0, (current != null) ? current.writtenBytes() : 0);
+				(current != null) ? current.writingOpNumber() : 0, (current != null) ? current.writtenBytes() : 0,
+				(current != null) ? current.losses() : 0);
 	}
 
 	/**

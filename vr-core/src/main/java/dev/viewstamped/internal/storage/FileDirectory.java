@@ -15,9 +15,12 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +39,7 @@ public final class FileDirectory implements StorageDirectory {
 
 	private static final String PROPERTY = "vr.storage.directory";
 
-	/** A replica stops itself after this long without progress on disk. */
+	/** How long to wait for disk space, and for an operation when closing. */
 	private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	/**
@@ -48,11 +51,14 @@ public final class FileDirectory implements StorageDirectory {
 
 	private final Path path;
 
-	private final FileChannel lock;
+	private volatile FileChannel lock;
 
 	private final ResourceShortage shortage;
 
 	private final Map<String, FileChannel> channels = new ConcurrentHashMap<>();
+
+	/** What identifies each open file, including the lock file, in the file system. */
+	private final Map<String, Object> keys = new ConcurrentHashMap<>();
 
 	/**
 	 * Operations in progress hold the read lock. Closing takes the write lock
@@ -60,10 +66,10 @@ public final class FileDirectory implements StorageDirectory {
 	 */
 	private final StampedLock use = new StampedLock();
 
-	private FileDirectory(Path path, FileChannel lock) {
+	private FileDirectory(Path path) {
 		this.path = path;
-		this.lock = lock;
 		this.shortage = new ResourceShortage(path.toString(), TIMEOUT_NANOS);
+		this.lock = lock(path, this.keys);
 	}
 
 	/**
@@ -71,8 +77,11 @@ public final class FileDirectory implements StorageDirectory {
 	 * @throws StorageException if the directory is not readable and writable, or is
 	 * already in use
 	 */
-	public static synchronized FileDirectory open(Path path) {
-		Path directory = path.toAbsolutePath().normalize();
+	public static FileDirectory open(Path path) {
+		return new FileDirectory(path.toAbsolutePath().normalize());
+	}
+
+	private static synchronized FileChannel lock(Path directory, Map<String, Object> keys) {
 		FileChannel channel = null;
 		try {
 			Files.createDirectories(directory, OwnerOnly.DIRECTORY.attributes(directory));
@@ -91,7 +100,8 @@ public final class FileDirectory implements StorageDirectory {
 			LOCKS.put(real, channel);
 			OwnerOnly.DIRECTORY.apply(directory);
 			OwnerOnly.FILE.apply(directory.resolve(LOCK));
-			return new FileDirectory(directory, channel);
+			keys.put(LOCK, key(directory.resolve(LOCK)));
+			return channel;
 		}
 		catch (IOException ex) {
 			close(channel);
@@ -99,6 +109,12 @@ public final class FileDirectory implements StorageDirectory {
 					? "this process does not have read and write permission for " + ex.getMessage() : ex.toString(),
 					ex);
 		}
+	}
+
+	private static Object key(Path file) throws IOException {
+		// A file system without keys, as on Windows, does not let others remove open
+		// files
+		return Objects.requireNonNullElse(Files.readAttributes(file, BasicFileAttributes.class).fileKey(), file);
 	}
 
 	private static boolean isLocked(FileChannel channel) throws IOException {
@@ -229,6 +245,49 @@ public final class FileDirectory implements StorageDirectory {
 	}
 
 	@Override
+	public @Nullable String findReplaced(Collection<String> names) throws IOException {
+		for (String name : names) {
+			// An open file keeps its key to itself
+			use(() -> channel(name, false));
+			if (!isInPlace(name)) {
+				return name;
+			}
+		}
+		return holdsLock() ? null : LOCK;
+	}
+
+	private boolean holdsLock() throws IOException {
+		return this.lock.isOpen() && isInPlace(LOCK);
+	}
+
+	private boolean isInPlace(String name) throws IOException {
+		try {
+			return key(this.path.resolve(name)).equals(this.keys.get(name));
+		}
+		catch (NoSuchFileException ex) {
+			return false;
+		}
+	}
+
+	@Override
+	public void reclaim() throws IOException {
+		use(() -> {
+			for (String name : this.channels.keySet()) {
+				closeChannel(name);
+			}
+			if (!holdsLock()) {
+				this.lock.close();
+				try {
+					this.lock = lock(this.path, this.keys);
+				}
+				catch (StorageException ex) {
+					throw new IOException(ex.getMessage(), ex);
+				}
+			}
+		});
+	}
+
+	@Override
 	public void hurry() {
 		this.shortage.disableRetries();
 	}
@@ -287,6 +346,7 @@ public final class FileDirectory implements StorageDirectory {
 									OwnerOnly.FILE.attributes(file)))
 					: open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
 			this.channels.put(name, channel);
+			this.keys.put(name, key(file));
 			// A manual copy may have left the permissions too broad
 			OwnerOnly.FILE.apply(file);
 		}
@@ -298,6 +358,7 @@ public final class FileDirectory implements StorageDirectory {
 	}
 
 	private void closeChannel(String name) throws IOException {
+		this.keys.remove(name);
 		FileChannel channel = this.channels.remove(name);
 		if (channel != null) {
 			channel.close();

@@ -5,10 +5,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The write-ahead journal of a replica, consisting of full segments and one active
@@ -32,6 +35,8 @@ final class Journal {
 	private long fullBytes;
 
 	private boolean hasDropped;
+
+	private SyncedMark mark = SyncedMark.NONE;
 
 	private Journal(JournalContext context, SegmentHeader first, PersistentState persistentState) throws IOException {
 		this.context = context;
@@ -179,6 +184,39 @@ final class Journal {
 		SegmentHeader header = this.active.header();
 		SyncedMark mark = new SyncedMark(header.generation(), header.segment(), this.active.position());
 		mark.write(this.context.directory(), this.context.meter().syncCount());
+		this.mark = mark;
+	}
+
+	/**
+	 * Return whether the directory has the latest mark, by which a restart would notice
+	 * anything that is missing from the journal.
+	 * @throws IOException if an I/O error occurs
+	 */
+	boolean isMarked() throws IOException {
+		return SyncedMark.read(this.context.directory()).equals(this.mark);
+	}
+
+	/**
+	 * Return the files of the journal, each with the size that it must have at least.
+	 */
+	Map<String, Long> files() {
+		Map<String, Long> files = new LinkedHashMap<>();
+		this.full.forEach((segment) -> files.put(SegmentHeader.fileName(segment.number()), segment.bytes()));
+		files.put(SegmentHeader.fileName(this.active.header().segment()), 0L);
+		files.put(SyncedMark.FILE, 0L);
+		return files;
+	}
+
+	/**
+	 * Return the name of the active segment or of the mark, if something else has written
+	 * to it.
+	 * @throws IOException if an I/O error occurs
+	 */
+	@Nullable String findOverwritten() throws IOException {
+		if (this.mark.isAfter(SyncedMark.read(this.context.directory()))) {
+			return SyncedMark.FILE;
+		}
+		return this.active.isUntouched() ? null : SegmentHeader.fileName(this.active.header().segment());
 	}
 
 	/**

@@ -1,12 +1,14 @@
 package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends checksummed records to the active journal segment through a reusable buffer,
@@ -36,6 +38,13 @@ final class JournalWriter {
 	private long freshEnd;
 
 	private int recordStart;
+
+	private @Nullable Fingerprint lastRecord;
+
+	private @Nullable Fingerprint lastSynced;
+
+	/** A record that was synced at the time of the last check. */
+	private @Nullable Fingerprint checked;
 
 	private JournalWriter(StorageDirectory directory, SegmentHeader header) {
 		this.directory = directory;
@@ -138,6 +147,23 @@ final class JournalWriter {
 	void sync() throws IOException {
 		this.directory.sync(this.fileName);
 		this.synced = this.written;
+		this.lastSynced = this.lastRecord;
+	}
+
+	/**
+	 * Return whether the file still has a record that it had at the previous call. It
+	 * does not if it was truncated or overwritten, even if records were appended since.
+	 * @throws IOException if an I/O error occurs
+	 */
+	boolean isUntouched() throws IOException {
+		Fingerprint expected = (this.checked != null) ? this.checked : this.lastSynced;
+		this.checked = this.lastSynced;
+		if (expected == null) {
+			return true;
+		}
+		ByteBuffer checksum = ByteBuffer.allocate(Integer.BYTES);
+		this.directory.read(this.fileName, expected.position(), checksum);
+		return checksum.getInt(0) == expected.checksum();
 	}
 
 	private void start(RecordType type) {
@@ -155,14 +181,20 @@ final class JournalWriter {
 			throw new IOException("A record of %s bytes is too large for the journal".formatted(bodyBytes));
 		}
 		this.buffer.putInt(this.recordStart + Integer.BYTES, bodyBytes);
-		this.buffer.putInt(this.recordStart, this.frame.checksum(this.header.generation(), this.header.segment(),
-				this.written + this.recordStart, this.buffer.buffer(), this.recordStart, bodyBytes));
+		long position = this.written + this.recordStart;
+		int checksum = this.frame.checksum(this.header.generation(), this.header.segment(), position,
+				this.buffer.buffer(), this.recordStart, bodyBytes);
+		this.buffer.putInt(this.recordStart, checksum);
+		this.lastRecord = new Fingerprint(position, checksum);
 		// The buffer is always written at an aligned position, so padding it also aligns
 		// the file
 		this.buffer.pad(RecordFrame.ALIGNMENT);
 		if (this.buffer.position() >= WRITE_BYTES) {
 			write();
 		}
+	}
+
+	private record Fingerprint(long position, int checksum) {
 	}
 
 }

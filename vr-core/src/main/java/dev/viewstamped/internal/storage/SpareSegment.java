@@ -80,6 +80,13 @@ final class SpareSegment {
 		}
 	}
 
+	/**
+	 * Stop relying on the spare file, which may have been removed.
+	 */
+	void forget() {
+		this.ready.set(false);
+	}
+
 	boolean isReady() {
 		return this.ready.get();
 	}

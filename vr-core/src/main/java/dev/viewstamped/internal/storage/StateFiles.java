@@ -2,7 +2,9 @@ package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
@@ -94,6 +96,8 @@ final class StateFiles {
 					this.context.lanes().currentTimeMillis(), progress);
 			this.checkpointFiles.publish(file);
 			files.add(file);
+			// An earlier attempt may have left a file of that name
+			garbage.remove(file.fileName());
 		}
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
 		Journal next = Journal.create(this.context, generation, segment, base, persistentState);
@@ -149,6 +153,63 @@ final class StateFiles {
 		garbage.addAll(current.dropThrough(base));
 		write(before.withCheckpoints(retained, base, current.firstSegment()));
 		return garbage;
+	}
+
+	/**
+	 * Check that the files of the state are still in the directory. A process can keep
+	 * writing to files that no restart would find.
+	 * @return what is wrong, or {@code null} if nothing is
+	 */
+	@Nullable String findLoss() {
+		StorageDirectory directory = this.context.directory();
+		Journal current = this.journal;
+		Map<String, Long> sizes = new LinkedHashMap<>();
+		sizes.put(SuperblockFile.FILE, (long) SuperblockFile.COPIES * SuperblockFile.BLOCK_BYTES);
+		if (current != null) {
+			sizes.putAll(current.files());
+			this.superblock.checkpoints().forEach((file) -> sizes.put(file.fileName(), file.bytes()));
+		}
+		try {
+			for (Map.Entry<String, Long> file : sizes.entrySet()) {
+				if (directory.size(file.getKey()) < file.getValue()) {
+					return "'%s' is missing or truncated".formatted(file.getKey());
+				}
+			}
+			String replaced = directory.findReplaced(sizes.keySet());
+			replaced = (replaced == null && current != null) ? current.findOverwritten() : replaced;
+			return (replaced != null) ? "'%s' was removed or replaced".formatted(replaced) : null;
+		}
+		catch (IOException ex) {
+			// As a network file system answers for a file that another machine has
+			// deleted
+			return "its files cannot be examined: " + ex;
+		}
+	}
+
+	/**
+	 * Prepare a directory whose files were lost for a new state. If the process stops
+	 * before that is installed, the next one must neither resume from older files nor
+	 * take the member for a new one.
+	 * @throws IOException if an I/O error occurs, or the directory now belongs to another
+	 * replica
+	 */
+	void reclaim() throws IOException {
+		StorageDirectory directory = this.context.directory();
+		directory.reclaim();
+		this.context.spare().forget();
+		Superblock found = new SuperblockFile(directory, this.context.newestFormat()).read();
+		if (found != null && !found.identity().equals(this.superblock.identity())) {
+			throw new IOException("The directory now belongs to member %s of group '%s'"
+				.formatted(found.identity().memberId(), found.identity().groupName()));
+		}
+		if (found == null || this.journal == null || !this.journal.isMarked()) {
+			this.superblockFile.create(this.superblock.lost());
+		}
+		for (String name : directory.list()) {
+			if (CheckpointFile.isName(name) && CheckpointFiles.isTemporary(name)) {
+				directory.delete(name);
+			}
+		}
 	}
 
 	private void write(Superblock next) throws IOException {

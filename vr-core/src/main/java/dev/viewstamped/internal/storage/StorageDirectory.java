@@ -2,7 +2,10 @@ package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.List;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * File I/O abstraction over a replica's storage directory, which reads, writes, syncs,
@@ -86,6 +89,26 @@ public interface StorageDirectory extends AutoCloseable {
 	 * @throws IOException if an I/O error occurs
 	 */
 	void syncDirectory() throws IOException;
+
+	/**
+	 * Find a file that is no longer the one that this process used under its name,
+	 * because it or the directory was deleted, moved or replaced. The lock is checked
+	 * too.
+	 * @param names the files to check, which no other thread is using
+	 * @return the name, or {@code null} if all are in place or the implementation has no
+	 * open files
+	 * @throws IOException if an I/O error occurs
+	 */
+	default @Nullable String findReplaced(Collection<String> names) throws IOException {
+		return null;
+	}
+
+	/**
+	 * Forget all open files, and create and lock the directory again if necessary.
+	 * @throws IOException if that fails, or another process has locked the directory
+	 */
+	default void reclaim() throws IOException {
+	}
 
 	/**
 	 * Stop waiting for resources such as disk space, because the process is shutting

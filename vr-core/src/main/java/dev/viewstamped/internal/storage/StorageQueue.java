@@ -13,12 +13,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * Queue of a replica's pending disk writes, which the storage thread takes in batches for
  * group commit. Supports one producer thread and one consumer thread.
+ * <p>
+ * The queue is <em>abandoned</em> if it grows too long, or if the files are lost. It then
+ * drops all tasks until a {@link Rewrite} takes their place.
  */
 final class StorageQueue {
 
 	private static final int RECORD_BYTES = 128;
 
 	private final Deque<Task> tasks = new ArrayDeque<>();
+
+	private final long maxBacklogBytes;
+
+	/** The size of the queued tasks, except for those that replace the log. */
+	private long backlogBytes;
+
+	private boolean abandoned;
+
+	/** The sequence number of the latest rewrite. */
+	private long rewriteSequence;
 
 	private long added;
 
@@ -31,6 +44,10 @@ final class StorageQueue {
 	private long commitNumber;
 
 	private long takenCommitNumber;
+
+	StorageQueue(long maxBacklogBytes) {
+		this.maxBacklogBytes = maxBacklogBytes;
+	}
 
 	/**
 	 * A storage operation that the replica requested.
@@ -94,6 +111,18 @@ final class StorageQueue {
 	}
 
 	/**
+	 * Replaces the whole state, and stands for all earlier tasks.
+	 */
+	record Rewrite(Replace state) implements Task {
+
+		@Override
+		public long bytes() {
+			return this.state.bytes();
+		}
+
+	}
+
+	/**
 	 * Offers a checkpoint to be written in the background. The replica does not wait for
 	 * it to become durable.
 	 */
@@ -132,10 +161,47 @@ final class StorageQueue {
 	}
 
 	synchronized void add(Task task) {
-		this.tasks.add(task);
 		if (task.isAwaited()) {
 			this.added++;
 		}
+		if (task instanceof Rewrite) {
+			this.abandoned = false;
+			this.rewriteSequence = this.added;
+		}
+		else if (this.backlogBytes > this.maxBacklogBytes) {
+			abandon();
+		}
+		if (!this.abandoned) {
+			this.tasks.add(task);
+			this.backlogBytes += backlogBytes(task);
+		}
+	}
+
+	/**
+	 * A replacement can have any size, and must not overflow the queue of a healthy disk.
+	 */
+	private static long backlogBytes(Task task) {
+		return (task instanceof Replace || task instanceof Rewrite) ? RECORD_BYTES : task.bytes();
+	}
+
+	/**
+	 * Drop the queued tasks, and all further ones up to the next rewrite.
+	 */
+	synchronized void abandon() {
+		this.abandoned = true;
+		this.tasks.clear();
+		this.backlogBytes = 0;
+	}
+
+	synchronized boolean isAbandoned() {
+		return this.abandoned;
+	}
+
+	/**
+	 * Return whether the queue is abandoned and the disk has finished the last batch.
+	 */
+	synchronized boolean needsRewrite() {
+		return this.abandoned && !this.working;
 	}
 
 	/**
@@ -174,7 +240,11 @@ final class StorageQueue {
 		while (next != null && (batch.isEmpty() || bytes + next.bytes() <= maxBytes)) {
 			batch.add(next);
 			bytes += next.bytes();
-			if (next.isAwaited()) {
+			this.backlogBytes -= backlogBytes(next);
+			if (next instanceof Rewrite) {
+				this.taken = this.rewriteSequence;
+			}
+			else if (next.isAwaited()) {
 				this.taken++;
 			}
 			this.tasks.remove();
@@ -194,7 +264,7 @@ final class StorageQueue {
 	 */
 	synchronized boolean next() {
 		Task first = this.tasks.peek();
-		this.working = this.requested > this.taken || (first != null && !first.isAwaited());
+		this.working = first != null && (this.requested > this.taken || !first.isAwaited());
 		return this.working;
 	}
 

@@ -19,9 +19,10 @@ package dev.viewstamped.internal.storage;
  * @param writingOpNumber the op-number of the checkpoint that is being written, or 0 if
  * there is none
  * @param writtenBytes the number of bytes of that checkpoint written so far
+ * @param losses how often files were removed or replaced while in use
  */
 public record StorageReport(String location, boolean stateLost, boolean failed, long journalBytes, int segments,
 		long syncCount, long totalSyncNanos, long lastSyncNanos, long checkpointOpNumber, long checkpointBytes,
-		long checkpointAgeMillis, long writingOpNumber, long writtenBytes) {
+		long checkpointAgeMillis, long writingOpNumber, long writtenBytes, long losses) {
 
 }

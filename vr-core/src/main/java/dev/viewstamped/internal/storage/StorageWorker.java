@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
@@ -14,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Performs a replica's queued disk writes. Appends and syncs journal batches (group
- * commit), and writes checkpoint files in the background. The first exception stops all
- * further work.
+ * commit), and writes checkpoint files in the background. An exception stops all further
+ * work, unless it comes from files that were removed. Then nothing is reported as durable
+ * until the whole state has been written again.
  */
 final class StorageWorker {
 
@@ -51,6 +53,14 @@ final class StorageWorker {
 	private @Nullable Checkpoint offered;
 
 	private boolean preparingSpare;
+
+	/** What happened to the files, until they are written again. */
+	private volatile @Nullable String loss;
+
+	/** How often the files were lost. Background work from before a loss may fail. */
+	private volatile long losses;
+
+	private long checkedSyncCount;
 
 	/**
 	 * A unit of work that may throw an {@link IOException}.
@@ -92,8 +102,18 @@ final class StorageWorker {
 		}
 	}
 
-	void endWriting() {
+	private void endWriting() {
+		// A rewrite ends the wait for a checkpoint that may still complete
+		this.writing.drainPermits();
 		this.writing.release();
+	}
+
+	@Nullable String loss() {
+		return this.loss;
+	}
+
+	long losses() {
+		return this.losses;
 	}
 
 	/**
@@ -123,50 +143,85 @@ final class StorageWorker {
 	}
 
 	/**
+	 * Check that the files are in place, and that the disk answers even if nothing is
+	 * written. Runs in the commit lane.
+	 */
+	void check() {
+		run(() -> {
+			if (this.loss != null || this.files.journal() == null) {
+				return;
+			}
+			String problem = this.files.findLoss();
+			if (problem != null) {
+				lose(problem);
+			}
+			else if (this.checkedSyncCount == this.context.meter().syncCount()) {
+				this.context.directory().sync(SyncedMark.FILE);
+			}
+			this.checkedSyncCount = this.context.meter().syncCount();
+		});
+	}
+
+	/**
 	 * Write the next batch. Runs in the commit lane.
 	 */
 	void write() {
-		run(() -> {
-			StorageQueue.Batch batch = this.queue.take(this.context.options().batchBytes());
-			Journal journal = this.files.journal();
-			if (journal != null) {
-				journal.reserve(batch.bytes());
-				if (journal.needsSpareSoon()) {
-					prepareSpare();
-				}
-			}
-			for (StorageQueue.Task task : batch.tasks()) {
-				perform(task);
-			}
-			journal = this.files.journal();
-			if (journal != null && batch.bytes() > 0) {
-				journal.commit(batch.commitNumber());
-				journal.write();
-			}
+		StorageQueue.Batch batch = this.queue.take(this.context.options().batchBytes());
+		run(() -> write(batch));
+		if (!this.stopped.getAsBoolean()) {
 			this.lanes.execute(Lane.COMMIT, () -> sync(batch.upTo()));
-		});
+		}
+	}
+
+	private void write(StorageQueue.Batch batch) throws IOException {
+		Journal journal = journal();
+		if (journal != null) {
+			journal.reserve(batch.bytes());
+			if (journal.needsSpareSoon()) {
+				prepareSpare();
+			}
+		}
+		for (StorageQueue.Task task : batch.tasks()) {
+			perform(task);
+		}
+		journal = journal();
+		if (journal != null && batch.bytes() > 0) {
+			journal.commit(batch.commitNumber());
+			journal.write();
+		}
+	}
+
+	private @Nullable Journal journal() {
+		return (this.loss == null) ? this.files.journal() : null;
 	}
 
 	private void sync(long upTo) {
 		run(() -> {
-			Journal journal = this.files.journal();
+			Journal journal = journal();
 			if (journal != null) {
 				journal.sync();
 				journal.mark();
 			}
-			this.listener.stored(upTo);
-			Checkpoint checkpoint = this.offered;
-			if (checkpoint != null) {
-				// All entries up to the checkpoint are now durable, as the journal reader
-				// requires
-				this.offered = null;
-				long generation = superblock().generation();
-				this.lanes.execute(Lane.BACKGROUND, () -> writeTemporary(checkpoint, generation));
-			}
-			if (this.queue.next()) {
-				this.lanes.execute(Lane.COMMIT, this::write);
+			if (this.loss == null) {
+				this.listener.stored(upTo);
+				writeOffered();
 			}
 		});
+		if (!this.stopped.getAsBoolean() && this.queue.next()) {
+			this.lanes.execute(Lane.COMMIT, this::write);
+		}
+	}
+
+	private void writeOffered() {
+		Checkpoint checkpoint = this.offered;
+		if (checkpoint != null) {
+			// All entries up to the checkpoint are now durable, as the journal reader
+			// requires
+			this.offered = null;
+			long generation = superblock().generation();
+			long before = this.losses;
+			inBackground(before, () -> writeTemporary(checkpoint, generation, before));
+		}
 	}
 
 	private void perform(StorageQueue.Task task) throws IOException {
@@ -195,10 +250,25 @@ final class StorageWorker {
 				startGeneration(replace);
 			}
 		}
+		else if (task instanceof StorageQueue.Rewrite rewrite) {
+			rewrite(rewrite.state());
+		}
 		else if (task instanceof StorageQueue.Offer offer) {
 			Objects.requireNonNull(journal).restate();
 			this.offered = offer.checkpoint();
 		}
+	}
+
+	private void rewrite(StorageQueue.Replace state) throws IOException {
+		if (this.loss != null) {
+			this.files.reclaim();
+		}
+		startGeneration(state);
+		this.listener.onNotice("The whole state was written to the directory %s again, because %s".formatted(
+				this.context.directory().location(),
+				(this.loss != null) ? "files were lost" : "too many entries were waiting for the disk"));
+		this.loss = null;
+		checkpointEnded();
 	}
 
 	private void startGeneration(StorageQueue.Replace state) throws IOException {
@@ -220,12 +290,13 @@ final class StorageWorker {
 	 * Write a checkpoint to a temporary file, subject to the rate limit. Runs in the
 	 * background lane.
 	 */
-	private void writeTemporary(Checkpoint checkpoint, long generation) {
-		run(() -> {
-			this.writingOpNumber = checkpoint.opNumber();
-			CheckpointFile file = this.files.checkpointFiles()
-				.write(checkpoint, generation, this.lanes.currentTimeMillis(), this::pace);
-			this.lanes.execute(Lane.BACKGROUND, () -> publish(file));
+	private void writeTemporary(Checkpoint checkpoint, long generation, long lossesBefore) throws IOException {
+		this.writingOpNumber = checkpoint.opNumber();
+		CheckpointFile file = this.files.checkpointFiles()
+			.write(checkpoint, generation, this.lanes.currentTimeMillis(), this::pace);
+		inBackground(lossesBefore, () -> {
+			this.files.checkpointFiles().publish(file);
+			this.lanes.execute(Lane.COMMIT, () -> retain(file));
 		});
 	}
 
@@ -242,52 +313,106 @@ final class StorageWorker {
 		}
 	}
 
-	private void publish(CheckpointFile file) {
+	private void retain(CheckpointFile file) {
 		run(() -> {
-			this.files.checkpointFiles().publish(file);
-			this.lanes.execute(Lane.COMMIT, () -> retain(file));
+			if (this.loss == null) {
+				remove(this.files.register(file));
+			}
+			checkpointEnded();
 		});
 	}
 
-	private void retain(CheckpointFile file) {
-		run(() -> {
-			remove(this.files.register(file));
-			this.writingOpNumber = 0;
-			this.writtenBytes = 0;
-			endWriting();
-		});
+	private void checkpointEnded() {
+		this.writingOpNumber = 0;
+		this.writtenBytes = 0;
+		endWriting();
 	}
 
 	private void remove(List<String> files) {
-		this.lanes.execute(Lane.BACKGROUND, () -> run(() -> {
+		inBackground(this.losses, () -> {
 			for (String file : files) {
 				this.context.spare().recycle(file);
 			}
-		}));
+		});
 	}
 
 	private void prepareSpare() {
 		if (!this.context.spare().isReady() && !this.preparingSpare) {
 			this.preparingSpare = true;
-			this.lanes.execute(Lane.BACKGROUND, () -> run(() -> {
+			inBackground(this.losses, () -> {
 				this.context.spare().allocate();
 				this.lanes.execute(Lane.COMMIT, () -> this.preparingSpare = false);
-			}));
+			});
 		}
 	}
 
+	/**
+	 * Run work in the background lane, unless the files are lost in the meantime.
+	 */
+	private void inBackground(long lossesBefore, Work work) {
+		this.lanes.execute(Lane.BACKGROUND, () -> {
+			try {
+				if (!this.stopped.getAsBoolean() && this.losses == lossesBefore) {
+					work.run();
+				}
+			}
+			catch (IOException | RuntimeException ex) {
+				this.lanes.execute(Lane.COMMIT, () -> {
+					if (this.losses == lossesBefore) {
+						onError(ex);
+					}
+				});
+			}
+		});
+	}
+
+	/**
+	 * Run work in the current thread, which belongs to the commit lane.
+	 */
 	private void run(Work work) {
+		try {
+			if (!this.stopped.getAsBoolean()) {
+				work.run();
+			}
+		}
+		catch (IOException | RuntimeException ex) {
+			onError(ex);
+		}
+	}
+
+	private void onError(Exception ex) {
 		if (this.stopped.getAsBoolean()) {
 			return;
 		}
-		try {
-			work.run();
+		if (this.loss != null) {
+			// Stopping would give up the state in memory, which may be the only copy
+			this.loss = describe("it cannot be written again: " + ex);
+			this.queue.abandon();
+			return;
 		}
-		catch (IOException | RuntimeException ex) {
+		String problem = (ex instanceof NoSuchFileException) ? ex.getMessage() + " is missing" : this.files.findLoss();
+		if (problem != null) {
+			lose(problem);
+		}
+		else {
 			this.failure.accept(ex);
 			// Unblock any thread that is waiting for the checkpoint
 			endWriting();
 		}
+	}
+
+	private void lose(String problem) {
+		this.loss = describe(problem);
+		this.losses++;
+		this.preparingSpare = false;
+		this.queue.abandon();
+		this.listener
+			.onNotice(this.loss + ". This member does not count as durable until it has written its state again");
+	}
+
+	private String describe(String problem) {
+		return "The directory %s has lost files while in use: %s".formatted(this.context.directory().location(),
+				problem);
 	}
 
 }

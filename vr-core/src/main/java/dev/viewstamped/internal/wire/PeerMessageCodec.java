@@ -51,6 +51,7 @@ import dev.viewstamped.internal.protocol.model.Founding;
 import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.wire.MessageCodec.WireFormat;
 
 import static dev.viewstamped.internal.protocol.codec.ModelCodec.readCrashVector;
@@ -73,6 +74,8 @@ public final class PeerMessageCodec {
 
 	private static final EnumFormat<MemberKind> MEMBER_KINDS = EnumFormat.of(MemberKind.class);
 
+	private static final EnumFormat<Obstacle> OBSTACLES = EnumFormat.of(Obstacle.class);
+
 	private PeerMessageCodec() {
 	}
 
@@ -84,12 +87,14 @@ public final class PeerMessageCodec {
 		return List.of(type(1, Ping.class, (out, ping) -> {
 			out.writeBoolean(ping.normal());
 			out.writeBoolean(ping.stopping());
+			OBSTACLES.write(out, ping.obstacle());
 			ModelCodec.write(out, ping.build());
 			out.writeLong(ping.stateQuotaBytes());
 			out.writeLong(ping.sentAtNanos());
 			write(out, ping.holdings());
-		}, (in) -> new Ping(readHeader(in), in.readBoolean(), in.readBoolean(), ModelCodec.readBuild(in), in.readLong(),
-				in.readLong(), readHoldings(in))), type(2, Pong.class, (out, pong) -> {
+		}, (in) -> new Ping(readHeader(in), in.readBoolean(), in.readBoolean(), OBSTACLES.read(in),
+				ModelCodec.readBuild(in), in.readLong(), in.readLong(), readHoldings(in))),
+				type(2, Pong.class, (out, pong) -> {
 					out.writeLong(pong.sentAtNanos());
 					out.writeLong(pong.wallClockNanos());
 					out.writeLong(pong.monotonicNanos());

@@ -40,7 +40,7 @@ class IdleCommitTests {
 	}
 
 	private void tick(long millis) {
-		this.run.storage().tick(millis * MILLI);
+		this.run.storage().poll(millis * MILLI);
 		this.run.lanes.runAll();
 	}
 

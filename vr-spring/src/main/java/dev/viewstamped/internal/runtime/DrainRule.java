@@ -5,6 +5,7 @@ import java.util.List;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
@@ -57,8 +58,16 @@ final class DrainRule {
 	private Step restart(NodeReport report, ReplicaReport replica) {
 		List<String> missing = new ArrayList<>();
 		List<Integer> others = others(report, replica, missing);
-		// Members that are in contact but have no state do not count
+		// Members that are in contact do not count if they have no state, or do not
+		// acknowledge
 		int normal = Math.min(others.size(), replica.quorum().reachable() - 1);
+		for (PeerReport peer : replica.peers()) {
+			if (peer.isObstructed() && others.contains(peer.memberId())) {
+				normal--;
+				missing.add("member " + peer.memberId() + ((peer.obstacle() == Obstacle.DISK) ? ", because of its disk"
+						: ", which does not acknowledge"));
+			}
+		}
 		int needed = Math.min(replica.quorum().viewChange(), replica.configuration().size() - 1);
 		boolean allStopping = areAllStopping(replica);
 		// Latch the result, so that members that stop together do not wait for each other

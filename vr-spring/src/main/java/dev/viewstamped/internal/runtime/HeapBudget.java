@@ -23,6 +23,8 @@ public record HeapBudget(long bytes) {
 	 */
 	private static final long MIN_RETAINED_LOG_BYTES = 8L << 20;
 
+	private static final int HEAP_PER_DISK_BACKLOG = 8;
+
 	private static final int HEAP_PER_BUFFER = 32;
 
 	private static final int MAX_SEND_QUEUE_BYTES = 32 << 20;
@@ -73,6 +75,13 @@ public record HeapBudget(long bytes) {
 	 */
 	public long changeBufferBytes() {
 		return Math.min(MAX_CHANGE_BUFFER_BYTES, this.bytes / HEAP_PER_BUFFER);
+	}
+
+	/**
+	 * Return the limit for log entries that wait for a slow disk.
+	 */
+	public long diskBacklogBytes() {
+		return this.bytes / HEAP_PER_DISK_BACKLOG;
 	}
 
 }

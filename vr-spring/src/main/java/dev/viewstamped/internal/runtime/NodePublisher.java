@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the local replica's status report, publishes it to other threads, and logs
- * changes. Confined to the event loop.
+ * changes. Confined to the event loop once that has started.
  */
 final class NodePublisher {
 

@@ -37,7 +37,8 @@ final class NodeStorage implements AutoCloseable {
 	private volatile @Nullable DurableStorage durable;
 
 	/**
-	 * Lock the directory, and verify that it does not belong to another replica.
+	 * Lock the directory, and verify that it does not belong to another replica. Open the
+	 * storage of the configured member, or else of the member whose state it holds.
 	 * @param settings the storage settings, or {@code null} in memory mode
 	 * @param memberId the member ID of this process, or {@link MemberLookup#NONE} if it
 	 * is not known yet
@@ -55,8 +56,8 @@ final class NodeStorage implements AutoCloseable {
 			if (memberId != MemberLookup.NONE) {
 				open(memberId);
 			}
-			else {
-				storedMember();
+			else if (storedMember() != MemberLookup.NONE) {
+				open(storedMember());
 			}
 		}
 		catch (RuntimeException ex) {
@@ -91,6 +92,7 @@ final class NodeStorage implements AutoCloseable {
 	 * member's state.
 	 */
 	void open(int memberId) {
+		closeCurrent();
 		if (this.settings != null && this.directory != null) {
 			this.durable = DurableStorage.open(this.directory, identity(this.settings, memberId),
 					this.settings.options(), new StorageThreads(this.threads), new Listener());
@@ -172,13 +174,6 @@ final class NodeStorage implements AutoCloseable {
 	@Nullable StorageReport report() {
 		DurableStorage current = this.durable;
 		return (current != null) ? current.report() : null;
-	}
-
-	void tick(long nowNanos) {
-		DurableStorage current = this.durable;
-		if (current != null) {
-			current.tick(nowNanos);
-		}
 	}
 
 	/**

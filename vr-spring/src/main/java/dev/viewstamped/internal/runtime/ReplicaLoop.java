@@ -163,7 +163,6 @@ final class ReplicaLoop implements EventLoop.Handler {
 		NodeStorage storage = this.context.storage();
 		int stored = storage.storedMember();
 		if (stored != MemberLookup.NONE) {
-			storage.open(stored);
 			StoredState state = storage.readAhead();
 			if (state != null && state.persistentState().configuration().contains(stored)) {
 				Configuration members = state.persistentState().configuration();

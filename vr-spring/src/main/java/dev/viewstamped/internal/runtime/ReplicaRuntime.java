@@ -20,6 +20,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -54,6 +55,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	private final Mailbox mailbox;
 
 	private final NodeStorage storage;
+
+	private final NodePublisher publisher;
 
 	private final EventLoop loop;
 
@@ -124,12 +127,12 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), initial, initial.primary(),
 				new Diagnosis(ReplicaReports.NOT_STARTED), List.of(), new TransportCounters(0, 0, 0, 0),
 				this.storage.report()), (task) -> threads.newThread("status", task).start());
-		NodePublisher publisher = new NodePublisher(transportSettings.group(), this.transport, this.storage, time,
+		this.publisher = new NodePublisher(transportSettings.group(), this.transport, this.storage, time,
 				options.timing().viewChangeTimeoutNanos(), options.advice().commands(), initial, this::publish);
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 
-		ReplicaLoop.Context context = new ReplicaLoop.Context(this.transport, events, this.storage, publisher, loopTime,
-				random, this::requestStop, () -> this.tickListener.run(), threads);
+		ReplicaLoop.Context context = new ReplicaLoop.Context(this.transport, events, this.storage, this.publisher,
+				loopTime, random, this::requestStop, () -> this.tickListener.run(), threads);
 		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, completions,
 				address, (join != null)
 						? () -> joinTransport(transportSettings, join.seeds(), events, random, time, threads) : null);
@@ -165,7 +168,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.timeline.accept(report);
 		this.status.publish(report);
 		ReplicaReport replica = report.replica();
-		if (replica != null && ReplicaReports.needsRestart(replica)) {
+		if (replica != null && ReplicaReports.needsRestart(replica, report.storage() != null)) {
 			this.onFatalError.run();
 		}
 	}
@@ -248,6 +251,11 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		if (this.started) {
 			throw new IllegalStateException("A stopped replica cannot be restarted because its connections and "
 					+ "storage are closed. Close this application context and start a new one");
+		}
+		if (this.storage.report() != null) {
+			this.publisher.publish(this.publisher.last().withCondition(new Condition.Recovering(Phase.READING_DISK)));
+			// Not on the loop, so that an error fails the start of the application
+			this.storage.readAhead();
 		}
 		this.started = true;
 		this.transport.start();

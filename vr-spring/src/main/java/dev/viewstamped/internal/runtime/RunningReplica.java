@@ -13,7 +13,6 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.status.ReplicaReports;
-import dev.viewstamped.internal.storage.StorageReport;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -74,11 +73,6 @@ final class RunningReplica implements EventLoop.Handler {
 
 	@Override
 	public void start() {
-		NodePublisher publisher = this.context.publisher();
-		StorageReport stored = this.context.storage().report();
-		if (stored != null && publisher.last().status() == Status.RECOVERING) {
-			publisher.publish(publisher.last().withCondition(new Condition.Recovering(Phase.READING_DISK)));
-		}
 		this.replica.start();
 		this.network.deliver(this.replica, this.sessions);
 		publish();
@@ -185,7 +179,7 @@ final class RunningReplica implements EventLoop.Handler {
 	@Override
 	public void tick() {
 		this.replica.tick();
-		this.context.storage().tick(this.context.time().monotonicNanos());
+
 		if (!this.awaitingRepair) {
 			this.sessions.tick();
 			this.context.tickListener().run();

@@ -53,15 +53,19 @@ public final class ReplicaReports {
 	}
 
 	/**
-	 * Return whether a replica stopped because of a failure in its own process, such as
-	 * running out of memory. A new process can then recover the state from the other
-	 * members or from disk. A restart would not fix a failing disk or a newer process
-	 * with the same identity.
+	 * Return whether a replica has stopped, and only a new process can bring it back.
+	 * That is so after an error in the process or of the disk, and if a replica in memory
+	 * mode belongs to a group that was replaced. The restart destroys nothing, because
+	 * the state of a stopped replica cannot be read. It would not help against wrong
+	 * settings, an old release or an unusable state on disk, and would fight a newer
+	 * process for its ID.
 	 * @param report the replica's report
+	 * @param durable whether the replica keeps its state on disk
 	 */
-	public static boolean needsRestart(ReplicaReport report) {
+	public static boolean needsRestart(ReplicaReport report, boolean durable) {
 		Condition condition = report.condition();
-		return report.status() == Status.STOPPED && condition != null && condition.code() == Code.HANDLER_ERROR;
+		return report.status() == Status.STOPPED && condition != null && (condition.code() == Code.HANDLER_ERROR
+				|| condition.code() == Code.STORAGE_ERROR || (!durable && condition instanceof Condition.OtherGroup));
 	}
 
 	/**

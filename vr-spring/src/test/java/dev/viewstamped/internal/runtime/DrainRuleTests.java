@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
@@ -99,6 +100,16 @@ class DrainRuleTests {
 		assertThat(step.kind()).isEqualTo(Kind.WAIT);
 		assertThat(step.reason())
 			.isEqualTo("until 2 other members are in normal status (currently 1, missing: host2:8080)");
+	}
+
+	@Test
+	void backupWaitsForAMemberWhoseDiskHangsAndNamesIt() {
+		PeerReport hanging = new PeerReport(2, -1, -1, 0, false, Build.OLDEST, Status.NORMAL, Role.BACKUP,
+				Obstacle.DISK);
+		NodeReport report = report(0, group("localhost", 3), Role.BACKUP, Status.NORMAL, 3,
+				List.of(peer(1, 0, false), hanging));
+		assertThat(this.rule.next(report)).isEqualTo(new Step(Kind.WAIT,
+				"until 2 other members are in normal status (currently 1, missing: member 2, because of its disk)"));
 	}
 
 	@Test

@@ -101,7 +101,7 @@ class DurableRuntimeTests {
 			assertThat(condition.code()).isEqualTo(Code.STORAGE_ERROR);
 			assertThat(condition.message()).contains(this.path.toString()).contains("No space left");
 			Awaitility.await().atMost(TIMEOUT).until(() -> !runtime.isRunning());
-			assertThat(fatalError).as("a restart alone does not fix it").isFalse();
+			assertThat(fatalError).as("only a restart brings it back").isTrue();
 			RepairResult result = runtime.repair();
 			assertThat(result.started()).isFalse();
 			assertThat(result.message()).startsWith("Member 0 stopped with condition 'storage-error'");
@@ -110,6 +110,25 @@ class DurableRuntimeTests {
 		try (ReplicaRuntime runtime = runtime()) {
 			runtime.start();
 			assertThat(submit(runtime, "c")).startsWith("a").endsWith("c");
+		}
+	}
+
+	@Test
+	void readErrorFailsTheStartAndLosesNothing() throws Exception {
+		try (ReplicaRuntime runtime = runtime()) {
+			runtime.start();
+			submit(runtime, "a");
+		}
+		try (ReplicaRuntime runtime = runtime()) {
+			this.broken.set(true);
+			assertThatExceptionOfType(StorageException.class).isThrownBy(runtime::start)
+				.withMessageContaining("cannot be read")
+				.withMessageContaining("Input/output error");
+		}
+		this.broken.set(false);
+		try (ReplicaRuntime runtime = runtime()) {
+			runtime.start();
+			assertThat(submit(runtime, "b")).isEqualTo("ab");
 		}
 	}
 
@@ -200,7 +219,7 @@ class DurableRuntimeTests {
 	}
 
 	/**
-	 * A directory that can simulate a full disk.
+	 * A directory that can simulate a full disk, and a read error.
 	 */
 	private record FragileDirectory(StorageDirectory delegate, AtomicBoolean broken) implements StorageDirectory {
 
@@ -221,6 +240,9 @@ class DurableRuntimeTests {
 
 		@Override
 		public void read(String name, long position, ByteBuffer into) throws IOException {
+			if (this.broken.get() && name.equals("synced")) {
+				throw new IOException("Input/output error");
+			}
 			this.delegate.read(name, position, into);
 		}
 

@@ -144,6 +144,9 @@ public class DiagnosisTests {
 		Diagnosis mismatch = new Diagnosis(new Condition.LogMismatch(1, 2));
 		assertThat(mismatch.describe(false).message()).contains("Restart this replica");
 		assertThat(mismatch.describe(true).message()).contains("POST /actuator/vr/repair");
+		// A repair is refused unless the replica has diverged
+		assertThat(new Diagnosis(new Condition.Superseded(1)).describe(true).message())
+			.contains("with an empty vr.storage.directory");
 		Diagnosis lost = new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7));
 		assertThat(lost.describe(false).message()).doesNotContain("directories");
 		assertThat(lost.describe(true).message()).contains("move their data directories away");
@@ -165,10 +168,11 @@ public class DiagnosisTests {
 				new Condition.OtherMembers(List.of(0), List.of(1)),
 				new Condition.DigestMismatch(new CheckpointId(new Viewstamp(0, 0, 1), digest), digest, List.of(1, 2)),
 				new Condition.LogMismatch(1, 2), new Condition.Outdated(Versions.FIRST, Versions.FIRST),
-				new Condition.DiskTooSlow(SECOND, 1), new Condition.DiskFailed("The disk is full", null),
-				new Condition.UnderReplicated(2, 9, 5, List.of(1)), new Condition.MissingEntries(6, 9, List.of(0)),
-				new Condition.SeveralWitnesses(List.of(1, 2)), new Condition.OtherKind(true),
-				new Condition.OtherKind(false), new Condition.GroupReplaced("The number is taken")));
+				new Condition.SlowDisk(1, false), new Condition.FilesLost("The directory has lost files"),
+				new Condition.DiskFailed("The disk is full", null), new Condition.UnderReplicated(2, 9, 5, List.of(1)),
+				new Condition.MissingEntries(6, 9, List.of(0)), new Condition.SeveralWitnesses(List.of(1, 2)),
+				new Condition.OtherKind(true), new Condition.OtherKind(false),
+				new Condition.GroupReplaced("The number is taken")));
 		Stream.of(Phase.values()).forEach((phase) -> conditions.add(new Condition.Recovering(phase)));
 		Stream.of(Condition.Failed.Activity.values())
 			.forEach((activity) -> conditions.add(new Condition.Failed(activity, 1, new IllegalStateException())));

@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.thread.GroupThreads;
@@ -180,10 +181,10 @@ class ConnectionVersionTests {
 		Header header = new Header(TransportNode.GROUP_ID, 0, 0, from.member().memberId(), 1);
 		eventually().untilAsserted(() -> {
 			from.transport.send(to.member().memberId(),
-					new Ping(header, true, false, BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
+					new Ping(header, true, false, Obstacle.NONE, BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
 			from.transport.flush();
 			assertThat(to.peerMessages)
-				.contains(new Ping(header, true, false, BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
+				.contains(new Ping(header, true, false, Obstacle.NONE, BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
 		});
 	}
 

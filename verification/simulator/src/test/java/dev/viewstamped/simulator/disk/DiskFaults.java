@@ -99,6 +99,57 @@ public final class DiskFaults {
 	}
 
 	/**
+	 * Restart a process, whose first start then fails on a read error.
+	 */
+	public void failRead() {
+		SimulatedReplica victim = this.faults.pick(this.cluster.present());
+		if (victim.isUp() && victim.memberState().isOnDisk()) {
+			this.faults.count(Kind.READ_ERROR);
+			this.faults.kill(victim);
+			victim.machine().failReadAtStart(this.random.nextInt(1, 40));
+			this.faults.restartLater(victim);
+		}
+	}
+
+	/**
+	 * Make one disk or all disks hang for a while.
+	 */
+	public void hang() {
+		List<SimulatedReplica> up = this.faults.up()
+			.stream()
+			.filter((replica) -> replica.memberState().isOnDisk())
+			.toList();
+		if (up.isEmpty()) {
+			return;
+		}
+		for (SimulatedReplica victim : (this.random.nextInt(4) == 0) ? up : List.of(this.faults.pick(up))) {
+			this.faults.count(Kind.HANGING_DISK);
+			victim.machine().hang();
+			this.faults.after(() -> this.faults.after(() -> resume(victim)));
+		}
+	}
+
+	/**
+	 * Let the disk of a member continue if it hangs.
+	 */
+	public void resume(SimulatedReplica replica) {
+		if (this.cluster.options().isDurable(replica.memberId()) && replica.machine().isHanging()) {
+			replica.machine().resume();
+		}
+	}
+
+	/**
+	 * Delete some or all files under a running process.
+	 */
+	public void deleteFiles() {
+		SimulatedReplica victim = this.faults.pick(this.cluster.present());
+		if (victim.isUp() && mayLose(victim) && !victim.machine().isWritingWholeState()) {
+			this.faults.count(Kind.DELETED_FILES);
+			victim.machine().deleteFiles(this.random.nextBoolean() ? "" : "journal");
+		}
+	}
+
+	/**
 	 * Repair and restart the machine of a member, as an operator would.
 	 */
 	public void repair(SimulatedReplica replica) {

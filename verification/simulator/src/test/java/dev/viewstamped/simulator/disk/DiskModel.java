@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
+import dev.viewstamped.internal.protocol.replica.port.DiskStatus;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
@@ -55,6 +56,12 @@ public final class DiskModel {
 	private Versions versions = Versions.FIRST;
 
 	private boolean damaged;
+
+	/** Whether files were deleted under the process, which has yet to replace them. */
+	private boolean vanished;
+
+	/** The number of the last call that writes the whole state. */
+	private long lastWholeState;
 
 	private boolean resumed;
 
@@ -110,7 +117,18 @@ public final class DiskModel {
 	 * Return whether the contents of the disk may be lost.
 	 */
 	boolean isDamaged() {
-		return this.damaged;
+		return this.damaged || this.vanished;
+	}
+
+	/**
+	 * Record that files were deleted while the process runs.
+	 */
+	void vanished() {
+		this.vanished = true;
+	}
+
+	boolean isWritingWholeState() {
+		return this.lastWholeState > this.applied;
 	}
 
 	/**
@@ -131,13 +149,14 @@ public final class DiskModel {
 	 * Wrap the storage of a new process so that this model observes its calls.
 	 * @param storage the storage
 	 * @param onResume called when the process resumes from the disk
+	 * @param onRewrite called when the process writes its whole state again
 	 * @param onLoss called when the contents of the disk turn out to be lost
 	 * @return the wrapped storage
 	 */
-	Storage watch(Storage storage, Runnable onResume, Consumer<DiskContents> onLoss) {
+	Storage watch(Storage storage, Runnable onResume, Runnable onRewrite, Consumer<DiskContents> onLoss) {
 		this.flushes.clear();
 		this.storedSequence = 0;
-		return new Watched(storage, onResume, onLoss);
+		return new Watched(storage, onResume, onRewrite, onLoss);
 	}
 
 	/**
@@ -169,6 +188,8 @@ public final class DiskModel {
 
 	private void loaded(@Nullable StoredState state, Consumer<DiskContents> onLoss) {
 		this.resumed = state != null;
+		this.damaged = isDamaged();
+		this.vanished = false;
 		if (state == null) {
 			check(this.damaged || !isUsed(), "S4-DISK-REMEMBERS",
 					"member %d lost %s and a log up to op %d, although both were durable", this.memberId,
@@ -206,6 +227,7 @@ public final class DiskModel {
 		this.givenCheckpoint = 0;
 		this.lastCheckpoint = 0;
 		this.damaged = false;
+		this.vanished = false;
 		return previous;
 	}
 
@@ -268,11 +290,14 @@ public final class DiskModel {
 
 		private final Runnable onResume;
 
+		private final Runnable onRewrite;
+
 		private final Consumer<DiskContents> onLoss;
 
-		private Watched(Storage storage, Runnable onResume, Consumer<DiskContents> onLoss) {
+		private Watched(Storage storage, Runnable onResume, Runnable onRewrite, Consumer<DiskContents> onLoss) {
 			this.storage = storage;
 			this.onResume = onResume;
+			this.onRewrite = onRewrite;
 			this.onLoss = onLoss;
 		}
 
@@ -328,8 +353,27 @@ public final class DiskModel {
 			written(copy);
 			DiskModel.this.versions = DiskModel.this.versions.union(ReplicaInternals.versions(checkpoint));
 			written(checkpoint);
-			add((disk) -> disk.install(checkpoint, copy, persistentState));
+			addWholeState((disk) -> disk.install(checkpoint, copy, persistentState));
 			this.storage.install(checkpoint, copy, persistentState);
+		}
+
+		@Override
+		public void rewrite(@Nullable Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState) {
+			List<Entry> copy = List.copyOf(suffix);
+			if (checkpoint != null) {
+				written(checkpoint);
+				addWholeState((disk) -> disk.install(checkpoint, copy, persistentState));
+			}
+			else {
+				addWholeState((disk) -> disk.replace(0, copy, persistentState));
+			}
+			this.onRewrite.run();
+			this.storage.rewrite(checkpoint, copy, persistentState);
+		}
+
+		@Override
+		public DiskStatus poll(long nowNanos) {
+			return this.storage.poll(nowNanos);
 		}
 
 		@Override
@@ -352,6 +396,11 @@ public final class DiskModel {
 				stored(DiskModel.this.storedSequence);
 			}
 			return sequence;
+		}
+
+		private void addWholeState(Consumer<DiskContents> effect) {
+			add(effect.andThen((disk) -> DiskModel.this.vanished = false));
+			DiskModel.this.lastWholeState = DiskModel.this.called;
 		}
 
 		private void add(Consumer<DiskContents> effect) {

@@ -43,6 +43,7 @@ class DiskModelTests {
 			watched.append(entry(4));
 			this.storage.found = state(1, 2 + more);
 			assertThat(model.watch(this.storage, () -> {
+			}, () -> {
 			}, (previous) -> {
 			}).load()).isNotNull();
 			assertThat(model.contents().opNumber()).isEqualTo(2 + more);
@@ -113,6 +114,7 @@ class DiskModelTests {
 
 	private Storage write(DiskModel model) {
 		Storage watched = model.watch(this.storage, () -> {
+		}, () -> {
 		}, (previous) -> {
 		});
 		watched.persist(persistentState(1));
@@ -124,6 +126,7 @@ class DiskModelTests {
 
 	private Storage watch() {
 		return this.disk.watch(this.storage, () -> {
+		}, () -> {
 		}, (previous) -> this.lost++);
 	}
 

@@ -14,10 +14,11 @@ import dev.viewstamped.internal.storage.DurableOptions;
  * @param lostDiskNanos the interval between disk losses
  * @param corruptionNanos the interval between sector corruptions
  * @param failureNanos the interval between disks failing or running out of space
+ * @param passingFaultNanos the interval between read errors, and between hanging disks
  * @param everywhere whether all members are in durable mode, rather than every second one
  */
 public record DiskOptions(long meanNanos, DurableOptions options, long powerLossNanos, long lostDiskNanos,
-		long corruptionNanos, long failureNanos, boolean everywhere) {
+		long corruptionNanos, long failureNanos, long passingFaultNanos, boolean everywhere) {
 
 	private static final long MILLI = 1_000_000L;
 
@@ -25,7 +26,8 @@ public record DiskOptions(long meanNanos, DurableOptions options, long powerLoss
 	 * Return options without disk faults.
 	 */
 	public static DiskOptions quiet() {
-		return new DiskOptions(MILLI, new DurableOptions(1 << 14, 1 << 12, 1 << 12, 1 << 20), 0, 0, 0, 0, true);
+		return new DiskOptions(MILLI, new DurableOptions(1 << 14, 1 << 12, 1 << 12, 1 << 20, 1 << 13), 0, 0, 0, 0, 0,
+				true);
 	}
 
 	/**
@@ -34,7 +36,7 @@ public record DiskOptions(long meanNanos, DurableOptions options, long powerLoss
 	 */
 	public DiskOptions atEverySecondMember() {
 		return new DiskOptions(Math.min(this.meanNanos, MILLI), this.options, this.powerLossNanos, this.lostDiskNanos,
-				this.corruptionNanos, this.failureNanos, false);
+				this.corruptionNanos, this.failureNanos, this.passingFaultNanos, false);
 	}
 
 	/**
@@ -45,9 +47,10 @@ public record DiskOptions(long meanNanos, DurableOptions options, long powerLoss
 	public static DiskOptions random(SplittableRandom random, long timeoutNanos) {
 		long meanNanos = random.nextLong(50_000, random.nextInt(4) == 0 ? 30 * MILLI : 3 * MILLI);
 		DurableOptions options = new DurableOptions(random.nextLong(600, 20_000), random.nextInt(300, 5000),
-				random.nextLong(500, 10_000), 1 << 20);
+				random.nextLong(500, 10_000), 1 << 20, 1L << random.nextInt(12, 22));
 		return new DiskOptions(meanNanos, options, interval(random, 2, timeoutNanos), interval(random, 3, timeoutNanos),
-				interval(random, 2, timeoutNanos), interval(random, 3, timeoutNanos), true);
+				interval(random, 2, timeoutNanos), interval(random, 3, timeoutNanos), interval(random, 2, timeoutNanos),
+				true);
 	}
 
 	private static long interval(SplittableRandom random, int one, long timeoutNanos) {

@@ -17,6 +17,10 @@ public final class SimulatedDirectory implements StorageDirectory {
 
 	private long operationsLeft = Long.MAX_VALUE;
 
+	private int readsUntilError;
+
+	private boolean changed;
+
 	public SimulatedDirectory(SimulatedStorage disk, String location) {
 		this.disk = disk;
 		this.location = location;
@@ -30,32 +34,47 @@ public final class SimulatedDirectory implements StorageDirectory {
 		this.operationsLeft = operations;
 	}
 
+	/**
+	 * Make one read fail, of a file, of its size or of the directory.
+	 * @param read the number of the read from now on, or 0 for none
+	 */
+	void failRead(int read) {
+		this.readsUntilError = read;
+	}
+
+	/**
+	 * Return whether this process has written, renamed or deleted a file.
+	 */
+	boolean isChanged() {
+		return this.changed;
+	}
+
 	@Override
 	public String location() {
 		return this.location;
 	}
 
 	@Override
-	public List<String> list() {
-		operate();
+	public List<String> list() throws IOException {
+		read();
 		return List.copyOf(this.disk.list());
 	}
 
 	@Override
-	public long size(String name) {
-		operate();
+	public long size(String name) throws IOException {
+		read();
 		return this.disk.size(name);
 	}
 
 	@Override
 	public void read(String name, long position, ByteBuffer into) throws IOException {
-		operate();
+		read();
 		into.put(this.disk.read(name, Math.toIntExact(position), into.remaining()));
 	}
 
 	@Override
 	public void write(String name, long position, ByteBuffer from) throws IOException {
-		operate();
+		change();
 		byte[] bytes = new byte[from.remaining()];
 		from.get(bytes);
 		this.disk.write(name, Math.toIntExact(position), bytes);
@@ -74,13 +93,13 @@ public final class SimulatedDirectory implements StorageDirectory {
 
 	@Override
 	public void rename(String from, String to) {
-		operate();
+		change();
 		this.disk.rename(from, to);
 	}
 
 	@Override
 	public void delete(String name) {
-		operate();
+		change();
 		this.disk.delete(name);
 	}
 
@@ -93,6 +112,18 @@ public final class SimulatedDirectory implements StorageDirectory {
 	@Override
 	public void close() {
 		this.operationsLeft = 0;
+	}
+
+	private void read() throws IOException {
+		operate();
+		if (this.readsUntilError > 0 && --this.readsUntilError == 0) {
+			throw new IOException("Input/output error");
+		}
+	}
+
+	private void change() {
+		operate();
+		this.changed = true;
 	}
 
 	private void operate() {

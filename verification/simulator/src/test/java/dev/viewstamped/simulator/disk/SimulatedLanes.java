@@ -77,7 +77,7 @@ public final class SimulatedLanes implements StorageLanes {
 
 	@Override
 	public void pause(long nanos) {
-		while (this.random.nextBoolean() && !tasks(Lane.COMMIT).isEmpty()) {
+		while (!this.hanging && this.random.nextBoolean() && !tasks(Lane.COMMIT).isEmpty()) {
 			runNext(Lane.COMMIT);
 		}
 	}

@@ -4,13 +4,16 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.storage.DurableOptions;
 import dev.viewstamped.internal.storage.DurableStorage;
+import dev.viewstamped.internal.storage.StorageException;
 import dev.viewstamped.internal.storage.StorageIdentity;
 import dev.viewstamped.internal.storage.StorageListener;
+import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.check.Progress;
 import dev.viewstamped.simulator.process.Cluster;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,11 @@ public final class SimulatedMachine {
 
 	private boolean failing;
 
+	private boolean hanging;
+
+	/** The read of the next start that fails, or 0 for none. */
+	private int failingRead;
+
 	public SimulatedMachine(int memberId, Cluster cluster) {
 		this.memberId = memberId;
 		this.cluster = cluster;
@@ -59,7 +67,8 @@ public final class SimulatedMachine {
 		this.directory = opened;
 		this.lanes = threads;
 		DurableOptions options = Objects.requireNonNull(this.cluster.options().disk()).options();
-		Storage storage = DurableStorage.open(opened, new StorageIdentity("group", this.memberId), options, threads,
+		StorageIdentity identity = new StorageIdentity("group", this.memberId);
+		Supplier<DurableStorage> open = () -> DurableStorage.open(opened, identity, options, threads,
 				new StorageListener() {
 
 					@Override
@@ -83,11 +92,61 @@ public final class SimulatedMachine {
 					}
 
 				});
-		return this.model.watch(storage, () -> this.cluster.progress().count(Progress.Kind.RESUMED_FROM_DISK, 1),
-				(previous) -> {
+		return this.model.watch(start(opened, open),
+				() -> this.cluster.progress().count(Progress.Kind.RESUMED_FROM_DISK, 1),
+				() -> this.cluster.progress().count(Progress.Kind.STATE_REWRITTEN, 1), (previous) -> {
 					this.cluster.progress().count(Progress.Kind.DISK_NOT_TRUSTED, 1);
 					this.cluster.checker().diskLost(this.memberId, previous);
 				});
+	}
+
+	/**
+	 * Read the disk. If a read error fails the start, the process is started again at
+	 * once, as a supervisor would.
+	 */
+	private Storage start(SimulatedDirectory opened, Supplier<DurableStorage> open) {
+		if (this.failingRead > 0) {
+			opened.failRead(this.failingRead);
+			this.failingRead = 0;
+			try {
+				DurableStorage storage = open.get();
+				storage.readAhead();
+				return storage;
+			}
+			catch (StorageException ex) {
+				note("fails to start: " + ex.getMessage());
+				this.cluster.progress().count(Progress.Kind.START_FAILED_ON_READ, 1);
+				InvariantViolation.check(!opened.isChanged(), "S4-READ-ERROR-CHANGES-NOTHING",
+						"member %d changed its disk in a start that failed", this.memberId);
+			}
+			finally {
+				opened.failRead(0);
+			}
+		}
+		return open.get();
+	}
+
+	/**
+	 * Make one read fail when the next process starts.
+	 * @param read the number of the read, from 1
+	 */
+	public void failReadAtStart(int read) {
+		this.failingRead = read;
+	}
+
+	/**
+	 * Delete files under the running process.
+	 * @param prefix the start of their names
+	 */
+	public void deleteFiles(String prefix) {
+		note("has lost the files '" + prefix + "*' while running");
+		this.disk.list().stream().filter((name) -> name.startsWith(prefix)).forEach(this.disk::delete);
+		this.disk.syncDirectory();
+		this.model.vanished();
+	}
+
+	boolean isWritingWholeState() {
+		return this.model.isWritingWholeState();
 	}
 
 	/**
@@ -104,6 +163,7 @@ public final class SimulatedMachine {
 		}
 		this.disk.repair();
 		this.failing = false;
+		this.hanging = false;
 	}
 
 	/**
@@ -163,6 +223,15 @@ public final class SimulatedMachine {
 	}
 
 	/**
+	 * Corrupt one sector of a file. No process may be running.
+	 */
+	public void corrupt(String file, int sector) {
+		note("has lost sector " + sector + " of " + file);
+		this.disk.corrupt(file, sector);
+		this.model.damaged();
+	}
+
+	/**
 	 * Make the next sync fail.
 	 */
 	void failNextSync() {
@@ -182,7 +251,8 @@ public final class SimulatedMachine {
 	 * Make the disk hang without reporting an error.
 	 */
 	public void hang() {
-		this.failing = true;
+		note("has a hanging disk");
+		this.hanging = true;
 		used().hang();
 	}
 
@@ -190,8 +260,13 @@ public final class SimulatedMachine {
 	 * Resume a hanging disk.
 	 */
 	public void resume() {
-		this.failing = false;
+		note("has a working disk again");
+		this.hanging = false;
 		used().resume();
+	}
+
+	public boolean isHanging() {
+		return this.hanging;
 	}
 
 	private SimulatedLanes used() {

@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.disk;
 
-import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -267,10 +267,10 @@ public final class SimulatedStorage {
 		return (file != null) ? file.durableSectors() : 0;
 	}
 
-	private SimulatedFile file(String name) throws FileNotFoundException {
+	private SimulatedFile file(String name) throws NoSuchFileException {
 		SimulatedFile file = this.files.get(name);
 		if (file == null) {
-			throw new FileNotFoundException(name);
+			throw new NoSuchFileException(name);
 		}
 		return file;
 	}

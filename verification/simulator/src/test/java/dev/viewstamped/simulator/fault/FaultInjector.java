@@ -78,6 +78,9 @@ public final class FaultInjector {
 			repeat(disk.lostDiskNanos(), this.disks::loseDisk);
 			repeat(disk.corruptionNanos(), this.disks::corrupt);
 			repeat(disk.failureNanos(), this.disks::fail);
+			repeat(disk.passingFaultNanos(), this.disks::failRead);
+			repeat(disk.passingFaultNanos(), this.disks::hang);
+			repeat(disk.lostDiskNanos(), this.disks::deleteFiles);
 		}
 	}
 
@@ -92,6 +95,7 @@ public final class FaultInjector {
 		this.cluster.packets().setOptions(PacketOptions.reliable());
 		this.cluster.packets().heal();
 		this.cluster.packets().unclog();
+		up().forEach(this.disks::resume);
 		if (wasActive) {
 			this.remainder.choose();
 		}
@@ -396,11 +400,12 @@ public final class FaultInjector {
 	 */
 	public enum Kind {
 
-		CRASH, KILL, POWER_LOSS, LOST_DISK, CORRUPT_SECTOR, SYNC_ERROR, FULL_DISK, PAUSE, LINK, ONE_WAY_LINK, ISOLATION,
-		ONE_WAY_ISOLATION, HALVES, ONE_WAY_HALVES, RANDOM, ONE_WAY_RANDOM, BRIDGE, ONE_WAY_BRIDGE, RING, ONE_WAY_RING,
-		CLOGGED_LINK, BROKEN_CONNECTION, CLIENT_ISOLATION, CLIENT_CRASH, CLOCK_STEP_FORWARD, CLOCK_STEP_BACK,
-		CLOCKS_STEP_BY_MINUTES, CLOCKS_STEP_BY_DAYS, WRONG_CLOCK_RATE, NEWER_RELEASE, OLDER_RELEASE, SESSION_EVICTION,
-		REPEATED_REQUEST, LEFT_CRASHED, LEFT_PAUSED, LEFT_ISOLATED, LEFT_DEAF, LEFT_MUTE, LEFT_WITH_ONE_LINK;
+		CRASH, KILL, POWER_LOSS, LOST_DISK, CORRUPT_SECTOR, SYNC_ERROR, FULL_DISK, READ_ERROR, HANGING_DISK,
+		DELETED_FILES, PAUSE, LINK, ONE_WAY_LINK, ISOLATION, ONE_WAY_ISOLATION, HALVES, ONE_WAY_HALVES, RANDOM,
+		ONE_WAY_RANDOM, BRIDGE, ONE_WAY_BRIDGE, RING, ONE_WAY_RING, CLOGGED_LINK, BROKEN_CONNECTION, CLIENT_ISOLATION,
+		CLIENT_CRASH, CLOCK_STEP_FORWARD, CLOCK_STEP_BACK, CLOCKS_STEP_BY_MINUTES, CLOCKS_STEP_BY_DAYS,
+		WRONG_CLOCK_RATE, NEWER_RELEASE, OLDER_RELEASE, SESSION_EVICTION, REPEATED_REQUEST, LEFT_CRASHED, LEFT_PAUSED,
+		LEFT_ISOLATED, LEFT_DEAF, LEFT_MUTE, LEFT_WITH_ONE_LINK;
 
 		public String text() {
 			return name().toLowerCase(Locale.ROOT).replace('_', ' ');

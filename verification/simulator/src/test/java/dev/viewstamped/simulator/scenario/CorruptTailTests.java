@@ -54,4 +54,39 @@ class CorruptTailTests {
 			.isCaughtBy(getClass(), "memberWithCorruptJournalRecovers", "S4-DISK-REMEMBERS");
 	}
 
+	/**
+	 * The damage hides entries of B, and the records after it are intact.
+	 */
+	@Test
+	void memberWithAGapInItsJournalRecovers() {
+		Story.durable(3)
+			.writes(20)
+			.kill(B)
+			.happens(Disks.corruptJournalSector(B, 1))
+			.restart(B)
+			.recovers(B)
+			.converges();
+	}
+
+	@Test
+	void skippingAGapThatNothingMakesUpForIsCaught() {
+		NaiveRule.replace("state == null || !replay.isComplete()", "state == null")
+			.isCaughtBy(getClass(), "memberWithAGapInItsJournalRecovers", "S4-DISK-REMEMBERS");
+	}
+
+	@Test
+	void damageThatACheckpointCoversNeedsNoRecovery() {
+		Story.durableWithCheckpoints(3, 20, 5)
+			.writes(45)
+			.later(1)
+			.kill(A, B, C)
+			.happens(Disks.corruptJournalSector(B, 1))
+			.happens(Disks.corruptJournalSector(C, 2))
+			.restart(B, C)
+			.write()
+			.succeeds()
+			.restart(A)
+			.converges();
+	}
+
 }

@@ -1,6 +1,5 @@
 package dev.viewstamped.simulator.scenario;
 
-import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.ConfirmViewOk;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
@@ -130,34 +129,6 @@ class StepDownTests {
 	void leadingWithADiskThatHangsIsCaught() {
 		NaiveRule.replace("Math.max(responsesNanos, this.state.durability().stalledNanos())", "responsesNanos")
 			.isCaughtBy(getClass(), "primaryWhoseDiskHangsStepsDown", "LIVENESS");
-	}
-
-	/**
-	 * A backup cannot step down. It stops instead, so that its pending writes do not grow
-	 * without bound.
-	 */
-	@Test
-	void memberStopsWhenItsDiskHangsTooLong() {
-		Story.durable(3)
-			.write()
-			.succeeds()
-			.happens(Disks.hang(C))
-			.write()
-			.succeeds()
-			.later(110)
-			.eventuallyCondition(C, Code.STORAGE_ERROR)
-			.write()
-			.succeeds()
-			.crash(C)
-			.restart(C)
-			.recovers(C)
-			.converges();
-	}
-
-	@Test
-	void waitingForeverForDiskIsCaught() {
-		NaiveRule.replace("stalledNanos > this.limitNanos", "false")
-			.isCaughtBy(getClass(), "memberStopsWhenItsDiskHangsTooLong", "LIVENESS");
 	}
 
 	/**

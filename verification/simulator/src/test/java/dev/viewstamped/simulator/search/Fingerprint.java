@@ -56,7 +56,7 @@ final class Fingerprint {
 			"Peer.aliveNanos", "Peer.wallClock", "Peer.clockRate", "ReplicaState.viewChanges", "ReplicaState.header",
 			"ReplicaState.nowNanos", "ReplicaState.clocks", "Conditions.startedNanos", "BootstrapConsent.tickedNanos",
 			"BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber", "ViewChange.recorder",
-			"StepDown.lastProgressNanos");
+			"StepDown.lastProgressNanos", "Durability.watch", "FailureDetector.ownObstacle");
 
 	/**
 	 * The classes for reconfiguration, upgrades, pings and local callers.

@@ -29,6 +29,13 @@ public final class Disks {
 	}
 
 	/**
+	 * Corrupt a sector of the first journal segment.
+	 */
+	public static Consumer<Cluster> corruptJournalSector(int member, int sector) {
+		return (cluster) -> cluster.replica(member).machine().corrupt("journal-1", sector);
+	}
+
+	/**
 	 * Corrupt the superblocks of the given members.
 	 */
 	public static Consumer<Cluster> corruptSuperblock(int... members) {
@@ -41,6 +48,22 @@ public final class Disks {
 	 */
 	public static Consumer<Cluster> hang(int... members) {
 		return (cluster) -> Arrays.stream(members).forEach((member) -> cluster.replica(member).machine().hang());
+	}
+
+	/**
+	 * Make one read fail at the next start of each of the given members.
+	 */
+	public static Consumer<Cluster> failRead(int read, int... members) {
+		return (cluster) -> Arrays.stream(members)
+			.forEach((member) -> cluster.replica(member).machine().failReadAtStart(read));
+	}
+
+	/**
+	 * Delete all files of the given members while they run.
+	 */
+	public static Consumer<Cluster> deleteFiles(int... members) {
+		return (cluster) -> Arrays.stream(members)
+			.forEach((member) -> cluster.replica(member).machine().deleteFiles(""));
 	}
 
 	/**

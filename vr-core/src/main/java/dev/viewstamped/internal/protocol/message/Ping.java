@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.message;
 
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 
 /**
  * Heartbeat between members, answered by {@link Pong}. It is not in the paper, and lets
@@ -10,14 +11,15 @@ import dev.viewstamped.internal.protocol.model.Holdings;
  * @param header the sender
  * @param normal whether the sender's status is normal
  * @param stopping whether the sender's application is about to stop
+ * @param obstacle why the sender does not acknowledge entries
  * @param build the software that the sender runs
  * @param stateQuotaBytes the maximum state size that the sender can hold, or
  * {@link Long#MAX_VALUE} if its release has no quota
  * @param sentAtNanos the sender's monotonic clock, which the response echoes
  * @param holdings the sender's kind, and the committed entries that it can supply
  */
-public record Ping(Header header, boolean normal, boolean stopping, Build build, long stateQuotaBytes, long sentAtNanos,
-		Holdings holdings) implements PeerMessage {
+public record Ping(Header header, boolean normal, boolean stopping, Obstacle obstacle, Build build,
+		long stateQuotaBytes, long sentAtNanos, Holdings holdings) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.replica;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.BootstrapStatus;
@@ -43,9 +44,11 @@ final class Conditions {
 		if (this.state.status() == Status.TRANSITIONING || this.state.status() == Status.RETIRED) {
 			return betweenEpochs();
 		}
+		Condition disk = this.state.durability().condition();
+
 		if (this.state.isStandby()) {
 			return this.protocols.primaryLink.isBroken() ? new Condition.PrimaryUnreachable(this.state.primary())
-					: standby();
+					: Objects.requireNonNullElseGet(disk, this::standby);
 		}
 		int missing = this.protocols.failureDetector.quorum().missing();
 		if (missing > 0) {
@@ -62,6 +65,9 @@ final class Conditions {
 		if (this.state.isNormal() && !this.protocols.applier.hasCaughtUp()) {
 			return new Condition.Recovering(Phase.APPLYING_LOG, this.protocols.applier.appliedNumber(),
 					this.protocols.applier.firstCommitNumber());
+		}
+		if (disk != null) {
+			return disk;
 		}
 		boolean fetching = this.protocols.stateTransfer.isActive() || this.protocols.stateTransfer.report() != null;
 		return fetching ? progress(Code.STATE_TRANSFER) : this.state.witnesses().warning();

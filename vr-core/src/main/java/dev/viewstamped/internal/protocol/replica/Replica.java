@@ -183,6 +183,9 @@ public final class Replica {
 		this.protocols.stateTransfer.tick();
 		this.protocols.stateServer.tick();
 		this.protocols.viewChange.tick();
+		// The disk comes first, because the pings report on it
+		this.state.durability().tick();
+		this.protocols.failureDetector.obstructedBy(this.protocols.obstacle());
 		this.protocols.failureDetector.tick();
 		this.protocols.primaryLink.tick();
 		this.protocols.normalCase.tick();
@@ -196,7 +199,6 @@ public final class Replica {
 		this.protocols.succession.tick(this.protocols.reconfiguration.warmUp() == null);
 		this.protocols.standbyLifecycle.tick();
 		this.protocols.fence.tick();
-		this.state.durability().tick();
 	}
 
 	/**

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica;
 
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.checkpoint.FetchingMembers;
@@ -157,6 +158,19 @@ final class SubProtocols implements Transitions.Listener {
 		this.recovery = new CrashRecovery(state, this.transitions, this.stateTransfer);
 		this.fence = new GroupFence(state, this.failureDetector);
 
+	}
+
+	/**
+	 * Return why this replica does not acknowledge entries.
+	 */
+	Obstacle obstacle() {
+		if (this.state.durability().condition() != null) {
+			return Obstacle.DISK;
+		}
+		if (this.stateTransfer.report() != null) {
+			return Obstacle.STATE_TRANSFER;
+		}
+		return this.primaryLink.isBroken() ? Obstacle.NO_PRIMARY : Obstacle.NONE;
 	}
 
 	private void onApplied(Entry entry) {

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
@@ -100,6 +101,7 @@ final class NodeDescription {
 			.with("memberId", member, ReplicaReport::memberId)
 			.with("role", replica, (it) -> label(it.role()))
 			.with("status", replica, (it) -> it.status().label())
+			.with("obstacle", member, (it) -> obstacle(it.quorum().obstacle()))
 			.with("view", member, ReplicaReport::view)
 			.with("epoch", member, (it) -> it.configuration().epoch())
 			.with("primary", primary())
@@ -207,7 +209,7 @@ final class NodeDescription {
 			.with("viewChange", quorum.viewChange())
 			.with("replicationQuorumMax", (max != Configuration.MAJORITIES) ? max : null)
 			.with("tolerates", toleratedFailures(quorum, replica.configuration().size()))
-			.with("toleratesNow", toleratedFailures(quorum, quorum.hasQuorum() ? quorum.reachable() : 0));
+			.with("toleratesNow", toleratedFailures(quorum, quorum.hasQuorum() ? replica.acknowledging() : 0));
 	}
 
 	/**
@@ -250,6 +252,10 @@ final class NodeDescription {
 			.with("from", transfer.source()) : null;
 	}
 
+	private static @Nullable String obstacle(Obstacle obstacle) {
+		return (obstacle != Obstacle.NONE) ? label(obstacle).replace('_', '-') : null;
+	}
+
 	static String label(Enum<?> constant) {
 		return constant.name().toLowerCase(Locale.ROOT);
 	}
@@ -283,6 +289,7 @@ final class NodeDescription {
 				.with("reachable", reachable)
 				.with("status", reachable ? peer.status() : null, Status::label)
 				.with("role", reachable ? label(peer.role()) : null)
+				.with("obstacle", obstacle(peer.obstacle()))
 				.with("silentMillis",
 						(peer.silentNanos() >= 0) ? TimeUnit.NANOSECONDS.toMillis(peer.silentNanos()) : null)
 				.with("build", (peer.silentNanos() >= 0) ? build(peer.build()) : null)

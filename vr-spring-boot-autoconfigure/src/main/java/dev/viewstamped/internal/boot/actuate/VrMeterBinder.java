@@ -4,6 +4,7 @@ import java.util.function.ToDoubleFunction;
 
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateArea;
@@ -192,6 +193,10 @@ public class VrMeterBinder implements MeterBinder {
 	}
 
 	private void bindJournal(Meters meters) {
+		gauge(meters, "vr.disk.unavailable", "Whether the disk is slow or hangs, or its files are lost",
+				(replica) -> (replica.quorum().obstacle() == Obstacle.DISK) ? 1 : 0);
+		meters.counter("vr.disk.losses", "Times that files of the storage were removed or replaced while in use",
+				this.node, (node) -> storage(node, StorageReport::losses));
 		meters.in(BaseUnits.BYTES)
 			.gauge("vr.journal.size", "Size of the journal on disk", this.node,
 					(node) -> storage(node, StorageReport::journalBytes));

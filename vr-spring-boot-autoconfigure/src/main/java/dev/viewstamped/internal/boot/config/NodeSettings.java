@@ -313,7 +313,8 @@ class NodeSettings {
 		}
 		Path path = this.properties.storage().directory();
 		return new StorageSettings(group(), () -> FileDirectory.open(path),
-				kind().keepsState() ? DurableOptions.defaults() : DurableOptions.withoutState());
+				(kind().keepsState() ? DurableOptions.defaults() : DurableOptions.withoutState())
+					.withBacklogAtMost(this.heap.diskBacklogBytes()));
 	}
 
 	ClientOptions client() {

@@ -119,7 +119,7 @@ public final class Reports {
 				3);
 		TransferReport transfer = new TransferReport(300, 2, 0.4567, 65536, 12);
 		StorageReport storage = new StorageReport("/data", false, false, 1 << 20, 2, 42, 84_000_000, 1_234_567, 90,
-				4711, 10, 0, 0);
+				4711, 10, 0, 0, 0);
 		return new NodeReport("config",
 				new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125, CONFIGURATION,
 						new QuorumReport(2, 2), null, List.of(), new ReplicaStatistics(4, 2, 9, 29, 4096, checkpoints,

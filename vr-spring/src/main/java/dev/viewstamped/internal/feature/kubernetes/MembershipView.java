@@ -5,6 +5,7 @@ import java.util.List;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -103,11 +104,11 @@ record MembershipView(ReplicaReport report, HealthThresholds thresholds) {
 	 */
 	boolean isCaughtUp(Member member) {
 		if (member.memberId() == self()) {
-			return true;
+			return this.report.quorum().obstacle() == Obstacle.NONE;
 		}
 		for (PeerReport peer : this.report.peers()) {
 			if (peer.memberId() == member.memberId()) {
-				return !peer.stopping() && peer.silentNanos() >= 0
+				return !peer.stopping() && !peer.isObstructed() && peer.silentNanos() >= 0
 						&& peer.silentNanos() <= this.thresholds.silenceNanos() && peer.lag() >= 0
 						&& peer.lag() <= this.thresholds.lag();
 			}
@@ -116,10 +117,10 @@ record MembershipView(ReplicaReport report, HealthThresholds thresholds) {
 	}
 
 	/**
-	 * Return the number of members that are not participating in the group.
+	 * Return the number of members that are out of contact, or do not acknowledge.
 	 */
 	int absent() {
-		return members().size() - this.report.quorum().reachable();
+		return members().size() - this.report.acknowledging();
 	}
 
 }

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -68,6 +69,8 @@ final class Groups {
 	final Set<Integer> silent = new HashSet<>();
 
 	final Set<Integer> lagging = new HashSet<>();
+
+	final Set<Integer> slowDisks = new HashSet<>();
 
 	/** Members that have normal status but are about to stop. */
 	final Set<Integer> stopping = new HashSet<>();
@@ -183,7 +186,8 @@ final class Groups {
 			if (id != this.self) {
 				peers.add(new PeerReport(id, this.lagging.contains(id) ? 5000 : 3, 1,
 						this.silent.contains(id) ? 9000 : 10, this.stopping.contains(id), Build.OLDEST,
-						this.recovering.contains(id) ? Status.RECOVERING : Status.NORMAL, Role.NONE));
+						this.recovering.contains(id) ? Status.RECOVERING : Status.NORMAL, Role.NONE,
+						this.slowDisks.contains(id) ? Obstacle.DISK : Obstacle.NONE));
 			}
 		}
 		Configuration configuration = new Configuration(this.epoch, this.members, this.replicationQuorumMax);

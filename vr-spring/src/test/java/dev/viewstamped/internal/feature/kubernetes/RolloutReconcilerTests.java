@@ -68,6 +68,13 @@ class RolloutReconcilerTests {
 	}
 
 	@Test
+	void reconcileWhileTheDiskOfAMemberHangsWaits() {
+		Groups group = Groups.of(3);
+		group.slowDisks.add(2);
+		assertWaits(reconcile(Sets.of(3).outdated(0, 1), group), "member-not-normal", "[vr-2]");
+	}
+
+	@Test
 	void reconcileWhileAMemberIsAboutToStopWaits() {
 		Groups group = Groups.of(3);
 		group.stopping.add(2);

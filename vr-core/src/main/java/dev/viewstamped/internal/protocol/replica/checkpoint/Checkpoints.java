@@ -198,6 +198,7 @@ public final class Checkpoints {
 			this.state.stop(new Condition.Failed(Activity.INSTALL_CHECKPOINT, checkpoint.opNumber(), ex));
 			return;
 		}
+		this.state.durability().rebase(checkpoint);
 		if (this.witnessLog != null) {
 			this.witnessLog.onInstalled(WitnessBase.of(checkpoint));
 			return;

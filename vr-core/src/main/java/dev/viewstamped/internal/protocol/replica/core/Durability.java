@@ -1,11 +1,15 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.DiskStatus;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -39,6 +43,10 @@ import org.jspecify.annotations.Nullable;
  * crashed, the later view would have been durable first, and the replica would have
  * restarted in that view. The confirmation is therefore true without waiting.
  * <p>
+ * A disk may hang for any time, and the replica continues in memory meanwhile. If the
+ * storage has dropped the writes that were waiting, or has lost its files, the replica
+ * gives it the whole state again. To other replicas, that too is just a slow write.
+ * <p>
  * In memory mode, no message waits.
  */
 public final class Durability {
@@ -55,7 +63,14 @@ public final class Durability {
 
 	private final PendingFlushes pending;
 
+	private final DiskWatch watch;
+
 	private @Nullable PersistentState written;
+
+	/** The latest checkpoint, after which the log has every entry. */
+	private @Nullable Checkpoint base;
+
+	private @Nullable String loss;
 
 	/** Whether any write was submitted since the last flush. */
 	private boolean unflushed;
@@ -82,6 +97,7 @@ public final class Durability {
 		this.durable = storage.isDurable();
 
 		this.pending = new PendingFlushes(state, network);
+		this.watch = new DiskWatch(state.nowNanos());
 	}
 
 	/**
@@ -110,10 +126,36 @@ public final class Durability {
 	 */
 	public void onPause() {
 		this.pending.restart();
+		this.watch.onPause(this.state.nowNanos());
 	}
 
 	public void tick() {
-		this.pending.tick();
+		if (!this.durable || this.state.status() == Status.STOPPED) {
+			return;
+		}
+		DiskStatus disk = this.storage.poll(this.state.nowNanos());
+		this.loss = disk.loss();
+		this.watch.observe(Math.max(disk.unansweredNanos(), this.pending.waitedNanos()), isInstallingState(),
+				this.state.nowNanos());
+		if (disk.needsRewrite()) {
+			rewrite(Objects.requireNonNull(this.written));
+		}
+	}
+
+	private void rewrite(PersistentState last) {
+		List<Entry> suffix = new ArrayList<>();
+		for (long op = ((this.base != null) ? this.base.opNumber() : 0) + 1; op <= this.state.log().opNumber(); op++) {
+			suffix.add(this.state.log().get(op));
+		}
+		this.storage.rewrite(this.base, suffix, last.withCommitNumber(this.state.commitNumber()));
+		newLog(false);
+	}
+
+	/**
+	 * Return what is wrong with the disk of a running replica, if anything.
+	 */
+	public @Nullable Condition condition() {
+		return (this.loss != null) ? new Condition.FilesLost(this.loss) : this.watch.condition();
 	}
 
 	/**
@@ -187,7 +229,15 @@ public final class Durability {
 	 * Pass a new checkpoint of the current state to the storage.
 	 */
 	public void checkpoint(Checkpoint checkpoint) {
+		rebase(checkpoint);
 		this.storage.checkpoint(checkpoint);
+	}
+
+	/**
+	 * Record the checkpoint from which the replica continues.
+	 */
+	public void rebase(Checkpoint checkpoint) {
+		this.base = checkpoint;
 	}
 
 	/**

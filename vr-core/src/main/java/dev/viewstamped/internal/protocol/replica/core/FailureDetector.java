@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
@@ -37,6 +38,8 @@ public final class FailureDetector {
 
 	private boolean selfStopping;
 
+	private Obstacle ownObstacle = Obstacle.NONE;
+
 	private boolean mixedReleases;
 
 	private long lastPingNanos = NEVER;
@@ -65,6 +68,7 @@ public final class FailureDetector {
 		peer.lastContactNanos = NEVER;
 		peer.pingNanos = NEVER;
 		peer.stopping = false;
+		peer.obstacle = Obstacle.NONE;
 	}
 
 	/**
@@ -103,6 +107,25 @@ public final class FailureDetector {
 	}
 
 	/**
+	 * Record why this replica does not acknowledge entries, for its next pings.
+	 */
+	public void obstructedBy(Obstacle obstacle) {
+		this.ownObstacle = obstacle;
+	}
+
+	/**
+	 * Return why another member that is in contact does not acknowledge entries.
+	 */
+	public Obstacle obstacleOf(int memberId) {
+		Peer peer = peer(memberId);
+		if (!isInContact(memberId)) {
+			return Obstacle.NONE;
+		}
+		boolean outsideView = this.state.isNormal() && statusOf(memberId) == Status.VIEW_CHANGE;
+		return (peer.obstacle == Obstacle.NONE && outsideView) ? Obstacle.NO_PRIMARY : peer.obstacle;
+	}
+
+	/**
 	 * Return the build that another member last reported.
 	 */
 	public Build build(int memberId) {
@@ -132,6 +155,7 @@ public final class FailureDetector {
 		Peer peer = peer(ping.header().from());
 		peer.pingNanos = this.state.nowNanos();
 		peer.stopping = ping.stopping();
+		peer.obstacle = ping.obstacle();
 		peer.normalView = ping.normal() ? ping.header().view() : -1;
 		peer.stateQuotaBytes = ping.stateQuotaBytes();
 		this.state.witnesses().record(ping.header().from(), ping.holdings());
@@ -183,7 +207,7 @@ public final class FailureDetector {
 			long quotaBytes = this.state.kind().keepsState() ? this.state.limits().stateQuotaBytes() : Long.MAX_VALUE;
 			this.state.participants()
 				.broadcastToFollowers(new Ping(this.state.header(), this.state.isNormal(), this.selfStopping,
-						this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
+						this.ownObstacle, this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
 						this.state.witnesses().own()));
 		}
 	}
@@ -242,7 +266,7 @@ public final class FailureDetector {
 		boolean primaryInContact = this.state.isNormal()
 				&& (this.state.isPrimary() || isInContact(this.state.primary()));
 		return new QuorumReport(this.state.quorums().replication(), this.state.quorums().viewChange(), reachable(),
-				primaryInContact);
+				primaryInContact, this.ownObstacle);
 	}
 
 	/**
@@ -265,7 +289,7 @@ public final class FailureDetector {
 
 		return new PeerReport(memberId, lag, peer.roundTripNanos,
 				(lastMessageNanos != NEVER) ? this.state.nowNanos() - lastMessageNanos : -1, peer.stopping, peer.build,
-				status, (status == Status.NORMAL) ? roleOf(memberId) : Role.NONE);
+				status, (status == Status.NORMAL) ? roleOf(memberId) : Role.NONE, obstacleOf(memberId));
 	}
 
 	private Role roleOf(int memberId) {

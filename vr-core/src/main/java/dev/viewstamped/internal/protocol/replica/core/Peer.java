@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica.core;
 
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.clock.RateMeter;
 import dev.viewstamped.internal.protocol.replica.clock.WallClockSamples;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
@@ -56,6 +57,9 @@ public final class Peer {
 	 * The view in which the peer was normal at its last ping, or -1 if it was not normal.
 	 */
 	long normalView = -1;
+
+	/** Why the peer did not acknowledge entries at its last ping. */
+	Obstacle obstacle = Obstacle.NONE;
 
 	/** The release and versions in the peer's last ping. */
 	Build build = Build.OLDEST;

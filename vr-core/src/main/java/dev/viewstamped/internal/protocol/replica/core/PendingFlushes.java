@@ -5,37 +5,27 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 
 /**
- * Queue of pending disk flushes and the outgoing messages that wait for them, with a
- * watchdog that stops the replica if the disk hangs. Messages to the same member stay in
- * order.
- * <p>
- * A failed disk reports an error, but a hung disk does not, so the backlog would grow
- * without bound. The replica stops instead. Installing a complete state has no time
- * limit.
+ * Queue of pending disk flushes and the outgoing messages that wait for them. Messages to
+ * the same member stay in order. The queue is bounded however long the disk hangs:
+ * flushes are merged, and messages give way to those of later views.
  */
 final class PendingFlushes {
 
-	static final long MAX_WAITING_BYTES = 256L << 20;
-
-	private static final long MIN_LIMIT_NANOS = 30_000_000_000L;
-
-	private static final int LIMIT_TIMEOUTS = 10;
+	static final int MAX_FLUSHES = 1024;
 
 	private static final int ENTRY_BYTES = 128;
 
 	private final ReplicaState state;
 
 	private final Network network;
-
-	private final long limitNanos;
 
 	private final Deque<Flush> flushes = new ArrayDeque<>();
 
@@ -54,7 +44,7 @@ final class PendingFlushes {
 	PendingFlushes(ReplicaState state, Network network) {
 		this.state = state;
 		this.network = network;
-		this.limitNanos = Math.max(MIN_LIMIT_NANOS, LIMIT_TIMEOUTS * state.timing().viewChangeTimeoutNanos());
+
 	}
 
 	void appended(Entry entry) {
@@ -112,7 +102,7 @@ final class PendingFlushes {
 	private static void hold(List<Held> messages, int memberId, PeerMessage message) {
 		Held added = new Held(memberId, message);
 		if (!(message instanceof Prepare)) {
-			messages.removeIf((held) -> held.isSuperseded(added));
+			messages.removeIf((held) -> held.isSuperseded(added) || held.isOfViewBefore(added));
 		}
 		messages.add(added);
 	}
@@ -125,6 +115,10 @@ final class PendingFlushes {
 	void flushed(long sequence, long opNumber) {
 		if (this.flushes.isEmpty()) {
 			this.progressNanos = this.state.nowNanos();
+		}
+		this.next.requestedNanos = this.state.nowNanos();
+		if (this.flushes.size() == MAX_FLUSHES) {
+			this.next = this.flushes.removeLast().including(this.next);
 		}
 		this.next.sequence = sequence;
 		this.next.opNumber = opNumber;
@@ -187,16 +181,10 @@ final class PendingFlushes {
 	}
 
 	/**
-	 * Stop the replica if the disk has stalled for too long or the backlog is too large.
+	 * Return how long the oldest pending flush has been waiting.
 	 */
-	void tick() {
-		if (this.flushes.isEmpty()) {
-			return;
-		}
-		long stalledNanos = stalledNanos();
-		if (stalledNanos > this.limitNanos || this.waitingBytes > MAX_WAITING_BYTES) {
-			this.state.stop(new Condition.DiskTooSlow(stalledNanos, this.waitingBytes));
-		}
+	long waitedNanos() {
+		return this.flushes.isEmpty() ? 0 : this.state.nowNanos() - this.flushes.getFirst().requestedNanos;
 	}
 
 	/**
@@ -206,6 +194,8 @@ final class PendingFlushes {
 
 		private long sequence;
 
+		private long requestedNanos;
+
 		/** The last op-number in the log, or 0 if the log has since been replaced. */
 		private long opNumber;
 
@@ -214,6 +204,13 @@ final class PendingFlushes {
 		private boolean wholeState;
 
 		private final List<Held> messages = new ArrayList<>();
+
+		Flush including(Flush later) {
+			this.bytes += later.bytes;
+			this.wholeState |= later.wholeState;
+			later.messages.forEach((held) -> hold(this.messages, held.memberId(), held.message()));
+			return this;
+		}
 
 	}
 
@@ -226,6 +223,12 @@ final class PendingFlushes {
 			return this.memberId == other.memberId && this.message.getClass() == other.message.getClass()
 					&& this.message.header().view() == other.message.header().view()
 					&& this.message.header().epoch() == other.message.header().epoch();
+		}
+
+		boolean isOfViewBefore(Held other) {
+			Header own = this.message.header();
+			Header later = other.message.header();
+			return this.memberId == other.memberId && own.epoch() == later.epoch() && own.view() < later.view();
 		}
 
 		void send(Network network) {

@@ -321,9 +321,22 @@ public sealed interface Condition {
 	}
 
 	/**
-	 * The disk made no progress for too long, or too much of the log is waiting for it.
+	 * The disk takes too long to answer, or did so a moment ago. The replica keeps
+	 * running.
+	 *
+	 * @param seconds a time that the longest wait has exceeded
+	 * @param wholeState whether the disk was writing a state that the replica has fetched
 	 */
-	record DiskTooSlow(long stalledNanos, long waitingBytes) implements Condition {
+	record SlowDisk(long seconds, boolean wholeState) implements Condition {
+	}
+
+	/**
+	 * Files of the storage were removed or replaced, and the replica is writing its state
+	 * again.
+	 *
+	 * @param problem what the storage found
+	 */
+	record FilesLost(String problem) implements Condition {
 	}
 
 	/**

@@ -30,7 +30,9 @@ final class ConditionCodes {
 		assign(Code.GROUP_REPLACED, Condition.GroupReplaced.class);
 		assign(Code.DIVERGED, Condition.DigestMismatch.class, Condition.LogMismatch.class);
 		assign(Code.OUTDATED, Condition.Outdated.class);
-		assign(Code.STORAGE_ERROR, Condition.DiskTooSlow.class, Condition.DiskFailed.class);
+		assign(Code.STORAGE_ERROR, Condition.DiskFailed.class);
+		assign(Code.SLOW_DISK, Condition.SlowDisk.class);
+		assign(Code.FILES_LOST, Condition.FilesLost.class);
 		assign(Code.HANDLER_ERROR, Condition.Failed.class);
 	}
 

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
 import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,21 @@ import org.jspecify.annotations.Nullable;
  * @param status the status that the member last showed, or {@code null} if it is out of
  * contact
  * @param role the role that the member last showed
+ * @param obstacle why the member does not acknowledge entries, although it is in contact
  */
 public record PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping, Build build,
-		@Nullable Status status, Role role) {
+		@Nullable Status status, Role role, Obstacle obstacle) {
+
+	/**
+	 * Create a report on a member without an obstacle.
+	 */
+	public PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping, Build build,
+			@Nullable Status status, Role role) {
+		this(memberId, lag, roundTripNanos, silentNanos, stopping, build, status, role, Obstacle.NONE);
+	}
+
+	public boolean isObstructed() {
+		return this.obstacle != Obstacle.NONE;
+	}
 
 }

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
+import dev.viewstamped.internal.protocol.model.Obstacle;
+
 /**
  * Report on how many members are in contact and how many are needed. A replication quorum
  * is enough to serve only if it includes the primary. Without the primary, the members
@@ -11,8 +13,17 @@ package dev.viewstamped.internal.protocol.replica.port;
  * view-change timeout, including this replica
  * @param primaryInContact whether this replica is normal, and is the primary or is in
  * contact with it
+ * @param obstacle why this replica does not acknowledge entries
  */
-public record QuorumReport(int replication, int viewChange, int reachable, boolean primaryInContact) {
+public record QuorumReport(int replication, int viewChange, int reachable, boolean primaryInContact,
+		Obstacle obstacle) {
+
+	/**
+	 * Create a report for a replica without an obstacle.
+	 */
+	public QuorumReport(int replication, int viewChange, int reachable, boolean primaryInContact) {
+		this(replication, viewChange, reachable, primaryInContact, Obstacle.NONE);
+	}
 
 	/**
 	 * Create a report for a group in which both quorums have the same size, so that the

@@ -6,6 +6,7 @@ import java.util.UUID;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +90,16 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 		boolean recovering = this.condition != null && this.condition.code() == Code.RECOVERING;
 		return this.status == Status.NORMAL && this.quorum.hasQuorum() && !recovering
 				&& !(this.condition instanceof Condition.PrimaryUnreachable);
+	}
+
+	/**
+	 * Return the number of members that are in contact and acknowledge entries, including
+	 * this replica.
+	 */
+	public int acknowledging() {
+		boolean own = this.quorum.obstacle() != Obstacle.NONE && this.configuration.contains(this.memberId);
+		return Math.max(0, this.quorum.reachable() - (own ? 1 : 0)
+				- (int) this.peers.stream().filter(PeerReport::isObstructed).count());
 	}
 
 }

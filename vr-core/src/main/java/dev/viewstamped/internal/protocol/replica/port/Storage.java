@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * asynchronously, in the order of the calls, and are durable once
  * {@code Replica.onStored} reports them. A crash preserves a prefix of the calls, and
  * each call is atomic. If the disk fails, {@code Replica.stop} is called and further
- * calls have no effect.
+ * calls have no effect. If the storage cannot keep the calls, because its files are gone
+ * or too many calls are waiting, it reports none as durable until it has been given the
+ * whole state {@linkplain #rewrite again}.
  */
 public interface Storage {
 
@@ -89,6 +91,26 @@ public interface Storage {
 	 * @param persistentState the complete persistent state
 	 */
 	void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState);
+
+	/**
+	 * Write again everything that the earlier calls add up to. Once that is durable, so
+	 * are they. Call this only when {@link #poll} asks for it.
+	 * @param checkpoint the latest checkpoint, or {@code null} if there is none
+	 * @param suffix all entries after it
+	 * @param persistentState the complete persistent state
+	 */
+	default void rewrite(@Nullable Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState) {
+		throw new IllegalStateException("This storage did not ask for the state");
+	}
+
+	/**
+	 * Run the timers of the storage, and return its status. Call this every few
+	 * milliseconds.
+	 * @param nowNanos the monotonic time
+	 */
+	default DiskStatus poll(long nowNanos) {
+		return DiskStatus.HEALTHY;
+	}
 
 	/**
 	 * Offer a new checkpoint of the current state. The storage decides whether it is

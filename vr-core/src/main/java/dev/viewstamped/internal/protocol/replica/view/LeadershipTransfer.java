@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.view;
 
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -88,7 +89,7 @@ public final class LeadershipTransfer {
 		}
 		if (candidate() == NONE) {
 			return "No backup is in contact with the primary, member " + this.state.self()
-					+ ", so none can take over. Check that another full member is running and reachable.";
+					+ ", so none can take over. Check that another full member is running and reachable, and that its disk works.";
 		}
 		QuorumReport quorum = this.failureDetector.quorum();
 		if (!quorum.canChangeView()) {
@@ -145,9 +146,10 @@ public final class LeadershipTransfer {
 	}
 
 	/**
-	 * Return the best successor among the full members that are in contact and not
-	 * stopping, or {@link #NONE} if there is none. Backups that keep up rank first, then
-	 * those with the newest release, then those that have acknowledged the most entries.
+	 * Return the best successor among the full members that are in contact, are not
+	 * stopping and have a working disk, or {@link #NONE} if there is none. Backups that
+	 * keep up rank first, then those with the newest release, then those that have
+	 * acknowledged the most entries.
 	 */
 	int candidate() {
 		int best = NONE;
@@ -155,6 +157,7 @@ public final class LeadershipTransfer {
 			int other = member.memberId();
 			if (other != this.state.self() && this.failureDetector.isInContact(other)
 					&& !this.failureDetector.isStopping(other) && !this.state.witnesses().kindOf(other).isWitness()
+					&& this.failureDetector.obstacleOf(other) != Obstacle.DISK
 					&& (best == NONE || isBetter(other, best))) {
 				best = other;
 			}

@@ -26,13 +26,14 @@ import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.DurableReplica;
 import dev.viewstamped.internal.protocol.replica.ScriptedStorage;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Role;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DurabilityTests {
 
-	private static final long LIMIT_NANOS = 30_000_000_000L;
+	private static final long SECOND_NANOS = 1_000_000_000L;
 
 	private static final Entry FIRST = DurableReplica.entry(0, 1);
 
@@ -258,60 +259,58 @@ class DurabilityTests {
 	}
 
 	@Test
-	void hungDiskStopsReplicaWithRemedy() {
+	void hungDiskIsReportedAndTheReplicaResumes() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
-		backup.advance(LIMIT_NANOS);
-		assertThat(backup.report().status()).isNotEqualTo(Status.STOPPED);
-		backup.advance(1);
-		assertThat(backup.report().condition()).isNotNull().satisfies((condition) -> {
-			assertThat(condition.code()).isEqualTo(Code.STORAGE_ERROR);
-			assertThat(ConditionMessages.of(condition)).contains("30 s").contains("Fix the disk");
+		assertThat(conditionAfter(backup, SECOND_NANOS)).isNull();
+		assertThat(conditionAfter(backup, 3600 * SECOND_NANOS)).isNotNull().satisfies((condition) -> {
+			assertThat(condition.code()).isEqualTo(Code.SLOW_DISK);
+			assertThat(ConditionMessages.of(condition)).contains("more than 2048 s", "resumes by itself");
 		});
-		backup.sent.clear();
+		assertThat(backup.report().quorum().obstacle()).isEqualTo(Obstacle.DISK);
 		backup.stored();
-		assertThat(backup.sent).isEmpty();
+		assertThat(backup.sent(PrepareOk.class)).extracting(PrepareOk::opNumber).containsExactly(1L);
+		assertThat(conditionAfter(backup, 4 * SECOND_NANOS)).isNull();
 	}
 
 	@Test
-	void slowDiskThatMakesProgressIsTolerated() {
+	void diskThatNeedsSecondsForEachWriteCountsAsSlowInBetween() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
+		backup.advance(3 * SECOND_NANOS);
+		backup.stored();
 		backup.prepare(0, FIRST.viewstamp(), SECOND);
-		backup.advance(LIMIT_NANOS);
-		backup.stored();
-		backup.advance(LIMIT_NANOS);
-		backup.stored();
-		backup.advance(2 * LIMIT_NANOS);
-		assertThat(backup.report().status()).isNotEqualTo(Status.STOPPED);
+		assertThat(conditionAfter(backup, SECOND_NANOS / 2)).isEqualTo(new Condition.SlowDisk(2, false));
 	}
 
 	@Test
-	void processPauseDoesNotCountTowardsDiskTimeout() {
+	void processPauseDoesNotMakeTheDiskSlow() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
-		backup.sleep(2 * LIMIT_NANOS);
+		backup.sleep(60 * SECOND_NANOS);
 		backup.replica.onGap();
-		backup.advance(LIMIT_NANOS);
-		assertThat(backup.report().status()).isNotEqualTo(Status.STOPPED);
+		assertThat(conditionAfter(backup, SECOND_NANOS)).isNull();
 	}
 
 	@Test
-	void replicaStopsBeforePendingWritesExhaustMemory() {
+	void flushesAreMergedWhileTheDiskHangs() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
-		byte[] payload = new byte[1 << 20];
-		Viewstamp parent = Viewstamp.ZERO;
-		for (int op = 1; op <= PendingFlushes.MAX_WAITING_BYTES >> 20; op++) {
-			Entry entry = new Entry(0, 0, op, op, Operation.ACKNOWLEDGE, new UUID(1, op), 0, 0, 0, payload);
-			backup.prepare(0, parent, entry);
-			parent = entry.viewstamp();
+		int last = PendingFlushes.MAX_FLUSHES + 10;
+		for (int op = 1; op <= last; op++) {
+			backup.prepare(0, new Viewstamp(0, 0, op - 1), DurableReplica.entry(0, op));
 		}
-		assertThat(backup.report().status()).isNotEqualTo(Status.STOPPED);
-		backup.advance(1);
-		assertThat(backup.report().condition()).isNotNull().satisfies((condition) -> {
-			assertThat(condition.code()).isEqualTo(Code.STORAGE_ERROR);
-			assertThat(ConditionMessages.of(condition)).contains("256 MB");
-		});
+		backup.storedAll();
+		assertThat(backup.sent(PrepareOk.class)).hasSize(PendingFlushes.MAX_FLUSHES)
+			.last()
+			.extracting(PrepareOk::opNumber)
+			.isEqualTo((long) last);
+	}
+
+	/** Let time pass, at the end of which the backup hears from its primary. */
+	private static @Nullable Condition conditionAfter(DurableReplica backup, long nanos) {
+		backup.advance(nanos);
+		backup.pong(0, 0);
+		return backup.report().condition();
 	}
 
 	@Test

@@ -1,0 +1,60 @@
+package dev.viewstamped.internal.protocol.replica.core;
+
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when the disk counts as slow. It stays so for a while after the last long wait,
+ * because a disk that needs seconds for each write would otherwise look healthy at the
+ * start of each.
+ */
+final class DiskWatch {
+
+	private static final long SECOND_NANOS = 1_000_000_000L;
+
+	private static final long SLOW_NANOS = SECOND_NANOS;
+
+	private static final long LINGER_NANOS = 3 * SECOND_NANOS;
+
+	private Condition.@Nullable SlowDisk slow;
+
+	private long slowNanos;
+
+	/** When the replica started, or continued after a pause. */
+	private long runningSinceNanos;
+
+	DiskWatch(long nowNanos) {
+		this.runningSinceNanos = nowNanos;
+	}
+
+	/**
+	 * Disregard the waits so far, because the disk may have answered during the pause.
+	 */
+	void onPause(long nowNanos) {
+		this.runningSinceNanos = nowNanos;
+	}
+
+	/**
+	 * Record the current wait for the disk.
+	 * @param wholeState whether the disk is writing a complete state
+	 */
+	void observe(long waitedNanos, boolean wholeState, long nowNanos) {
+		long nanos = Math.min(waitedNanos, nowNanos - this.runningSinceNanos);
+		if (nanos > SLOW_NANOS) {
+			// Powers of two, because each change of a condition is logged
+			long seconds = Long.highestOneBit(nanos / SECOND_NANOS);
+			if (this.slow == null || seconds > this.slow.seconds()) {
+				this.slow = new Condition.SlowDisk(seconds, wholeState);
+			}
+			this.slowNanos = nowNanos;
+		}
+		else if (nowNanos - this.slowNanos > LINGER_NANOS) {
+			this.slow = null;
+		}
+	}
+
+	@Nullable Condition condition() {
+		return this.slow;
+	}
+
+}

@@ -1,0 +1,17 @@
+package dev.viewstamped.internal.protocol.replica.port;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link Storage} knows about its disk, apart from the completion of writes.
+ *
+ * @param unansweredNanos how long the disk has left the latest check unanswered, or 0
+ * @param loss what happened to the files, if they were removed or replaced and are not
+ * yet written again
+ * @param needsRewrite whether the storage is ready for {@link Storage#rewrite}
+ */
+public record DiskStatus(long unansweredNanos, @Nullable String loss, boolean needsRewrite) {
+
+	public static final DiskStatus HEALTHY = new DiskStatus(0, null, false);
+
+}
