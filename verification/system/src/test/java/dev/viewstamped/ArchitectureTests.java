@@ -18,16 +18,24 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.library.GeneralCodingRules;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.thread.LogQueue;
+import dev.viewstamped.internal.thread.NonBlockingLog;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.core.log.LogAccessor;
 import org.springframework.util.CustomizableThreadCreator;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
@@ -225,6 +233,31 @@ class ArchitectureTests {
 			.orShould()
 			.dependOnClassesThat()
 			.belongToAnyOf(Executors.class)
+			.check(CLASSES);
+	}
+
+	/**
+	 * The exceptions are the classes that configure and launch an application. They run
+	 * before a group exists that could flush their lines if the start fails.
+	 */
+	@Test
+	void libraryLogsOnlyWithoutBlocking() {
+		noClasses().that(not(belongToAnyOf(NonBlockingLog.class, LogQueue.class)))
+			.and()
+			.resideOutsideOfPackages(ROOT + ".autoconfigure", ROOT + ".internal.boot.config",
+					ROOT + ".internal.embedded", ROOT + ".embedded")
+			.should()
+			.dependOnClassesThat(
+					belongToAnyOf(LogFactory.class, LogAccessor.class, System.Logger.class).or(resideInAnyPackage(
+							"org.slf4j..", "java.util.logging..", "org.apache.logging..", "org.apache.juli..")))
+			.orShould()
+			.accessFieldWhere(describe("it is an inherited log",
+					(access) -> access.getTarget().getRawType().isEquivalentTo(Log.class) && access.getTarget()
+						.resolveMember()
+						.filter((field) -> field.getOwner().getName().startsWith(ROOT))
+						.isEmpty()))
+			.orShould(GeneralCodingRules.ACCESS_STANDARD_STREAMS)
+			.because("an appender can block. Use NonBlockingLog.of")
 			.check(CLASSES);
 	}
 

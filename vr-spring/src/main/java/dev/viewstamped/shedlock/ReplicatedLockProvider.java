@@ -7,6 +7,7 @@ import java.util.Optional;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrException;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
@@ -14,7 +15,6 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * ShedLock {@link LockProvider} backed by {@link ReplicatedLocks}, so that a scheduled
@@ -24,7 +24,7 @@ import org.apache.commons.logging.LogFactory;
  */
 public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 
-	private static final Log logger = LogFactory.getLog(ReplicatedLockProvider.class);
+	private static final Log logger = NonBlockingLog.of(ReplicatedLockProvider.class);
 
 	private static final String PREFIX = "shedlock:";
 

@@ -8,8 +8,8 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Restricts storage files and directories to their owner, where the file system supports
@@ -21,7 +21,7 @@ public final class OwnerOnly {
 
 	public static final OwnerOnly FILE = new OwnerOnly("rw-------");
 
-	private static final Log logger = LogFactory.getLog(OwnerOnly.class);
+	private static final Log logger = NonBlockingLog.of(OwnerOnly.class);
 
 	private static final FileAttribute<?>[] NONE = {};
 

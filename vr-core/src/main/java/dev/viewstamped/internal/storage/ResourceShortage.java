@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Retries file operations that fail for lack of disk space or file descriptors, for a
@@ -21,7 +21,7 @@ final class ResourceShortage {
 
 	private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-	private static final Log logger = LogFactory.getLog(ResourceShortage.class);
+	private static final Log logger = NonBlockingLog.of(ResourceShortage.class);
 
 	private final String location;
 

@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupThreads implements AutoCloseable {
 
-	private static final Log logger = LogFactory.getLog(GroupThreads.class);
+	private static final Log logger = NonBlockingLog.of(GroupThreads.class);
 
 	private static final String PREFIX = "vr-";
 

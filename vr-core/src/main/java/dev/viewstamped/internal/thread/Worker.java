@@ -5,7 +5,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Worker {
 
-	private static final Log logger = LogFactory.getLog(Worker.class);
+	private static final Log logger = NonBlockingLog.of(Worker.class);
 
 	private final GroupThreads threads;
 

@@ -1,5 +1,5 @@
 /**
- * Creation of the library's threads and executors.
+ * Creation of the library's threads and executors, and logging that does not block them.
  */
 @NullMarked
 package dev.viewstamped.internal.thread;

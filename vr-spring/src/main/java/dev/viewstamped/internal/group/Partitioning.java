@@ -29,9 +29,9 @@ import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.support.StartupException;
 import dev.viewstamped.internal.template.CallRouter;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.SharedSecret;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Partitioning implements CallRouter.OtherGroups {
 
-	private static final Log logger = LogFactory.getLog(Partitioning.class);
+	private static final Log logger = NonBlockingLog.of(Partitioning.class);
 
 	/** A retry can complete a caller's future, and so run a continuation that blocks. */
 	private static final int RETRY_THREADS = 4;

@@ -41,8 +41,9 @@ import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
 import dev.viewstamped.internal.template.VrTemplate;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.thread.LogQueue;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -65,7 +66,7 @@ import org.springframework.util.Assert;
  */
 public final class ReplicaGroup implements AutoCloseable {
 
-	private static final Log logger = LogFactory.getLog(ReplicaGroup.class);
+	private static final Log logger = NonBlockingLog.of(ReplicaGroup.class);
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
@@ -275,7 +276,8 @@ public final class ReplicaGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Stop the group if it is running, and release its threads and its directory.
+	 * Stop the group if it is running, and release its threads and its directory. Give
+	 * the last log lines time to be written.
 	 */
 	@Override
 	public void close() {
@@ -283,6 +285,7 @@ public final class ReplicaGroup implements AutoCloseable {
 		this.runtime.stop(STOP_TIMEOUT);
 		this.partitioning.stop(STOP_TIMEOUT);
 		this.threads.close();
+		LogQueue.SHARED.flush(STOP_TIMEOUT);
 	}
 
 	private void watchCommands() {

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
@@ -39,7 +39,7 @@ import org.springframework.util.ReflectionUtils;
  */
 public record BeanMethod(CandidateBean owner, Method method, String role) {
 
-	private static final Log logger = LogFactory.getLog(BeanMethod.class);
+	private static final Log logger = NonBlockingLog.of(BeanMethod.class);
 
 	/** The annotations that make Spring run a method on another thread. */
 	private static final List<String> ASYNC_ANNOTATIONS = List.of("org.springframework.scheduling.annotation.Async",

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -27,7 +27,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  */
 public record CandidateBean(String name, Class<?> type, BooleanSupplier singleton, Supplier<Object> instance) {
 
-	private static final Log logger = LogFactory.getLog(CandidateBean.class);
+	private static final Log logger = NonBlockingLog.of(CandidateBean.class);
 
 	/**
 	 * Create a candidate for an object that no bean factory manages.

@@ -10,8 +10,8 @@ import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.support.HandlerRefusal;
 import dev.viewstamped.internal.support.OversizedChangesException;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HandlerFailures {
 
-	private static final Log logger = LogFactory.getLog(HandlerFailures.class);
+	private static final Log logger = NonBlockingLog.of(HandlerFailures.class);
 
 	private static final String HOW_TO_REFUSE = ". If the exception is an intended refusal, declare it with 'throws', "
 			+ "so that it reaches the caller as itself";

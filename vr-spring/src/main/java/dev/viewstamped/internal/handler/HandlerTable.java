@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ final class HandlerTable {
 
 	static final HandlerTable EMPTY = new HandlerTable(HandlerKind.COMMAND, List.of());
 
-	private static final Log logger = LogFactory.getLog(HandlerTable.class);
+	private static final Log logger = NonBlockingLog.of(HandlerTable.class);
 
 	private final HandlerKind kind;
 

@@ -9,10 +9,10 @@ import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import dev.viewstamped.internal.status.Diagnosis;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.NodeWatch;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.ClientTransport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientLoop implements EventLoop.Handler {
 
-	private static final Log logger = LogFactory.getLog(ClientRuntime.class);
+	private static final Log logger = NonBlockingLog.of(ClientRuntime.class);
 
 	private static final int TICKS_PER_REPORT = 2;
 

@@ -10,8 +10,8 @@ import dev.viewstamped.internal.runtime.DrainRule.Kind;
 import dev.viewstamped.internal.runtime.DrainRule.Step;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.NodeWatch;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Delays the application's shutdown, up to a timeout, until this replica can stop safely.
@@ -19,7 +19,7 @@ import org.apache.commons.logging.LogFactory;
  */
 final class Drain {
 
-	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
+	private static final Log logger = NonBlockingLog.of(ReplicaRuntime.class);
 
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 

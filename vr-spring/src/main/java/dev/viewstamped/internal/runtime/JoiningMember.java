@@ -9,9 +9,9 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.status.ReplicaReports;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.ClientTransport;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JoiningMember implements EventLoop.Handler {
 
-	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
+	private static final Log logger = NonBlockingLog.of(ReplicaRuntime.class);
 
 	private final NodePublisher publisher;
 

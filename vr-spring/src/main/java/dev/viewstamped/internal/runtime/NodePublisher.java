@@ -13,12 +13,12 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.status.Diagnosis;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.NodeWatch;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.ClientTransport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import dev.viewstamped.internal.transport.ReplicaTransport;
 import dev.viewstamped.internal.transport.TransportCounters;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodePublisher {
 
-	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
+	private static final Log logger = NonBlockingLog.of(ReplicaRuntime.class);
 
 	private static final long PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 

@@ -13,8 +13,8 @@ import dev.viewstamped.internal.storage.StorageListener;
 import dev.viewstamped.internal.storage.StorageReport;
 import dev.viewstamped.internal.storage.StorageThreads;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeStorage implements AutoCloseable {
 
-	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
+	private static final Log logger = NonBlockingLog.of(ReplicaRuntime.class);
 
 	private final @Nullable StorageSettings settings;
 

@@ -12,9 +12,9 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.ReplicaTransport;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Routes a replica's messages. Messages to and from the local client use in-memory
@@ -25,7 +25,7 @@ import org.apache.commons.logging.LogFactory;
 final class ReplicaNetwork implements Network, ClientNetwork {
 
 	/** Uses the protocol's log category, since the protocol has no logger of its own. */
-	private static final Log logger = LogFactory.getLog(Replica.class);
+	private static final Log logger = NonBlockingLog.of(Replica.class);
 
 	private static final int ONLY_TARGET = 0;
 

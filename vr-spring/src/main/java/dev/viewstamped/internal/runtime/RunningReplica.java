@@ -13,8 +13,8 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.status.ReplicaReports;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunningReplica implements EventLoop.Handler {
 
-	private static final Log logger = LogFactory.getLog(ReplicaRuntime.class);
+	private static final Log logger = NonBlockingLog.of(ReplicaRuntime.class);
 
 	private final ReplicaLoop.Context context;
 

@@ -62,8 +62,8 @@ import dev.viewstamped.internal.shard.transaction.LockQueue;
 import dev.viewstamped.internal.shard.transaction.LockResolver;
 import dev.viewstamped.internal.shard.transaction.Participant;
 import dev.viewstamped.internal.shard.transaction.QueryGate;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
@@ -81,7 +81,7 @@ public final class ShardMember implements Transactions {
 	/** The number of bits that the IDs of scheduled commands have for an op-number. */
 	private static final int OP_NUMBER_BITS = 48;
 
-	private static final Log logger = LogFactory.getLog(ShardMember.class);
+	private static final Log logger = NonBlockingLog.of(ShardMember.class);
 
 	private final ShardContext context;
 

@@ -15,8 +15,8 @@ import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupEvent;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StatusPublisher implements GroupMonitor {
 
-	private static final Log logger = LogFactory.getLog(StatusPublisher.class);
+	private static final Log logger = NonBlockingLog.of(StatusPublisher.class);
 
 	static final int MAX_PENDING_CHANGES = 256;
 

@@ -17,8 +17,8 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.failure.Violations;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Client-side handle for an in-flight command or query. Delivers the result, either by
@@ -26,7 +26,7 @@ import org.apache.commons.logging.LogFactory;
  */
 final class PendingCall<A, T> {
 
-	private static final Log logger = LogFactory.getLog(PendingCall.class);
+	private static final Log logger = NonBlockingLog.of(PendingCall.class);
 
 	private static final String SUCCESS = "success";
 

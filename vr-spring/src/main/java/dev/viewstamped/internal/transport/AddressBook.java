@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AddressBook {
 
-	private static final Log logger = LogFactory.getLog(AddressBook.class);
+	private static final Log logger = NonBlockingLog.of(AddressBook.class);
 
 	private final TransportSettings settings;
 

@@ -18,12 +18,12 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
 import dev.viewstamped.internal.transport.websocket.ChannelSocket;
 import dev.viewstamped.internal.transport.websocket.StreamSocket;
 import dev.viewstamped.internal.transport.websocket.WebSocketInput;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectAttempt {
 
-	private static final Log logger = LogFactory.getLog(ConnectAttempt.class);
+	private static final Log logger = NonBlockingLog.of(ConnectAttempt.class);
 
 	private static final int DEFAULT_PORT = 80;
 

@@ -3,11 +3,11 @@ package dev.viewstamped.internal.transport;
 import java.io.IOException;
 
 import dev.viewstamped.internal.protocol.message.Message;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.OutgoingQueue.FrameBatch;
 import dev.viewstamped.internal.transport.websocket.FrameSocket;
 import dev.viewstamped.internal.wire.MessageCodec;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.web.socket.CloseStatus;
 
@@ -17,7 +17,7 @@ import org.springframework.web.socket.CloseStatus;
  */
 final class ConnectionSender<M extends Message> {
 
-	private static final Log logger = LogFactory.getLog(ConnectionSender.class);
+	private static final Log logger = NonBlockingLog.of(ConnectionSender.class);
 
 	private final Connection connection;
 

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
@@ -21,7 +21,7 @@ import org.springframework.web.socket.CloseStatus;
  */
 final class Connector {
 
-	private static final Log logger = LogFactory.getLog(Connector.class);
+	private static final Log logger = NonBlockingLog.of(Connector.class);
 
 	private static final long INITIAL_BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
 

@@ -9,12 +9,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
 import dev.viewstamped.internal.transport.websocket.FrameSocket;
 import dev.viewstamped.internal.transport.websocket.WebSocketInput;
 import dev.viewstamped.internal.transport.websocket.WebSocketOutput;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.web.socket.CloseStatus;
@@ -31,7 +31,7 @@ import org.springframework.web.socket.CloseStatus;
  */
 final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
-	private static final Log logger = LogFactory.getLog(DirectFrameSocket.class);
+	private static final Log logger = NonBlockingLog.of(DirectFrameSocket.class);
 
 	private final TransportContext context;
 

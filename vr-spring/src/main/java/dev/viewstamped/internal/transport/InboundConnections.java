@@ -19,13 +19,13 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.HandshakeFrames.Introduction;
 import dev.viewstamped.internal.wire.ClientMessageCodec;
 import dev.viewstamped.internal.wire.MessageCodec;
 import dev.viewstamped.internal.wire.MessageCodec.WireFormat;
 import dev.viewstamped.internal.wire.PeerMessageCodec;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.web.socket.CloseStatus;
@@ -37,7 +37,7 @@ import org.springframework.web.socket.CloseStatus;
  */
 final class InboundConnections {
 
-	private static final Log logger = LogFactory.getLog(InboundConnections.class);
+	private static final Log logger = NonBlockingLog.of(InboundConnections.class);
 
 	private static final int MAX_UNAUTHENTICATED = 64;
 

@@ -8,11 +8,11 @@ import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.NotInVersionException;
 import dev.viewstamped.internal.protocol.codec.SizeLimitException;
 import dev.viewstamped.internal.protocol.message.Message;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.websocket.BufferSize;
 import dev.viewstamped.internal.transport.websocket.FrameSocket;
 import dev.viewstamped.internal.wire.MessageCodec;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,7 +136,7 @@ final class OutgoingQueue<M extends Message> {
 	 */
 	static final class FrameBatch<M extends Message> {
 
-		private static final Log logger = LogFactory.getLog(FrameBatch.class);
+		private static final Log logger = NonBlockingLog.of(FrameBatch.class);
 
 		private static final int FULL_FRAME_BYTES = 1 << 17;
 

@@ -15,10 +15,10 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.failure.Denial;
 import dev.viewstamped.internal.handler.failure.RemoteStatusException;
 import dev.viewstamped.internal.handler.failure.Violations;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.Ordered;
@@ -33,7 +33,7 @@ import org.springframework.web.servlet.ModelAndView;
  */
 public final class ProblemExceptionResolver implements HandlerExceptionResolver, Ordered {
 
-	private static final Log logger = LogFactory.getLog(ProblemExceptionResolver.class);
+	private static final Log logger = NonBlockingLog.of(ProblemExceptionResolver.class);
 
 	private final Supplier<@Nullable String> traceId;
 

@@ -13,10 +13,10 @@ import dev.viewstamped.internal.feature.backup.BackupRefusedException;
 import dev.viewstamped.internal.feature.backup.Backups;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -35,7 +35,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
  */
 final class BackupDownload {
 
-	private static final Log logger = LogFactory.getLog(BackupDownload.class);
+	private static final Log logger = NonBlockingLog.of(BackupDownload.class);
 
 	private static final String LINEARIZABLE = "linearizable";
 

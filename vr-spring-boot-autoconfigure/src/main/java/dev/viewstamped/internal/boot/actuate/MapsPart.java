@@ -15,8 +15,8 @@ import dev.viewstamped.internal.feature.maintenance.MapQueries.ListedEntry;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.TakeInventory;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.support.Listing;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -27,7 +27,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  */
 final class MapsPart implements EndpointPart {
 
-	private static final Log logger = LogFactory.getLog(MapsPart.class);
+	private static final Log logger = NonBlockingLog.of(MapsPart.class);
 
 	private static final int DEFAULT_PAGE_SIZE = 100;
 

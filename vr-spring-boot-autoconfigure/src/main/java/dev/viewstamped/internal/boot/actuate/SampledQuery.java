@@ -11,8 +11,8 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,7 @@ final class SampledQuery<R> {
 	/** How long a result is reused, and how long callers wait for a new one. */
 	private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-	private static final Log logger = LogFactory.getLog(SampledQuery.class);
+	private static final Log logger = NonBlockingLog.of(SampledQuery.class);
 
 	private final ReplicaGroup group;
 

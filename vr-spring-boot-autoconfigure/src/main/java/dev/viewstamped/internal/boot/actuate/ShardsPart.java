@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.group.Partitioning;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -21,7 +21,7 @@ import org.springframework.core.NestedExceptionUtils;
  */
 final class ShardsPart implements EndpointPart {
 
-	private static final Log logger = LogFactory.getLog(ShardsPart.class);
+	private static final Log logger = NonBlockingLog.of(ShardsPart.class);
 
 	/**
 	 * Exceeds the timeout of the request, which a stalled event loop would not enforce.

@@ -13,6 +13,7 @@ import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.status.GroupControllers;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.storage.StorageReport;
+import dev.viewstamped.internal.thread.LogQueue;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -57,6 +58,8 @@ public class VrMeterBinder implements MeterBinder {
 		}
 		new PeerMeters(this.node, meters).bind();
 		bindTransport(meters);
+		meters.counter("vr.logging.dropped", "Log lines dropped because the log output was blocked or too slow",
+				LogQueue.SHARED, LogQueue::dropped);
 		this.controllers.reports().forEach((controller) -> bindController(meters, controller.name()));
 	}
 

@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.EndpointId;
@@ -34,7 +34,7 @@ public final class WriteAuthorization implements OperationInvokerAdvisor {
 
 	private static final EndpointId ID = EndpointId.of("vr");
 
-	private static final Log logger = LogFactory.getLog(WriteAuthorization.class);
+	private static final Log logger = NonBlockingLog.of(WriteAuthorization.class);
 
 	private final Set<String> roles;
 

@@ -2,8 +2,8 @@ package dev.viewstamped.internal.boot.console;
 
 import java.util.Set;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -18,7 +18,7 @@ public final class OpenEndpointWarning implements SmartInitializingSingleton {
 
 	private static final String REACTIVE_SECURITY = "org.springframework.security.web.server.WebFilterChainProxy";
 
-	private static final Log logger = LogFactory.getLog(OpenEndpointWarning.class);
+	private static final Log logger = NonBlockingLog.of(OpenEndpointWarning.class);
 
 	private final ExposedEndpoint endpoint;
 

@@ -7,8 +7,8 @@ import java.util.Arrays;
 
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeansException;
@@ -26,7 +26,7 @@ import org.springframework.core.ResolvableType;
  */
 public final class EagerBeansPostProcessor implements BeanFactoryPostProcessor {
 
-	private static final Log logger = LogFactory.getLog(EagerBeansPostProcessor.class);
+	private static final Log logger = NonBlockingLog.of(EagerBeansPostProcessor.class);
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {

@@ -7,9 +7,9 @@ import dev.viewstamped.GroupReadyEvent;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.context.ApplicationEventPublisher;
 
@@ -19,7 +19,7 @@ import org.springframework.context.ApplicationEventPublisher;
  */
 public final class GroupReadyPublisher implements GroupExtension {
 
-	private static final Log logger = LogFactory.getLog(GroupReadyPublisher.class);
+	private static final Log logger = NonBlockingLog.of(GroupReadyPublisher.class);
 
 	private final ReplicaGroup group;
 

@@ -6,8 +6,8 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.template.proxy.HandlerAdvisor;
 import dev.viewstamped.internal.template.proxy.ServiceProxyFactoryBean;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -19,7 +19,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
  */
 public final class HandlerDiscovery implements SmartInitializingSingleton {
 
-	private static final Log logger = LogFactory.getLog(HandlerDiscovery.class);
+	private static final Log logger = NonBlockingLog.of(HandlerDiscovery.class);
 
 	private final ReplicaGroup group;
 

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.viewstamped.internal.boot.config.ReceivedRequest;
 import dev.viewstamped.internal.boot.config.SecretCheck;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
@@ -22,7 +22,7 @@ import org.springframework.web.socket.server.HandshakeInterceptor;
  */
 public final class LocalConnections implements HandshakeInterceptor {
 
-	private static final Log logger = LogFactory.getLog(LocalConnections.class);
+	private static final Log logger = NonBlockingLog.of(LocalConnections.class);
 
 	private final AtomicBoolean warned = new AtomicBoolean();
 

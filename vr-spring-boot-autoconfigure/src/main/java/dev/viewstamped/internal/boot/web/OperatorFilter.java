@@ -6,9 +6,11 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.boot.actuate.LocalOperations;
 import dev.viewstamped.internal.boot.config.ReceivedRequest;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,6 +33,11 @@ public final class OperatorFilter extends OncePerRequestFilter {
 	/** The prefix of the operations, below {@code vr.transport.path}. */
 	public static final String PATH = "/operator/";
 
+	/**
+	 * Hides the inherited log, which would block an operator while the output is blocked.
+	 */
+	private static final Log logger = NonBlockingLog.of(OperatorFilter.class);
+
 	private static final int MAX_BODY_BYTES = 4096;
 
 	private final OperatorSecret secret;
@@ -51,7 +58,7 @@ public final class OperatorFilter extends OncePerRequestFilter {
 		}
 		else if (!this.secret.matches(request.getHeader(OperatorSecret.HEADER))) {
 			this.secret.writeFileIfMissing();
-			this.logger.warn("Refused an operator on this machine, because the header " + OperatorSecret.HEADER
+			logger.warn("Refused an operator on this machine, because the header " + OperatorSecret.HEADER
 					+ " is missing or wrong");
 			JsonResponses.sendMessage(response, HttpStatus.FORBIDDEN,
 					"The header " + OperatorSecret.HEADER + " is missing or wrong. Pipe the output of `"
@@ -74,7 +81,7 @@ public final class OperatorFilter extends OncePerRequestFilter {
 			return;
 		}
 		String operation = request.getRequestURI().substring(request.getRequestURI().lastIndexOf('/') + 1);
-		this.logger.info("An operator on this machine requests '" + operation + "'");
+		logger.info("An operator on this machine requests '" + operation + "'");
 		WebEndpointResponse<OperationResponseBody> result = this.operations.get()
 			.perform(operation, arguments, new ServletRequestAttributes(request, response));
 		if (result.getBody() != null) {

@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
@@ -29,7 +29,7 @@ public final class OperatorSecret implements AutoCloseable {
 
 	private static final int RANDOM_BYTES = 32;
 
-	private static final Log logger = LogFactory.getLog(OperatorSecret.class);
+	private static final Log logger = NonBlockingLog.of(OperatorSecret.class);
 
 	private final List<String> accepted;
 

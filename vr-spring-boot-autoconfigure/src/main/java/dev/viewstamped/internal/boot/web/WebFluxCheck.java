@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -20,7 +20,7 @@ import org.springframework.util.ClassUtils;
  */
 public class WebFluxCheck implements SmartInitializingSingleton {
 
-	private static final Log logger = LogFactory.getLog(WebFluxCheck.class);
+	private static final Log logger = NonBlockingLog.of(WebFluxCheck.class);
 
 	private static final String WEB_FLUX = "org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration";
 

@@ -21,8 +21,8 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Demo {
 
-	private static final Log logger = LogFactory.getLog(Demo.class);
+	private static final Log logger = NonBlockingLog.of(Demo.class);
 
 	private final LocalReplicas replicas;
 

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.activity.DemoWrites;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,7 @@ public final class DemoLoad {
 
 	static final Duration DURATION = Duration.ofMinutes(2);
 
-	private static final Log logger = LogFactory.getLog(DemoLoad.class);
+	private static final Log logger = NonBlockingLog.of(DemoLoad.class);
 
 	private static final Duration INTERVAL = Duration.ofMillis(20);
 

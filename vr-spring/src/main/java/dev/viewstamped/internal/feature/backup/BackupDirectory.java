@@ -29,8 +29,8 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.storage.OwnerOnly;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BackupDirectory {
 
-	private static final Log logger = LogFactory.getLog(BackupDirectory.class);
+	private static final Log logger = NonBlockingLog.of(BackupDirectory.class);
 
 	private static final String SUFFIX = ".vrbackup";
 

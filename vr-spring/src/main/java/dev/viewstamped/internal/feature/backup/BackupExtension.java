@@ -11,9 +11,9 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
@@ -24,7 +24,7 @@ import org.springframework.util.StringUtils;
  */
 public final class BackupExtension implements GroupExtension {
 
-	private static final Log logger = LogFactory.getLog(BackupExtension.class);
+	private static final Log logger = NonBlockingLog.of(BackupExtension.class);
 
 	private static final String DIRECTORY = "vr.backup.directory";
 

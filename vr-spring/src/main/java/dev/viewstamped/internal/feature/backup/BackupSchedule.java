@@ -14,8 +14,8 @@ import dev.viewstamped.GroupStatus;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BackupSchedule {
 
-	private static final Log logger = LogFactory.getLog(BackupSchedule.class);
+	private static final Log logger = NonBlockingLog.of(BackupSchedule.class);
 
 	/** The longest time between two looks at the directory. */
 	private static final Duration MAX_WAIT = Duration.ofSeconds(10);

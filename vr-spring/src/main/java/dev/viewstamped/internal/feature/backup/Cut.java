@@ -24,8 +24,8 @@ import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +40,7 @@ final class Cut {
 
 	private static final long KEEP_ALIVE_NANOS = BackupSlot.STALL_TIMEOUT.toNanos() / 10;
 
-	private static final Log logger = LogFactory.getLog(Cut.class);
+	private static final Log logger = NonBlockingLog.of(Cut.class);
 
 	private final UUID id = UUID.randomUUID();
 

@@ -14,8 +14,8 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,7 @@ final class PartExport {
 
 	private static final byte[] NONE = {};
 
-	private static final Log logger = LogFactory.getLog(PartExport.class);
+	private static final Log logger = NonBlockingLog.of(PartExport.class);
 
 	private final ReplicaGroup group;
 

@@ -25,8 +25,8 @@ import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.support.StartupException;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -39,7 +39,7 @@ import org.springframework.util.Assert;
  */
 final class EventListeners {
 
-	private static final Log logger = LogFactory.getLog(EventListeners.class);
+	private static final Log logger = NonBlockingLog.of(EventListeners.class);
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 

@@ -10,8 +10,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.viewstamped.internal.feature.event.Publication.Event;
 import dev.viewstamped.internal.handler.TypeNames;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -24,7 +24,7 @@ import org.springframework.util.ClassUtils;
  */
 final class EventTypes {
 
-	private static final Log logger = LogFactory.getLog(EventTypes.class);
+	private static final Log logger = NonBlockingLog.of(EventTypes.class);
 
 	private final Map<String, Class<?>> byName = new ConcurrentHashMap<>();
 

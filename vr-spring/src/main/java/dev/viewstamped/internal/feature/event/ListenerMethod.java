@@ -16,8 +16,8 @@ import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.internal.feature.event.ChangeRecord.Published;
 import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -28,7 +28,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  */
 final class ListenerMethod {
 
-	private static final Log logger = LogFactory.getLog(ListenerMethod.class);
+	private static final Log logger = NonBlockingLog.of(ListenerMethod.class);
 
 	private static final MethodType INVOCATION = MethodType.methodType(void.class, Object.class, EventContext.class);
 

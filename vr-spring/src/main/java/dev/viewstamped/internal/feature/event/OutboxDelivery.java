@@ -28,8 +28,8 @@ import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.support.FailedAttempt;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutboxDelivery implements Runnable {
 
-	private static final Log logger = LogFactory.getLog(OutboxDelivery.class);
+	private static final Log logger = NonBlockingLog.of(OutboxDelivery.class);
 
 	/**
 	 * How soon the primary checks again, in case it could not read the events or take the

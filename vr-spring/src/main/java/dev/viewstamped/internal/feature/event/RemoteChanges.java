@@ -19,8 +19,8 @@ import dev.viewstamped.internal.feature.event.RemoteSubscriptions.Subscribe;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
 import dev.viewstamped.internal.handler.execution.EncodedChange;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RemoteChanges {
 
-	private static final Log logger = LogFactory.getLog(RemoteChanges.class);
+	private static final Log logger = NonBlockingLog.of(RemoteChanges.class);
 
 	private static final long INTERVAL_MILLIS = 10;
 

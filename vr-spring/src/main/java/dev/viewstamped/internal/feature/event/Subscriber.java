@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.internal.feature.event.ChangeRecord.Published;
 import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Subscriber implements Runnable {
 
-	private static final Log logger = LogFactory.getLog(Subscriber.class);
+	private static final Log logger = NonBlockingLog.of(Subscriber.class);
 
 	private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 

@@ -33,8 +33,8 @@ import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ public final class IdempotencyStore implements Deduplicator {
 	private static final List<String> TREES = List.of(MAP, ExpiryTimes.treeName(MAP), PARTITIONED_MAP,
 			ExpiryTimes.treeName(PARTITIONED_MAP));
 
-	private static final Log logger = LogFactory.getLog(IdempotencyStore.class);
+	private static final Log logger = NonBlockingLog.of(IdempotencyStore.class);
 
 	private final TypedMap<UUID, RememberedCall> calls;
 

@@ -7,8 +7,8 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BootstrapMarker implements BootstrapGuard {
 
-	private static final Log logger = LogFactory.getLog(BootstrapMarker.class);
+	private static final Log logger = NonBlockingLog.of(BootstrapMarker.class);
 
 	private final Cluster cluster;
 

@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.internal.runtime.Departure;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Determines whether this pod is being removed by a scale-down or merely restarted, which
@@ -14,7 +14,7 @@ import org.apache.commons.logging.LogFactory;
  */
 public final class PodDeparture implements Departure {
 
-	private static final Log logger = LogFactory.getLog(PodDeparture.class);
+	private static final Log logger = NonBlockingLog.of(PodDeparture.class);
 
 	private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -2,8 +2,8 @@ package dev.viewstamped.internal.feature.kubernetes;
 
 import dev.viewstamped.internal.status.ControllerReport;
 import dev.viewstamped.internal.status.ControllerReport.Blocked;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReconcilerStatus {
 
-	private static final Log logger = LogFactory.getLog(ReconcilerStatus.class);
+	private static final Log logger = NonBlockingLog.of(ReconcilerStatus.class);
 
 	private final String name;
 

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import dev.viewstamped.LeaderLifecycle;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * One leadership term of a {@link LeaderLifecycle} bean. The bean's {@code start} and
@@ -17,7 +17,7 @@ import org.apache.commons.logging.LogFactory;
  */
 final class BeanRun {
 
-	private static final Log logger = LogFactory.getLog(Candidate.class);
+	private static final Log logger = NonBlockingLog.of(Candidate.class);
 
 	/**
 	 * How long to wait for an interrupted {@code start} to return before calling

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Candidate implements Runnable {
 
-	private static final Log logger = LogFactory.getLog(Candidate.class);
+	private static final Log logger = NonBlockingLog.of(Candidate.class);
 
 	private static final String PREFIX = "leader:";
 

@@ -17,8 +17,8 @@ import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Application-level leader election by distributed locks. Runs one candidate for each
@@ -27,7 +27,7 @@ import org.apache.commons.logging.LogFactory;
  */
 public final class LeaderElection implements GroupExtension {
 
-	private static final Log logger = LogFactory.getLog(LeaderElection.class);
+	private static final Log logger = NonBlockingLog.of(LeaderElection.class);
 
 	private final Supplier<ReplicatedLocks> locks;
 

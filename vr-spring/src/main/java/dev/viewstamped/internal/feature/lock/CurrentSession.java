@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CurrentSession {
 
-	private static final Log logger = LogFactory.getLog(CurrentSession.class);
+	private static final Log logger = NonBlockingLog.of(CurrentSession.class);
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 

@@ -18,8 +18,8 @@ import dev.viewstamped.internal.feature.lock.LockCommands.ListedLease;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.ChangeListener;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Replica-side monitor that expires lock leases that were not renewed in time. Every
@@ -32,7 +32,7 @@ import org.apache.commons.logging.LogFactory;
  */
 public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease> {
 
-	private static final Log logger = LogFactory.getLog(LeaseWatch.class);
+	private static final Log logger = NonBlockingLog.of(LeaseWatch.class);
 
 	private static final long INTERVAL_MILLIS = 100;
 

@@ -19,8 +19,8 @@ import dev.viewstamped.internal.feature.lock.LockCommands.ClaimLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeasedLocks implements ReplicatedLocks {
 
-	private static final Log logger = LogFactory.getLog(LeasedLocks.class);
+	private static final Log logger = NonBlockingLog.of(LeasedLocks.class);
 
 	private static final long FOREVER = Long.MAX_VALUE / 2;
 

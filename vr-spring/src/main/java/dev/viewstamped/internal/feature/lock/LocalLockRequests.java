@@ -21,8 +21,8 @@ import dev.viewstamped.internal.feature.lock.LockCommands.UseLock;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalLockRequests {
 
-	private static final Log logger = LogFactory.getLog(LocalLockRequests.class);
+	private static final Log logger = NonBlockingLog.of(LocalLockRequests.class);
 
 	/** The number of maintenance rounds per lease period. */
 	private static final int ROUNDS = 40;

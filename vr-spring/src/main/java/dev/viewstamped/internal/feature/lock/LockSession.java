@@ -9,8 +9,8 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.lock.LockCommands.EndLease;
 import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Client side of a process's lock session. Renews the single lease that keeps the
@@ -19,7 +19,7 @@ import org.apache.commons.logging.LogFactory;
  */
 final class LockSession {
 
-	private static final Log logger = LogFactory.getLog(LockSession.class);
+	private static final Log logger = NonBlockingLog.of(LockSession.class);
 
 	/** The number of renewals per lease period. */
 	private static final int RENEWALS_PER_LEASE = 3;

@@ -13,8 +13,8 @@ import dev.viewstamped.internal.feature.lock.LockCommands.FindRecalled;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.ChangeListener;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 
-	private static final Log logger = LogFactory.getLog(LockWatcher.class);
+	private static final Log logger = NonBlockingLog.of(LockWatcher.class);
 
 	/**
 	 * The long-poll timeout, and therefore how long a partitioned replica can stay

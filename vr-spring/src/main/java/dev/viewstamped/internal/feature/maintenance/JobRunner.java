@@ -13,8 +13,8 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RecordFailure;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RunBatch;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobRunner {
 
-	private static final Log logger = LogFactory.getLog(JobRunner.class);
+	private static final Log logger = NonBlockingLog.of(JobRunner.class);
 
 	private static final int INITIAL_ENTRIES = 16;
 

@@ -26,8 +26,8 @@ import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MaintenanceCommands {
 
-	private static final Log logger = LogFactory.getLog(MaintenanceCommands.class);
+	private static final Log logger = NonBlockingLog.of(MaintenanceCommands.class);
 
 	private static final Duration MAX_BATCH_TIME = Duration.ofMillis(10);
 

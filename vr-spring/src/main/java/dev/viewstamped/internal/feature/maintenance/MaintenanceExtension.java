@@ -18,9 +18,9 @@ import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Adds the background work on maps to a group. On the primary, a thread looks for pending
@@ -30,7 +30,7 @@ import org.apache.commons.logging.LogFactory;
  */
 public final class MaintenanceExtension implements GroupExtension {
 
-	private static final Log logger = LogFactory.getLog(MaintenanceExtension.class);
+	private static final Log logger = NonBlockingLog.of(MaintenanceExtension.class);
 
 	/**
 	 * The longest pause, which determines how quickly a new primary takes over and how

@@ -6,16 +6,16 @@ import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Logs the maps that this release does not declare, once the local replica has caught up.
  */
 public final class UndeclaredMapsReporter implements GroupExtension {
 
-	private static final Log logger = LogFactory.getLog(UndeclaredMapsReporter.class);
+	private static final Log logger = NonBlockingLog.of(UndeclaredMapsReporter.class);
 
 	private static final long RETRY_MILLIS = 500;
 

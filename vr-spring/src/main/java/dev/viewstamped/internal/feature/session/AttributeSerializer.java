@@ -4,8 +4,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.NestedExceptionUtils;
@@ -17,7 +17,7 @@ import org.springframework.core.convert.TypeDescriptor;
  */
 public final class AttributeSerializer {
 
-	private static final Log logger = LogFactory.getLog(AttributeSerializer.class);
+	private static final Log logger = NonBlockingLog.of(AttributeSerializer.class);
 
 	private static final TypeDescriptor OBJECT = TypeDescriptor.valueOf(Object.class);
 

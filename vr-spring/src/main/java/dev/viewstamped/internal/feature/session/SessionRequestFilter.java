@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.web.Problem;
 import dev.viewstamped.internal.web.SessionFailures;
 import jakarta.servlet.AsyncEvent;
@@ -17,7 +18,6 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
@@ -29,7 +29,7 @@ import org.springframework.http.HttpStatus;
  */
 public final class SessionRequestFilter implements Filter {
 
-	private static final Log logger = LogFactory.getLog(SessionRequestFilter.class);
+	private static final Log logger = NonBlockingLog.of(SessionRequestFilter.class);
 
 	private static final String STATE = SessionFailures.ATTRIBUTE;
 

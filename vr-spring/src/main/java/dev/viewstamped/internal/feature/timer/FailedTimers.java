@@ -20,8 +20,8 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.support.FailedAttempt;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,7 @@ final class FailedTimers {
 	/** Leaves space in the log entry for the reply and the {@link TimerFailure}. */
 	private static final int MAX_MOVED_BYTES = Entry.MAX_PAYLOAD_BYTES - 64 * 1024;
 
-	private static final Log logger = LogFactory.getLog(Timers.class);
+	private static final Log logger = NonBlockingLog.of(Timers.class);
 
 	private final TypedMap<UUID, ScheduledCommand> queue;
 

@@ -10,8 +10,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ public final class TimerDispatcher implements LongConsumer {
 	/** The typical maximum time for which overdue timers delay application commands. */
 	private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-	private static final Log logger = LogFactory.getLog(TimerDispatcher.class);
+	private static final Log logger = NonBlockingLog.of(TimerDispatcher.class);
 
 	private final VrClient client;
 

@@ -7,9 +7,9 @@ import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -20,7 +20,7 @@ import org.springframework.util.Assert;
  */
 public final class TimerExtension implements GroupExtension {
 
-	private static final Log logger = LogFactory.getLog(TimerExtension.class);
+	private static final Log logger = NonBlockingLog.of(TimerExtension.class);
 
 	private final Timers timers;
 

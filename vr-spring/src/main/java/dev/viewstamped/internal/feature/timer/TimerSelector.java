@@ -28,8 +28,8 @@ import dev.viewstamped.internal.protocol.state.StateGrowth;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ final class TimerSelector {
 	/** The maximum number of timers to skip per call, so that the loop is not held up. */
 	private static final int MAX_SKIPPED = 100;
 
-	private static final Log logger = LogFactory.getLog(Timers.class);
+	private static final Log logger = NonBlockingLog.of(Timers.class);
 
 	private final TypedMap<UUID, ScheduledCommand> timers;
 

@@ -11,8 +11,8 @@ import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -27,7 +27,7 @@ import org.springframework.util.Assert;
  */
 public final class ContextPropagation {
 
-	private static final Log logger = LogFactory.getLog(ContextPropagation.class);
+	private static final Log logger = NonBlockingLog.of(ContextPropagation.class);
 
 	/** Whether this thread is finding out its user and its headers. */
 	private final ThreadLocal<Boolean> capturing = ThreadLocal.withInitial(() -> false);

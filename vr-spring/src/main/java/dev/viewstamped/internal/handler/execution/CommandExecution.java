@@ -22,8 +22,8 @@ import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandExecution {
 
-	private static final Log logger = LogFactory.getLog(ServiceStateMachine.class);
+	private static final Log logger = NonBlockingLog.of(ServiceStateMachine.class);
 
 	private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 

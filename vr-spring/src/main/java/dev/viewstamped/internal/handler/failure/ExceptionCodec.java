@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,7 +27,7 @@ final class ExceptionCodec {
 
 	static final int MAX_BYTES = 8 * 1024;
 
-	private static final Log logger = LogFactory.getLog(ExceptionCodec.class);
+	private static final Log logger = NonBlockingLog.of(ExceptionCodec.class);
 
 	private final AllowedExceptions allowed;
 

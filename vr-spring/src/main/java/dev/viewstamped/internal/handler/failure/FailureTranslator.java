@@ -9,8 +9,8 @@ import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -37,7 +37,7 @@ public final class FailureTranslator {
 	 */
 	private static final String REFUSED = "vr.refused.";
 
-	private static final Log logger = LogFactory.getLog(FailureTranslator.class);
+	private static final Log logger = NonBlockingLog.of(FailureTranslator.class);
 
 	private final AllowedExceptions allowed = new AllowedExceptions();
 

@@ -20,8 +20,8 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Retire;
 import dev.viewstamped.internal.shard.model.ShardMessage.Store;
 import dev.viewstamped.internal.shard.model.ShardState;
 import dev.viewstamped.internal.shard.routing.ShardLink;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,7 @@ public final class Registrar {
 
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-	private static final Log logger = LogFactory.getLog(Registrar.class);
+	private static final Log logger = NonBlockingLog.of(Registrar.class);
 
 	private final ShardContext context;
 

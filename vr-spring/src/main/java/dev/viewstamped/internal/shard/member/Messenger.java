@@ -22,8 +22,8 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Release;
 import dev.viewstamped.internal.shard.model.ShardMessage.Resolve;
 import dev.viewstamped.internal.shard.routing.ShardLink;
 import dev.viewstamped.internal.shard.routing.ShardLinks;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.log.LogMessage;
@@ -37,7 +37,7 @@ public final class Messenger {
 	/** How long a message that never waits for a lock may take, including a failover. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-	private static final Log logger = LogFactory.getLog(Messenger.class);
+	private static final Log logger = NonBlockingLog.of(Messenger.class);
 
 	private final LocalShard local;
 

@@ -19,8 +19,8 @@ import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardMessage.Advance;
 import dev.viewstamped.internal.shard.model.ShardState;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.log.LogMessage;
@@ -34,7 +34,7 @@ public final class Mover {
 
 	private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-	private static final Log logger = LogFactory.getLog(Mover.class);
+	private static final Log logger = NonBlockingLog.of(Mover.class);
 
 	private final ShardContext context;
 

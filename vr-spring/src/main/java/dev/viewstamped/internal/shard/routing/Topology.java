@@ -27,8 +27,8 @@ import dev.viewstamped.internal.shard.model.ShardDescription;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardMessage.Describe;
 import dev.viewstamped.internal.shard.model.ShardMessage.Register;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +51,7 @@ public final class Topology {
 	 */
 	private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-	private static final Log logger = LogFactory.getLog(Topology.class);
+	private static final Log logger = NonBlockingLog.of(Topology.class);
 
 	private final ShardLinks links;
 

@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
 import dev.viewstamped.internal.transport.websocket.SocketTakeover;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Takes over sockets from Tomcat. It declines with any other web server. If the Tomcat
@@ -17,7 +17,7 @@ import org.apache.commons.logging.LogFactory;
  */
 public final class TomcatSocketTakeover implements SocketTakeover {
 
-	private static final Log logger = LogFactory.getLog(TomcatSocketTakeover.class);
+	private static final Log logger = NonBlockingLog.of(TomcatSocketTakeover.class);
 
 	private static final String TOMCAT = "Apache Tomcat";
 

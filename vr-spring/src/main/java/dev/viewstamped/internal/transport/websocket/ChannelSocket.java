@@ -10,8 +10,8 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChannelSocket implements ByteSocket {
 
-	private static final Log logger = LogFactory.getLog(ChannelSocket.class);
+	private static final Log logger = NonBlockingLog.of(ChannelSocket.class);
 
 	/**
 	 * The interval at which a waiting thread checks whether another thread has closed the

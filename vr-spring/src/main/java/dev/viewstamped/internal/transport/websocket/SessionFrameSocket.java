@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import jakarta.websocket.Session;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.web.socket.BinaryMessage;
 import org.springframework.web.socket.CloseStatus;
@@ -19,7 +19,7 @@ import org.springframework.web.socket.adapter.NativeWebSocketSession;
  */
 public final class SessionFrameSocket implements FrameSocket {
 
-	private static final Log logger = LogFactory.getLog(SessionFrameSocket.class);
+	private static final Log logger = NonBlockingLog.of(SessionFrameSocket.class);
 
 	private static final String BLOCKING_SEND_TIMEOUT = "org.apache.tomcat.websocket.BLOCKING_SEND_TIMEOUT";
 

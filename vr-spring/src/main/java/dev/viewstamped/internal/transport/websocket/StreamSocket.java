@@ -6,8 +6,8 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 /**
  * Socket adapter on blocking streams, for outbound connections that use TLS or a proxy,
@@ -15,7 +15,7 @@ import org.apache.commons.logging.LogFactory;
  */
 public final class StreamSocket implements ByteSocket {
 
-	private static final Log logger = LogFactory.getLog(StreamSocket.class);
+	private static final Log logger = NonBlockingLog.of(StreamSocket.class);
 
 	private final Socket connection;
 
