@@ -43,6 +43,7 @@ jobs:
           - { name: locks, tests: 'LockVerification,ScheduleVerification' }
           - { name: state, tests: 'QuotaVerification,IdempotencyVerification,DeploymentVerification' }
           - { name: members, tests: 'BackupVerification,WitnessVerification' }
+          - { name: passing-faults, tests: 'BlockedLogVerification,BrokenLinkVerification,ClockStepVerification' }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification' }
     steps:

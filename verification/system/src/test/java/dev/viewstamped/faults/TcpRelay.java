@@ -7,7 +7,9 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,9 +17,9 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP relay between local processes that can partition one of them from the others.
- * During a partition, connections stay open and data is held back until the partition
- * heals, as on a network that drops all packets.
+ * A TCP relay between local processes that can partition one of them from the others, or
+ * cut single links. During a partition, connections stay open and data is held back until
+ * the partition heals, as on a network that drops all packets.
  * <p>
  * The relay identifies the connecting process by address. Linux treats all of 127.0.0.0/8
  * as loopback, and each process resolves {@code localhost} to a different address in that
@@ -32,6 +34,8 @@ final class TcpRelay implements AutoCloseable {
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
 	private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
+
+	private final Set<List<Integer>> cutLinks = new HashSet<>();
 
 	private @Nullable Integer cutOff;
 
@@ -68,8 +72,21 @@ final class TcpRelay implements AutoCloseable {
 		notifyAll();
 	}
 
+	/**
+	 * Hold back what one process sends to another, whichever of them has connected.
+	 */
+	synchronized void cut(int from, int to) {
+		this.cutLinks.add(List.of(from, to));
+	}
+
+	synchronized void healLinks() {
+		this.cutLinks.clear();
+		notifyAll();
+	}
+
 	private synchronized void await(Route route) throws InterruptedException {
-		while (this.cutOff != null && (this.cutOff == route.source || this.cutOff == route.target)) {
+		while (this.cutLinks.contains(List.of(route.source, route.target))
+				|| (this.cutOff != null && (this.cutOff == route.source || this.cutOff == route.target))) {
 			wait();
 		}
 	}
@@ -93,7 +110,7 @@ final class TcpRelay implements AutoCloseable {
 			await(route);
 			Socket outbound = new Socket(InetAddress.getLoopbackAddress(), route.port);
 			this.sockets.add(outbound);
-			this.threads.execute(() -> copy(outbound, inbound, route));
+			this.threads.execute(() -> copy(outbound, inbound, new Route(route.target, route.source, route.port)));
 			copy(inbound, outbound, route);
 		}
 		catch (IOException ex) {

@@ -1,0 +1,78 @@
+package dev.viewstamped.faults;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Drops the packets between the primary and one backup of three members, and between a
+ * client application and members.
+ */
+class BrokenLinkVerification {
+
+	private static final int CLIENT = 3;
+
+	private static final Duration FEW_SECONDS = Duration.ofSeconds(10);
+
+	@Test
+	void instanceIsReadyOnlyWhileItsCommandsCanReachThePrimary() throws Exception {
+		try (LocalGroup group = new LocalGroup(StarterPrograms.of(RegisterApplication.class, "256m"), "links", 4,
+				"--management.endpoints.web.exposure.include=health,vr");
+				GroupDriver driver = new GroupDriver(group);
+				CheckedWriter writer = new CheckedWriter(4)) {
+			driver.awaitAllNormal();
+			driver.await("the client is ready", () -> isReady(CLIENT));
+			int primary = driver.awaitPrimary();
+			int backup = (primary + 1) % 3;
+			int other = (primary + 2) % 3;
+			for (List<int[]> links : List.of(List.of(new int[] { primary, backup }),
+					List.of(new int[] { backup, primary }),
+					List.of(new int[] { primary, backup }, new int[] { backup, primary }))) {
+				links.forEach((link) -> group.relay().cut(link[0], link[1]));
+				soon(driver, "the backup is not ready", () -> !isReady(backup));
+				soon(driver, "it says why",
+						() -> GroupDriver.describe(backup, "")
+							.at("/condition/message")
+							.asString("")
+							.contains("cannot exchange messages with the primary, member " + primary));
+				assertThat(List.of(primary, other, CLIENT)).allMatch(BrokenLinkVerification::isReady);
+				group.relay().healLinks();
+				soon(driver, "the backup serves again", () -> serves(backup));
+			}
+			separate(group, CLIENT, primary);
+			soon(driver, "the client serves through a backup", () -> serves(CLIENT));
+			separate(group, CLIENT, other);
+			separate(group, backup, primary);
+			soon(driver, "the client is not ready", () -> !isReady(CLIENT));
+			group.relay().healLinks();
+			soon(driver, "the client serves again", () -> serves(CLIENT));
+			writer.checkAt(0, 1, 2);
+		}
+	}
+
+	private static void separate(LocalGroup group, int one, int other) {
+		group.relay().cut(one, other);
+		group.relay().cut(other, one);
+	}
+
+	private static void soon(GroupDriver driver, String what, Callable<Boolean> condition) throws Exception {
+		long start = System.nanoTime();
+		driver.await(what, condition);
+		Duration took = Duration.ofNanos(System.nanoTime() - start);
+		System.out.printf("After %d ms, %s%n", took.toMillis(), what);
+		assertThat(took).as("time until " + what).isLessThan(FEW_SECONDS);
+	}
+
+	private static boolean serves(int id) {
+		return isReady(id) && AbstractRegisterVerification.send(id, "/entries?from=-1&to=0").status() == 200;
+	}
+
+	private static boolean isReady(int id) {
+		return new Browser().get(id, "/actuator/health/readiness").status() == 200;
+	}
+
+}

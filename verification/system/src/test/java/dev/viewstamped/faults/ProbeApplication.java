@@ -1,0 +1,113 @@
+package dev.viewstamped.faults;
+
+import java.time.Duration;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.Query;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ReplicatedValue;
+import dev.viewstamped.VrOperations;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The {@link RegisterApplication} with commands that show the group's time, set timers
+ * and write to the application's log.
+ */
+@Configuration(proxyBeanMethods = false)
+@Import({ RegisterApplication.class, ProbeApplication.Probes.class, ProbeApplication.ProbeController.class })
+class ProbeApplication {
+
+	private static final Log logger = LogFactory.getLog(ProbeApplication.class);
+
+	/**
+	 * Returns the group's time in milliseconds.
+	 */
+	record ReadTime(boolean logs) implements Command<Long> {
+	}
+
+	record SetTimer(Duration delay) implements Command<Long> {
+	}
+
+	record Fire() implements Command<Void> {
+	}
+
+	record CountFired() implements Query<Long> {
+	}
+
+	static class Probes {
+
+		private final ReplicatedValue<Long> fired;
+
+		Probes(ReplicatedState state) {
+			this.fired = state.value("fired", Long.class, 0L);
+		}
+
+		@ReplicatedCommand("probe.time")
+		long time(ReadTime command, CommandContext context) {
+			if (command.logs()) {
+				logger.info("A handler logs on " + Thread.currentThread().getName());
+			}
+			return context.time().toEpochMilli();
+		}
+
+		@ReplicatedCommand("probe.timer")
+		long set(SetTimer command, CommandContext context) {
+			context.schedule(context.time().plus(command.delay()), new Fire());
+			return context.opNumber();
+		}
+
+		@ReplicatedCommand("probe.fire")
+		void fire(Fire command) {
+			this.fired.set(this.fired.get() + 1);
+		}
+
+		@ReplicatedQuery("probe.fired")
+		long count(CountFired query) {
+			return this.fired.get();
+		}
+
+	}
+
+	@RestController
+	static class ProbeController {
+
+		private final VrOperations vr;
+
+		ProbeController(VrOperations vr) {
+			this.vr = vr;
+		}
+
+		@PostMapping("/time")
+		long time(@RequestParam(defaultValue = "false") boolean logs) {
+			return this.vr.execute(new ReadTime(logs));
+		}
+
+		@PostMapping("/timers")
+		long set(@RequestParam Duration delay) {
+			return this.vr.execute(new SetTimer(delay));
+		}
+
+		@GetMapping("/timers/fired")
+		long fired() {
+			return this.vr.query(new CountFired());
+		}
+
+		@PostMapping("/log")
+		void log() {
+			logger.info("A request logs");
+		}
+
+	}
+
+}
