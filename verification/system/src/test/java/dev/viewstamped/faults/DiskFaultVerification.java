@@ -148,8 +148,8 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 		}
 
 		this.disks.get(slow).hang();
-		for (int i = 0; i < 600; i++) {
-			QuotaVerification.retry(() -> send(primary, "/entries?from=0&to=" + ENTRIES_PER_COMMAND));
+		for (int i = 0; i < 1500; i++) {
+			churn(primary);
 		}
 		this.disks.get(slow).heal();
 		await("the state is written", () -> log(slow).contains("because too many entries were waiting"));
@@ -212,12 +212,17 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 	}
 
 	private void writeCheckpoints() {
+		fill(ENTRIES_PER_COMMAND);
 		await("each member has a checkpoint file", () -> {
-			QuotaVerification.retry(() -> send(0, "/entries?from=0&to=" + ENTRIES_PER_COMMAND));
-			QuotaVerification.retry(() -> send(0, "/entries?from=0&to=" + 5 * ENTRIES_PER_COMMAND));
+			churn(0);
 			return IntStream.range(0, MEMBERS)
 				.allMatch((id) -> GroupDriver.describe(id, "").at("/journal/checkpointNumber").asLong(0) > 0);
 		});
+	}
+
+	/** Add 200 KB to the log. */
+	private static void churn(int id) {
+		assertThat(QuotaVerification.retry(() -> send(id, "/churn?bytes=200000")).status()).isEqualTo(200);
 	}
 
 	private void startWriting(int id) {

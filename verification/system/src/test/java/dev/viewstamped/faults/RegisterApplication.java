@@ -1,9 +1,11 @@
 package dev.viewstamped.faults;
 
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.Command;
@@ -52,6 +54,12 @@ class RegisterApplication {
 	}
 
 	/**
+	 * Overwrites one entry with random text, which fills the log but not the state.
+	 */
+	record Churn(int bytes) implements Command<Long> {
+	}
+
+	/**
 	 * Counts the entries in a range that have the expected value.
 	 */
 	record Count(int from, int to) implements Query<Long> {
@@ -70,6 +78,14 @@ class RegisterApplication {
 			for (int key = command.from(); key < command.to(); key++) {
 				this.entries.put(key, valueOf(key));
 			}
+			return context.opNumber();
+		}
+
+		@ReplicatedCommand("register.churn")
+		long churn(Churn command, CommandContext context) {
+			byte[] random = new byte[command.bytes() / 2];
+			ThreadLocalRandom.current().nextBytes(random);
+			this.entries.put(-1, HexFormat.of().formatHex(random));
 			return context.opNumber();
 		}
 
@@ -112,6 +128,11 @@ class RegisterApplication {
 				.toArray(CompletableFuture[]::new);
 			CompletableFuture.allOf(results).join();
 			return results.length;
+		}
+
+		@PostMapping("/churn")
+		long churn(@RequestParam int bytes) {
+			return this.vr.execute(new Churn(bytes));
 		}
 
 		@GetMapping("/entries")

@@ -66,6 +66,8 @@ class DurableRuntimeTests {
 
 	private final AtomicBoolean broken = new AtomicBoolean();
 
+	private final AtomicBoolean failsNextRead = new AtomicBoolean();
+
 	@Test
 	void restartedReplicaRecoversItsState(CapturedOutput output) throws Exception {
 		try (ReplicaRuntime runtime = runtime()) {
@@ -120,12 +122,11 @@ class DurableRuntimeTests {
 			submit(runtime, "a");
 		}
 		try (ReplicaRuntime runtime = runtime()) {
-			this.broken.set(true);
+			this.failsNextRead.set(true);
 			assertThatExceptionOfType(StorageException.class).isThrownBy(runtime::start)
 				.withMessageContaining("cannot be read")
 				.withMessageContaining("Input/output error");
 		}
-		this.broken.set(false);
 		try (ReplicaRuntime runtime = runtime()) {
 			runtime.start();
 			assertThat(submit(runtime, "b")).isEqualTo("ab");
@@ -212,7 +213,8 @@ class DurableRuntimeTests {
 				new SharedSecret(null), null, 1 << 20, 1 << 20, timeout);
 		StateMachine service = new Appender();
 		StorageSettings opener = new StorageSettings("test",
-				() -> new FragileDirectory(FileDirectory.open(this.path), this.broken), DurableOptions.defaults());
+				() -> new FragileDirectory(FileDirectory.open(this.path), this.broken, this.failsNextRead),
+				DurableOptions.defaults());
 		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
 				service, opener, new SystemTime(Clock.systemUTC()), new SecureRandom(), null, this.threads,
 				() -> this.onFatalError.run());
@@ -221,7 +223,8 @@ class DurableRuntimeTests {
 	/**
 	 * A directory that can simulate a full disk, and a read error.
 	 */
-	private record FragileDirectory(StorageDirectory delegate, AtomicBoolean broken) implements StorageDirectory {
+	private record FragileDirectory(StorageDirectory delegate, AtomicBoolean broken,
+			AtomicBoolean failsNextRead) implements StorageDirectory {
 
 		@Override
 		public String location() {
@@ -240,7 +243,7 @@ class DurableRuntimeTests {
 
 		@Override
 		public void read(String name, long position, ByteBuffer into) throws IOException {
-			if (this.broken.get() && name.equals("synced")) {
+			if (this.failsNextRead.getAndSet(false)) {
 				throw new IOException("Input/output error");
 			}
 			this.delegate.read(name, position, into);

@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.disk;
 
-import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -175,7 +175,7 @@ class SimulatedStorageTests {
 		formatted(StorageOptions.reliable(), 1, 1);
 		this.storage.delete("log");
 		assertThat(this.storage.size("log")).isEqualTo(-1);
-		assertThatExceptionOfType(FileNotFoundException.class).isThrownBy(() -> this.storage.read("log", 0, 1));
+		assertThatExceptionOfType(NoSuchFileException.class).isThrownBy(() -> this.storage.read("log", 0, 1));
 		formatted(StorageOptions.reliable(), 1, 1);
 		this.storage.replace();
 		assertThat(this.storage.list()).isEmpty();
