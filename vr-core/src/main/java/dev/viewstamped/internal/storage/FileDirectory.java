@@ -162,7 +162,7 @@ public final class FileDirectory implements StorageDirectory {
 			files.forEach((file) -> names.add(String.valueOf(file.getFileName())));
 		}
 		catch (UncheckedIOException ex) {
-			throw ex.getCause();
+			throw Objects.requireNonNull(ex.getCause());
 		}
 		names.remove(LOCK);
 		return names;

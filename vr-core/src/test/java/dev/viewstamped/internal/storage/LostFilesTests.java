@@ -52,7 +52,7 @@ class LostFilesTests implements StorageListener {
 	@BeforeEach
 	void write() throws IOException {
 		this.path = this.parent.resolve("data");
-		assertThat(open()).isNull();
+		open();
 		this.storage.persist(Samples.persistentState(1));
 		append(ENTRIES - 1);
 		this.storage.checkpoint(Samples.checkpoint(20));

@@ -136,7 +136,7 @@ final class MemoryDirectory implements StorageDirectory {
 						return method.invoke(this, arguments);
 					}
 					catch (InvocationTargetException ex) {
-						throw ex.getCause();
+						throw ex.getTargetException();
 					}
 				});
 	}

@@ -289,8 +289,8 @@ public final class Replica {
 	public void onGap() {
 		this.state.readClock();
 		this.protocols.failureDetector.reset();
-		this.protocols.primaryLink.restart();
 		this.protocols.viewChange.resetTimeouts();
+		this.protocols.primaryLink.restart();
 		this.protocols.reads.dropLease();
 		this.protocols.standbyLifecycle.onPause();
 		this.state.durability().onPause();

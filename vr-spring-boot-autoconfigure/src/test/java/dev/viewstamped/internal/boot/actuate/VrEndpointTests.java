@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.status.ControllerReport;
@@ -122,6 +123,14 @@ class VrEndpointTests {
 				"toleratesNow", Map.of("anyMembers", 0, "backups", 1)));
 		assertThat(quorum(new QuorumReport(2, 4, 3, false)).get("toleratesNow"))
 			.isEqualTo(Map.of("anyMembers", 0, "backups", 0));
+	}
+
+	@Test
+	void memberThatDoesNotAcknowledgeIsNotTolerated() {
+		assertThat(quorum(new QuorumReport(2, 4, 5, true, Obstacle.DISK))).satisfies((quorum) -> {
+			assertThat(quorum.get("reachable")).isEqualTo(5);
+			assertThat(quorum.get("toleratesNow")).isEqualTo(Map.of("anyMembers", 0, "backups", 2));
+		});
 	}
 
 	private static Map<?, ?> quorum(QuorumReport quorum) {
