@@ -137,7 +137,8 @@ class MutationTests {
 						"this.state.time().wallClockNanos()")
 				.and("&& entry.timestampNanos() > lastTimestampNanos()", ""), "TIMESTAMPS"),
 			Mutation.of("follows every step of the clocks",
-					NaiveRule.replace("Math.abs(clocks - this.baseNanos) > MAX_STEP_NANOS", "false"), "S8-CLOCK-STEP"),
+					NaiveRule.replace("Math.abs(clocks - this.baseNanos) > MAX_STEP_NANOS", "false"), "S8-CLOCK-STEP")
+				.from(27),
 			Mutation.of("sequences requests although it is a backup",
 					NaiveRule.replace("if (this.state.isPrimary()) { this.routes.learn(",
 							"if (this.state.isNormal()) { this.routes.learn("),
