@@ -1,5 +1,7 @@
 package dev.viewstamped;
 
+import java.util.UUID;
+
 /**
  * A change in the {@link GroupStatus} of this instance. Events are delivered to the
  * listeners of the {@link GroupMonitor}, and are published as Spring application events:
@@ -77,6 +79,26 @@ public sealed interface GroupEvent {
 	 */
 	record AvailabilityChanged(GroupStatus previous, GroupStatus current) implements GroupEvent {
 
+	}
+
+	/**
+	 * This instance has replaced a group that had lost its majority, and now serves its
+	 * own state and log as a new group. Only the survivor that did so publishes the
+	 * event, once the new group is durable. Calls that were in flight have an unknown
+	 * outcome, read tokens of the old group are refused, and no lock is granted for one
+	 * {@code vr.locks.lease}.
+	 *
+	 * @param previous the status before the change
+	 * @param current the status after the change
+	 * @param predecessor the ID of the old group
+	 * @param lastOpNumber the last op-number of the old group that the new one has
+	 * @param mayHaveLostCommands whether the old group can have acknowledged later
+	 * commands
+	 * @param automatic whether {@code vr.on-state-loss=continue} caused the recovery, and
+	 * not an operator
+	 */
+	record Recovered(GroupStatus previous, GroupStatus current, UUID predecessor, long lastOpNumber,
+			boolean mayHaveLostCommands, boolean automatic) implements GroupEvent {
 	}
 
 }

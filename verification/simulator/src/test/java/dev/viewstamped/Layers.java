@@ -15,7 +15,7 @@ public final class Layers {
 
 	/** The parts of a replica. */
 	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "log session clock",
-			"core", "checkpoint", "transfer", "normal", "read", "view", "epoch", "startup");
+			"core", "checkpoint", "transfer", "normal", "read", "view", "epoch", "startup", "successor");
 
 	/** The whole library. A package that is not listed belongs to the one around it. */
 	public static final List<List<String>> ALL = Stream.of(

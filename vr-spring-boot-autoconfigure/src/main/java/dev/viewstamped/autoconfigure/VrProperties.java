@@ -32,6 +32,9 @@ import org.springframework.util.unit.DataSize;
  * default.
  * @param bootstrap Whether members bootstrap a new group or wait for the operator when
  * all of them start without state.
+ * @param onStateLoss Whether a replica waits for the operator when the majority has lost
+ * its state, or continues with its own state and log as a new group once all other
+ * replicas have consented. Continuing can lose acknowledged commands.
  * @param groups Settings for an application that spreads its state over several groups.
  * @param witness Settings for a witness.
  * @param restore Settings for restoring a backup.
@@ -58,13 +61,26 @@ import org.springframework.util.unit.DataSize;
 public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue("replica") Mode mode,
 		@Nullable String group, @DefaultValue List<String> members, @Nullable String address,
 		@Nullable Integer memberId, @DefaultValue List<String> join, @DefaultValue("auto") Bootstrap bootstrap,
-		@DefaultValue Groups groups, @DefaultValue Witness witness, @DefaultValue Restore restore,
-		@DefaultValue Backup backup, @DefaultValue Embedded embedded, @DefaultValue Storage storage,
-		@DefaultValue Timing timing, @DefaultValue Pipeline pipeline, @DefaultValue Client client,
-		@DefaultValue Checkpoint checkpoint, @DefaultValue Log log, @DefaultValue Limits limits,
-		@DefaultValue Handlers handlers, @DefaultValue Reads reads, @DefaultValue Transport transport,
-		@DefaultValue Drain drain, @DefaultValue Upgrade upgrade, @DefaultValue Application application,
-		@DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
+		@DefaultValue("wait") OnStateLoss onStateLoss, @DefaultValue Groups groups, @DefaultValue Witness witness,
+		@DefaultValue Restore restore, @DefaultValue Backup backup, @DefaultValue Embedded embedded,
+		@DefaultValue Storage storage, @DefaultValue Timing timing, @DefaultValue Pipeline pipeline,
+		@DefaultValue Client client, @DefaultValue Checkpoint checkpoint, @DefaultValue Log log,
+		@DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
+		@DefaultValue Transport transport, @DefaultValue Drain drain, @DefaultValue Upgrade upgrade,
+		@DefaultValue Application application, @DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
+
+	/**
+	 * What a replica does when the majority of its group has lost its state.
+	 */
+	public enum OnStateLoss {
+
+		/** Serve only stale reads until an operator acts. */
+		WAIT,
+
+		/** Continue as a new group, once all other replicas have consented. */
+		CONTINUE
+
+	}
 
 	/**
 	 * How an application participates in the group.

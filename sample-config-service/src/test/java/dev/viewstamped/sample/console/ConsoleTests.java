@@ -343,6 +343,24 @@ class ConsoleTests {
 		browser.awaitText("h1", "No quorum: writes stopped");
 	}
 
+	@Test
+	void recoveryIsOfferedWithoutAQuorumAndNeedsEachMemberConfirmed(Browser browser) {
+		open(browser, 0, "members", "Members");
+		assertThat(browser.text("main")).doesNotContain("Force a recovery");
+		answer(browser, "/vr/recovery", "window.sent = request");
+		showGroup(browser, 3, 1, "");
+		browser.press("Force a recovery");
+		browser.field("Member 1 at config-1:8080 is gone for good").click();
+		browser.field("Type config to confirm").sendKeys("config", Keys.ENTER);
+		browser.checkAccessibility("members-recovery");
+		assertThat(browser.script("return window.sent")).isNull();
+		browser.field("Member 2 at config-2:8080 is gone for good").click();
+		browser.field("Type config to confirm").sendKeys(Keys.ENTER);
+		browser.await().until(() -> browser.script("return window.sent"), "{\"gone\":[1,2]}"::equals);
+		showGroup(browser, 1, 1, "body.recovery = { absent: [{ memberId: 1, address: 'config-1:8080' }] }");
+		browser.awaitText("Start config-1:8080 without state");
+	}
+
 	private static void chooseQuorum(Browser browser, String limit, String expectedText) {
 		browser.press("Change quorums");
 		browser.find("option[value='" + limit + "']").click();

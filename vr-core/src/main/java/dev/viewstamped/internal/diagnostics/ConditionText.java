@@ -106,14 +106,14 @@ public final class ConditionText {
 	private String outOfService(Condition condition) {
 		if (condition instanceof Condition.StateLost it) {
 			return ("Members %s restarted without state, and the group needs %s members with state. Acknowledged "
-					+ "commands may be lost. %s. Then stop all replicas and standbys, %sand start the members with "
-					+ "vr.restore.from set to the backup and vr.bootstrap=auto. Without vr.restore.from, they bootstrap an empty group")
-				.formatted(it.withoutState(), it.needed(), (it.ownCommitNumber() < 0)
-						? "This replica has no state either. If possible, bring back a member that has it. Otherwise, "
-								+ "save a survivor's state with the command that its condition gives, or use an earlier backup"
-						: "This replica has the state up to op " + it.ownCommitNumber()
-								+ " and serves only stale reads. To save its state, run " + staleBackup(),
-						this.durable ? "move their data directories away, " : "");
+					+ "commands may be lost. ")
+				.formatted(it.withoutState(), it.needed())
+					+ ((it.ownCommitNumber() < 0)
+							? "This replica has no state either. If possible, bring back a member that has it. Otherwise, run the "
+									+ "command that a survivor's condition gives, or restore a backup with vr.restore.from"
+							: "This replica has the state up to op %s and serves only stale reads. To save its state, run %s. %s"
+								.formatted(it.ownCommitNumber(), staleBackup(),
+										recovery("To continue with it as a new group")));
 		}
 		if (condition instanceof Condition.CannotRecover it) {
 			return ("This replica cannot recover, because that needs %s members with state and only %s have it. If "
@@ -149,6 +149,18 @@ public final class ConditionText {
 			.formatted(condition.witness(), condition.baseOpNumber(), condition.stableOpNumber(), condition.lagging());
 	}
 
+	/**
+	 * Return what an operator can do if the members that a quorum lacks do not return.
+	 */
+	public String ifMajorityIsGone() {
+		return recovery(
+				"If they are gone for good, you can continue with this replica's state as a new group. To do so");
+	}
+
+	private String recovery(String purpose) {
+		return purpose + ", run " + this.commands.of("recovery", "-X POST") + ", or POST /actuator/vr/recovery";
+	}
+
 	private String staleBackup() {
 		return this.commands.of("backup?consistency=stale", "-f -X POST -o survivor.vrbackup");
 	}
@@ -161,12 +173,13 @@ public final class ConditionText {
 			.formatted(condition.fromOpNumber(), condition.toOpNumber(), condition.holders(), staleBackup());
 	}
 
-	private static String bootstrapRefused(Condition.BootstrapRefused condition) {
+	private String bootstrapRefused(Condition.BootstrapRefused condition) {
 		String restore = "To restore a backup, set vr.restore.from on all members. Without it, the new group is empty";
 		if (condition.diskProblem() != null) {
 			return condition.diskProblem() + ". No other member has the state, and members " + condition.refusing()
 					+ " refuse to bootstrap a new group. To form one, stop them, move vr.storage.directory away and "
-					+ "start them with vr.bootstrap=auto. " + restore;
+					+ "start them with vr.bootstrap=auto. " + restore + ". "
+					+ recovery("To continue instead with the part of the log that is still readable");
 		}
 		return "No member has the state, and members " + condition.refusing() + " refuse to bootstrap a new group. "
 				+ "A member refuses if vr.bootstrap=never is set, if a Kubernetes marker records an earlier bootstrap, "
@@ -214,6 +227,12 @@ public final class ConditionText {
 			return "This replica stopped because it belongs to group %s, but member %s belongs to the newer group %s. %s"
 				.formatted(Header.format(it.ownGroupId()), it.memberId(), Header.format(it.otherGroupId()),
 						discardState());
+		}
+		if (condition instanceof Condition.Succeeded it) {
+			return ("This replica stopped because a forced recovery has replaced its group %s with group %s. It may have commands "
+					+ "that the new group lacks. To save its state, run %s. To discard it and join the new group, run %s, or POST /actuator/vr/repair")
+				.formatted(Header.format(it.ownGroupId()), Header.format(it.successor()), staleBackup(),
+						this.commands.of("repair", "-X POST"));
 		}
 		if (condition instanceof Condition.OtherMembers it) {
 			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "

@@ -39,13 +39,16 @@ import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.Propose;
+import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.ReadIndex;
 import dev.viewstamped.internal.protocol.message.Recovery;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.Rejoin;
 import dev.viewstamped.internal.protocol.message.RestoreStatus;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
+import dev.viewstamped.internal.protocol.message.SuccessorVote;
 import dev.viewstamped.internal.protocol.message.Withdraw;
 import dev.viewstamped.internal.protocol.model.Founding;
 import dev.viewstamped.internal.protocol.model.Holdings;
@@ -76,11 +79,13 @@ public final class PeerMessageCodec {
 
 	private static final EnumFormat<Obstacle> OBSTACLES = EnumFormat.of(Obstacle.class);
 
+	private static final EnumFormat<SuccessorVote.Standing> STANDINGS = EnumFormat.of(SuccessorVote.Standing.class);
+
 	private PeerMessageCodec() {
 	}
 
 	public static List<WireFormat<? extends PeerMessage>> types() {
-		return Stream.concat(protocolTypes().stream(), checkpointTypes().stream()).toList();
+		return Stream.of(protocolTypes(), checkpointTypes(), successorTypes()).flatMap(List::stream).toList();
 	}
 
 	private static List<WireFormat<? extends PeerMessage>> protocolTypes() {
@@ -239,6 +244,25 @@ public final class PeerMessageCodec {
 					out.writeLong(base.timestampNanos());
 					ModelCodec.write(out, base.membership());
 				}, (in) -> new NewBase(readHeader(in), readHistory(in), in.readLong(), ModelCodec.readMembership(in))));
+	}
+
+	private static List<WireFormat<? extends PeerMessage>> successorTypes() {
+		WireFormat<ProposeSuccessor> proposals = type(34, ProposeSuccessor.class, (out, propose) -> {
+			out.writeUuid(propose.successor());
+			ModelCodec.write(out, propose.position());
+			out.writeBoolean(propose.automatic());
+		}, (in) -> new ProposeSuccessor(readHeader(in), in.readUuid(), readViewstamp(in), in.readBoolean()));
+		WireFormat<SuccessorVote> votes = type(35, SuccessorVote.class, (out, vote) -> {
+			out.writeUuid(vote.successor());
+			STANDINGS.write(out, vote.standing());
+			ModelCodec.write(out, vote.position());
+			out.writeNumber(vote.knownEpoch());
+		}, (in) -> new SuccessorVote(readHeader(in), in.readUuid(), STANDINGS.read(in), readViewstamp(in),
+				in.readNumber()));
+		return List.of(proposals, votes, type(36, Rejoin.class, (out, rejoin) -> {
+			out.writeUuid(rejoin.processId());
+			out.writeUuid(rejoin.replaced());
+		}, (in) -> new Rejoin(readHeader(in), in.readUuid(), in.readUuid())));
 	}
 
 	static <M extends PeerMessage> WireFormat<M> type(int code, Class<M> type, BiConsumer<ByteWriter, M> body,

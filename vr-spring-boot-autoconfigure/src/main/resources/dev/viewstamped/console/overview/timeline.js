@@ -13,6 +13,7 @@ const TYPES = {
 	'member-up': { iconName: 'check', tone: 'ok' },
 	'quorum-lost': { iconName: 'close', tone: 'danger' },
 	'quorum-restored': { iconName: 'check', tone: 'ok' },
+	recovery: { iconName: 'server', tone: 'warn' },
 	stopped: { iconName: 'stop', tone: 'danger' },
 	started: { iconName: 'play', tone: 'neutral' },
 };

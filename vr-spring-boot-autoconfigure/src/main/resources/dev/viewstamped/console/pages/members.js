@@ -4,6 +4,7 @@ import { actionButton, confirmAndPerform, memberName, readOnlyNote, releaseOf, s
 import { banner, card, el, emptyState, formatCount, formatNumber, formatSize, icon, pageHeader, stats, table } from '../ui.js';
 import { clockWarnings, clocksCard } from './clocks.js';
 import { MIN_MEMBERS, changeMembers, joinInstructions, whyQuorumsAreFixed } from './reconfiguration.js';
+import { recoveryBanners } from './recovery.js';
 
 const PHASES = { warming: 'Copying the state', committing: 'Committing', transitioning: 'Starting the epoch', complete: 'Complete' };
 
@@ -31,6 +32,9 @@ export default function members(page) {
 			readOnlyNote(),
 			node.condition?.code === 'diverged' && banner('danger', el('strong', 'This replica has diverged. '), node.condition.message,
 				el('.row', actionButton('Repair', () => repair(node)))),
+			node.condition?.code === 'group-mismatch' && node.status === 'stopped' && banner('danger', el('strong', 'This replica belongs to another group. '),
+				node.condition.message, el('.row', actionButton('Repair', () => repair(node)))),
+			recoveryBanners(node),
 			node.controllers?.map(controllerBanner),
 			clockWarnings(node),
 			figures(node),

@@ -8,6 +8,7 @@ import { status } from '../status.js';
 import { banner, card, el, formatCount, formatDuration, formatNumber, formatSize, icon, stats, table } from '../ui.js';
 import { clockWarnings } from './clocks.js';
 import { connectionsCard, witnessFigures } from './members.js';
+import { offersRecovery } from './recovery.js';
 
 export default function overview(page) {
 	page.followStatus();
@@ -17,7 +18,8 @@ export default function overview(page) {
 	return (node) => [
 		headline(node),
 		node.condition && !status.error && banner((node.status === 'stopped') ? 'danger' : 'warn', el('strong', `Condition ${node.condition.code}. `),
-			node.condition.message, node.condition.code === 'diverged' && el('.row', el('a.button.small', { href: '#/members' }, 'Go to repair'))),
+			node.condition.message, node.condition.code === 'diverged' && el('.row', el('a.button.small', { href: '#/members' }, 'Go to repair')),
+			offersRecovery(node) && el('.row', el('a.button.small', { href: '#/members' }, 'Go to recovery'))),
 		!status.error && clockWarnings(node),
 		demo.data && node.configuration && demoCard(node, demo.data),
 		isClient(node) ? connectionsCard(node) : node.configuration && groupCard(node, demo.data),

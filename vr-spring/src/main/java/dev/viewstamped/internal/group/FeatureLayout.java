@@ -9,6 +9,7 @@ import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateLayout;
+import dev.viewstamped.internal.shard.model.Directory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,11 @@ public final class FeatureLayout implements StateLayout {
 	@Override
 	public Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
 		return this.counters.afterSkipping(maps, timestampNanos, skipped);
+	}
+
+	@Override
+	public boolean isSelfContained(Snapshot maps) {
+		return Directory.in(maps::map) == null;
 	}
 
 	private Maps declarationOf(String map) {

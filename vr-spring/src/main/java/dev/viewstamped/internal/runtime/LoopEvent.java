@@ -2,6 +2,7 @@ package dev.viewstamped.internal.runtime;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -23,6 +24,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 
 /**
  * An input to the event loop of a replica or client, such as a received message, an
@@ -226,6 +228,26 @@ sealed interface LoopEvent {
 		@Override
 		public void reject(String reason) {
 			this.result.complete(Optional.empty());
+		}
+
+	}
+
+	/**
+	 * An operator's request for a forced recovery.
+	 *
+	 * @param gone the members that are confirmed to be gone
+	 * @param result receives the outcome
+	 */
+	record ForceRecovery(Set<Integer> gone, CompletableFuture<RecoveryOutcome> result) implements ForReplica {
+
+		@Override
+		public void handle(Replica replica) {
+			replica.forceRecovery(this.gone, this.result::complete);
+		}
+
+		@Override
+		public void reject(String reason) {
+			this.result.complete(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
 		}
 
 	}

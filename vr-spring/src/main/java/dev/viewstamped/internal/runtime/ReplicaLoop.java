@@ -5,12 +5,14 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.Joiner;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.replica.port.Successor;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
@@ -174,7 +176,8 @@ final class ReplicaLoop implements EventLoop.Handler {
 								this.options.limits(), this.options.checkpoints())
 							.withUpgrades(this.options.upgrades())
 							.withAdvice(this.options.advice())
-							.withKind(this.options.kind()));
+							.withKind(this.options.kind())
+							.withContinuationOnStateLoss(this.options.continuesOnStateLoss()));
 			}
 			storage.closeCurrent();
 		}
@@ -202,6 +205,28 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 */
 	void moveTo(GroupLocation location, int newMemberId) {
 		replaceWith(() -> inGroup(location, newMemberId, newProcessId()));
+	}
+
+	/**
+	 * Replace the current incarnation with a standby of the same ID in its group's
+	 * successor.
+	 */
+	void returnTo(GroupLocation successor) {
+		moveTo(successor, this.memberId);
+	}
+
+	/**
+	 * Replace the current incarnation with the founder of its group's successor. The
+	 * storage stays as it is, because it has the only durable copy until the founder has
+	 * written its own.
+	 */
+	void found(Successor successor) {
+		this.next = () -> {
+			this.context.publisher().newIncarnation();
+			RunningReplica founder = replica(this.options.inGroup(successor.location(), this.memberId, newProcessId()));
+			founder.found(successor);
+			return founder;
+		};
 	}
 
 	/**
@@ -253,7 +278,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 		}
 	}
 
-	private EventLoop.Handler replica(ReplicaOptions newOptions) {
+	private RunningReplica replica(ReplicaOptions newOptions) {
 		if (this.used) {
 			this.stateMachine.restore(0, Snapshot.EMPTY);
 		}

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -21,6 +22,7 @@ import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -186,6 +188,16 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.mailbox.put(new LoopEvent.Repair());
 		return new RepairResult(true, "Member " + replica.memberId() + " is discarding its state up to op "
 				+ replica.appliedNumber() + " and will recover from the other members");
+	}
+
+	@Override
+	public CompletableFuture<RecoveryOutcome> forceRecovery(Set<Integer> gone) {
+		if (!this.loop.isRunning()) {
+			return NodeRuntime.super.forceRecovery(gone);
+		}
+		CompletableFuture<RecoveryOutcome> result = new CompletableFuture<>();
+		this.mailbox.put(new LoopEvent.ForceRecovery(gone, result));
+		return result;
 	}
 
 	private static String refusal(NodeReport report) {

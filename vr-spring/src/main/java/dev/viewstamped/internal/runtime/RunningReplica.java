@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Successor;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.status.ReplicaReports;
 import dev.viewstamped.internal.thread.NonBlockingLog;
@@ -43,6 +44,9 @@ final class RunningReplica implements EventLoop.Handler {
 
 	private final StateMachine stateMachine;
 
+	/** The group to start, until it has started. */
+	private @Nullable Successor successor;
+
 	private boolean awaitingRepair;
 
 	private boolean ended;
@@ -71,9 +75,22 @@ final class RunningReplica implements EventLoop.Handler {
 		this.sessions = new ClientSessions(clientOptions, this.network, context.time(), context.random());
 	}
 
+	/**
+	 * Make this incarnation start the group that the previous one has built.
+	 */
+	void found(Successor built) {
+		this.successor = built;
+	}
+
 	@Override
 	public void start() {
-		this.replica.start();
+		if (this.successor != null) {
+			this.replica.start(this.successor);
+			this.successor = null;
+		}
+		else {
+			this.replica.start();
+		}
 		this.network.deliver(this.replica, this.sessions);
 		publish();
 	}
@@ -144,10 +161,25 @@ final class RunningReplica implements EventLoop.Handler {
 	 */
 	private void deliver() {
 		this.network.deliver(this.replica, this.sessions);
-		GroupLocation location = this.replica.relocation();
-		if (location == null || this.awaitingRepair || this.ended) {
+		if (this.awaitingRepair || this.ended) {
 			return;
 		}
+		Successor built = this.replica.successor();
+		GroupLocation readmission = this.replica.readmission();
+		GroupLocation relocation = this.replica.relocation();
+		if (built != null) {
+			endIncarnation("it continues as a new group", () -> this.loop.found(built));
+		}
+		else if (readmission != null) {
+			endIncarnation("the group has been recovered from another member's state",
+					() -> this.loop.returnTo(readmission));
+		}
+		else if (relocation != null) {
+			follow(relocation);
+		}
+	}
+
+	private void follow(GroupLocation location) {
 		int memberId = this.membershipWatch.onRelocation(location);
 		if (memberId != MemberLookup.NONE) {
 			endIncarnation(

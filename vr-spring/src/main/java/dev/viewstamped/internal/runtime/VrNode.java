@@ -2,12 +2,14 @@ package dev.viewstamped.internal.runtime;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.TimelineEvent;
 
@@ -37,6 +39,16 @@ public interface VrNode {
 	 */
 	default RepairResult repair() {
 		return new RepairResult(false, "This application has no replica to repair");
+	}
+
+	/**
+	 * Continue as a new group with the local replica's state and log. Never blocks.
+	 * @param gone the members that an operator has confirmed to be gone
+	 * @return a future for the outcome. A recovery is durable once the report
+	 * {@linkplain ReplicaReport#recovered() shows it}
+	 */
+	default CompletableFuture<RecoveryOutcome> forceRecovery(Set<Integer> gone) {
+		return CompletableFuture.completedFuture(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
 	}
 
 	/**

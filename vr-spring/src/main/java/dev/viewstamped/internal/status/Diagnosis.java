@@ -48,11 +48,15 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable,
 	 * @param durable whether the replica stores its state on disk
 	 */
 	public GroupCondition describe(boolean durable) {
-		String message = new ConditionText(durable, this.commands).of(this.condition);
+		ConditionText text = new ConditionText(durable, this.commands);
+		String message = text.of(this.condition);
 		if (!this.unreachable.isEmpty()) {
 			message += this.unreachable.stream()
 				.map((it) -> it.address() + " (" + Objects.requireNonNullElse(it.problem(), "knows no primary") + ")")
 				.collect(Collectors.joining(", ", (code() == Code.NO_QUORUM) ? ": " : ". Unreachable: ", ""));
+		}
+		if (this.condition instanceof Condition.NoQuorum it && it.lasting()) {
+			message += ". " + text.ifMajorityIsGone();
 		}
 		return new GroupCondition(code(),
 				this.unreachable.stream().filter((it) -> it.problem() != null).map(ConnectionReport::address).toList(),

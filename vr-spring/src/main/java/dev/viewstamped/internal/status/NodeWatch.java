@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
+import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.RestoreReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -41,6 +43,8 @@ public final class NodeWatch {
 
 	private UUID group = Header.NO_GROUP;
 
+	private @Nullable RecoveryOutcome recovery;
+
 	/**
 	 * Create a watch.
 	 * @param log the log to write to
@@ -73,6 +77,7 @@ public final class NodeWatch {
 				logStorage(report, replica);
 			}
 			logGroup(report, replica);
+			logRecovery(report, replica);
 			logStatus(report, replica);
 			this.quota.accept(name(report), replica.statistics().quota());
 			this.clocks.accept(name(report), report.clock(), replica.available(), now);
@@ -132,6 +137,9 @@ public final class NodeWatch {
 		}
 		this.group = replica.groupId();
 		RestoreReport restored = replica.membership().restoredFrom();
+		if (replica.membership().recovery().latest() instanceof RecoveryOutcome.Recovered) {
+			return;
+		}
 		if (restored != null) {
 			logRestore(report, replica, restored);
 		}
@@ -158,6 +166,16 @@ public final class NodeWatch {
 						+ "property. To restore the backup instead, stop all replicas and start them without state");
 			}
 		}
+	}
+
+	private void logRecovery(NodeReport report, ReplicaReport replica) {
+		RecoveryOutcome latest = replica.membership().recovery().latest();
+		RecoveryOutcome settled = (latest instanceof RecoveryOutcome.Refused) ? latest : replica.recovered();
+		if (settled != null && !settled.equals(this.recovery)) {
+			this.log.warn(name(report) + ": " + ((settled instanceof RecoveryOutcome.Refused)
+					? "vr.on-state-loss=continue does not act yet. " : "") + RecoveryText.of(settled));
+		}
+		this.recovery = settled;
 	}
 
 	private void logRestore(NodeReport report, ReplicaReport replica, RestoreReport restored) {

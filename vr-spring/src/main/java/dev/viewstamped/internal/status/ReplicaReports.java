@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
@@ -49,7 +50,8 @@ public final class ReplicaReports {
 	 */
 	public static boolean isRepairable(ReplicaReport report) {
 		Condition condition = report.condition();
-		return report.status() == Status.STOPPED && condition != null && condition.code() == Code.DIVERGED;
+		return report.status() == Status.STOPPED && condition != null
+				&& (condition.code() == Code.DIVERGED || condition instanceof Condition.Succeeded);
 	}
 
 	/**
@@ -96,7 +98,8 @@ public final class ReplicaReports {
 		return new MembershipReport(false,
 				new GroupChange(configuration.epoch(), GroupChange.Phase.NONE, List.of(), null), null, List.of(),
 				Versions.FIRST, UpgradeReport.NONE, false, null, new WitnessReport(kind, Collections.emptySortedMap(),
-						0, 0, false, kind.keepsState() ? 0 : options.checkpoints().maxLogBytes()));
+						0, 0, false, kind.keepsState() ? 0 : options.checkpoints().maxLogBytes()),
+				RecoveryReport.NONE);
 	}
 
 	/**

@@ -15,6 +15,7 @@ import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupEvent;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -60,10 +61,16 @@ public final class StatusPublisher implements GroupMonitor {
 	}
 
 	public synchronized void publish(NodeReport next) {
+		RecoveryOutcome.Recovered before = recovered(this.report);
+		RecoveryOutcome.Recovered now = recovered(next);
 		this.report = next;
 		if (!this.stopped) {
-			change(next.status());
+			change(next.status(), (before == null) ? now : null);
 		}
+	}
+
+	private static RecoveryOutcome.@Nullable Recovered recovered(NodeReport report) {
+		return (report.replica() != null) ? report.replica().recovered() : null;
 	}
 
 	/**
@@ -79,7 +86,8 @@ public final class StatusPublisher implements GroupMonitor {
 		GroupStatus.Replica last = this.status.replica();
 		change(new GroupStatus(this.status.group(), false, this.status.condition(),
 				(last == null) ? null : new GroupStatus.Replica(last.groupId(), last.memberId(), GroupStatus.Role.NONE,
-						last.view(), null, last.epoch(), last.members(), false)));
+						last.view(), null, last.epoch(), last.members(), false)),
+				null);
 		long deadlineNanos = System.nanoTime() + timeout.toNanos();
 		try {
 			while (this.subscriptions.stream().anyMatch((subscription) -> subscription.running)
@@ -92,11 +100,11 @@ public final class StatusPublisher implements GroupMonitor {
 		}
 	}
 
-	private void change(GroupStatus current) {
-		GroupStatus previous = this.status;
+	private void change(GroupStatus current, RecoveryOutcome.@Nullable Recovered recovered) {
+		Change change = new Change(this.status, current, recovered);
 		this.status = current;
-		if (!events(previous, current).isEmpty()) {
-			this.subscriptions.forEach((subscription) -> subscription.add(previous, current));
+		if (!events(change).isEmpty()) {
+			this.subscriptions.forEach((subscription) -> subscription.add(change));
 		}
 	}
 
@@ -110,7 +118,9 @@ public final class StatusPublisher implements GroupMonitor {
 		this.subscriptions.removeIf((subscription) -> subscription.listener == listener);
 	}
 
-	private static List<GroupEvent> events(GroupStatus previous, GroupStatus current) {
+	private static List<GroupEvent> events(Change change) {
+		GroupStatus previous = change.previous();
+		GroupStatus current = change.current();
 		List<GroupEvent> events = new ArrayList<>();
 		GroupStatus.Replica before = previous.replica();
 		GroupStatus.Replica now = current.replica();
@@ -131,6 +141,11 @@ public final class StatusPublisher implements GroupMonitor {
 		if (previous.available() != current.available()) {
 			events.add(new GroupEvent.AvailabilityChanged(previous, current));
 		}
+		RecoveryOutcome.Recovered recovered = change.recovered();
+		if (recovered != null) {
+			events.add(new GroupEvent.Recovered(previous, current, recovered.predecessor(), recovered.lastOpNumber(),
+					!recovered.complete(), recovered.automatic()));
+		}
 		return events;
 	}
 
@@ -138,7 +153,11 @@ public final class StatusPublisher implements GroupMonitor {
 		return (condition != null) ? List.of(condition.code(), condition.unreachable()) : List.of();
 	}
 
-	private record Change(GroupStatus previous, GroupStatus current) {
+	private record Change(GroupStatus previous, GroupStatus current, RecoveryOutcome.@Nullable Recovered recovered) {
+
+		Change then(Change next) {
+			return new Change(this.previous, next.current, (next.recovered != null) ? next.recovered : this.recovered);
+		}
 
 	}
 
@@ -157,9 +176,9 @@ public final class StatusPublisher implements GroupMonitor {
 			this.listener = listener;
 		}
 
-		void add(GroupStatus previous, GroupStatus current) {
+		void add(Change change) {
 			boolean full = this.pending.size() == MAX_PENDING_CHANGES;
-			this.pending.add(new Change(full ? this.pending.removeLast().previous() : previous, current));
+			this.pending.add(full ? this.pending.removeLast().then(change) : change);
 			if (!this.running) {
 				this.running = true;
 				StatusPublisher.this.executor.execute(this);
@@ -169,7 +188,7 @@ public final class StatusPublisher implements GroupMonitor {
 		@Override
 		public void run() {
 			for (Change change = next(); change != null; change = next()) {
-				events(change.previous(), change.current()).forEach(this::deliver);
+				events(change).forEach(this::deliver);
 			}
 		}
 

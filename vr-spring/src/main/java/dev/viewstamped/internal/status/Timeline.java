@@ -10,9 +10,11 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.GroupCondition;
+import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Time;
@@ -42,6 +44,8 @@ public final class Timeline {
 
 	private List<ViewChangeReport> knownViewChanges = List.of();
 
+	private RecoveryOutcome.@Nullable Recovered knownRecovery;
+
 	/**
 	 * The last report with normal status, unless the replica has recovered or stopped
 	 * since.
@@ -68,6 +72,11 @@ public final class Timeline {
 				|| replica.status() == Status.STOPPED) {
 			acceptAbsence(replica, report.condition());
 			return;
+		}
+		RecoveryOutcome.Recovered recovered = replica.recovered();
+		if (recovered != null && !recovered.equals(this.knownRecovery)) {
+			this.knownRecovery = recovered;
+			add(Type.RECOVERY, replica, RecoveryText.of(recovered) + ".");
 		}
 		acceptPeers(report, replica);
 		acceptQuorum(replica);

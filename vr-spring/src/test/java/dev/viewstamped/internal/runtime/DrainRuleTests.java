@@ -17,6 +17,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.port.Role;
@@ -201,7 +202,8 @@ class DrainRuleTests {
 		ReplicaReport replica = Objects.requireNonNull(report.replica());
 		MembershipReport membership = new MembershipReport(false, replica.membership().change(), null, List.of(),
 				Versions.FIRST, UpgradeReport.NONE, false, null, new WitnessReport(MemberKind.FULL,
-						new TreeMap<>(Map.of(2, MemberKind.LOG_WITNESS)), 0, 0, underReplicated, 0));
+						new TreeMap<>(Map.of(2, MemberKind.LOG_WITNESS)), 0, 0, underReplicated, 0),
+				RecoveryReport.NONE);
 		return new NodeReport("test",
 				new ReplicaReport(replica.groupId(), 0, replica.role(), replica.status(), 0, -1, 0, 0, 0,
 						replica.configuration(), replica.quorum(), null, replica.peers(), replica.statistics(),

@@ -9,6 +9,7 @@ import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Lineage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
@@ -26,7 +27,7 @@ class MembershipWatchTests {
 	private static final Membership MEMBERSHIP = new Membership(
 			new Configuration(2, List.of(new Member(2, "c:1"), new Member(3, "d:1"), new Member(4, "e:1"))),
 			List.of(0L, 0L, 0L), null, Viewstamp.ZERO, List.of(new Standby(5, "f:1", new UUID(1, 1), 0)), 6, 2,
-			Versions.FIRST);
+			Versions.FIRST, Lineage.NONE);
 
 	private static final GroupLocation LOCATION = new GroupLocation(new UUID(3, 3), MEMBERSHIP, 0);
 

@@ -147,9 +147,14 @@ public class DiagnosisTests {
 		// A repair is refused unless the replica has diverged
 		assertThat(new Diagnosis(new Condition.Superseded(1)).describe(true).message())
 			.contains("with an empty vr.storage.directory");
-		Diagnosis lost = new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7));
-		assertThat(lost.describe(false).message()).doesNotContain("directories");
-		assertThat(lost.describe(true).message()).contains("move their data directories away");
+	}
+
+	@Test
+	void onlySurvivorIsToldToContinue() {
+		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7)).describe(false).message())
+			.contains("POST /actuator/vr/recovery");
+		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, -1)).describe(false).message())
+			.doesNotContain("POST /actuator/vr/recovery");
 	}
 
 	@Test
@@ -165,6 +170,7 @@ public class DiagnosisTests {
 				new Condition.RestoreBlocked(List.of(1), Map.of(), Map.of(), List.of(2)),
 				new Condition.Retired(members, 0, 1, false), new Condition.NotAMember("b:1", members),
 				new Condition.Superseded(0), REFUSAL, new Condition.OtherGroup(new UUID(0, 1), 1, new UUID(0, 2)),
+				new Condition.Succeeded(new UUID(0, 1), new UUID(0, 2)),
 				new Condition.OtherMembers(List.of(0), List.of(1)),
 				new Condition.DigestMismatch(new CheckpointId(new Viewstamp(0, 0, 1), digest), digest, List.of(1, 2)),
 				new Condition.LogMismatch(1, 2), new Condition.Outdated(Versions.FIRST, Versions.FIRST),

@@ -101,7 +101,7 @@ public final class SimulatedLanes implements StorageLanes {
 	/**
 	 * Stop running tasks.
 	 */
-	void hang() {
+	public void hang() {
 		this.hanging = true;
 	}
 

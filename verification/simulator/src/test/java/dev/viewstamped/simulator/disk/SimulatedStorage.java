@@ -215,10 +215,10 @@ public final class SimulatedStorage {
 	 * Corrupt the last non-blank sector of the last file whose name has the given prefix.
 	 * @return a description of the sector
 	 */
-	String corruptEnd(String prefix) {
+	public String corruptEnd(String prefix) {
 		String name = this.files.keySet()
 			.stream()
-			.filter((file) -> file.startsWith(prefix))
+			.filter((file) -> file.startsWith(prefix) && durableSectors(file) > 0 && !isBlank(file, 0))
 			.reduce((one, other) -> other)
 			.orElseThrow();
 		int sector = durableSectors(name) - 1;

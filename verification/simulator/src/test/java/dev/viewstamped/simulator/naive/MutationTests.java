@@ -114,10 +114,10 @@ class MutationTests {
 									}
 									Snapshot applied = head.snapshot();"""),
 					"BACKUP-COMMITTED"),
-			Mutation.of("serves its view although it is a witness",
-					NaiveRule.replace("boolean passes = this.state.kind().isWitness() &&", "boolean passes = false &&")
-						.and("primary() == this.self && !kind().isWitness();", "primary() == this.self;"),
-					"S27-NEVER-PRIMARY")
+			Mutation
+				.of("serves its view although it is a witness",
+						NaiveRule.replace("!kind().isWitness() || this.configuration.size() == 1", "true"),
+						"S27-NEVER-PRIMARY")
 				.from(8),
 			Mutation.of("offers a base as a checkpoint",
 					NaiveRule.replace("this.witnessLog.onInstalled(WitnessBase.of(checkpoint));",

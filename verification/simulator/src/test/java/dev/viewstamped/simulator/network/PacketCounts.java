@@ -11,6 +11,9 @@ import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
+import dev.viewstamped.internal.protocol.message.Rejoin;
+import dev.viewstamped.internal.protocol.message.SuccessorVote;
 
 /**
  * Collects network statistics by message type.
@@ -45,12 +48,14 @@ public final class PacketCounts {
 	}
 
 	/**
-	 * Return all message types of the protocol.
+	 * Return the message types of a group that stays within its limits, which are all but
+	 * those of a forced recovery.
 	 * @return their simple names, peer messages first
 	 */
 	public static List<String> types() {
 		return Stream.of(PeerMessage.class, ClientMessage.class)
 			.flatMap((type) -> Stream.of(type.getPermittedSubclasses()))
+			.filter((type) -> !List.of(ProposeSuccessor.class, SuccessorVote.class, Rejoin.class).contains(type))
 			.map(Class::getSimpleName)
 			.toList();
 	}

@@ -87,7 +87,7 @@ public final class ServiceProcess implements HostedService, ChangeListener<Long,
 	private List<Object> beans(ReplicatedState state) {
 		Alarms created = new Alarms(state);
 		this.alarms = created;
-		LockTable table = new LockTable(state);
+		LockTable table = new LockTable(state, Duration.ofSeconds(1));
 		this.locks = table;
 		return List.of(created, table);
 	}

@@ -38,7 +38,7 @@ class WarmUpTests {
 
 	@Test
 	void promotingColdStandbysIsCaught() {
-		NaiveRule.replace("&& this.normalCase.lag(standby.memberId()) <= toleratedLag()", "")
+		NaiveRule.replace("&& normalCase.lag(standby.memberId()) <= state.limits().maxRequestsInFlight()", "")
 			.isCaughtBy(getClass(), "groupServesUntilStandbysAreWarm", "the epoch has not ended");
 	}
 

@@ -66,8 +66,7 @@ class WitnessRoleTests {
 
 	@Test
 	void witnessThatServesItsViewIsCaught() {
-		NaiveRule.replace("boolean passes = this.state.kind().isWitness() &&", "boolean passes = false &&")
-			.and("primary() == this.self && !kind().isWitness();", "primary() == this.self;")
+		NaiveRule.replace("!kind().isWitness() || this.configuration.size() == 1", "true")
 			.isCaughtBy(getClass(), "witnessPassesOnItsTurnWithoutATimeout", "S27-NEVER-PRIMARY");
 	}
 

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.MemberProgress;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Lineage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
@@ -121,17 +122,13 @@ public final class ModelCodec {
 
 	public static void write(ByteWriter out, Configuration configuration) {
 		out.writeNumber(configuration.epoch());
-		out.writeList(configuration.members(), (to, member) -> {
-			to.writeNumber(member.memberId());
-			to.writeString(member.address());
-		});
+		out.writeList(configuration.members(), ModelCodec::write);
 		out.writeNumber(configuration.replicationQuorumMax());
 	}
 
 	public static Configuration readConfiguration(ByteReader in) throws MalformedDataException {
 		long epoch = in.readNumber();
-		List<Member> members = in.readList(MEMBER_IDS,
-				(member) -> new Member(member.readNumber(Member.MAX_ID), readAddress(member)));
+		List<Member> members = in.readList(MEMBER_IDS, ModelCodec::readMember);
 		try {
 			return new Configuration(epoch, members).withReplicationQuorumMax(in.readNumber(Integer.MAX_VALUE));
 		}
@@ -139,6 +136,15 @@ public final class ModelCodec {
 			throw new MalformedDataException(
 					"The members of a configuration are not in ascending order, or its replication quorum is too small");
 		}
+	}
+
+	private static void write(ByteWriter out, Member member) {
+		out.writeNumber(member.memberId());
+		out.writeString(member.address());
+	}
+
+	private static Member readMember(ByteReader in) throws MalformedDataException {
+		return new Member(in.readNumber(Member.MAX_ID), readAddress(in));
 	}
 
 	public static int readMemberIdOrNone(ByteReader in) throws MalformedDataException {
@@ -162,6 +168,8 @@ public final class ModelCodec {
 		out.writeNumber(membership.nextMemberId());
 		out.writeNumber(membership.checkedEpoch());
 		write(out, membership.versions());
+		out.writeList(membership.lineage().groupIds(), ByteWriter::writeUuid);
+		out.writeList(membership.lineage().absent(), ModelCodec::write);
 	}
 
 	public static Membership readMembership(ByteReader in) throws MalformedDataException {
@@ -171,7 +179,8 @@ public final class ModelCodec {
 		Viewstamp epochStart = readViewstamp(in);
 		List<Standby> standbys = in.readList(MEMBER_IDS, ModelCodec::readStandby);
 		return new Membership(configuration, incarnations, old, epochStart, standbys, in.readNumber(Member.MAX_ID + 1),
-				in.readNumber(), readVersions(in));
+				in.readNumber(), readVersions(in), new Lineage(in.readList(Lineage.MAX_GROUPS, ByteReader::readUuid),
+						in.readList(MEMBER_IDS, ModelCodec::readMember)));
 	}
 
 	/**

@@ -23,9 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param checkedEpoch the latest epoch in which CHECKEPOCH (§7.3) was applied, which
  * shows that a quorum of its members had normal status
  * @param versions the versions that the group has agreed to use
+ * @param lineage the groups that this one has replaced in forced recoveries
  */
 public record Membership(Configuration configuration, List<Long> incarnations, @Nullable Configuration oldConfiguration,
-		Viewstamp epochStart, List<Standby> standbys, int nextMemberId, long checkedEpoch, Versions versions) {
+		Viewstamp epochStart, List<Standby> standbys, int nextMemberId, long checkedEpoch, Versions versions,
+		Lineage lineage) {
 
 	public Membership {
 		incarnations = List.copyOf(incarnations);
@@ -42,7 +44,7 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	 */
 	public static Membership first(Configuration first) {
 		return new Membership(first, first.members().stream().map((member) -> 0L).toList(), null, Viewstamp.ZERO,
-				List.of(), first.maxMemberId() + 1, 0, Versions.FIRST);
+				List.of(), first.maxMemberId() + 1, 0, Versions.FIRST, Lineage.NONE);
 	}
 
 	/**
@@ -51,7 +53,15 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	 */
 	public Membership withVersions(Versions agreed) {
 		return new Membership(this.configuration, this.incarnations, this.oldConfiguration, this.epochStart,
-				this.standbys, this.nextMemberId, this.checkedEpoch, agreed);
+				this.standbys, this.nextMemberId, this.checkedEpoch, agreed, this.lineage);
+	}
+
+	/**
+	 * Return a copy of this membership with the same members at other addresses.
+	 */
+	public Membership withConfiguration(Configuration other) {
+		return new Membership(other, this.incarnations, this.oldConfiguration, this.epochStart, this.standbys,
+				this.nextMemberId, this.checkedEpoch, this.versions, this.lineage);
 	}
 
 	/**

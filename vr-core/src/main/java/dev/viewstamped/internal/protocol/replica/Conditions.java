@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Conditions {
 
+	private static final int LASTING_TIMEOUTS = 5;
+
 	private final ReplicaState state;
 
 	private final SubProtocols protocols;
@@ -105,7 +107,15 @@ final class Conditions {
 			return new Condition.StateLost(blank, neededWithState(hasPrimary),
 					this.state.kind().keepsState() ? this.state.commitNumber() : -1);
 		}
-		return new Condition.NoQuorum(missing, this.state.configuration().size());
+		long lastingNanos = LASTING_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
+		long silent = this.state.configuration()
+			.members()
+			.stream()
+			.filter((member) -> member.memberId() != this.state.self()
+					&& this.protocols.failureDetector.silentNanos(member.memberId()) > lastingNanos)
+			.count();
+		return new Condition.NoQuorum(missing, this.state.configuration().size(),
+				silent >= missing && this.state.kind().keepsState());
 	}
 
 	private Condition recovering() {

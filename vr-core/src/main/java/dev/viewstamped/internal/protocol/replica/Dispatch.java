@@ -53,8 +53,14 @@ final class Dispatch {
 		if (message.header().from() == this.state.self()) {
 			ignore(message, "its sender has this member's own ID");
 		}
+		else if (message instanceof StartEpoch start && this.protocols.successorVoter.isFromSuccessor(start)) {
+			this.protocols.successorVoter.on(start);
+		}
 		else if (message.kind() == Kind.OUTSIDE_GROUP) {
 			onOutsideGroup(message);
+		}
+		else if (this.protocols.forcedRecovery.hasLeftGroup()) {
+			ignore(message, "this replica continues in the successor of its group");
 		}
 		else if (this.state.status() == Status.RECOVERING && !joinsFormedGroup(message)) {
 			onRecovering(message);
@@ -125,7 +131,10 @@ final class Dispatch {
 		Header header = message.header();
 		if (!header.groupId().equals(this.state.groupId())) {
 			ignore(message, "it is from another group");
-			if (this.state.isMember(header.from())) {
+			if (this.state.participants().membership().lineage().predecessors().contains(header.groupId())) {
+				this.protocols.epochs.announceTo(header.from());
+			}
+			else if (this.state.isMember(header.from())) {
 				this.protocols.fence.onForeign(header.from(), header.groupId());
 			}
 		}
@@ -292,6 +301,7 @@ final class Dispatch {
 			protocols.clientReads.on(origin, query);
 		}
 		else if (message instanceof Join join) {
+			protocols.forcedRecovery.on(join);
 			protocols.joinRequests.on(origin, join);
 		}
 		else if (message instanceof OperatorRequest operatorRequest) {

@@ -1,9 +1,13 @@
 package dev.viewstamped.internal.protocol.replica;
 
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -11,11 +15,13 @@ import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.replica.port.Successor;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.StateMachine;
@@ -89,6 +95,28 @@ public final class Replica {
 		else {
 			this.protocols.standbyLifecycle.start();
 		}
+		started();
+	}
+
+	/**
+	 * Start the replica as the only member of the group that its previous incarnation has
+	 * built. The storage must be that incarnation's, still open. One atomic write
+	 * replaces its contents, so a crash leaves either group.
+	 * @param successor the {@link #successor()} of the previous incarnation
+	 */
+	public void start(Successor successor) {
+		this.state.readClock();
+		this.protocols.forcedRecovery.started(successor);
+		this.protocols.transitions.join(successor.location().groupId(), 0, CrashVector.of());
+		this.protocols.checkpoints.install(successor.checkpoint());
+		if (this.state.status() != Status.STOPPED) {
+			this.protocols.transitions.becomeNormal(0,
+					() -> this.state.durability().install(successor.checkpoint(), List.of()));
+		}
+		started();
+	}
+
+	private void started() {
 		this.state.participants().updatePeersIfChanged();
 		this.state.participants().updatePeers();
 		tick();
@@ -199,6 +227,7 @@ public final class Replica {
 		this.protocols.succession.tick(this.protocols.reconfiguration.warmUp() == null);
 		this.protocols.standbyLifecycle.tick();
 		this.protocols.fence.tick();
+		this.protocols.forcedRecovery.tick();
 	}
 
 	/**
@@ -210,6 +239,7 @@ public final class Replica {
 	public boolean flush() {
 		if (this.state.status() == Status.STOPPED) {
 			this.protocols.sequencer.abort();
+			this.protocols.forcedRecovery.abort();
 			this.protocols.reads.leftView();
 			return false;
 		}
@@ -308,7 +338,45 @@ public final class Replica {
 	 */
 	public @Nullable GroupLocation relocation() {
 		GroupLocation location = this.protocols.epochs.relocation();
+		location = (location != null) ? location : this.protocols.successorVoter.relocation();
 		return (location != null) ? location : this.protocols.standbyLifecycle.relocation();
+	}
+
+	/**
+	 * Return the location of the successor of this replica's group, once that has
+	 * admitted this process as a standby under the same ID. The runtime then starts a new
+	 * incarnation there, as it does for a {@link #relocation()}.
+	 */
+	public @Nullable GroupLocation readmission() {
+		return this.protocols.successorVoter.readmission();
+	}
+
+	/**
+	 * Continue as a new group with this replica's state and log, because the majority is
+	 * lost.
+	 * @param gone the members that an operator has confirmed to be gone, should they be
+	 * silent
+	 * @param requester receives the outcome on the loop, within about two view-change
+	 * timeouts and the time to build the state. The recovery is durable only once the
+	 * {@link #successor()} has committed its first entry
+	 */
+	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
+		if (this.state.status() == Status.STOPPED) {
+			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
+		}
+		else {
+			this.state.readClock();
+			this.protocols.forcedRecovery.request(gone, requester);
+		}
+	}
+
+	/**
+	 * Return the group that a forced recovery has built, if any. The runtime then stops
+	 * this replica, and {@linkplain #start(Successor) starts} a new incarnation in that
+	 * group.
+	 */
+	public @Nullable Successor successor() {
+		return (this.state.status() != Status.STOPPED) ? this.protocols.forcedRecovery.successor() : null;
 	}
 
 	/**
@@ -338,18 +406,20 @@ public final class Replica {
 	 */
 	public void stop(Condition condition) {
 		this.state.stop(condition);
+		this.protocols.forcedRecovery.abort();
 	}
 
 	/**
 	 * Capture the applied state for a backup. This needs no quorum, and costs constant
 	 * time for each map and session.
 	 * @param minOpNumber the op-number that the state must include
-	 * @return the state, or {@code null} if the replica has none, has stopped, or has yet
-	 * to apply that op-number or the entries that it knew to be committed when it started
+	 * @return the state, or {@code null} if the replica has none, has stopped for a
+	 * fault, or has yet to apply that op-number or the entries that it knew to be
+	 * committed when it started
 	 */
 	public @Nullable CapturedState captureState(long minOpNumber) {
 		boolean hasState = this.state.kind().keepsState() && this.state.status() != Status.RECOVERING
-				&& this.state.status() != Status.STOPPED;
+				&& (this.state.status() != Status.STOPPED || this.state.stopCondition() instanceof Condition.Succeeded);
 		boolean current = this.protocols.applier.hasCaughtUp()
 				&& this.protocols.applier.appliedNumber() >= Math.max(1, minOpNumber);
 		return (hasState && current) ? this.protocols.checkpoints.capture() : null;

@@ -67,7 +67,8 @@ final class ReportBuilder {
 		return new MembershipReport(this.protocols.bootstrap.hasFormed(),
 				this.protocols.reconfigurationProgress.current(), membership.oldConfiguration(), membership.standbys(),
 				membership.versions(), this.protocols.upgrade.report(), this.state.options().backup() != null,
-				this.protocols.bootstrap.restoredFrom(), this.state.witnesses().report());
+				this.protocols.bootstrap.restoredFrom(), this.state.witnesses().report(),
+				this.protocols.forcedRecovery.report());
 	}
 
 	private Role role() {

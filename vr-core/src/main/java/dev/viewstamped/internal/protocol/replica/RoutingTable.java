@@ -38,12 +38,15 @@ import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.Propose;
+import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.ReadIndex;
 import dev.viewstamped.internal.protocol.message.Recovery;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.Rejoin;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
+import dev.viewstamped.internal.protocol.message.SuccessorVote;
 import dev.viewstamped.internal.protocol.message.Withdraw;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -120,6 +123,8 @@ final class RoutingTable {
 
 	private static final Set<Sender> NOT_LATER = EnumSet.complementOf(EnumSet.copyOf(LATER));
 
+	private static final Set<Sender> ANYONE = EnumSet.allOf(Sender.class);
+
 	// @formatter:off
 	static final List<Route<?>> ROUTES = List.of(
 		// Normal operation (§4.1)
@@ -144,7 +149,7 @@ final class RoutingTable {
 		row(IncarnationRequest.class,  RUNNING,    MEMBERS,      NO_STATE, null,                   ANY_VIEW,     null),
 		row(IncarnationResponse.class, RECOVERING, MEMBERS,      CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.recovery.on(m)),
 		row(IncarnationResponse.class, ACTIVE,     MEMBERS,      CONTACT,  (m) -> m.crashVector(), ANY_VIEW,     null),
-		row(Recovery.class,            NORMAL,     MEMBERS,      NO_STATE, (m) -> m.crashVector(), ANY_VIEW,     (p, m) -> p.recovery.on(m)),
+		row(Recovery.class,            NORMAL,     MEMBERS,      NO_STATE, (m) -> m.crashVector(), ANY_VIEW,     RoutingTable::onRecovery),
 		row(Recovery.class,            ACTIVE,     MEMBERS,      NO_STATE, (m) -> m.crashVector(), ANY_VIEW,     null),
 		row(RecoveryResponse.class,    RECOVERING, MEMBERS,      CONTACT,  (m) -> m.crashVector(), ANY_VIEW,     (p, m) -> p.recovery.on(m)),
 		row(RecoveryResponse.class,    ACTIVE,     MEMBERS,      CONTACT,  null,                   ANY_VIEW,     null),
@@ -185,7 +190,12 @@ final class RoutingTable {
 		row(HelloResponse.class,       RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     RoutingTable::onHelloResponse),
 		row(Propose.class,             RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     RoutingTable::onPropose),
 		row(Consent.class,             RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.bootstrap.on(m)),
-		row(Withdraw.class,            RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.bootstrap.on(m))
+		row(Withdraw.class,            RECOVERING, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.bootstrap.on(m)),
+
+		// Forced recovery. The replicas may be in different epochs, or in none.
+		row(ProposeSuccessor.class,    RUNNING,    ANYONE,       NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.forcedRecovery.on(m)),
+		row(SuccessorVote.class,       RUNNING,    ANYONE,       NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.forcedRecovery.on(m)),
+		row(Rejoin.class,              NORMAL,     ANYONE,       NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.readmission.on(m))
 	);
 	// @formatter:on
 
@@ -225,6 +235,12 @@ final class RoutingTable {
 	private static void onPong(SubProtocols protocols, Pong pong) {
 		protocols.failureDetector.on(pong);
 		protocols.primaryLink.on(pong);
+	}
+
+	private static void onRecovery(SubProtocols protocols, Recovery request) {
+		if (!protocols.forcedRecovery.isInProgress()) {
+			protocols.recovery.on(request);
+		}
 	}
 
 	private static void onHelloResponse(SubProtocols protocols, HelloResponse response) {

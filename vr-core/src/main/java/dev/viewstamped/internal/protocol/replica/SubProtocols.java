@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.epoch.JoinRequests;
 import dev.viewstamped.internal.protocol.replica.epoch.OperatorReplies;
 import dev.viewstamped.internal.protocol.replica.epoch.OperatorRequests;
+import dev.viewstamped.internal.protocol.replica.epoch.Readmission;
 import dev.viewstamped.internal.protocol.replica.epoch.Reconfiguration;
 import dev.viewstamped.internal.protocol.replica.epoch.StandbyLifecycle;
 import dev.viewstamped.internal.protocol.replica.epoch.Upgrade;
@@ -36,6 +37,8 @@ import dev.viewstamped.internal.protocol.replica.startup.CrashRecovery;
 import dev.viewstamped.internal.protocol.replica.startup.GroupFence;
 import dev.viewstamped.internal.protocol.replica.startup.Restart;
 import dev.viewstamped.internal.protocol.replica.startup.Restore;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecovery;
+import dev.viewstamped.internal.protocol.replica.successor.SuccessorVoter;
 import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 import dev.viewstamped.internal.protocol.replica.transfer.TransferSources;
 import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
@@ -110,6 +113,12 @@ final class SubProtocols implements Transitions.Listener {
 
 	final GroupFence fence;
 
+	final Readmission readmission;
+
+	final SuccessorVoter successorVoter;
+
+	final ForcedRecovery forcedRecovery;
+
 	SubProtocols(ReplicaState state, StateMachine stateMachine, BackgroundExecutor background) {
 		this.state = state;
 		this.transitions = new Transitions(state, this);
@@ -146,8 +155,10 @@ final class SubProtocols implements Transitions.Listener {
 				this.sequencer, this.reads, leadershipTransfer, replies);
 		this.upgrade = new Upgrade(state, this.failureDetector, this.applier, this.normalCase, this.sequencer,
 				this.requests, replies);
-		this.operators = new OperatorRequests(state, this.requests, this.normalCase, this.reconfiguration, this.upgrade,
-				leadershipTransfer, replies);
+		this.readmission = new Readmission(state, this.failureDetector, this.normalCase, this.sequencer,
+				this.reconfiguration);
+		this.operators = new OperatorRequests(state, this.requests, this.normalCase, this.reconfiguration,
+				this.readmission, this.upgrade, leadershipTransfer, replies);
 		this.joinRequests = new JoinRequests(state, this.failureDetector, this.requests, this.applier, this.normalCase,
 				this.sequencer, this.reconfiguration);
 		this.standbyLifecycle = new StandbyLifecycle(state, this.transitions, this.failureDetector);
@@ -157,6 +168,10 @@ final class SubProtocols implements Transitions.Listener {
 		this.bootstrap = new Bootstrap(state, this.transitions, this.checkpoints, this.restore);
 		this.recovery = new CrashRecovery(state, this.transitions, this.stateTransfer);
 		this.fence = new GroupFence(state, this.failureDetector);
+		this.successorVoter = new SuccessorVoter(state, this.failureDetector, this.stateTransfer, this.epochs,
+				this.bootstrap, this.recovery, background);
+		this.forcedRecovery = new ForcedRecovery(state, this.failureDetector, this.checkpoints, this.epochs,
+				this.successorVoter, stateMachine.layout(), background);
 
 	}
 

@@ -15,6 +15,11 @@ public interface StateLayout {
 	StateArea APPLICATION = new StateArea(0, "application", 100, StateArea.Reserve.NEVER, false,
 			"commands are rejected", "Remove entries");
 
+	/**
+	 * The value that holds the op-number at which the latest forced recovery continued.
+	 */
+	String RECOVERY = "vr.recovery";
+
 	/** The layout in which all maps belong to the application. */
 	StateLayout UNDIVIDED = () -> List.of(APPLICATION);
 
@@ -49,6 +54,14 @@ public interface StateLayout {
 	 */
 	default Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
 		return maps;
+	}
+
+	/**
+	 * Return whether a state can continue by itself after a forced recovery, because no
+	 * other group has to agree with it.
+	 */
+	default boolean isSelfContained(Snapshot maps) {
+		return true;
 	}
 
 }

@@ -11,6 +11,7 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.checkpoint.ProtocolSection;
@@ -18,6 +19,7 @@ import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.Peer;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
 import dev.viewstamped.internal.protocol.replica.session.CachedReply;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
@@ -34,7 +36,7 @@ public interface ReplicaInternals {
 	 * Create a view of the given replica.
 	 * @return a live view that reflects every subsequent step
 	 */
-	static ReplicaInternals of(Replica replica) {
+	static OfReplica of(Replica replica) {
 		return new OfReplica(replica);
 	}
 
@@ -214,6 +216,18 @@ public interface ReplicaInternals {
 		@Override
 		public UUID groupId() {
 			return this.state.groupId();
+		}
+
+		public Status status() {
+			return this.state.status();
+		}
+
+		public long commitNumber() {
+			return this.state.commitNumber();
+		}
+
+		public Membership membership() {
+			return this.state.participants().membership();
 		}
 
 		@Override

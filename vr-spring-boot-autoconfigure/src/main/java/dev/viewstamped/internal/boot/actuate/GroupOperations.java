@@ -20,6 +20,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.runtime.RepairResult;
 import dev.viewstamped.internal.runtime.VrNode;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,13 @@ final class GroupOperations {
 
 	GroupOperations(VrNode node) {
 		this.node = node;
+	}
+
+	WebEndpointResponse<OperationResponseBody> repair() {
+		RepairResult result = this.node.repair();
+		return new WebEndpointResponse<>(
+				new JsonObject().with("started", result.started()).with("message", result.message()),
+				result.started() ? ACCEPTED : CONFLICT);
 	}
 
 	WebEndpointResponse<OperationResponseBody> reconfigure(@Nullable String expectedEpoch,

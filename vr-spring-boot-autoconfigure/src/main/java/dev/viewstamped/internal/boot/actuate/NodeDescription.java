@@ -117,6 +117,7 @@ final class NodeDescription {
 					(it) -> new JsonObject().with("code", it.code().label()).with("message", it.message()))
 			.with("configuration", member, (it) -> members(it.configuration()))
 			.with("standbys", member, (it) -> standbys(it.membership().standbys()))
+			.with("recovery", member, (it) -> RecoveryOperation.describe(it.membership().recovery()))
 			.with("quorum", member, NodeDescription::quorum)
 			.with("clock", member, ClockDescription::own)
 

@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.StringJoiner;
 
 import org.jspecify.annotations.Nullable;
@@ -33,9 +32,9 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdvice;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
 /**
- * {@link RequestBodyAdvice} that converts the values of an Actuator reconfiguration
- * request to strings, because Spring Boot reads an endpoint's request body as a map of
- * strings. That map cannot hold the member list, so arrays become comma-separated
+ * {@link RequestBodyAdvice} that converts the values of an Actuator reconfiguration or
+ * recovery request to strings, because Spring Boot reads an endpoint's request body as a
+ * map of strings. That map cannot hold the member list, so arrays become comma-separated
  * strings, which Spring Boot converts back. Spring Boot also does not distinguish
  * {@code null} from an absent value, so {@code replicationQuorumMax} is passed as its
  * JSON text. It would ignore a misspelled field and carry out the rest of the request, so
@@ -51,18 +50,26 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 
 	private static final String LIMIT = "replicationQuorumMax";
 
-	private static final List<String> FIELDS = List.of("expectedEpoch", "members", LIMIT);
+	private static final Map<String, List<String>> FIELDS = Map.of(VrEndpoint.RECONFIGURATION,
+			List.of("expectedEpoch", "members", LIMIT), RecoveryOperation.NAME, List.of(RecoveryOperation.GONE));
 
 	private final JsonMapper mapper = JsonMapper.builder().build();
 
 	@Override
 	public boolean supports(MethodParameter methodParameter, Type targetType,
 			Class<? extends HttpMessageConverter<?>> converterType) {
+		return methodParameter.getContainingClass().getName().startsWith(ENDPOINT_PACKAGE) && !fields().isEmpty();
+	}
+
+	/**
+	 * Return the fields of the current request's action, or none if it is another
+	 * request.
+	 */
+	private static List<String> fields() {
 		RequestAttributes request = RequestContextHolder.getRequestAttributes();
-		return methodParameter.getContainingClass().getName().startsWith(ENDPOINT_PACKAGE) && request != null
-				&& request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE,
-						RequestAttributes.SCOPE_REQUEST) instanceof Map<?, ?> variables
-				&& Objects.equals(variables.get("action"), VrEndpoint.RECONFIGURATION);
+		return (request != null && request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE,
+				RequestAttributes.SCOPE_REQUEST) instanceof Map<?, ?> variables)
+						? FIELDS.getOrDefault(String.valueOf(variables.get("action")), List.of()) : List.of();
 	}
 
 	@Override
@@ -94,7 +101,7 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 			return body;
 		}
 		for (String field : object.propertyNames()) {
-			if (!FIELDS.contains(field)) {
+			if (!fields().contains(field)) {
 				throw new UnknownFieldException(field);
 			}
 		}
@@ -117,10 +124,10 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 		}
 		StringJoiner joined = new StringJoiner(",");
 		for (JsonNode element : value) {
-			if (!element.isString()) {
+			if (!element.isString() && !element.isNumber()) {
 				return null;
 			}
-			joined.add(element.stringValue());
+			joined.add(element.asString());
 		}
 		return joined.toString();
 	}
@@ -130,7 +137,7 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 
 		UnknownFieldException(String field) {
 			super("The request has the unknown field '%s'. The fields are %s".formatted(GroupOperations.truncate(field),
-					String.join(", ", FIELDS)));
+					String.join(", ", fields())));
 		}
 
 	}

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -17,7 +18,6 @@ import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
-import dev.viewstamped.internal.runtime.RepairResult;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.status.GroupControllers;
 import org.jspecify.annotations.Nullable;
@@ -259,16 +259,17 @@ public class VrEndpoint {
 	 * web operation with more parameters requires a request body.
 	 * @param action {@code repair} restarts a replica that stopped because its state
 	 * diverged, as a new incarnation that recovers from the other members.
-	 * {@code leadership-transfer} transfers leadership to an up-to-date backup.
-	 * {@code upgrade} immediately upgrades the group to the newest versions that all
-	 * members support. {@code backup} sends a backup as the HTTP response, whatever the
-	 * client accepts
+	 * {@code recovery} continues as a new group with this replica's state and log, and
+	 * answers 200 once it has. {@code leadership-transfer} transfers leadership to an
+	 * up-to-date backup. {@code upgrade} immediately upgrades the group to the newest
+	 * versions that all members support. {@code backup} sends a backup as the HTTP
+	 * response, whatever the client accepts
 	 * @return 202 if the action has started, 409 if it is not possible now, 503 if no
 	 * primary responds in time, or 404 if the action is unknown
 	 */
 	@WriteOperation(produces = MimeTypeUtils.ALL_VALUE)
 	public WebEndpointResponse<OperationResponseBody> act(@Selector String action) {
-		WebEndpointResponse<OperationResponseBody> response = actWith(action, null, null, null);
+		WebEndpointResponse<OperationResponseBody> response = actWith(action, null, null, null, null);
 		// The client need not accept JSON, and the action has happened by now
 		return new WebEndpointResponse<>(response.getBody(), response.getStatus(), MimeTypeUtils.APPLICATION_JSON);
 	}
@@ -282,13 +283,15 @@ public class VrEndpoint {
 	 * omitted if only the replication quorum changes
 	 * @param replicationQuorumMax the new limit of the replication quorum, or the text
 	 * {@code null} to remove the limit. If omitted, the limit stays as it is
+	 * @param gone for a recovery, the IDs of silent members that are confirmed to be gone
 	 * @return the same statuses as {@link #act}, or 422 if the request is invalid
 	 */
 	@WriteOperation
 	public WebEndpointResponse<OperationResponseBody> actWith(@Selector String action, @Nullable String expectedEpoch,
-			@Nullable List<String> members, @Nullable String replicationQuorumMax) {
+			@Nullable List<String> members, @Nullable String replicationQuorumMax, @Nullable List<String> gone) {
 		return switch (action) {
-			case "repair" -> repair();
+			case "repair" -> this.group.repair();
+			case RecoveryOperation.NAME -> recover(Objects.requireNonNullElse(gone, List.of()));
 			case "backup" -> this.backups.download(RequestContextHolder.getRequestAttributes());
 			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members, replicationQuorumMax);
 			case "leadership-transfer" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
@@ -297,11 +300,9 @@ public class VrEndpoint {
 		};
 	}
 
-	private WebEndpointResponse<OperationResponseBody> repair() {
-		RepairResult result = this.node.repair();
-		return new WebEndpointResponse<>(
-				new JsonObject().with("started", result.started()).with("message", result.message()),
-				result.started() ? GroupOperations.ACCEPTED : GroupOperations.CONFLICT);
+	private WebEndpointResponse<OperationResponseBody> recover(List<String> gone) {
+		Integer groupNumber = (this.groups != null) ? this.groups.ownNumber() : null;
+		return new RecoveryOperation(this.node, Objects.requireNonNullElse(groupNumber, 0)).perform(gone);
 	}
 
 	private NodeDescription description() {

@@ -79,6 +79,8 @@ public class VrMeterBinder implements MeterBinder {
 				(node) -> node.report().status().isPrimary() ? 1 : 0);
 		gauge(meters, "vr.standbys", "Replicas that follow without a vote",
 				(replica) -> replica.membership().standbys().size());
+		gauge(meters, "vr.members.absent", "Members that have not returned since a forced recovery",
+				(replica) -> replica.membership().recovery().lineage().absent().size());
 		gauge(meters, "vr.quorum.needed", "Members required for a view change",
 				(replica) -> replica.quorum().viewChange());
 		gauge(meters, "vr.quorum.replication", "Members required for a commit",

@@ -244,7 +244,8 @@ class NodeSettings {
 			.withUpgrades(upgrades())
 			.withAdvice(new Advice("Start a replica there with vr.join=%s", "POST /actuator/vr/upgrade",
 					OperatorCommands.GENERIC))
-			.withKind(kind());
+			.withKind(kind())
+			.withContinuationOnStateLoss(this.properties.onStateLoss() == VrProperties.OnStateLoss.CONTINUE);
 	}
 
 	private long stateQuotaBytes() {

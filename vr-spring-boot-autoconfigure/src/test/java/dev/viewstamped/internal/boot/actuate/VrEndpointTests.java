@@ -170,7 +170,7 @@ class VrEndpointTests {
 		node.reply(Outcome.ACCEPTED, "done", 77);
 		VrEndpoint endpoint = endpoint(node);
 		assertJson(endpoint
-			.actWith("reconfiguration", "0", List.of("localhost:8080", "localhost:8084", "localhost:8083"), null)
+			.actWith("reconfiguration", "0", List.of("localhost:8080", "localhost:8084", "localhost:8083"), null, null)
 			.getBody(), """
 					{"opNumber":77,"members":[{"memberId":0,"address":"localhost:8080"},
 					{"memberId":3,"address":"localhost:8083"},{"memberId":4,"address":"localhost:8084"}]}""");

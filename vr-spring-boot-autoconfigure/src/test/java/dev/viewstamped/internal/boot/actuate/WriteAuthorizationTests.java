@@ -5,6 +5,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import javax.management.ObjectName;
@@ -123,8 +124,9 @@ class WriteAuthorizationTests {
 
 	private HttpResponse<String> send(String request, String endpoint, String user, String... headers) {
 		String[] parts = request.split(" ");
-		return this.http.send(parts[0], endpoint + parts[1], StringUtils.concatenateStringArrays(headers,
-				new String[] { "Authorization", "Basic " + HttpHeaders.encodeBasicAuth(user, "secret", null) }));
+		return this.http
+			.send(parts[0], endpoint + parts[1], Objects.requireNonNull(StringUtils.concatenateStringArrays(headers,
+					new String[] { "Authorization", "Basic " + HttpHeaders.encodeBasicAuth(user, "secret", null) })));
 	}
 
 	private static ConfigurableApplicationContext start(Class<?> application, String... properties) {

@@ -26,6 +26,7 @@ import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.BackupFile;
@@ -175,7 +176,8 @@ public final class Backups {
 	private ReplicaReport replicaWithState() {
 		NodeReport report = this.group.node().report();
 		ReplicaReport replica = Objects.requireNonNull(report.replica());
-		if (replica.status() != Status.STOPPED && replica.status() != Status.RECOVERING) {
+		if ((replica.status() != Status.STOPPED && replica.status() != Status.RECOVERING)
+				|| replica.condition() instanceof Condition.Succeeded) {
 			return replica;
 		}
 		GroupCondition condition = report.condition();

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
+import java.util.UUID;
+
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.feature.kubernetes.Marker.State;
 import dev.viewstamped.internal.protocol.message.Header;
@@ -31,7 +33,8 @@ public final class BootstrapMarker implements BootstrapGuard {
 
 	private final String name;
 
-	private volatile boolean settled;
+	/** The group for which the marker needs no further change. */
+	private volatile @Nullable UUID settled;
 
 	private volatile @Nullable String refusal;
 
@@ -85,18 +88,19 @@ public final class BootstrapMarker implements BootstrapGuard {
 	 */
 	@Override
 	public boolean admitsTraffic(ReplicaReport replica) {
-		return this.settled || !replica.membership().formedGroup();
+		return replica.groupId().equals(this.settled) || !replica.membership().formedGroup();
 	}
 
 	/**
-	 * Record in the marker that the group was bootstrapped, once the group can serve.
+	 * Record in the marker that the group was bootstrapped, once the group can serve. A
+	 * forced recovery replaces the record of its predecessor.
 	 * @param node the report of the local node
 	 * @return the reason why the marker cannot be updated, or
 	 * {@link ReconcilerAction#NONE}
 	 */
 	ReconcilerAction advance(NodeReport node) {
 		ReplicaReport report = node.replica();
-		if (this.settled || report == null) {
+		if (report == null || report.groupId().equals(this.settled)) {
 			return ReconcilerAction.NONE;
 		}
 		if (report.groupId().equals(Header.NO_GROUP)) {
@@ -104,19 +108,28 @@ public final class BootstrapMarker implements BootstrapGuard {
 		}
 		Marker marker = this.cluster.readMarker();
 		if (marker == null) {
-			this.settled = true;
+			this.settled = report.groupId();
 			return ReconcilerAction.NONE;
 		}
 		String groupId = Header.format(report.groupId());
-		if (marker.state() == State.FORMED) {
-			this.settled = marker.groupId().equals(groupId);
-			return this.settled ? ReconcilerAction.NONE
-					: new ReconcilerAction.Wait("marker-mismatch",
-							"The " + this.name + " records that group " + marker.groupId()
-									+ " was formed, but this is group " + groupId
-									+ ". If the earlier group was discarded on purpose, set the marker's state to NEW");
+		if (marker.state() == State.FORMED && marker.groupId().equals(groupId)) {
+			this.settled = report.groupId();
+			return ReconcilerAction.NONE;
 		}
-		return node.status().isPrimary() ? recordBootstrap(marker, groupId) : ReconcilerAction.NONE;
+		boolean succeeded = report.membership()
+			.recovery()
+			.lineage()
+			.predecessors()
+			.stream()
+			.map(Header::format)
+			.anyMatch(marker.groupId()::equals);
+		if (marker.state() == State.FORMED && !succeeded) {
+			return new ReconcilerAction.Wait("marker-mismatch",
+					"The " + this.name + " records that group " + marker.groupId() + " was formed, but this is group "
+							+ groupId
+							+ ". If the earlier group was discarded on purpose, set the marker's state to NEW");
+		}
+		return node.status().isPrimary() ? recordBootstrap(marker, report.groupId()) : ReconcilerAction.NONE;
 	}
 
 	private ReconcilerAction withoutGroup(@Nullable Condition condition) {
@@ -126,13 +139,14 @@ public final class BootstrapMarker implements BootstrapGuard {
 				: ReconcilerAction.NONE;
 	}
 
-	private ReconcilerAction recordBootstrap(Marker marker, String groupId) {
+	private ReconcilerAction recordBootstrap(Marker marker, UUID formed) {
+		String groupId = Header.format(formed);
 		if (!this.cluster.writeMarker(new Marker(State.FORMED, groupId, marker.version()))) {
 			return new ReconcilerAction.Wait("marker-conflict",
 					"The " + this.name + " was modified concurrently; retrying");
 		}
 		logger.info("The " + this.name + " now records that group " + groupId + " was formed");
-		this.settled = true;
+		this.settled = formed;
 		return ReconcilerAction.NONE;
 	}
 

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.feature.lock;
 
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -38,8 +37,6 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 
 	/** The maximum number of leases to list per query. */
 	private static final int PAGE_SIZE = 1000;
-
-	private static final LockRequestId FIRST = LockRequestId.ofSession(new UUID(0, 0));
 
 	/** How long to wait for an expiry command to take effect before resending it. */
 	private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -101,7 +98,7 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 
 	@Override
 	public void onRestore() {
-		this.background.execute(() -> readFrom(FIRST));
+		this.background.execute(() -> readFrom(RecoveryPause.ID));
 	}
 
 	/**

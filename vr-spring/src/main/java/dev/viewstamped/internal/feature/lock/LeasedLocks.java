@@ -45,6 +45,8 @@ final class LeasedLocks implements ReplicatedLocks {
 
 	private static final long RETRY_MILLIS = 50;
 
+	private static final long PAUSED_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
 	private final LocalLockRequests requests;
 
 	private final VrOperations operations;
@@ -116,8 +118,11 @@ final class LeasedLocks implements ReplicatedLocks {
 				if (outcome == Outcome.GRANTED) {
 					return this.requests.use(request);
 				}
-				if (outcome == Outcome.WAITING) {
+				if (outcome == Outcome.WAITING || (outcome == Outcome.PAUSED && remainingNanos(endNanos) <= 0)) {
 					return null;
+				}
+				if (outcome == Outcome.PAUSED) {
+					TimeUnit.NANOSECONDS.sleep(Math.min(remainingNanos(endNanos), PAUSED_RETRY_NANOS));
 				}
 			}
 			catch (VrException ex) {
@@ -163,7 +168,7 @@ final class LeasedLocks implements ReplicatedLocks {
 	/**
 	 * Request a lock and wait for it. The request is withdrawn unless it is granted.
 	 * @return {@code GRANTED}, {@code WAITING} if another holder still has the lock, or
-	 * {@code NONE} if the request must be repeated
+	 * {@code PAUSED} or {@code NONE} if the request must be repeated
 	 */
 	private Outcome request(LocalLockRequest request, @Nullable Duration explicitLease, long endNanos,
 			Deadline deadline) throws InterruptedException {
@@ -190,8 +195,8 @@ final class LeasedLocks implements ReplicatedLocks {
 			if (!granted) {
 				awaitRelease(request, deadline);
 			}
-			return granted ? Outcome.GRANTED
-					: (response.isWaiting() || response.outcome() == Outcome.REFUSED) ? Outcome.WAITING : Outcome.NONE;
+			return granted ? Outcome.GRANTED : (response.isWaiting() || response.outcome() == Outcome.REFUSED)
+					? Outcome.WAITING : (response.outcome() == Outcome.PAUSED) ? Outcome.PAUSED : Outcome.NONE;
 		}
 		finally {
 			if (!granted) {

@@ -44,7 +44,7 @@ public final class LockExtension implements GroupExtension {
 	 */
 	public LockExtension(ReplicaGroup group, Duration lease, Supplier<String> process, Duration stopTimeout) {
 		ScheduledExecutorService scheduler = group.threads().scheduler();
-		this.table = new LockTable(group.maps(), group.timeShift());
+		this.table = new LockTable(group.maps(), lease, group.timeShift());
 		Executor lossCallbacks = group.threads().cachedPool("lock-lost");
 		Function<VrOperations, LeasedLocks> create = (operations) -> {
 			LocalLockRequests created = new LocalLockRequests(operations, lease, process, group.time(),

@@ -68,6 +68,11 @@ record LockResponse(Outcome outcome, long fencingToken, long grantedAt) {
 		/** The request arrived after a later one was withdrawn, and must be repeated. */
 		LATE,
 
+		/**
+		 * No lock is granted yet after a forced recovery. The request must be repeated.
+		 */
+		PAUSED,
+
 		/** The request's session has ended. */
 		NO_SESSION
 

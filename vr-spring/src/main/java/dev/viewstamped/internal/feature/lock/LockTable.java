@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.feature.lock;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -33,6 +34,7 @@ import dev.viewstamped.internal.group.TimeShift;
 import dev.viewstamped.internal.handler.execution.InternalCommandContext;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * {@link LeaseWatch} decides when a lease has expired. Only a lock with a delayed release
  * also expires by replicated time.
+ * <p>
+ * A forced recovery keeps the table, so locks with an explicit lease last. It ends all
+ * sessions, and starts a {@link RecoveryPause}.
  * <p>
  * The state quota limits only new requests. The other commands add a bounded amount of
  * state per process or request, and rejecting them would cost holders their locks.
@@ -73,17 +78,21 @@ public final class LockTable {
 
 	private final FencingTokens tokens;
 
+	private final RecoveryPause pause;
+
 	private final TimeShift timeShift;
 
 	/**
 	 * Create the table, which is empty in a new group.
 	 * @param state the replicated state that stores the table
+	 * @param lease for how long no lock is granted after a forced recovery
 	 */
-	public LockTable(ReplicatedState state) {
-		this(state, TimeShift.NONE);
+	public LockTable(ReplicatedState state, Duration lease) {
+		this(state, lease, TimeShift.NONE);
 	}
 
-	LockTable(ReplicatedState state, TimeShift timeShift) {
+	LockTable(ReplicatedState state, Duration lease, TimeShift timeShift) {
+		this.pause = new RecoveryPause(state, lease);
 		this.timeShift = timeShift;
 		this.queues = state.map("vr.locks", QueueKey.class, LockRequestId.class);
 		this.requests = state.map(REQUESTS, LockRequestId.class, LockRequest.class);
@@ -99,7 +108,8 @@ public final class LockTable {
 	 */
 	public static List<Maps> maps() {
 		StateArea locks = new StateArea(4, "locks", 100, Reserve.ALWAYS, false, StateArea.REJECTED, "Release locks");
-		return List.of(new Maps(FencingTokens.VALUE, locks, true), new Maps("vr.lock", locks, false));
+		return List.of(new Maps(FencingTokens.VALUE, locks, true), new Maps("vr.lock", locks, false),
+				new Maps(StateLayout.RECOVERY, locks, false));
 	}
 
 	ReplicatedMap<LockRequestId, LockRequest> requests() {
@@ -115,13 +125,21 @@ public final class LockTable {
 		InternalCommandContext.of(context).exemptFromQuota();
 		LockRequestId id = LockRequestId.ofSession(command.session());
 		LockLease current = this.leases.get(id);
-		if ((current != null) ? current.ended() : !command.opens()) {
+		if ((current != null) ? hasEnded(current) : !command.opens()) {
 			return false;
 		}
 		long lateUpTo = (current != null) ? current.lateUpTo() : 0;
 		this.leases.put(id,
 				new LockLease(command.process(), command.leaseMillis(), context.opNumber(), lateUpTo, false));
 		return true;
+	}
+
+	/**
+	 * Return whether a session is over. A forced recovery ends all sessions, because
+	 * their processes may hold locks that the table has lost.
+	 */
+	private boolean hasEnded(LockLease session) {
+		return session.ended() || this.pause.follows(session.renewed());
 	}
 
 	@ReplicatedCommand("vr.lock.claim")
@@ -131,8 +149,11 @@ public final class LockTable {
 			return find(id);
 		}
 		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
-		if (session == null || session.ended()) {
+		if (session == null || hasEnded(session)) {
 			return LockResponse.of(Outcome.NO_SESSION);
+		}
+		if (this.pause.isActive()) {
+			return LockResponse.of(Outcome.PAUSED);
 		}
 		if (id.number() <= session.lateUpTo()) {
 			return LockResponse.of(Outcome.LATE);
@@ -264,6 +285,10 @@ public final class LockTable {
 			// The timer may be early. LeaseWatch ends the lease in real time
 			return false;
 		}
+		if (command.id().equals(RecoveryPause.ID)) {
+			this.pause.end(command.renewed());
+			return false;
+		}
 		LockLease lease = this.leases.get(command.id());
 		boolean renewedSince = lease != null && command.renewed() != 0 && command.renewed() != lease.renewed();
 		if (lease == null || (renewedSince && !lease.ended())) {
@@ -310,7 +335,7 @@ public final class LockTable {
 			.limit(MAX_REMOVED)
 			.map(Map.Entry::getKey)
 			.toList();
-		batch.forEach((id) -> remove(id, context));
+		batch.stream().filter(this.requests::containsKey).forEach((id) -> remove(id, context));
 		return batch.size() == MAX_REMOVED;
 	}
 
@@ -343,10 +368,11 @@ public final class LockTable {
 
 	@ReplicatedQuery("vr.lock.leases")
 	List<ListedLease> list(ListLeases query) {
-		return this.leases.range(query.from(), null)
+		Stream<ListedLease> stored = this.leases.range(query.from(), null)
 			.entries()
+			.map((entry) -> new ListedLease(entry.getKey(), entry.getValue()));
+		return (query.from().equals(RecoveryPause.ID) ? Stream.concat(this.pause.list(), stored) : stored)
 			.limit(query.limit())
-			.map((entry) -> new ListedLease(entry.getKey(), entry.getValue()))
 			.toList();
 	}
 
@@ -424,6 +450,11 @@ public final class LockTable {
 			return false;
 		}
 		LockRequestId next = holder(request.lock());
+		while (next != null && this.pause.follows(request(next).queuePosition())) {
+			// Its session has ended
+			remove(next, context);
+			next = holder(request.lock());
+		}
 		if (next != null) {
 			grant(next, request(next), RequestState.HELD, context);
 		}

@@ -1,10 +1,13 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
 import java.util.List;
+import java.util.UUID;
 
 import dev.viewstamped.internal.feature.kubernetes.Marker.State;
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Lineage;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryReport;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.feature.kubernetes.MembershipReconcilerTests.assertWaits;
@@ -87,6 +90,19 @@ class BootstrapMarkerTests {
 		FakeCluster store = FakeCluster.with(new Marker(State.FORMED, "another", "1"));
 		assertWaits(marker(store).advance(Groups.of(3).node()), "marker-mismatch", "group another");
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, "another", "1"));
+	}
+
+	@Test
+	void advanceAfterForcedRecoveryReplacesRecordOfPredecessor() {
+		FakeCluster store = FakeCluster.with(new Marker(State.FORMED, GROUP, "1"));
+		BootstrapMarker marker = marker(store);
+		Groups group = Groups.of(3);
+		marker.advance(group.node());
+		UUID successor = new UUID(0, 7);
+		group.recovery = new RecoveryReport(Lineage.NONE.succeededBy(successor, group.groupId, List.of()), null);
+		group.groupId = successor;
+		assertThat(marker.advance(group.node())).isEqualTo(ReconcilerAction.NONE);
+		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, Header.format(successor), "2"));
 	}
 
 	@Test

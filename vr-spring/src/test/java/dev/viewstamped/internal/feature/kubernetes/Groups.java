@@ -22,6 +22,7 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.port.Role;
@@ -57,6 +58,8 @@ final class Groups {
 	UUID groupId = GROUP_ID;
 
 	boolean formed = true;
+
+	RecoveryReport recovery = RecoveryReport.NONE;
 
 	@Nullable Condition condition;
 
@@ -198,7 +201,8 @@ final class Groups {
 				this.condition, peers, ReplicaStatistics.NONE,
 				new MembershipReport(this.formed, new GroupChange(this.epoch, this.phase, List.of(), null), null,
 						this.standbys, Versions.FIRST, this.upgrade, false, null,
-						new WitnessReport(MemberKind.FULL, this.witnesses, 0, 0, this.underReplicated, 0)));
+						new WitnessReport(MemberKind.FULL, this.witnesses, 0, 0, this.underReplicated, 0),
+						this.recovery));
 	}
 
 	NodeReport node() {

@@ -33,7 +33,7 @@ class LockTableTests {
 
 	private static final UUID DEPOT = new UUID(1, 2);
 
-	private final ServiceReplica group = new ServiceReplica(LockTable::new);
+	private final ServiceReplica group = new ServiceReplica((state) -> new LockTable(state, Duration.ofSeconds(10)));
 
 	private long opNumber;
 

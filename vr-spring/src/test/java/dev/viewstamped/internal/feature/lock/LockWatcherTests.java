@@ -43,7 +43,8 @@ class LockWatcherTests {
 
 	@Test
 	void processWithDetachedReplicaLearnsOfLockChanges() throws Exception {
-		LockWorld.Process retired = this.world.new Process(1, new ServiceReplica(LockTable::new).service().changes());
+		LockWorld.Process retired = this.world.new Process(1,
+				new ServiceReplica((state) -> new LockTable(state, Duration.ofSeconds(10))).service().changes());
 		HeldLock used = retired.locks.lock("used");
 		retired.locks.lock("kept").close();
 		forceRelease(used);

@@ -59,7 +59,7 @@ final class LockWorld {
 	long opNumber;
 
 	private LockTable table(ReplicatedState state) {
-		LockTable created = new LockTable(state);
+		LockTable created = new LockTable(state, LEASE);
 		this.table = created;
 		return created;
 	}

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.checkpoint;
 
+import java.util.stream.LongStream;
+
 import dev.viewstamped.internal.protocol.message.CheckpointTaken;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.NewBase;
@@ -225,6 +227,16 @@ public final class Checkpoints {
 		Snapshot applied = this.stateMachine.snapshot();
 		return new CapturedState(this.state.groupId(), section.base().viewstamp(), section.timestampNanos(),
 				section.membership().versions(), () -> applied.with(ProtocolSection.NAME, section.encode()));
+	}
+
+	/**
+	 * Capture the applied state and the rest of the log, for a forced recovery.
+	 */
+	public SurvivingState captureWithLog() {
+		Log log = this.state.log();
+		return new SurvivingState(this.state.groupId(), this.stateMachine.snapshot(), this.applier.appliedMembership(),
+				LongStream.rangeClosed(this.applier.appliedNumber() + 1, log.opNumber()).mapToObj(log::get).toList(),
+				log.lastViewstamp(), log.lastTimestampNanos(), this.state.commitNumber());
 	}
 
 	public CheckpointReport report() {

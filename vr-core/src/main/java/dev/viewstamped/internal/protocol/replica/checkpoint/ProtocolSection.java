@@ -64,9 +64,7 @@ public record ProtocolSection(long timestampNanos, long payloadBytes, History hi
 			.stream()
 			.map((member) -> new Member(member.memberId(), ""))
 			.toList();
-		return new Membership(new Configuration(0, members), membership.incarnations(), membership.oldConfiguration(),
-				membership.epochStart(), membership.standbys(), membership.nextMemberId(), membership.checkedEpoch(),
-				membership.versions());
+		return membership.withConfiguration(new Configuration(0, members));
 	}
 
 	/**

@@ -101,8 +101,14 @@ public final class RestorableState {
 		// A time that was ahead of the clocks does not show the backup's age. Only the
 		// coordinator proposes, so its header may decide
 		long takenNanos = Math.min(this.timestampNanos, Instant.EPOCH.until(this.header.takenAt(), ChronoUnit.NANOS));
-		long skipped = MIN_SKIPPED_OPS + Math.max(0, nowNanos - takenNanos) / NANOS_PER_OP;
-		return new Founding(this.id, this.id.opNumber() + skipped, startNanos);
+		return new Founding(this.id, this.id.opNumber() + skippedOps(nowNanos - takenNanos), startNanos);
+	}
+
+	/**
+	 * Return more op-numbers than a group can have used in the given time.
+	 */
+	static long skippedOps(long elapsedNanos) {
+		return MIN_SKIPPED_OPS + Math.max(0, elapsedNanos) / NANOS_PER_OP;
 	}
 
 	/**

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
@@ -172,6 +173,14 @@ public final class Durability {
 	 */
 	public @Nullable String whyStateLost() {
 		return this.storage.whyStateLost();
+	}
+
+	/**
+	 * Read what is left of a state that was lost through damage. This blocks, and may be
+	 * called on any thread.
+	 */
+	public @Nullable StoredState salvage() {
+		return this.storage.salvage();
 	}
 
 	/**

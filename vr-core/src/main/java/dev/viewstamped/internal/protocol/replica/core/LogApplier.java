@@ -301,7 +301,7 @@ public final class LogApplier {
 		return (entry.operation() != Operation.CHECK_EPOCH) ? before
 				: new Membership(before.configuration(), before.incarnations(), before.oldConfiguration(),
 						before.epochStart(), before.standbys(), before.nextMemberId(),
-						Math.max(before.checkedEpoch(), entry.epoch()), before.versions());
+						Math.max(before.checkedEpoch(), entry.epoch()), before.versions(), before.lineage());
 	}
 
 	private boolean sendsReplyTo(Entry entry) {

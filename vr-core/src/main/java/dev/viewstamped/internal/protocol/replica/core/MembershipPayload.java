@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 
@@ -39,8 +40,10 @@ public final class MembershipPayload {
 	 * @param processId the process ID
 	 * @param displaced the ID of the standby to remove if the maximum number of standbys
 	 * is reached, or -1 for none
+	 * @param absent the ID under which the process is {@linkplain Lineage#absent()
+	 * absent}, or -1 if it is not
 	 */
-	public record NewStandby(String address, UUID processId, int displaced) {
+	public record NewStandby(String address, UUID processId, int displaced, int absent) {
 
 		/**
 		 * Return the membership after this entry. A new process at the address of an
@@ -48,7 +51,7 @@ public final class MembershipPayload {
 		 */
 		Membership applyTo(Membership before) {
 			List<Standby> standbys = new ArrayList<>(before.standbys());
-			Standby known = before.standbyAt(this.address);
+			Standby known = (this.absent >= 0) ? before.standby(this.absent) : before.standbyAt(this.address);
 			if (known != null && known.processId().equals(this.processId)) {
 				return before;
 			}
@@ -64,11 +67,13 @@ public final class MembershipPayload {
 				if (standbys.size() >= MAX_STANDBYS) {
 					standbys.remove(0);
 				}
-				standbys.add(new Standby(nextMemberId, this.address, this.processId, 0));
-				nextMemberId++;
+				int memberId = (this.absent >= 0) ? this.absent : nextMemberId++;
+				standbys.add(new Standby(memberId, this.address, this.processId, 0));
+				standbys.sort(Comparator.comparingInt(Standby::memberId));
 			}
 			return new Membership(before.configuration(), before.incarnations(), before.oldConfiguration(),
-					before.epochStart(), standbys, nextMemberId, before.checkedEpoch(), before.versions());
+					before.epochStart(), standbys, nextMemberId, before.checkedEpoch(), before.versions(),
+					before.lineage());
 		}
 
 		/**
@@ -79,11 +84,13 @@ public final class MembershipPayload {
 			out.writeString(this.address);
 			out.writeUuid(this.processId);
 			out.writeInt(this.displaced);
+			out.writeInt(this.absent);
 			return out.toByteArray();
 		}
 
 		public static NewStandby decode(byte[] payload) {
-			return read(payload, (in) -> new NewStandby(ModelCodec.readAddress(in), in.readUuid(), in.readInt()));
+			return read(payload,
+					(in) -> new NewStandby(ModelCodec.readAddress(in), in.readUuid(), in.readInt(), in.readInt()));
 		}
 
 	}
@@ -110,7 +117,8 @@ public final class MembershipPayload {
 			List<Standby> standbys = new ArrayList<>(before.standbys());
 			standbys.removeIf((standby) -> this.next.contains(standby.memberId()));
 			return new Membership(this.next, this.incarnations, this.replaced, viewstamp, standbys,
-					before.nextMemberId(), before.checkedEpoch(), before.versions());
+					before.nextMemberId(), before.checkedEpoch(), before.versions(),
+					before.lineage().after(before.configuration(), this.next));
 		}
 
 		/**

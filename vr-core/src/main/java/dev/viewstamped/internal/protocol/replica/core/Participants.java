@@ -153,7 +153,8 @@ public final class Participants {
 	/**
 	 * Return the peers to exchange messages with, in ascending order of ID. These are the
 	 * members, the previous epoch's members and the standbys, including those of an epoch
-	 * whose log is being fetched.
+	 * whose log is being fetched, and the members that are absent since a forced
+	 * recovery.
 	 */
 	public List<Member> others() {
 		if (this.othersOf != membership()) {
@@ -166,6 +167,7 @@ public final class Participants {
 			this.sources = (this.moving != null) ? List.copyOf(byId.values()) : List.of();
 			addStandbys(current, byId);
 			addStandbys(this.moving, byId);
+			current.lineage().absent().forEach((member) -> byId.putIfAbsent(member.memberId(), member));
 			byId.remove(this.state.self());
 			this.others = List.copyOf(byId.values());
 		}
@@ -257,10 +259,7 @@ public final class Participants {
 	/** Fill in the addresses, which a checkpoint from the first epoch omits. */
 	private Membership withAddresses(Membership membership) {
 		boolean own = membership.epoch() == 0 && this.state.configuration().epoch() == 0;
-		return (!own) ? membership
-				: new Membership(this.state.configuration(), membership.incarnations(), null, membership.epochStart(),
-						membership.standbys(), membership.nextMemberId(), membership.checkedEpoch(),
-						membership.versions());
+		return own ? membership.withConfiguration(this.state.configuration()) : membership;
 	}
 
 	/**

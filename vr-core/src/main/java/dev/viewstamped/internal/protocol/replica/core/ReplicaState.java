@@ -276,10 +276,15 @@ public final class ReplicaState {
 
 	/**
 	 * Return whether this replica serves as the primary. A witness never does, not even
-	 * in the moment before it leaves view 0 of an epoch.
+	 * in the moment before it leaves view 0 of an epoch. The exception is the only member
+	 * after a forced recovery, which admits the full members.
 	 */
 	public boolean isPrimary() {
-		return this.status == Status.NORMAL && primary() == this.self && !kind().isWitness();
+		return this.status == Status.NORMAL && primary() == this.self && mayBePrimary();
+	}
+
+	public boolean mayBePrimary() {
+		return !kind().isWitness() || this.configuration.size() == 1;
 	}
 
 	public boolean isBackup() {

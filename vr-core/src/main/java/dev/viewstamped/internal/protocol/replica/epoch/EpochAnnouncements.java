@@ -64,13 +64,23 @@ final class EpochAnnouncements {
 		History history = startHistory();
 		Peer peer = this.state.peer(memberId);
 		long pauseNanos = this.state.timing().heartbeatIntervalNanos() / 2;
-		if (history != null && memberId != this.state.self() && this.state.status() != Status.RECOVERING
-				&& (peer.announcedNanos() == Peer.NEVER
+		if (history != null && !isUnconfirmedSuccessor() && memberId != this.state.self()
+				&& this.state.status() != Status.RECOVERING && (peer.announcedNanos() == Peer.NEVER
 						|| this.state.nowNanos() - peer.announcedNanos() >= pauseNanos)) {
 			peer.announcedAt(this.state.nowNanos());
 			this.state.send(memberId,
 					new StartEpoch(this.state.header(), this.state.participants().membership(), history));
 		}
+	}
+
+	/**
+	 * Return whether a forced recovery has started this epoch, and a crash could still
+	 * undo it. The announcement would stop the replicas of the predecessor.
+	 */
+	private boolean isUnconfirmedSuccessor() {
+		return this.state.epoch() > 0 && this.state.participants().membership().oldConfiguration() == null
+				&& !this.state.participants().membership().lineage().groupIds().isEmpty()
+				&& !this.state.participants().isChecked();
 	}
 
 	/**

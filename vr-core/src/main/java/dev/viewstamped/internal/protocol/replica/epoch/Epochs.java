@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.message.EpochStarted;
 import dev.viewstamped.internal.protocol.message.GetEpoch;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -93,6 +94,13 @@ public final class Epochs {
 	public long nextEpoch() {
 		StartEpoch current = this.next;
 		return (current != null) ? current.membership().epoch() : -1;
+	}
+
+	/**
+	 * Return the members of the later epoch whose log this replica is fetching, if any.
+	 */
+	public @Nullable Configuration nextConfiguration() {
+		return (this.next != null) ? this.next.membership().configuration() : null;
 	}
 
 	/**

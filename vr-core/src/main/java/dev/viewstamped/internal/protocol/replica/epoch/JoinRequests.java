@@ -135,8 +135,20 @@ public final class JoinRequests {
 
 	private void propose(Join message, int displaced) {
 		this.normalCase.propose(Operation.ADMIT,
-				new MembershipPayload.NewStandby(message.address(), message.processId(), displaced)
+				new MembershipPayload.NewStandby(message.address(), message.processId(), displaced,
+						absentAt(message.address()))
 					.encode(this.state.participants().membership().versions().protocol()));
+	}
+
+	private int absentAt(String address) {
+		return this.applier.lastMembership()
+			.lineage()
+			.absent()
+			.stream()
+			.filter((member) -> member.address().equals(address))
+			.mapToInt(Member::memberId)
+			.findFirst()
+			.orElse(-1);
 	}
 
 	/**

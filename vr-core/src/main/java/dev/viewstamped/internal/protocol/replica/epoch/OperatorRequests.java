@@ -25,6 +25,8 @@ public final class OperatorRequests {
 
 	private final Reconfiguration reconfiguration;
 
+	private final Readmission readmission;
+
 	private final Upgrade upgrade;
 
 	private final LeadershipTransfer leadershipTransfer;
@@ -35,12 +37,13 @@ public final class OperatorRequests {
 	private final List<OperatorReplies.PendingRequest> waiting = new ArrayList<>();
 
 	public OperatorRequests(ReplicaState state, ClientRequests requests, NormalCase normalCase,
-			Reconfiguration reconfiguration, Upgrade upgrade, LeadershipTransfer leadershipTransfer,
-			OperatorReplies replies) {
+			Reconfiguration reconfiguration, Readmission readmission, Upgrade upgrade,
+			LeadershipTransfer leadershipTransfer, OperatorReplies replies) {
 		this.state = state;
 		this.requests = requests;
 		this.normalCase = normalCase;
 		this.reconfiguration = reconfiguration;
+		this.readmission = readmission;
 		this.upgrade = upgrade;
 		this.leadershipTransfer = leadershipTransfer;
 		this.replies = replies;
@@ -119,6 +122,7 @@ public final class OperatorRequests {
 			this.waiting.clear();
 		}
 		this.reconfiguration.proceed();
+		this.readmission.proceed();
 		this.upgrade.proceed();
 	}
 

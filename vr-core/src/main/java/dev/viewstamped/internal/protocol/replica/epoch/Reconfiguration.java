@@ -8,8 +8,10 @@ import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
+import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
@@ -221,9 +223,7 @@ public final class Reconfiguration {
 			refusal = current.group().whyUnavailable();
 			if (refusal == null && mayAppend()) {
 				this.warmUp = null;
-				this.normalCase.propose(Operation.RECONFIGURE,
-						current.group().change().encode(this.state.participants().membership().versions().protocol()));
-				this.reads.leftView();
+				append(current.group().change());
 				return;
 			}
 		}
@@ -231,6 +231,25 @@ public final class Reconfiguration {
 			this.warmUp = null;
 			replyToWaiting(Outcome.INVALID, refusal, 0);
 		}
+	}
+
+	void append(MembershipPayload.Change change) {
+		this.normalCase.propose(Operation.RECONFIGURE,
+				change.encode(this.state.participants().membership().versions().protocol()));
+		this.reads.leftView();
+	}
+
+	/**
+	 * Return whether this primary can change the members or standbys now, because no
+	 * other change is in progress.
+	 */
+	boolean isIdle() {
+		return this.warmUp == null && !this.state.participants().endsEpoch()
+				&& this.state.participants().appliedMembership().checkedEpoch() == this.state.epoch() && mayAppend();
+	}
+
+	boolean isWarm(Standby standby) {
+		return WarmUp.isWarm(this.state, this.failureDetector, this.normalCase, standby);
 	}
 
 	/**

@@ -61,14 +61,22 @@ public final class StandbyLifecycle {
 		Standby self = membership.standby(this.state.self());
 		boolean retained = (self != null) ? self.incarnation() <= this.state.incarnation()
 				: membership.nextMemberId() <= this.state.self()
-						|| membership.configuration().contains(this.state.self());
+						|| membership.configuration().contains(this.state.self()) || isAbsent();
 		if (!retained) {
 			this.state.participants().markDropped();
 		}
 	}
 
+	/**
+	 * Return whether this standby is returning after a forced recovery. It may have no
+	 * settings with which to join again, and its ID is older than its admission.
+	 */
+	private boolean isAbsent() {
+		return this.state.participants().membership().lineage().isAbsent(this.state.self());
+	}
+
 	public void tick() {
-		if (!this.state.isStandby() || this.failureDetector.reachable() > 0) {
+		if (!this.state.isStandby() || this.failureDetector.reachable() > 0 || isAbsent()) {
 			this.contactNanos = this.state.nowNanos();
 		}
 		else if (this.state.nowNanos() - this.contactNanos > SILENT_TIMEOUTS

@@ -203,20 +203,20 @@ public final class TargetMembers {
 	 * each member, and only that incarnation may start the epoch without recovery.
 	 */
 	MembershipPayload.Change change() {
-		Configuration before = this.state.participants().membership().configuration();
-		List<Member> members = new ArrayList<>();
-		for (String address : this.addresses) {
-			members.add(new Member(idOf(address), address));
-		}
-		members.sort(Comparator.comparingInt(Member::memberId));
-		List<Long> incarnations = members.stream().map((member) -> incarnation(member.memberId())).toList();
-		Configuration next = new Configuration(before.epoch() + 1, members, this.replicationQuorumMax);
-		return new MembershipPayload.Change(next, incarnations, before);
+		return change(this.state, this.addresses.stream().map((address) -> new Member(idOf(address), address)).toList(),
+				this.replicationQuorumMax);
 	}
 
-	private long incarnation(int memberId) {
-		Standby standby = this.state.participants().membership().standby(memberId);
-		long known = this.state.crashVector().get(memberId);
+	static MembershipPayload.Change change(ReplicaState state, List<Member> members, int replicationQuorumMax) {
+		Configuration before = state.participants().membership().configuration();
+		List<Member> sorted = members.stream().sorted(Comparator.comparingInt(Member::memberId)).toList();
+		return new MembershipPayload.Change(new Configuration(before.epoch() + 1, sorted, replicationQuorumMax),
+				sorted.stream().map((member) -> incarnation(state, member.memberId())).toList(), before);
+	}
+
+	private static long incarnation(ReplicaState state, int memberId) {
+		Standby standby = state.participants().membership().standby(memberId);
+		long known = state.crashVector().get(memberId);
 		return (standby != null) ? Math.max(known, standby.incarnation()) : known;
 	}
 

@@ -52,10 +52,14 @@ public final class WarmUp {
 	 * Return whether a standby has nearly caught up, and has reported whether it is a
 	 * witness.
 	 */
-	boolean isWarm(Standby standby) {
-		return this.failureDetector.isInContact(standby.memberId())
-				&& this.state.witnesses().isKindKnown(standby.memberId())
-				&& this.normalCase.lag(standby.memberId()) <= toleratedLag();
+	static boolean isWarm(ReplicaState state, FailureDetector failureDetector, NormalCase normalCase, Standby standby) {
+		// That many entries may be in flight to an up-to-date backup
+		return failureDetector.isInContact(standby.memberId()) && state.witnesses().isKindKnown(standby.memberId())
+				&& normalCase.lag(standby.memberId()) <= state.limits().maxRequestsInFlight();
+	}
+
+	private boolean isWarm(Standby standby) {
+		return isWarm(this.state, this.failureDetector, this.normalCase, standby);
 	}
 
 	/**
@@ -112,14 +116,6 @@ public final class WarmUp {
 					+ "retry the request.";
 		}
 		return null;
-	}
-
-	/**
-	 * Return the tolerated lag, which is the number of entries that may be in flight to
-	 * an up-to-date backup.
-	 */
-	private long toleratedLag() {
-		return this.state.limits().maxRequestsInFlight();
 	}
 
 }

@@ -64,14 +64,17 @@ public final class ClientRequests {
 	private void on(CommandSequencer.Arrival arrival) {
 		long origin = arrival.origin();
 		Request request = arrival.request();
-		if (this.state.isPrimary()) {
+		if (this.state.kind().isWitness()) {
+			refuse(origin, request, Reason.NO_PRIMARY);
+		}
+		else if (this.state.isPrimary()) {
 			this.routes.learn(request.client(), origin);
 			Reason reason = admitOrReply(arrival);
 			if (reason != null) {
 				refuse(origin, request, reason);
 			}
 		}
-		else if (canForward(origin) && !this.state.kind().isWitness()) {
+		else if (canForward(origin)) {
 			forwardRequest(origin, request);
 		}
 		else {

@@ -33,8 +33,15 @@ public sealed interface Condition {
 	 *
 	 * @param missing the number of additional members that a quorum needs
 	 * @param size the number of members
+	 * @param lasting whether the members have been silent for too long to be restarting,
+	 * and this replica could continue without them
 	 */
-	record NoQuorum(int missing, int size) implements Condition {
+	record NoQuorum(int missing, int size, boolean lasting) implements Condition {
+
+		public NoQuorum(int missing, int size) {
+			this(missing, size, false);
+		}
+
 	}
 
 	/**
@@ -285,6 +292,12 @@ public sealed interface Condition {
 	 * replica.
 	 */
 	record OtherGroup(UUID ownGroupId, int memberId, UUID otherGroupId) implements Condition {
+	}
+
+	/**
+	 * A forced recovery has replaced the group of this replica.
+	 */
+	record Succeeded(UUID ownGroupId, UUID successor) implements Condition {
 	}
 
 	/**

@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param hasBackup whether this process is configured to restore a backup
  * @param restoredFrom the backup with which this process bootstrapped the group, if any
  * @param witness the witnesses, and what they keep
+ * @param recovery the forced recoveries
  */
 public record MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
 		List<Standby> standbys, Versions versions, UpgradeReport upgrade, boolean hasBackup,
-		@Nullable RestoreReport restoredFrom, WitnessReport witness) {
+		@Nullable RestoreReport restoredFrom, WitnessReport witness, RecoveryReport recovery) {
 
 	/**
 	 * Create the report of a process that is not configured to restore a backup, and
@@ -34,7 +35,8 @@ public record MembershipReport(boolean formedGroup, GroupChange change, @Nullabl
 	 */
 	public MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
 			List<Standby> standbys, Versions versions, UpgradeReport upgrade) {
-		this(formedGroup, change, oldConfiguration, standbys, versions, upgrade, false, null, WitnessReport.NONE);
+		this(formedGroup, change, oldConfiguration, standbys, versions, upgrade, false, null, WitnessReport.NONE,
+				RecoveryReport.NONE);
 	}
 
 }

@@ -30,11 +30,13 @@ import org.jspecify.annotations.Nullable;
  * @param backup the backup that a new group starts from, or {@code null} if it starts
  * empty
  * @param kind whether the replica is a full member or a witness
+ * @param continuesOnStateLoss whether the replica forces a recovery by itself once it has
+ * proof that the majority is lost
  */
 public record ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
 		long bootstrapDelayNanos, @Nullable GroupLocation located, ReplicaTiming timing, ReplicaLimits limits,
 		CheckpointOptions checkpoints, UpgradeOptions upgrades, Advice advice, @Nullable BackupSource backup,
-		MemberKind kind) {
+		MemberKind kind, boolean continuesOnStateLoss) {
 
 	/**
 	 * Uncommitted entries get a quarter of the log's memory, which leaves the rest for
@@ -65,7 +67,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
 			ReplicaTiming timing, ReplicaLimits limits, CheckpointOptions checkpoints) {
 		this(memberId, processId, configuration, mayBootstrap, 0, null, timing, limits, checkpoints,
-				UpgradeOptions.OLDEST, Advice.GENERIC, null, MemberKind.FULL);
+				UpgradeOptions.OLDEST, Advice.GENERIC, null, MemberKind.FULL, false);
 	}
 
 	/**
@@ -78,7 +80,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions inGroup(GroupLocation location, int id, UUID newProcessId) {
 		return new ReplicaOptions(id, newProcessId, location.membership().configuration(), false,
 				this.bootstrapDelayNanos, location, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, this.backup, this.kind);
+				this.advice, this.backup, this.kind, this.continuesOnStateLoss);
 	}
 
 	/**
@@ -88,7 +90,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions forNextIncarnation(UUID newProcessId) {
 		return new ReplicaOptions(this.memberId, newProcessId, this.configuration, false, this.bootstrapDelayNanos,
 				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup,
-				this.kind);
+				this.kind, this.continuesOnStateLoss);
 	}
 
 	/**
@@ -98,7 +100,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withBootstrapDelay(long delayNanos) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap, delayNanos,
 				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup,
-				this.kind);
+				this.kind, this.continuesOnStateLoss);
 	}
 
 	/**
@@ -108,7 +110,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withUpgrades(UpgradeOptions newUpgrades) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, newUpgrades,
-				this.advice, this.backup, this.kind);
+				this.advice, this.backup, this.kind, this.continuesOnStateLoss);
 	}
 
 	/**
@@ -117,7 +119,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withAdvice(Advice newAdvice) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				newAdvice, this.backup, this.kind);
+				newAdvice, this.backup, this.kind, this.continuesOnStateLoss);
 	}
 
 	/**
@@ -127,7 +129,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withBackup(@Nullable BackupSource source) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, source, this.kind);
+				this.advice, source, this.kind, this.continuesOnStateLoss);
 	}
 
 	/**
@@ -136,7 +138,17 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withKind(MemberKind newKind) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, this.backup, newKind);
+				this.advice, this.backup, newKind, this.continuesOnStateLoss);
+	}
+
+	/**
+	 * Return a copy of these settings that does or does not recover from a lost majority
+	 * by itself.
+	 */
+	public ReplicaOptions withContinuationOnStateLoss(boolean continues) {
+		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
+				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
+				this.advice, this.backup, this.kind, continues);
 	}
 
 	/**

@@ -83,6 +83,15 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	}
 
 	/**
+	 * Return the forced recovery with which this incarnation started its group, once a
+	 * crash can no longer undo it.
+	 */
+	public RecoveryOutcome.@Nullable Recovered recovered() {
+		return (this.membership.recovery().latest() instanceof RecoveryOutcome.Recovered it
+				&& this.commitNumber > it.foundingOpNumber()) ? it : null;
+	}
+
+	/**
 	 * Return whether the replica is normal, has applied the entries that it recovered,
 	 * and is in contact with a quorum and with the primary.
 	 */

@@ -195,7 +195,7 @@ public final class CrashRecovery {
 	 * Start a new attempt with a new nonce, so that responses to earlier attempts no
 	 * longer count.
 	 */
-	private void startAttempt() {
+	public void startAttempt() {
 		this.nonce = this.state.randomId();
 		this.responses.clear();
 		this.stateTransfer.cancel();

@@ -130,7 +130,7 @@ public final class ViewChange {
 	 * @return whether the replica has left the view
 	 */
 	public boolean passOwnView() {
-		boolean passes = this.state.kind().isWitness() && this.state.status().hasLog()
+		boolean passes = !this.state.mayBePrimary() && this.state.status().hasLog()
 				&& this.state.primary() == this.state.self();
 		if (passes) {
 			leaveOwnView();

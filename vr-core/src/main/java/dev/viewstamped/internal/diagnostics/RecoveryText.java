@@ -1,0 +1,78 @@
+package dev.viewstamped.internal.diagnostics;
+
+import java.time.Instant;
+import java.util.stream.Collectors;
+
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
+
+/**
+ * Turns a {@link RecoveryOutcome} into a message for operators.
+ */
+public final class RecoveryText {
+
+	private static final String RESTORE = "restore a backup with vr.restore.from";
+
+	private RecoveryText() {
+	}
+
+	public static String of(RecoveryOutcome outcome) {
+		return (outcome instanceof RecoveryOutcome.Recovered recovered) ? recovered(recovered)
+				: refused((RecoveryOutcome.Refused) outcome);
+	}
+
+	private static String recovered(RecoveryOutcome.Recovered it) {
+		String kept = "%s has replaced group %s with group %s, which has this replica's whole log up to op %s and continues after op %s. "
+			.formatted(it.automatic() ? "vr.on-state-loss=continue" : "A forced recovery",
+					Header.format(it.predecessor()), Header.format(it.groupId()), it.lastOpNumber(),
+					it.foundingOpNumber());
+		String lost = it.complete() ? "No acknowledged command is lost"
+				: "Commands that members %s acknowledged after op %s (%s) may be lost".formatted(it.lost(),
+						it.lastOpNumber(), Instant.EPOCH.plusNanos(it.lastTimestampNanos()));
+		return kept + lost + ((it.uncommitted() > 0)
+				? ". Entries that were not known to be committed have now taken effect: " + it.uncommitted() : "");
+	}
+
+	private static String refused(RecoveryOutcome.Refused it) {
+		String replicas = it.replicas()
+			.stream()
+			.map((replica) -> "member " + replica.memberId()
+					+ (replica.address().isEmpty() ? "" : " (" + replica.address() + ")"))
+			.collect(Collectors.joining(", "));
+		String confirm = "repeat the request with the JSON body {\"gone\":%s}"
+			.formatted(it.replicas().stream().map(Member::memberId).toList().toString().replace(" ", ""));
+		return switch (it.reason()) {
+			case NOT_RUNNING ->
+				"This application has no running replica in the group. Send the request to a survivor, or " + RESTORE;
+			case IN_PROGRESS -> "Another recovery is in progress" + (replicas.isEmpty() ? "" : " at " + replicas)
+					+ ". Wait for its outcome";
+			case NO_STATE ->
+				"This replica has no state to continue with. Send the request to a member that has it, or " + RESTORE;
+			case LOG_ONLY ->
+				"This witness keeps only the log, and has no state to continue with. Send the request to a full member, or "
+						+ RESTORE;
+			case SEVERAL_GROUPS ->
+				"The application has several groups, and one of them cannot continue by itself, because it may hold "
+						+ "half of a transaction. Stop all groups, and " + RESTORE;
+			case OUTDATED ->
+				"The log needs a newer release than this replica runs. Deploy the release that the group last ran";
+			case HAS_QUORUM -> "The group has a quorum and needs no recovery. The state is at " + replicas;
+			case BUSY -> (replicas.isEmpty() ? "The group is still making progress"
+					: "A recovery or a read of the disk is in progress at " + replicas)
+					+ ". Repeat the request in a few seconds";
+			case OTHER_GROUP -> "There is another group of this name, at " + replicas
+					+ ". Stop the replicas of the group that you do not want to keep";
+			case MORE_RECENT_LOG -> "There is a more recent log at " + replicas
+					+ ". Send the request there. If that is a witness that keeps only the log, stop it first and give up its entries";
+			case LATER_EPOCH -> "The group has had later members than this replica knows, according to " + replicas
+					+ ". Send the request to one of those. If all of them are gone for good, " + confirm;
+			case SILENT -> "There is no answer from " + replicas
+					+ ". If they come back with their state, nothing is lost, and if "
+					+ "they still serve, a recovery creates a second group. Make sure that they are gone for good, and "
+					+ confirm;
+			case FAILED -> "The state could not be read or built: " + it.cause();
+		};
+	}
+
+}

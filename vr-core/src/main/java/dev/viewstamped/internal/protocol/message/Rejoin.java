@@ -1,0 +1,21 @@
+package dev.viewstamped.internal.protocol.message;
+
+import java.util.UUID;
+
+/**
+ * Asks the primary of a recovered group to admit a process of an
+ * {@linkplain Lineage#absent() absent} member as a standby. Not in the paper.
+ *
+ * @param header the sender, with the ID that it had in the predecessor
+ * @param processId the ID of its process
+ * @param replaced the process that the group lists under that ID, or
+ * {@link Join#NO_PROCESS}. A delayed request therefore replaces no later process
+ */
+public record Rejoin(Header header, UUID processId, UUID replaced) implements PeerMessage {
+
+	@Override
+	public Kind kind() {
+		return Kind.OUTSIDE_GROUP;
+	}
+
+}

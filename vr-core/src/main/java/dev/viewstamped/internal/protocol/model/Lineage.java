@@ -1,0 +1,59 @@
+package dev.viewstamped.internal.protocol.model;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * The origin of a group that a forced recovery created. Part of the {@link Membership}.
+ *
+ * @param groupIds the ID of the group, followed by those of its predecessors, latest
+ * first. Empty if the group was bootstrapped
+ * @param absent the members of the predecessor that have yet to return, in ascending
+ * order of ID. They keep their IDs, and become members again without an operator
+ */
+public record Lineage(List<UUID> groupIds, List<Member> absent) {
+
+	/** The lineage of a group that was bootstrapped or restored. */
+	public static final Lineage NONE = new Lineage(List.of(), List.of());
+
+	/** The maximum number of group IDs. Earlier predecessors are forgotten. */
+	public static final int MAX_GROUPS = 16;
+
+	public Lineage {
+		groupIds = List.copyOf(groupIds);
+		absent = List.copyOf(absent);
+	}
+
+	/**
+	 * Return the lineage of a group that succeeds this one.
+	 */
+	public Lineage succeededBy(UUID successor, UUID own, List<Member> absentMembers) {
+		return new Lineage(Stream.concat(Stream.of(successor, own), predecessors().stream()).limit(MAX_GROUPS).toList(),
+				absentMembers);
+	}
+
+	/**
+	 * Return the IDs of the groups that this one has replaced, latest first.
+	 */
+	public List<UUID> predecessors() {
+		return this.groupIds.isEmpty() ? List.of() : this.groupIds.subList(1, this.groupIds.size());
+	}
+
+	public boolean isAbsent(int memberId) {
+		return this.absent.stream().anyMatch((member) -> member.memberId() == memberId);
+	}
+
+	/**
+	 * Return the lineage after a reconfiguration. Any change but the return of absent
+	 * members is an operator's choice of members, so the group stops waiting for the
+	 * rest.
+	 */
+	public Lineage after(Configuration before, Configuration next) {
+		List<Member> remaining = this.absent.stream().filter((member) -> !next.contains(member.memberId())).toList();
+		boolean onlyReturns = next.size() == before.size() + this.absent.size() - remaining.size()
+				&& before.members().stream().allMatch((member) -> next.contains(member.memberId()));
+		return new Lineage(this.groupIds, onlyReturns ? remaining : List.of());
+	}
+
+}

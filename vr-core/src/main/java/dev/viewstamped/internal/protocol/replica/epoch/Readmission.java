@@ -1,0 +1,102 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.message.Rejoin;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
+import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+
+/**
+ * Brings back the members that are {@linkplain Lineage#absent() absent} since a forced
+ * recovery. The primary admits each as a standby under its old ID, and reconfigures the
+ * group once those that have returned have caught up. Not in the paper.
+ */
+public final class Readmission {
+
+	private final ReplicaState state;
+
+	private final FailureDetector failureDetector;
+
+	private final NormalCase normalCase;
+
+	private final CommandSequencer sequencer;
+
+	private final Reconfiguration reconfiguration;
+
+	public Readmission(ReplicaState state, FailureDetector failureDetector, NormalCase normalCase,
+			CommandSequencer sequencer, Reconfiguration reconfiguration) {
+		this.state = state;
+		this.failureDetector = failureDetector;
+		this.normalCase = normalCase;
+		this.sequencer = sequencer;
+		this.reconfiguration = reconfiguration;
+	}
+
+	/**
+	 * Admit a process as the next incarnation of its member. A request that cannot be
+	 * handled now is dropped, and the process repeats it.
+	 */
+	public void on(Rejoin request) {
+		int memberId = request.header().from();
+		Membership membership = this.state.participants().membership();
+		if (!this.state.isPrimary() || !membership.lineage().isAbsent(memberId)) {
+			this.state.network()
+				.ignored(request, "this replica is not the primary of a group that waits for the sender");
+		}
+		else if (this.sequencer.mustWait()) {
+			this.sequencer.await(request.processId(), 0, () -> on(request));
+		}
+		else if (this.reconfiguration.isIdle()) {
+			Standby listed = membership.standby(memberId);
+			if (listed == null
+					|| (listed.processId().equals(request.replaced()) && this.failureDetector.isSilent(memberId))) {
+				this.failureDetector.recordAlive(memberId);
+				this.normalCase.propose(Operation.ADMIT,
+						new MembershipPayload.NewStandby(absent(membership, memberId).address(), request.processId(),
+								-1, memberId)
+							.encode(membership.versions().protocol()));
+			}
+		}
+	}
+
+	private static Member absent(Membership membership, int memberId) {
+		return membership.lineage()
+			.absent()
+			.stream()
+			.filter((member) -> member.memberId() == memberId)
+			.findFirst()
+			.orElseThrow();
+	}
+
+	/**
+	 * Make members of the returned replicas, all in one change. It may lead to two
+	 * members, which tolerate no failure but keep two copies.
+	 */
+	void proceed() {
+		Membership membership = this.state.participants().membership();
+		if (membership.lineage().absent().isEmpty() || !this.state.isPrimary()) {
+			return;
+		}
+		List<Standby> returned = membership.standbys()
+			.stream()
+			.filter((standby) -> membership.lineage().isAbsent(standby.memberId())
+					&& !this.failureDetector.isSilent(standby.memberId()))
+			.toList();
+		if (!returned.isEmpty() && returned.stream().allMatch(this.reconfiguration::isWarm)
+				&& this.reconfiguration.isIdle()) {
+			List<Member> members = new ArrayList<>(membership.configuration().members());
+			returned.forEach((standby) -> members.add(new Member(standby.memberId(), standby.address())));
+			this.reconfiguration
+				.append(TargetMembers.change(this.state, members, membership.configuration().replicationQuorumMax()));
+		}
+	}
+
+}

@@ -1,0 +1,97 @@
+package dev.viewstamped.internal.protocol.replica.port;
+
+import java.util.List;
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.model.Member;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of a forced recovery. It holds facts only, like a {@link Condition}.
+ */
+public sealed interface RecoveryOutcome {
+
+	/**
+	 * The survivor continues as a new group.
+	 *
+	 * @param predecessor the ID of the old group
+	 * @param groupId the ID of the new group
+	 * @param lastOpNumber the end of the survivor's log, all of which is kept
+	 * @param lastTimestampNanos the replicated time of that entry
+	 * @param uncommitted how many of the entries were not known to be committed
+	 * @param foundingOpNumber the op-number after which the new group continues
+	 * @param lost the members whose logs were not available, or not in full
+	 * @param complete whether the log is known to have every acknowledged command,
+	 * because too few members were lost to commit one by themselves
+	 * @param automatic whether no operator asked for the recovery
+	 */
+	record Recovered(UUID predecessor, UUID groupId, long lastOpNumber, long lastTimestampNanos, long uncommitted,
+			long foundingOpNumber, List<Integer> lost, boolean complete, boolean automatic) implements RecoveryOutcome {
+	}
+
+	/**
+	 * Nothing has changed.
+	 *
+	 * @param reason the reason
+	 * @param replicas the replicas that it concerns, with their addresses
+	 * @param cause the exception, if the reason is {@link Reason#FAILED}
+	 */
+	record Refused(Reason reason, List<Member> replicas, @Nullable Throwable cause) implements RecoveryOutcome {
+
+		public Refused(Reason reason, List<Member> replicas) {
+			this(reason, replicas, null);
+		}
+
+		public Refused(Reason reason) {
+			this(reason, List.of());
+		}
+
+	}
+
+	/**
+	 * Why a forced recovery is refused.
+	 */
+	enum Reason {
+
+		/** This replica has stopped, or does not belong to a group yet. */
+		NOT_RUNNING,
+
+		/** Another request is in progress at this replica or at the listed one. */
+		IN_PROGRESS,
+
+		/** This replica has no state, and nothing on its disk is readable. */
+		NO_STATE,
+
+		/** This replica is a witness that keeps only the log. */
+		LOG_ONLY,
+
+		/** The state is one part of several, which must agree with each other. */
+		SEVERAL_GROUPS,
+
+		/** The log needs newer versions than this process supports. */
+		OUTDATED,
+
+		/** The group can continue by itself, with the listed members. */
+		HAS_QUORUM,
+
+		/** The listed replicas are about to obtain state, or to learn what they have. */
+		BUSY,
+
+		/** The listed replicas have the state of another group. */
+		OTHER_GROUP,
+
+		/** The listed replicas have a more recent log. */
+		MORE_RECENT_LOG,
+
+		/** The listed replicas know of an epoch whose members are not known here. */
+		LATER_EPOCH,
+
+		/** The listed replicas do not respond, and are not confirmed to be gone. */
+		SILENT,
+
+		/** The state could not be read or built. */
+		FAILED
+
+	}
+
+}

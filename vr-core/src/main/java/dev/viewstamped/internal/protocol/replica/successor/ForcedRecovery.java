@@ -1,0 +1,391 @@
+package dev.viewstamped.internal.protocol.replica.successor;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
+import dev.viewstamped.internal.protocol.message.SuccessorVote;
+import dev.viewstamped.internal.protocol.message.SuccessorVote.Standing;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
+import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
+import dev.viewstamped.internal.protocol.replica.epoch.Readmission;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Recovered;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Successor;
+import dev.viewstamped.internal.protocol.state.StateLayout;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Continues a group that has lost its majority, from the state and the whole log of one
+ * survivor. Not in the paper, whose recovery (§4.3) waits forever in that case.
+ * <p>
+ * The survivor first asks the other replicas what they have ({@link Survey}). It then
+ * leaves its group, and builds a {@link Successor}: a group with a new ID, of which it is
+ * the only member. The others return to that group by ordinary reconfigurations
+ * ({@link Readmission}), so no decision has to be reached without a quorum.
+ * <p>
+ * A replica that consents to another's proposal abandons its own. Two survivors that
+ * reach each other therefore never both continue.
+ */
+public final class ForcedRecovery {
+
+	/** For how many timeouts the survivor waits for votes. */
+	private static final int SURVEY_TIMEOUTS = 2;
+
+	/** For how many timeouts the quorum must be missing. No lease lasts that long. */
+	private static final int AUTOMATIC_AFTER_TIMEOUTS = 3;
+
+	private final ReplicaState state;
+
+	private final FailureDetector failureDetector;
+
+	private final Checkpoints checkpoints;
+
+	private final Epochs epochs;
+
+	private final SuccessorVoter voter;
+
+	private final StateLayout layout;
+
+	private final BackgroundExecutor background;
+
+	private @Nullable Attempt attempt;
+
+	private long nextAutomaticNanos;
+
+	private @Nullable RecoveryOutcome latest;
+
+	private @Nullable Successor successor;
+
+	public ForcedRecovery(ReplicaState state, FailureDetector failureDetector, Checkpoints checkpoints, Epochs epochs,
+			SuccessorVoter voter, StateLayout layout, BackgroundExecutor background) {
+		this.state = state;
+		this.failureDetector = failureDetector;
+		this.checkpoints = checkpoints;
+		this.epochs = epochs;
+		this.voter = voter;
+		this.layout = layout;
+		this.background = background;
+		postpone(AUTOMATIC_AFTER_TIMEOUTS);
+	}
+
+	/**
+	 * Return the group that this replica's next incarnation is to start, once it is
+	 * built.
+	 */
+	public @Nullable Successor successor() {
+		return this.successor;
+	}
+
+	/**
+	 * Return whether this replica must not help a member to recover, because that member
+	 * may just have voted that it has no state.
+	 */
+	public boolean isInProgress() {
+		return this.attempt != null;
+	}
+
+	/**
+	 * Return whether this replica ignores its group, because it continues in a successor.
+	 */
+	public boolean hasLeftGroup() {
+		return isFounding() || this.voter.isLeaving();
+	}
+
+	private boolean isFounding() {
+		return this.attempt != null && this.attempt.founding;
+	}
+
+	public RecoveryReport report() {
+		return new RecoveryReport(this.state.participants().membership().lineage(), this.latest);
+	}
+
+	/**
+	 * Record that this incarnation has started a successor.
+	 */
+	public void started(Successor started) {
+		this.latest = started.outcome();
+	}
+
+	/**
+	 * Handle an operator's request.
+	 * @param gone the members that the operator has confirmed to be gone
+	 * @param requester receives the outcome
+	 */
+	public void request(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
+		if (isFounding() || (this.attempt != null && !this.attempt.automatic)) {
+			requester.accept(new Refused(Reason.IN_PROGRESS));
+		}
+		else {
+			start(new Attempt(false, gone, requester));
+		}
+	}
+
+	/**
+	 * Refuse the request in progress, because this replica has stopped.
+	 */
+	public void abort() {
+		if (this.attempt != null && this.successor == null) {
+			refuse(new Refused(Reason.NOT_RUNNING));
+		}
+	}
+
+	public void tick() {
+		Attempt current = this.attempt;
+		if (current == null) {
+			tickAutomatic();
+		}
+		else if (current.survey != null && !current.founding) {
+			proceed(current, current.survey);
+		}
+	}
+
+	private void tickAutomatic() {
+		if (!this.state.options().continuesOnStateLoss()) {
+			return;
+		}
+		if (!this.state.status().hasLog() || !this.voter.hasState() || this.voter.isLeaving()
+				|| this.failureDetector.quorum().hasQuorum()) {
+			postpone(AUTOMATIC_AFTER_TIMEOUTS);
+			this.latest = (this.latest instanceof Refused) ? null : this.latest;
+		}
+		else if (this.state.nowNanos() - this.nextAutomaticNanos >= 0) {
+			start(new Attempt(true, Set.of(), (outcome) -> this.latest = outcome));
+		}
+	}
+
+	private void postpone(int timeouts) {
+		this.nextAutomaticNanos = this.state.nowNanos() + timeouts * this.state.timing().viewChangeTimeoutNanos();
+	}
+
+	private void start(Attempt started) {
+		this.attempt = started;
+		if (!this.state.kind().keepsState()) {
+			refuse(new Refused(Reason.LOG_ONLY));
+		}
+		else if (this.voter.hasState()) {
+			survey(started, this.checkpoints.captureWithLog());
+		}
+		else if (this.state.durability().whyStateLost() == null) {
+			refuse(new Refused(Reason.NO_STATE));
+		}
+		else {
+			inBackground(started, this.voter::salvage, (found) -> {
+				this.voter.salvaged(found);
+				started.salvaged = found.orElse(null);
+				found.ifPresentOrElse((salvaged) -> survey(started, salvaged),
+						() -> refuse(new Refused(Reason.NO_STATE)));
+			});
+		}
+	}
+
+	private void survey(Attempt current, SurvivingState surviving) {
+		if (!this.layout.isSelfContained(surviving.state())) {
+			refuse(new Refused(Reason.SEVERAL_GROUPS));
+			return;
+		}
+		Survey survey = new Survey(this.voter.ownVote(this.state.randomId()), current.automatic, surviving.groupId(),
+				configurations(current, surviving), surviving.lastMembership().standbys(), current.gone);
+		current.survey = survey;
+		current.deadlineNanos = this.state.nowNanos() + SURVEY_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
+		current.nextSendNanos = this.state.nowNanos();
+		proceed(current, survey);
+	}
+
+	/**
+	 * Return the configurations in which the old group may be, oldest first: the
+	 * survivor's, the one with which its log ends, and any that it has been told of.
+	 */
+	private List<Configuration> configurations(Attempt current, SurvivingState surviving) {
+		SortedMap<Long, Configuration> byEpoch = new TreeMap<>();
+		Stream
+			.of(surviving.lastMembership().configuration(), this.epochs.nextConfiguration(),
+					(current.salvaged == null || this.state.epoch() > 0) ? this.state.configuration() : null)
+			.filter(Objects::nonNull)
+			.forEach((configuration) -> byEpoch.put(configuration.epoch(), configuration));
+		return List.copyOf(byEpoch.values());
+	}
+
+	private void proceed(Attempt current, Survey survey) {
+		if (survey.isComplete() || this.state.nowNanos() - current.deadlineNanos >= 0) {
+			decide(current, survey);
+		}
+		else if (this.state.nowNanos() - current.nextSendNanos >= 0) {
+			current.nextSendNanos = this.state.nowNanos() + this.state.timing().heartbeatIntervalNanos();
+			survey.voters()
+				.stream()
+				.filter((other) -> other.memberId() != this.state.self())
+				.forEach((other) -> this.state.send(other.memberId(), survey.proposal()));
+		}
+	}
+
+	public void on(ProposeSuccessor proposal) {
+		if (this.voter.on(proposal, isFounding()) && this.attempt != null) {
+			refuse(new Refused(Reason.IN_PROGRESS, List.of(new Member(proposal.header().from(), ""))));
+		}
+	}
+
+	public void on(SuccessorVote vote) {
+		Survey survey = (this.attempt != null && !isFounding()) ? this.attempt.survey : null;
+		if (survey != null && vote.successor().equals(survey.proposal().successor())) {
+			survey.add(vote);
+		}
+		else {
+			this.state.network().ignored(vote, "it responds to an earlier proposal");
+		}
+	}
+
+	/**
+	 * Count a request to replace a standby as the vote of that standby. Its new process
+	 * has no state, and no ID with which to vote until a quorum admits it.
+	 */
+	public void on(Join join) {
+		Standby standby = this.state.participants().membership().standbyAt(join.address());
+		Survey survey = (this.attempt != null) ? this.attempt.survey : null;
+		if (survey != null && standby != null && standby.processId().equals(join.replaced())) {
+			on(new SuccessorVote(new Header(Header.NO_GROUP, 0, 0, standby.memberId(), 0),
+					survey.proposal().successor(), Standing.NO_STATE, Viewstamp.ZERO, 0));
+		}
+	}
+
+	private void decide(Attempt current, Survey survey) {
+		SurvivingState surviving = this.voter.hasState() ? this.checkpoints.captureWithLog() : current.salvaged;
+		survey.add(this.voter.ownVote(survey.proposal().successor()));
+		Refused refusal = survey.refusal();
+		if (refusal != null) {
+			refuse(refusal);
+		}
+		else if (surviving == null
+				|| !survey.covers(configurations(current, surviving), surviving.lastMembership().standbys())) {
+			// The group has made progress during the survey
+			refuse(new Refused(Reason.BUSY));
+		}
+		else if (!this.state.options().upgrades().build().newest().cover(surviving.lastMembership().versions())) {
+			refuse(new Refused(Reason.OUTDATED));
+		}
+		else {
+			found(current, survey, surviving);
+		}
+	}
+
+	private void found(Attempt current, Survey survey, SurvivingState surviving) {
+		current.founding = true;
+		UUID groupId = survey.proposal().successor();
+		long opNumber = surviving.foundingOpNumber(this.state.time().wallClockNanos());
+		Membership founders = founders(survey, surviving, opNumber);
+		Recovered outcome = new Recovered(surviving.groupId(), groupId, surviving.last().opNumber(),
+				surviving.timestampNanos(), surviving.last().opNumber() - surviving.commitNumber(), opNumber,
+				survey.lost(), survey.isLogComplete(), current.automatic);
+		inBackground(current,
+				() -> Optional.of(surviving.applyLog())
+					.filter(this.layout::isSelfContained)
+					.map((maps) -> surviving.checkpoint(maps, founders, this.layout)),
+				(built) -> built.ifPresentOrElse((checkpoint) -> {
+					this.successor = new Successor(new GroupLocation(groupId, founders, 0), checkpoint, outcome);
+					current.requester.accept(outcome);
+				}, () -> refuse(new Refused(Reason.SEVERAL_GROUPS))));
+	}
+
+	/**
+	 * Return the first membership of the successor. Its epoch is a later one, so that it
+	 * takes precedence over the members in any replica's settings.
+	 */
+	private Membership founders(Survey survey, SurvivingState surviving, long opNumber) {
+		Membership last = surviving.lastMembership();
+		Configuration latest = survey.latestConfiguration();
+		SortedMap<Integer, Member> absent = new TreeMap<>();
+		Stream.concat(last.lineage().absent().stream(), latest.members().stream())
+			.forEach((member) -> absent.put(member.memberId(), member));
+		absent.remove(this.state.self());
+		Configuration alone = new Configuration(latest.epoch() + 1,
+				List.of(new Member(this.state.self(), ownAddress())));
+		return new Membership(alone, List.of(0L), null, new Viewstamp(latest.epoch(), 0, opNumber), List.of(),
+				Math.max(last.nextMemberId(), Math.max(latest.maxMemberId(), this.state.self()) + 1), latest.epoch(),
+				last.versions(), last.lineage()
+					.succeededBy(survey.proposal().successor(), surviving.groupId(), List.copyOf(absent.values())));
+	}
+
+	private String ownAddress() {
+		ReplicaOptions options = this.state.options();
+		Member member = (this.state.isMember() ? this.state.configuration() : options.configuration())
+			.member(this.state.self());
+		return (member != null) ? member.address()
+				: Objects
+					.requireNonNull(Objects.requireNonNull(options.located()).membership().standby(this.state.self()))
+					.address();
+	}
+
+	private <T> void inBackground(Attempt current, Supplier<T> work, Consumer<T> done) {
+		this.background.run(work, (result) -> ifCurrent(current, () -> done.accept(result)),
+				(failure) -> ifCurrent(current, () -> refuse(new Refused(Reason.FAILED, List.of(), failure))));
+	}
+
+	private void ifCurrent(Attempt current, Runnable action) {
+		if (this.attempt == current && this.state.status() != Status.STOPPED) {
+			this.state.readClock();
+			action.run();
+		}
+	}
+
+	private void refuse(Refused refusal) {
+		Attempt refused = Objects.requireNonNull(this.attempt);
+		this.attempt = null;
+		this.nextAutomaticNanos = this.state.nowNanos()
+				+ this.state.withJitter(this.state.timing().viewChangeTimeoutNanos());
+		refused.requester.accept(refusal);
+	}
+
+	private static final class Attempt {
+
+		private final boolean automatic;
+
+		private final Set<Integer> gone;
+
+		private final Consumer<RecoveryOutcome> requester;
+
+		/** What a damaged disk still has, at a replica without state. */
+		private @Nullable SurvivingState salvaged;
+
+		private @Nullable Survey survey;
+
+		private long deadlineNanos;
+
+		private long nextSendNanos;
+
+		/** Whether the survey has succeeded. */
+		private boolean founding;
+
+		Attempt(boolean automatic, Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
+			this.automatic = automatic;
+			this.gone = gone;
+			this.requester = requester;
+		}
+
+	}
+
+}

@@ -1,0 +1,252 @@
+package dev.viewstamped.internal.protocol.replica.successor;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
+import dev.viewstamped.internal.protocol.message.Rejoin;
+import dev.viewstamped.internal.protocol.message.StartEpoch;
+import dev.viewstamped.internal.protocol.message.SuccessorVote;
+import dev.viewstamped.internal.protocol.message.SuccessorVote.Standing;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.startup.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.startup.CrashRecovery;
+import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a forced recovery at the replicas other than the survivor. It votes on a
+ * proposal, and reacts when a successor announces itself with STARTEPOCH.
+ * <p>
+ * A replica of the predecessor stops at that message, with or without a quorum, and keeps
+ * its state for the operator. Only a replica that has nothing to lose joins the successor
+ * by itself: it has no state, or it has consented and its log has not grown since.
+ */
+public final class SuccessorVoter {
+
+	/**
+	 * For how long a replica without state tries to recover before it consents by itself.
+	 */
+	private static final int RECOVERY_TIMEOUTS = 3;
+
+	private final ReplicaState state;
+
+	private final FailureDetector failureDetector;
+
+	private final StateTransfer stateTransfer;
+
+	private final Epochs epochs;
+
+	private final Bootstrap bootstrap;
+
+	private final CrashRecovery recovery;
+
+	private final BackgroundExecutor background;
+
+	private final long startedNanos;
+
+	private @Nullable ProposeSuccessor consented;
+
+	/** The end of the readable log on a damaged disk, once it has been read. */
+	private @Nullable Viewstamp salvageable;
+
+	private boolean readingDisk;
+
+	private boolean leaving;
+
+	private @Nullable GroupLocation relocation;
+
+	private @Nullable GroupLocation readmission;
+
+	public SuccessorVoter(ReplicaState state, FailureDetector failureDetector, StateTransfer stateTransfer,
+			Epochs epochs, Bootstrap bootstrap, CrashRecovery recovery, BackgroundExecutor background) {
+		this.state = state;
+		this.failureDetector = failureDetector;
+		this.stateTransfer = stateTransfer;
+		this.epochs = epochs;
+		this.bootstrap = bootstrap;
+		this.recovery = recovery;
+		this.background = background;
+		this.startedNanos = state.nowNanos();
+	}
+
+	/**
+	 * Return whether this replica has a log. A standby that has yet to fetch one has not.
+	 */
+	boolean hasState() {
+		return this.state.status() != Status.RECOVERING && (this.state.isMember() || this.state.log().opNumber() > 0);
+	}
+
+	/**
+	 * Return whether this replica is joining a successor, and ignores its old group.
+	 */
+	public boolean isLeaving() {
+		return this.leaving;
+	}
+
+	/**
+	 * Return the location of a successor that does not wait for this replica, if any.
+	 */
+	public @Nullable GroupLocation relocation() {
+		return this.relocation;
+	}
+
+	/**
+	 * Return the location of the successor once it has admitted this process as a
+	 * standby.
+	 */
+	public @Nullable GroupLocation readmission() {
+		return this.readmission;
+	}
+
+	/**
+	 * Vote on a proposal.
+	 * @param founding whether this replica is already forming a successor of its own
+	 * @return whether this replica has consented
+	 */
+	boolean on(ProposeSuccessor proposal, boolean founding) {
+		Standing standing = founding ? Standing.SERVING : standing(proposal.automatic());
+		SuccessorVote vote = vote(proposal.successor(), standing);
+		boolean consents = standing != Standing.SERVING && standing != Standing.BUSY
+				&& vote.position().compareTo(proposal.position()) <= 0;
+		if (consents && !proposal.equals(this.consented)) {
+			this.consented = proposal;
+			if (this.state.status() == Status.RECOVERING) {
+				this.recovery.startAttempt();
+			}
+		}
+		this.state.send(proposal.header().from(), vote);
+		return consents;
+	}
+
+	/**
+	 * Return what this replica has to say about its own proposal.
+	 */
+	SuccessorVote ownVote(UUID successor) {
+		return vote(successor, standing(false));
+	}
+
+	private SuccessorVote vote(UUID successor, Standing standing) {
+		GroupLocation moved = this.epochs.relocation();
+		long knownEpoch = Math.max(Math.max(this.state.epoch(), this.epochs.nextEpoch()),
+				(moved != null) ? moved.membership().epoch() : 0);
+		return new SuccessorVote(this.state.header(), successor, standing, position(), knownEpoch);
+	}
+
+	/**
+	 * Return how recent the log is. Only a replica that takes part in its epoch is known
+	 * to have the whole log with which its last normal view started.
+	 */
+	private Viewstamp position() {
+		if (!hasState()) {
+			return Objects.requireNonNullElse(this.salvageable, Viewstamp.ZERO);
+		}
+		return this.state.status().hasLog()
+				? new Viewstamp(this.state.epoch(), this.state.lastNormalView(), this.state.log().opNumber())
+				: this.state.log().lastViewstamp();
+	}
+
+	private Standing standing(boolean automatic) {
+		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos();
+		if (this.state.status().hasLog() && hasState()) {
+			return (this.failureDetector.quorum().hasQuorum() && !this.leaving) ? Standing.SERVING : Standing.ACTIVE;
+		}
+		if (this.stateTransfer.isActive()
+				&& this.state.nowNanos() - this.stateTransfer.lastProgressNanos() < timeoutNanos) {
+			return Standing.BUSY;
+		}
+		if (hasState()) {
+			return Standing.INACTIVE;
+		}
+		boolean hasListened = this.state.nowNanos() - this.startedNanos >= RECOVERY_TIMEOUTS * timeoutNanos
+				&& (this.state.options().located() != null || this.state.bootstrapConsent().hasListened());
+		if (this.bootstrap.isBound() || (automatic && !hasListened) || !hasReadDisk()) {
+			return Standing.BUSY;
+		}
+		return position().equals(Viewstamp.ZERO) ? Standing.NO_STATE : Standing.DAMAGED;
+	}
+
+	/**
+	 * Return whether it is known what a damaged disk still has, and start to find out if
+	 * not. A disk that cannot be read is tried again at the next proposal.
+	 */
+	private boolean hasReadDisk() {
+		if (this.state.durability().whyStateLost() == null || this.salvageable != null) {
+			return true;
+		}
+		if (!this.readingDisk) {
+			this.readingDisk = true;
+			this.background.run(this::salvage, this::salvaged, (failure) -> this.readingDisk = false);
+		}
+		return false;
+	}
+
+	/**
+	 * Read what a damaged disk still has. This blocks.
+	 */
+	Optional<SurvivingState> salvage() {
+		return Optional.ofNullable(this.state.durability().salvage()).map(SurvivingState::of);
+	}
+
+	void salvaged(Optional<SurvivingState> found) {
+		this.salvageable = found.map(SurvivingState::last).orElse(Viewstamp.ZERO);
+	}
+
+	/**
+	 * Return whether an epoch belongs to a successor of this replica's group. A replica
+	 * without state may not know that group, but finds itself among the absent members.
+	 */
+	public boolean isFromSuccessor(StartEpoch message) {
+		Lineage lineage = message.membership().lineage();
+		GroupLocation located = this.state.options().located();
+		UUID own = (this.state.hasGroup() || located == null) ? this.state.groupId() : located.groupId();
+		return lineage.predecessors().contains(own)
+				|| (this.state.status() == Status.RECOVERING && lineage.isAbsent(this.state.self()));
+	}
+
+	public void on(StartEpoch message) {
+		Lineage lineage = message.membership().lineage();
+		GroupLocation location = new GroupLocation(lineage.groupIds().get(0), message.membership(),
+				message.header().view());
+		if (hasState() && !hasConsentedTo(location.groupId())) {
+			// The others may be out of the successor's reach
+			this.state.participants()
+				.broadcastToFollowers(new StartEpoch(this.state.header(), message.membership(), message.history()));
+			this.state.network().flush();
+			this.state.stop(new Condition.Succeeded(this.state.groupId(), location.groupId()));
+			return;
+		}
+		this.leaving = hasState();
+		Standby listed = message.membership().standby(this.state.self());
+		UUID processId = this.state.options().processId();
+		if (!lineage.isAbsent(this.state.self())) {
+			this.relocation = location;
+		}
+		else if (listed != null && listed.processId().equals(processId)) {
+			this.readmission = location;
+		}
+		else {
+			this.state.send(message.header().from(), new Rejoin(this.state.header(), processId,
+					(listed != null) ? listed.processId() : Join.NO_PROCESS));
+		}
+	}
+
+	private boolean hasConsentedTo(UUID successor) {
+		ProposeSuccessor proposal = this.consented;
+		return this.leaving || (proposal != null && proposal.successor().equals(successor)
+				&& position().compareTo(proposal.position()) <= 0);
+	}
+
+}

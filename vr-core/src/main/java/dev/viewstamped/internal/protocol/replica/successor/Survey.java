@@ -1,0 +1,220 @@
+package dev.viewstamped.internal.protocol.replica.successor;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
+import dev.viewstamped.internal.protocol.message.SuccessorVote;
+import dev.viewstamped.internal.protocol.message.SuccessorVote.Standing;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.core.Quorums;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One round in which a survivor asks the other replicas what they have, and the decision
+ * whether it may continue without the rest.
+ * <p>
+ * An operator may vouch for silent members. An automatic recovery needs proof that the
+ * old group can never commit again. Every replica must consent, so none is unaccounted
+ * for. Those without state forget the responses that they have collected, and the
+ * survivor gives no new ones. The others that have a log must be too few to commit, and
+ * too few to let a member recover.
+ */
+final class Survey {
+
+	private final ProposeSuccessor proposal;
+
+	private final UUID groupId;
+
+	/** The configurations in which the old group may be. */
+	private final List<Configuration> configurations;
+
+	private final SortedMap<Integer, Member> voters = new TreeMap<>();
+
+	private final Set<Integer> gone;
+
+	private final Map<Integer, SuccessorVote> votes = new HashMap<>();
+
+	/**
+	 * Start a round.
+	 * @param own the survivor's own vote
+	 * @param groupId the ID of the old group
+	 * @param configurations the configurations in which that group may be
+	 * @param gone the members that an operator has confirmed to be gone
+	 */
+	Survey(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations,
+			List<Standby> standbys, Set<Integer> gone) {
+		this.proposal = new ProposeSuccessor(own.header(), own.successor(), own.position(), automatic);
+		this.groupId = groupId;
+		this.configurations = configurations;
+		this.gone = gone;
+		standbys.forEach(
+				(standby) -> this.voters.put(standby.memberId(), new Member(standby.memberId(), standby.address())));
+		configurations
+			.forEach((each) -> each.members().forEach((member) -> this.voters.put(member.memberId(), member)));
+		this.votes.put(self(), own);
+	}
+
+	ProposeSuccessor proposal() {
+		return this.proposal;
+	}
+
+	private int self() {
+		return this.proposal.header().from();
+	}
+
+	/**
+	 * Return all members and standbys, in ascending order of ID.
+	 */
+	Collection<Member> voters() {
+		return this.voters.values();
+	}
+
+	Configuration latestConfiguration() {
+		return this.configurations.get(this.configurations.size() - 1);
+	}
+
+	/**
+	 * Return whether the round has asked everyone that it would ask now.
+	 */
+	boolean covers(List<Configuration> current, List<Standby> standbys) {
+		return this.configurations.equals(current)
+				&& standbys.stream().allMatch((standby) -> this.voters.containsKey(standby.memberId()));
+	}
+
+	/**
+	 * Record a vote. It replaces the sender's earlier one.
+	 */
+	void add(SuccessorVote vote) {
+		this.votes.put(vote.header().from(), vote);
+	}
+
+	/**
+	 * Return whether further votes cannot change the decision. An operator waits for all
+	 * of them, to learn the reason that lasts.
+	 */
+	boolean isComplete() {
+		return this.votes.keySet().containsAll(this.voters.keySet())
+				|| (this.proposal.automatic() && objection() != null);
+	}
+
+	/**
+	 * Return why the survivor must not continue, or {@code null} if it may.
+	 */
+	@Nullable Refused refusal() {
+		Refused objection = objection();
+		if (objection != null) {
+			return objection;
+		}
+		return refusal(Reason.SILENT,
+				this.voters.values()
+					.stream()
+					.filter((voter) -> !this.votes.containsKey(voter.memberId()) && !isExcused(voter))
+					.toList());
+	}
+
+	/** No quorum depends on a standby, so an operator need not vouch for it. */
+	private boolean isExcused(Member voter) {
+		return !this.proposal.automatic() && (this.gone.contains(voter.memberId())
+				|| this.configurations.stream().noneMatch((each) -> each.contains(voter.memberId())));
+	}
+
+	private @Nullable Refused objection() {
+		long epoch = latestConfiguration().epoch();
+		return Stream
+			.of(refusal(Reason.OTHER_GROUP,
+					with((vote) -> hasLog(vote) && !vote.header().groupId().equals(this.groupId))),
+					canContinue() ? new Refused(Reason.HAS_QUORUM, with(Survey::hasLog)) : null,
+					refusal(Reason.BUSY, with((vote) -> vote.standing() == Standing.BUSY)),
+					refusal(Reason.MORE_RECENT_LOG,
+							with((vote) -> vote.header().from() != self()
+									&& vote.position().compareTo(this.proposal.position()) > 0)),
+					refusal(Reason.LATER_EPOCH, with((vote) -> vote.knownEpoch() > epoch && !isExcused(vote))))
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * An operator who confirms that a replica's state is gone overrules what it has
+	 * heard.
+	 */
+	private boolean isExcused(SuccessorVote vote) {
+		return this.gone.contains(vote.header().from());
+	}
+
+	private boolean canContinue() {
+		if (!with((vote) -> vote.standing() == Standing.SERVING).isEmpty()) {
+			return true;
+		}
+		for (Configuration configuration : this.configurations) {
+			Quorums quorums = new Quorums(configuration);
+			long others = count(configuration, (vote) -> hasLog(vote) && vote.header().from() != self());
+			boolean othersSuffice = others > 0
+					&& others >= Math.min(quorums.replication(), quorums.neededOthersToRecover());
+			if (count(configuration, (vote) -> vote.standing() == Standing.ACTIVE) >= quorums.viewChange()
+					|| (this.proposal.automatic() && othersSuffice)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * Return the members whose logs the survivor's was not compared with in full.
+	 */
+	List<Integer> lost() {
+		return this.voters.keySet()
+			.stream()
+			.filter((id) -> this.configurations.stream().anyMatch((each) -> each.contains(id)))
+			.filter((id) -> !this.votes.containsKey(id) || !hasLog(this.votes.get(id)))
+			.toList();
+	}
+
+	/**
+	 * Return whether the survivor's log has every committed entry. As in a view change,
+	 * that is so if the logs that were compared intersect every replication quorum.
+	 */
+	boolean isLogComplete() {
+		Configuration only = this.configurations.get(0);
+		return this.configurations.size() == 1 && with((vote) -> vote.knownEpoch() > only.epoch()).isEmpty()
+				&& only.size() - count(only, (vote) -> vote.standing() == Standing.ACTIVE) < only.replicationQuorum();
+	}
+
+	private static boolean hasLog(SuccessorVote vote) {
+		return vote.standing() == Standing.INACTIVE || vote.standing() == Standing.ACTIVE
+				|| vote.standing() == Standing.SERVING;
+	}
+
+	private long count(Configuration configuration, Predicate<SuccessorVote> filter) {
+		return with(filter).stream().filter((voter) -> configuration.contains(voter.memberId())).count();
+	}
+
+	private List<Member> with(Predicate<SuccessorVote> filter) {
+		return this.votes.values()
+			.stream()
+			.filter(filter)
+			.map((vote) -> vote.header().from())
+			.sorted()
+			.map((id) -> this.voters.getOrDefault(id, new Member(id, "")))
+			.toList();
+	}
+
+	private static @Nullable Refused refusal(Reason reason, List<Member> replicas) {
+		return replicas.isEmpty() ? null : new Refused(reason, replicas);
+	}
+
+}
