@@ -74,6 +74,7 @@
 								<include>**/SimulatorTests.java</include>
 								<include>**/simulator/search/${searches}.java</include>
 								<include>**/simulator/naive/MutationTests.java</include>
+								<include>**/simulator/recovery/Recovery*Tests.java</include>
 							</includes>
 							<excludes combine.self="override"/>
 							<forkCount>2</forkCount>

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -75,10 +76,16 @@ abstract class AbstractRegisterVerification {
 	void start(Program program, int id, List<String> arguments) throws IOException {
 		List<String> all = new ArrayList<>(arguments);
 		all.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + LocalGroup.uri(id, "").getPort(),
-				"--vr.storage.directory=" + directory(id), "--management.endpoints.web.exposure.include=health,vr",
-				"--management.endpoint.vr.access=unrestricted"));
+				"--vr.storage.directory=" + directory(id), "--management.endpoints.web.exposure.include=health,vr"));
+		if (all.stream().noneMatch((argument) -> argument.startsWith("--management.endpoint.vr.access="))) {
+			all.add("--management.endpoint.vr.access=unrestricted");
+		}
 		this.processes.put(id, new LocalProcess(program, "process-" + id, "127.0.0.1",
 				this.folder.resolve("process-" + id + ".log"), all));
+	}
+
+	LocalProcess process(int id) {
+		return Objects.requireNonNull(this.processes.get(id));
 	}
 
 	Path directory(int id) {
@@ -107,6 +114,15 @@ abstract class AbstractRegisterVerification {
 			this.processes.values().forEach(LocalProcess::checkAlive);
 			return condition.call();
 		});
+	}
+
+	/**
+	 * Wait for the primary of a group of three.
+	 */
+	int primary() {
+		int[] id = new int[1];
+		await("there is a primary", () -> GroupDriver.isPrimary(++id[0] % LocalGroup.MEMBERS));
+		return id[0] % LocalGroup.MEMBERS;
 	}
 
 	void fill(int entries) {

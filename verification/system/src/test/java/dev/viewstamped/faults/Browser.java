@@ -67,8 +67,10 @@ final class Browser {
 	}
 
 	private static void write(HttpURLConnection connection, byte[] body) throws IOException {
-		connection.setRequestProperty("Content-Type",
-				connection.getRequestMethod().equals("POST") ? "application/x-www-form-urlencoded" : "text/plain");
+		if (connection.getRequestProperty("Content-Type") == null) {
+			connection.setRequestProperty("Content-Type",
+					connection.getRequestMethod().equals("POST") ? "application/x-www-form-urlencoded" : "text/plain");
+		}
 		connection.setDoOutput(true);
 		// Streaming mode also prevents the JDK from retrying the request
 		connection.setFixedLengthStreamingMode(body.length);

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -80,7 +81,7 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 				start(id);
 			}
 			for (int id = 0; id < MEMBERS; id++) {
-				LocalProcess process = this.processes.remove(id);
+				LocalProcess process = Objects.requireNonNull(this.processes.remove(id));
 				assertThat(process.awaitExit()).isNotZero();
 				assertThat(process.readLog()).contains("APPLICATION FAILED TO START", "cannot be read",
 						"Input/output error");
@@ -116,7 +117,7 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 		notices("the idle group tolerates no failure", () -> toleratesNow(stopping) == 0 && toleratesNow(primary) == 0);
 		assertThat(condition(hanging)).isEqualTo("slow-disk");
 		startWriting(primary);
-		LocalProcess process = this.processes.remove(stopping);
+		LocalProcess process = Objects.requireNonNull(this.processes.remove(stopping));
 		try {
 			process.signal("TERM");
 			await("the drain names the disk",
@@ -290,12 +291,6 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 		assertThat(time).as("time until " + what).isLessThan(NOTICE);
 	}
 
-	private int primary() {
-		int[] id = new int[1];
-		await("there is a primary", () -> GroupDriver.isPrimary(++id[0] % MEMBERS));
-		return id[0] % MEMBERS;
-	}
-
 	private static String condition(int id) {
 		return GroupDriver.describe(id, "").at("/condition/code").asString("");
 	}
@@ -309,7 +304,7 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 	}
 
 	private String log(int id) throws IOException {
-		return this.processes.get(id).readLog();
+		return process(id).readLog();
 	}
 
 	private Path lastFile(int id, String prefix) throws IOException {

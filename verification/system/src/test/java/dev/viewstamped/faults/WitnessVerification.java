@@ -7,7 +7,6 @@ import java.net.http.HttpResponse;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -248,10 +247,6 @@ class WitnessVerification extends AbstractRegisterVerification {
 		start(program, id,
 				List.of("--vr.mode=witness", "--vr.witness.keep=" + this.keep, "--vr.storage.mode=" + this.storage,
 						"--vr.members=" + String.join(",", addresses(IntStream.range(0, size)))));
-	}
-
-	private LocalProcess process(int id) {
-		return Objects.requireNonNull(this.processes.get(id));
 	}
 
 	/**

@@ -1,0 +1,436 @@
+package dev.viewstamped.simulator.recovery;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.GetView;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.Rejoin;
+import dev.viewstamped.internal.protocol.message.StartEpoch;
+import dev.viewstamped.internal.protocol.message.SuccessorVote;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Recovered;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Scripted forced recoveries. {@link RecoveryMutationTests} runs them without their
+ * rules.
+ */
+class ForcedRecoveryStoryTests {
+
+	private static final int A = 0;
+
+	private static final int B = 1;
+
+	private static final int C = 2;
+
+	private static final int D = 3;
+
+	private static final int E = 4;
+
+	private static void tell(RecoveryOptions options, Consumer<World> story) {
+		new World(options, false).run(story);
+	}
+
+	private static void assertRefused(RecoveryOutcome outcome, Reason reason, Integer... members) {
+		assertThat(outcome).as("STORY").isInstanceOfSatisfying(Refused.class, (refused) -> {
+			assertThat(refused.reason()).as("STORY").isEqualTo(reason);
+			assertThat(refused.replicas()).as("STORY").map(Member::memberId).containsExactly(members);
+		});
+	}
+
+	private static Recovered assertRecovered(RecoveryOutcome outcome) {
+		assertThat(outcome).as("STORY").isInstanceOf(Recovered.class);
+		return (Recovered) outcome;
+	}
+
+	private static void assertWaits(World world, int survivor, Reason reason, Integer... members) {
+		world.later(15);
+		assertThat(world.checker().recoveries()).as("STORY").isEmpty();
+		assertRefused(Objects.requireNonNull(world.machine(survivor).report().membership().recovery().latest()), reason,
+				members);
+	}
+
+	/**
+	 * B has an entry that the primary has acknowledged, but does not know that it is
+	 * committed.
+	 */
+	@Test
+	void keepsEntriesThatAreNotKnownToBeCommitted() {
+		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
+			world.drop(A, B, Commit.class);
+			String token = world.commit(A);
+			world.wipe(A, C);
+			Recovered outcome = assertRecovered(world.recover(B));
+			assertThat(outcome.uncommitted()).isPositive();
+			assertThat(outcome.lost()).containsExactly(A, C);
+			assertThat(outcome.complete()).isFalse();
+			world.heal();
+			assertThat(world.converge(A, B, C)).contains(token);
+		});
+	}
+
+	@Test
+	void servesAloneAndTakesMembersBackOneByOne() {
+		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
+			world.lose(A, B);
+			assertRefused(world.recover(C), Reason.SILENT, A, B);
+			assertRefused(world.recover(C, A), Reason.SILENT, B);
+			assertRecovered(world.recover(C, A, B));
+			world.commit(C);
+			world.machine(C).crash();
+			world.start(C, B);
+			world.converge(B, C);
+			world.start(A);
+			world.converge(A, B, C);
+			world.wipe(C);
+			world.commit(A);
+			world.converge(A, B, C);
+		});
+	}
+
+	@Test
+	void losesNothingIfTooFewAreLostToCommit() {
+		tell(RecoveryOptions.of(2), (world) -> {
+			world.wipe(A);
+			assertThat(assertRecovered(world.recover(B)).complete()).isTrue();
+			world.converge(A, B);
+		});
+	}
+
+	@Test
+	void refusesWhileThereIsAQuorum() {
+		tell(RecoveryOptions.of(3), (world) -> {
+			assertRefused(world.recover(A), Reason.HAS_QUORUM, A, B, C);
+			world.lose(C);
+			assertRefused(world.recover(A, B, C), Reason.HAS_QUORUM, A, B);
+		});
+	}
+
+	/**
+	 * E reaches only D, which is in contact with the rest.
+	 */
+	@Test
+	void refusesIfAnotherMemberHasAQuorum() {
+		tell(RecoveryOptions.of(5), (world) -> {
+			for (int other : List.of(A, B, C)) {
+				world.drop(E, other);
+				world.drop(other, E);
+			}
+			world.later(2);
+			assertRefused(world.recover(E, A, B, C), Reason.HAS_QUORUM, D, E);
+		});
+	}
+
+	@Test
+	void refusesIfAnotherMemberHasAMoreRecentLog() {
+		tell(RecoveryOptions.of(5), (world) -> {
+			world.isolate(E);
+			String token = world.commit(A);
+			world.later(0.5);
+			world.wipe(A, B, C);
+			world.later(2);
+			world.heal();
+			assertRefused(world.recover(E), Reason.MORE_RECENT_LOG, D);
+			assertRecovered(world.recover(D));
+			assertThat(world.converge(A, B, C, D, E)).contains(token);
+		});
+	}
+
+	@Test
+	void survivorsWithEqualLogsDoNotBothContinue() {
+		tell(RecoveryOptions.of(5), (world) -> {
+			world.later(1);
+			world.lose(A, B, C);
+			world.later(2);
+			world.drop(-1, -1, StartEpoch.class);
+			List.of(world.request(D, A, B, C), world.request(E, A, B, C)).forEach(world::await);
+			world.later(1);
+		});
+	}
+
+	/**
+	 * The members that were confirmed to be gone still serve, and only one of them ever
+	 * reaches E.
+	 */
+	@Test
+	void predecessorStopsOnContactDespiteItsQuorum() {
+		tell(RecoveryOptions.of(5), (world) -> {
+			world.checker().operatorIsMisinformed();
+			world.isolate(E);
+			assertRecovered(world.recover(E, A, B, C, D));
+			world.commit(A);
+			world.commit(E);
+			List.of(A, B, C).forEach((other) -> world.drop(E, other));
+			world.packets().heal();
+			world.later(3);
+			assertThat(world.running()).as("STORY")
+				.filteredOn((machine) -> machine.report().status() == Status.STOPPED)
+				.hasSize(4);
+			world.heal();
+			world.wipe(A, B, C, D);
+			world.converge(A, B, C, D, E);
+		});
+	}
+
+	/**
+	 * The new group of two has lost its quorum when a member of the predecessor appears.
+	 */
+	@Test
+	void predecessorDoesNotStopItsSuccessor() {
+		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
+			world.machine(A).crash();
+			world.wipe(B);
+			assertRecovered(world.recover(C, A));
+			world.converge(B, C);
+			world.machine(B).crash();
+			world.drop(C, A);
+			world.start(A);
+			world.later(5);
+			world.heal();
+			world.until("A has stopped", () -> world.machine(A).report().status() == Status.STOPPED);
+		});
+	}
+
+	/**
+	 * D has consented, but then follows the members that were confirmed to be gone.
+	 */
+	@Test
+	void memberWhoseLogHasGrownSinceItsConsentKeepsIt() {
+		tell(RecoveryOptions.of(5), (world) -> {
+			world.checker().operatorIsMisinformed();
+			world.later(1);
+			world.isolate(D, E);
+			world.later(2);
+			world.drop(E, -1, StartEpoch.class);
+			assertRecovered(world.recover(E, A, B, C));
+			world.packets().heal();
+			String token = world.commit(A);
+			world.until("D has it", () -> world.machine(D).applied().contains(token));
+			world.heal();
+			List.of(A, B, C).forEach((other) -> world.drop(E, other));
+			world.later(3);
+			assertThat(world.machine(D).applied()).as("STORY").contains(token);
+		});
+	}
+
+	/**
+	 * The primary reappears while the survivor builds the successor.
+	 */
+	@Test
+	void survivorAcknowledgesNothingOnceItHasDecided() {
+		tell(RecoveryOptions.of(3).withSlowBackground(), (world) -> {
+			world.checker().operatorIsMisinformed();
+			world.isolate(B);
+			CompletableFuture<RecoveryOutcome> outcome = world.request(B, A, C);
+			world.later(2.1);
+			world.heal();
+			world.write(A);
+			assertRecovered(world.await(outcome));
+		});
+	}
+
+	@Test
+	void successorIsAnnouncedOnlyOnceItIsDurable() {
+		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
+			world.checker().operatorIsMisinformed();
+			world.later(1);
+			world.isolate(C);
+			world.machine(C).lanes().hang();
+			assertRecovered(world.recover(C, A, B));
+			world.heal();
+			world.later(2);
+			world.machine(C).crash();
+			world.start(C);
+			world.commit(A);
+			world.converge(A, B, C);
+			assertThat(world.checker().recoveries()).isEmpty();
+		});
+	}
+
+	/**
+	 * B could complete its recovery with a response from C's previous process.
+	 */
+	@Test
+	void memberThatHasVotedForgetsEarlierResponses() {
+		tell(RecoveryOptions.of(3), (world) -> {
+			world.hold(C, B, RecoveryResponse.class);
+			world.wipe(B);
+			world.untilHeld(C, B, RecoveryResponse.class);
+			world.lose(C);
+			world.request(A, C);
+			world.later(0.1);
+			world.release(RecoveryResponse.class);
+			world.later(0.5);
+			assertThat(world.machine(B).report().status()).as("STORY").isEqualTo(Status.RECOVERING);
+		});
+	}
+
+	@Test
+	void survivorHelpsNoMemberToRecoverDuringItsSurvey() {
+		tell(RecoveryOptions.of(2), (world) -> {
+			world.hold(B, A, SuccessorVote.class);
+			world.wipe(B);
+			world.request(A);
+			world.later(1.5);
+			assertThat(world.machine(B).report().status()).as("STORY").isEqualTo(Status.RECOVERING);
+		});
+	}
+
+	/**
+	 * The request of B's first process arrives after its second has been admitted.
+	 */
+	@Test
+	void delayedRequestToRejoinReplacesNoLaterProcess() {
+		tell(RecoveryOptions.of(3), (world) -> {
+			world.hold(B, A, Rejoin.class);
+			world.wipe(B);
+			world.lose(C);
+			assertRecovered(world.recover(A, C));
+			world.untilHeld(B, A, Rejoin.class);
+			world.heal();
+			world.wipe(B);
+			world.drop(B, A, PrepareOk.class, Ping.class, Pong.class, GetView.class);
+			world.later(4);
+			world.release(Rejoin.class);
+			world.later(1);
+			assertThat(Objects.requireNonNull(world.membership(A).standby(B)).incarnation()).as("STORY").isZero();
+			world.heal();
+			world.converge(A, B);
+		});
+	}
+
+	@Test
+	void witnessWithTheStateAdmitsTheFullMembers() {
+		tell(RecoveryOptions.of(3).withWitness(MemberKind.STATE_WITNESS), (world) -> {
+			String token = world.commit(A);
+			world.later(1);
+			world.lose(A, B);
+			assertRecovered(world.recover(C, A, B));
+			world.start(A, B);
+			assertThat(world.converge(A, B, C)).contains(token);
+			world.commit(B);
+		});
+	}
+
+	@Test
+	void witnessWithoutTheStateRefuses() {
+		tell(RecoveryOptions.of(3).withWitness(MemberKind.LOG_WITNESS), (world) -> {
+			world.wipe(A, B);
+			assertRefused(world.recover(C), Reason.LOG_ONLY);
+			assertRefused(world.recover(A), Reason.NO_STATE);
+		});
+	}
+
+	@Test
+	void continuesByItselfOnceAllHaveConsented() {
+		tell(RecoveryOptions.of(3).continuing(), (world) -> {
+			String token = world.commit(B);
+			world.lose(A);
+			world.wipe(C);
+			assertWaits(world, B, Reason.SILENT, A);
+			world.start(A);
+			assertThat(world.converge(A, B, C)).contains(token);
+			assertThat(world.checker().recoveries()).singleElement().matches(Recovered::automatic);
+		});
+	}
+
+	@Test
+	void silentStandbyBlocksUntilItsAddressAsksToJoin() {
+		tell(RecoveryOptions.of(3).continuing(), (world) -> {
+			world.addStandby(A);
+			UUID processId = Objects.requireNonNull(world.membership(A).standby(D)).processId();
+			world.lose(D);
+			world.wipe(B, C);
+			assertWaits(world, A, Reason.SILENT, D);
+			world.until("A has continued", () -> {
+				world.askToJoin(A, D, new UUID(1, 1), processId);
+				return !world.checker().recoveries().isEmpty();
+			});
+			world.converge(A, B, C);
+		});
+	}
+
+	@Test
+	void standbyCanBeTheSurvivor() {
+		tell(RecoveryOptions.of(3).continuing(), (world) -> {
+			world.addStandby(A);
+			String token = world.commit(A);
+			world.later(1);
+			world.wipe(A, B, C);
+			assertThat(world.converge(A, B, C, D)).contains(token);
+		});
+	}
+
+	/**
+	 * C has been replaced without knowing it, by a member that it has never heard of.
+	 */
+	@Test
+	void laterEpochBlocksTheSurvivor() {
+		tell(RecoveryOptions.of(3).continuing(), (world) -> {
+			world.isolate(C);
+			world.addStandby(A);
+			world.reconfigure(A, A, B, D);
+			world.converge(A, B, D);
+			world.commit(A);
+			world.lose(B);
+			world.wipe(A);
+			world.start(B);
+			world.drop(-1, D, SuccessorVote.class);
+			world.later(3);
+			world.packets().heal();
+			world.isolate(D);
+			assertWaits(world, C, Reason.LATER_EPOCH, A, B);
+		});
+	}
+
+	/**
+	 * Three of five could commit if a delayed message let one of them start a view.
+	 */
+	@Test
+	void survivorWaitsIfTheOthersCouldCommitWithoutIt() {
+		tell(RecoveryOptions.of(5).continuing(), (world) -> {
+			world.limitReplicationQuorum(A, 2);
+			world.converge(A, B, C, D, E);
+			world.wipe(A, B);
+			assertWaits(world, C, Reason.HAS_QUORUM, C, D, E);
+			assertRecovered(world.recover(C));
+			world.converge(A, B, C, D, E);
+		});
+	}
+
+	@Test
+	void longestIntactPrefixIsRecoveredOnlyOnRequest() {
+		tell(RecoveryOptions.of(3).withDisks().continuing(), (world) -> {
+			world.isolate(C);
+			List<String> tokens = Stream.generate(() -> world.commit(A)).limit(60).toList();
+			world.lose(B);
+			world.machine(A).damageJournal();
+			world.machine(C).damageJournal();
+			world.heal();
+			world.start(A, B, C);
+			world.later(15);
+			assertThat(world.checker().recoveries()).as("STORY").isEmpty();
+			assertRefused(world.recover(B), Reason.NO_STATE);
+			assertRefused(world.recover(A), Reason.BUSY, C);
+			assertThat(assertRecovered(world.recover(A)).complete()).isFalse();
+			assertThat(world.converge(A, B, C)).containsAll(tokens.subList(0, 50));
+		});
+	}
+
+}

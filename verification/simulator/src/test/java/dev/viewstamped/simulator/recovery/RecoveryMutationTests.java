@@ -1,0 +1,120 @@
+package dev.viewstamped.simulator.recovery;
+
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
+import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/**
+ * Simpler rules for a forced recovery, which the stories must reject.
+ */
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+class RecoveryMutationTests {
+
+	static final List<Mutation> MUTATIONS = List.of(
+			new Mutation("keeps only committed entries",
+					NaiveRule.replace("this.applier.appliedNumber() + 1, log.opNumber())",
+							"this.applier.appliedNumber() + 1, this.state.commitNumber())"),
+					"keepsEntriesThatAreNotKnownToBeCommitted", "S30-WHOLE-LOG"),
+			new Mutation("skips no op-numbers",
+					NaiveRule.replace(
+							"this.last.opNumber() + RestorableState.skippedOps(nowNanos - this.timestampNanos)",
+							"this.last.opNumber()"),
+					"keepsEntriesThatAreNotKnownToBeCommitted", "S30-OP-NUMBERS-RISE"),
+			new Mutation("needs no confirmation", NaiveRule.replace("this.gone.contains(voter.memberId())", "true"),
+					"servesAloneAndTakesMembersBackOneByOne", "STORY"),
+			new Mutation("never takes members back", NaiveRule.replace("this.readmission.proceed();", ""),
+					"servesAloneAndTakesMembersBackOneByOne", "L12-LIVENESS"),
+			new Mutation("ignores a quorum", NaiveRule.replace("canContinue() ? new Refused", "false ? new Refused"),
+					"refusesWhileThereIsAQuorum", "STORY"),
+			new Mutation("ignores the quorum of another member",
+					NaiveRule.replace("!with((vote) -> vote.standing() == Standing.SERVING).isEmpty()", "false"),
+					"refusesIfAnotherMemberHasAQuorum", "STORY"),
+			new Mutation("ignores a more recent log",
+					NaiveRule.replace("vote.position().compareTo(this.proposal.position()) > 0", "false"),
+					"refusesIfAnotherMemberHasAMoreRecentLog", "S30-MOST-RECENT"),
+			new Mutation("pursues its proposal after a consent",
+					NaiveRule.replace("this.voter.on(proposal, isFounding()) && this.attempt != null",
+							"this.voter.on(proposal, isFounding()) && false"),
+					"survivorsWithEqualLogsDoNotBothContinue", "S30-ONE-SUCCESSOR"),
+			new Mutation("serves on beside its successor",
+					NaiveRule.replace("if (hasState() && !hasConsentedTo(location.groupId())) {",
+							"if (hasState() && !hasConsentedTo(location.groupId())) { if (true) { return; }"),
+					"predecessorStopsOnContactDespiteItsQuorum", "STORY"),
+			new Mutation("does not pass the announcement on", NaiveRule.replace(
+					".broadcastToFollowers(new StartEpoch(this.state.header(), message.membership(), message.history()));",
+					".membership();"), "predecessorStopsOnContactDespiteItsQuorum", "STORY"),
+			new Mutation("discards entries that it got after its consent",
+					NaiveRule.replace("&& position().compareTo(proposal.position()) <= 0);", ");"),
+					"memberWhoseLogHasGrownSinceItsConsentKeepsIt", "STORY"),
+			new Mutation("takes part in its old group while it builds the new one",
+					NaiveRule.replace("return isFounding() || this.voter.isLeaving();",
+							"return this.voter.isLeaving();"),
+					"survivorAcknowledgesNothingOnceItHasDecided", "S30-WHOLE-LOG"),
+			new Mutation("announces a successor that is not durable",
+					NaiveRule.replace("history != null && !isUnconfirmedSuccessor()", "history != null"),
+					"successorIsAnnouncedOnlyOnceItIsDurable", "S30-DURABLE-SUCCESSOR"),
+			new Mutation("recovers with responses from before its vote",
+					NaiveRule.replace("this.recovery.startAttempt();", ""), "memberThatHasVotedForgetsEarlierResponses",
+					"STORY"),
+			new Mutation("helps a member to recover during its survey",
+					NaiveRule.replace("!protocols.forcedRecovery.isInProgress()", "true"),
+					"survivorHelpsNoMemberToRecoverDuringItsSurvey", "STORY"),
+			new Mutation("admits any process that asks to rejoin",
+					NaiveRule.replace("listed.processId().equals(request.replaced())", "true"),
+					"delayedRequestToRejoinReplacesNoLaterProcess", "STORY"),
+			new Mutation("never lets a witness admit members",
+					NaiveRule.replace("primary() == this.self && mayBePrimary();",
+							"primary() == this.self && !kind().isWitness();"),
+					"witnessWithTheStateAdmitsTheFullMembers", "L12-LIVENESS"),
+			new Mutation("continues by itself without a standby",
+					NaiveRule.replace("return !this.proposal.automatic() && (", "return ("),
+					"silentStandbyBlocksUntilItsAddressAsksToJoin", "STORY"),
+			new Mutation("ignores a later epoch",
+					NaiveRule.replace("vote.knownEpoch() > epoch && !isExcused(vote)", "false"),
+					"laterEpochBlocksTheSurvivor", "STORY", "S30-"),
+			new Mutation("continues by itself although the others could commit",
+					NaiveRule.replace("this.proposal.automatic() && othersSuffice", "false"),
+					"survivorWaitsIfTheOthersCouldCommitWithoutIt", "STORY"),
+			new Mutation("continues by itself from a damaged disk",
+					NaiveRule.replace(
+							"!this.state.status().hasLog() || !this.voter.hasState() || this.voter.isLeaving()",
+							"this.voter.isLeaving()"),
+					"longestIntactPrefixIsRecoveredOnlyOnRequest", "S30-DAMAGE-IS-EXPLICIT"));
+
+	@ParameterizedTest
+	@FieldSource("MUTATIONS")
+	void mutationIsCaughtByItsStory(Mutation mutation) {
+		mutation.rule().isCaughtBy(ForcedRecoveryStoryTests.class, mutation.story(), mutation.checks());
+	}
+
+	@Test
+	@EnabledIfSystemProperty(named = "seeds", matches = ".+")
+	void randomRunsFindLostCommands() {
+		for (Mutation mutation : MUTATIONS) {
+			if (List.of("S30-WHOLE-LOG", "S30-MOST-RECENT").contains(mutation.checks()[0])) {
+				System.out.printf("A replica that %s: %s%n", mutation,
+						mutation.rule().isFoundBySeeds(RecoveryRun.class, 1, 3000, "S30-"));
+			}
+		}
+	}
+
+	/**
+	 * A mutation, the test method that has its schedule, and the checks of which one must
+	 * fail.
+	 */
+	record Mutation(String description, NaiveRule rule, String story, String... checks) {
+
+		@Override
+		public String toString() {
+			return this.description;
+		}
+
+	}
+
+}
