@@ -45,7 +45,7 @@ jobs:
           - { name: members, tests: 'BackupVerification,WitnessVerification' }
           - { name: passing-faults, tests: 'BlockedLogVerification,BrokenLinkVerification,ClockStepVerification' }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
-          - { name: disks, tests: 'DiskFaultVerification' }
+          - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5

@@ -145,6 +145,14 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrDiskUnavailable"}', value: 1}]}
+- name: VrMembersAbsent
+  interval: 1m
+  input_series:
+  - series: vr_members_absent{job="vr", instance="vr-0"}
+    values: 0x19 2x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrMembersAbsent"}', value: 1}]}
 - name: VrStorageFilesLost
   interval: 1m
   input_series:

@@ -71,6 +71,14 @@ spec:
       annotations:
         summary: A replica has been unreachable for five minutes.
         runbook: docs/operations.md#add-or-replace
+    - alert: VrMembersAbsent
+      expr: max by (namespace, job) (vr_members_absent) > 0
+      for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: Members have not returned since a forced recovery.
+        runbook: docs/operations.md#after-a-recovery
     - alert: VrMemberRecovering
       expr: vr_status{status="recovering"} == 1
       for: 10m
@@ -110,7 +118,7 @@ spec:
         severity: warning
       annotations:
         summary: Syncing the journal takes more than 500 ms on average.
-        runbook: docs/operations.md#storage-modes
+        runbook: docs/operations.md#faults
     - alert: VrDiskUnavailable
       expr: vr_disk_unavailable == 1
       for: 1m
@@ -125,7 +133,7 @@ spec:
         severity: warning
       annotations:
         summary: Files of a running replica were deleted or replaced.
-        runbook: docs/operations.md#storage-modes
+        runbook: docs/operations.md#faults
     - alert: VrDiskAlmostFull
       expr: disk_free_bytes / disk_total_bytes < 0.1 and on (job, instance) vr_journal_size_bytes
       for: 5m

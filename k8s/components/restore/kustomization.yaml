@@ -1,4 +1,4 @@
-# Makes a new group wait for a backup file and start from it. Enable this component only for a restore. See "Lost majority"
+# Makes a new group wait for a backup file and start from it. Enable this component only for a restore. See "Restore a backup"
 # in the runbook.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component

@@ -96,9 +96,9 @@ class Load:
         eventually(lambda: len(self.writes) >= expected, "the group acknowledges writes")
 
     def forget_after(self, op_number):
-        """Stops expecting the writes that a backup of the given op cannot have."""
+        """Stops expecting the writes that are later than the given op."""
         kept = [write for write in self.writes if write.revision <= op_number]
-        print(f"\n{len(self.writes) - len(kept)} of {len(self.writes)} acknowledged writes are later than the backup", end=" ")
+        print(f"\n{len(self.writes) - len(kept)} of {len(self.writes)} acknowledged writes are later than op {op_number}", end=" ")
         self.writes = kept
 
     def verify(self, pods, max_pause_seconds):

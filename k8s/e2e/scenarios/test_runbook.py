@@ -140,48 +140,30 @@ def test_second_namespace(boot):
 def test_lost_majority(boot, cluster):
     group = boot("production")
     steps = group.section("Lost majority")
-    lost = [group.nodes()[pod] for pod in ("vr-1", "vr-2")]
-    cluster.power_off(lost)
+    lost = {pod: node for pod, node in group.nodes().items() if pod != "vr-0"}
+    cluster.power_off(list(lost.values()))
     eventually(lambda: steps.json("vr 0 vr").get("condition", {}).get("code") == "no-quorum", "vr-0 has no quorum")
-    cluster.await_not_ready()
-
-    commit_number = steps.json("vr 0 vr")["commitNumber"]
-    steps.run("vr 0 'vr/backup?consistency=stale' -X POST -f -o group.vrbackup")
+    log_end = steps.json("vr 0 vr")["opNumber"]
     last_revision = max(write.revision for write in group.load.writes)
-    group.load.forget_after(commit_number)
-    restored = len(group.load.writes)
+    group.load.forget_after(log_end)
+    kept = len(group.load.writes)
 
-    group.edit_overlay("# (- ../../components/restore)", r"\1")
-    assert "VR_RESTORE_FROM" in steps.run("kubectl kustomize k8s/overlays/$OVERLAY")
-    for node in lost:
-        group.section("Replace a dead node").run("kubectl taint node <node> node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
-                                                 {"<node>": node})
-    try:
-        steps.run("kubectl -n $NS delete statefulset -l app.kubernetes.io/name=vr")
-        steps.run("kubectl -n $NS wait pod -l app.kubernetes.io/name=vr --for=delete --timeout=5m")
-        steps.run("kubectl -n $NS delete pvc -l app.kubernetes.io/name=vr; kubectl -n $NS delete configmap vr-cluster")
-        steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
-        eventually(lambda: steps.json("vr 0 vr").get("condition", {}).get("message", "").count("The file does not exist") == 3,
-                   "all members wait for the file")
-        assert not any(map(is_ready, group.pods().values()))
-        steps.run("for pod in $(names); do kubectl -n $NS cp group.vrbackup $pod:/tmp/restore.vrbackup; done")
-        group.await_pods(*THREE)
-    finally:
-        cluster.power_on()
-        for node in lost:
-            group.section("Replace a dead node").run("kubectl taint node <node> node.kubernetes.io/out-of-service-", {"<node>": node})
-    old_id, group.id = group.id, group.await_members(3)["groupId"]
-    assert group.id != old_id
+    answer = steps.json("""vr 0 vr/recovery -H 'Content-Type: application/json' -d '{"gone":[1,2]}'""")
+    assert (answer["predecessor"], answer["lastOpNumber"]) == (group.id, log_end)
+    group.id = answer["groupId"]
+    group.load.await_writes()
+
+    for pod, node in lost.items():
+        steps.run("kubectl delete node <node>; kubectl -n $NS delete pvc data-vr-1 --wait=false; kubectl -n $NS delete pod vr-1 --force",
+                  {"<node>": node, "vr-1": pod})
+    group.await_pods(*THREE)
+    assert group.await_members(3)["recovery"]["absent"] == []
     assert group.marker()["groupId"] == group.id
-    assert "restoredFrom" in steps.json("vr 0 vr/backups")
 
-    eventually(lambda: not kubectl("get", "nodes", *lost, "--output=jsonpath={.items[*].spec.taints}"), f"{lost} accept pods")
+    cluster.power_on()
     spread_over_nodes(group)
-    group.edit_overlay("- ../../components/restore", "")
-    steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
-    steps.run("rolled 15m")
     group.verify(max_pause_seconds=math.inf)
-    assert min(write.revision for write in group.load.writes[restored:]) > last_revision
+    assert min(write.revision for write in group.load.writes[kept:]) > last_revision
 
 
 def spread_over_nodes(group):
@@ -193,6 +175,38 @@ def spread_over_nodes(group):
             eventually(lambda: "Success" in steps.run("evict vr-1", {"vr-1": pod}, fails=None), f"{pod} is evicted")
             replace_volume(group, pod, uid)
     assert len(set(group.nodes().values())) == 3
+
+
+def test_restore(boot):
+    group = boot("production")
+    steps = group.section("Restore a backup")
+    commit_number = group.report()["commitNumber"]
+    steps.run("vr 0 vr/backup -X POST -f -o group.vrbackup")
+    group.edit_overlay("# (- ../../components/restore)", r"\1")
+    assert "VR_RESTORE_FROM" in steps.run("kubectl kustomize k8s/overlays/$OVERLAY")
+    steps.run("kubectl -n $NS delete statefulset -l app.kubernetes.io/name=vr")
+    steps.run("kubectl -n $NS wait pod -l app.kubernetes.io/name=vr --for=delete --timeout=5m")
+    last_revision = max(write.revision for write in group.load.writes)
+    group.load.forget_after(commit_number)
+    restored = len(group.load.writes)
+
+    steps.run("kubectl -n $NS delete pvc -l app.kubernetes.io/name=vr; kubectl -n $NS delete configmap vr-cluster")
+    steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
+    eventually(lambda: group.report().get("condition", {}).get("message", "").count("The file does not exist") == 3,
+               "all members wait for the file")
+    assert not any(map(is_ready, group.pods().values()))
+    steps.run("for pod in $(names); do kubectl -n $NS cp group.vrbackup $pod:/tmp/restore.vrbackup; done")
+    group.await_pods(*THREE)
+    old_id, group.id = group.id, group.await_members(3)["groupId"]
+    assert group.id != old_id
+    assert group.marker()["groupId"] == group.id
+    assert "restoredFrom" in steps.json("vr 0 vr/backups")
+
+    group.edit_overlay("- ../../components/restore", "")
+    steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
+    steps.run("rolled 15m")
+    group.verify(max_pause_seconds=math.inf)
+    assert min(write.revision for write in group.load.writes[restored:]) > last_revision
 
 
 def test_witness_zone_loss(boot, cluster):
