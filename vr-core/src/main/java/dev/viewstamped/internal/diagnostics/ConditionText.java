@@ -177,9 +177,10 @@ public final class ConditionText {
 		String restore = "To restore a backup, set vr.restore.from on all members. Without it, the new group is empty";
 		if (condition.diskProblem() != null) {
 			return condition.diskProblem() + ". No other member has the state, and members " + condition.refusing()
-					+ " refuse to bootstrap a new group. To form one, stop them, move vr.storage.directory away and "
-					+ "start them with vr.bootstrap=auto. " + restore + ". "
-					+ recovery("To continue instead with the part of the log that is still readable");
+					+ " refuse to bootstrap a new group. "
+					+ recovery("To continue with the part of the log that is still readable")
+					+ ". To give that up and form a new group, stop them, move vr.storage.directory away and "
+					+ "start them with vr.bootstrap=auto. " + restore;
 		}
 		return "No member has the state, and members " + condition.refusing() + " refuse to bootstrap a new group. "
 				+ "A member refuses if vr.bootstrap=never is set, if a Kubernetes marker records an earlier bootstrap, "
@@ -279,7 +280,6 @@ public final class ConditionText {
 					+ ". This member acknowledges nothing until it has written its state again. Do not stop "
 					+ "it, because its state is only in memory";
 		}
-
 		return (condition instanceof Condition.DiskFailed it) ? it.problem() : failure((Condition.Failed) condition);
 	}
 

@@ -211,7 +211,6 @@ final class RunningReplica implements EventLoop.Handler {
 	@Override
 	public void tick() {
 		this.replica.tick();
-
 		if (!this.awaitingRepair) {
 			this.sessions.tick();
 			this.context.tickListener().run();

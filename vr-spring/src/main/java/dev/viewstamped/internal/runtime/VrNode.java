@@ -45,7 +45,8 @@ public interface VrNode {
 	 * Continue as a new group with the local replica's state and log. Never blocks.
 	 * @param gone the members that an operator has confirmed to be gone
 	 * @return a future for the outcome. A recovery is durable once the report
-	 * {@linkplain ReplicaReport#recovered() shows it}
+	 * {@linkplain dev.viewstamped.internal.protocol.replica.port.ReplicaReport#recovered()
+	 * shows it}
 	 */
 	default CompletableFuture<RecoveryOutcome> forceRecovery(Set<Integer> gone) {
 		return CompletableFuture.completedFuture(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));

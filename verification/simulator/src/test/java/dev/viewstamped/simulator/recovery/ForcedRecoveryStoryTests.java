@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator.recovery;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -414,6 +415,43 @@ class ForcedRecoveryStoryTests {
 		});
 	}
 
+	/**
+	 * The other clocks have outvoted that of B, which is the only one in the successor.
+	 */
+	@Test
+	void wrongClockOfTheSurvivorCountsAsAStep() {
+		tell(RecoveryOptions.of(3), (world) -> {
+			world.later(3);
+			world.machine(B).clock().jumpWallClock(Duration.ofDays(365).toNanos());
+			world.later(3);
+			world.commit(A);
+			world.wipe(A, C);
+			assertRecovered(world.recover(B));
+			world.converge(A, B, C);
+			world.commit(B);
+			assertThat(Duration.ofNanos(world.machine(A).report().statistics().clock().aheadNanos())).as("STORY")
+				.isLessThan(Duration.ofMinutes(1));
+		});
+	}
+
+	@Test
+	void survivorWhoseClockIsBehindSkipsOpNumbersForTheWholeOutage() {
+		tell(RecoveryOptions.of(3), (world) -> {
+			world.later(3);
+			world.machine(B).clock().jumpWallClock(-Duration.ofDays(1).toNanos());
+			world.later(3);
+			world.commit(A);
+			world.wipe(A, C);
+			long wallNanos = world.machine(A).clock().wallClockNanos();
+			world.later(20);
+			Duration outage = Duration.ofNanos(world.machine(A).clock().wallClockNanos() - wallNanos);
+			Recovered outcome = assertRecovered(world.recover(B));
+			// A billion, and one for each microsecond. Right clocks differ a little
+			assertThat(outcome.foundingOpNumber() - outcome.lastOpNumber()).as("STORY")
+				.isGreaterThan(1_000_000_000 + outage.minusSeconds(1).toNanos() / 1000);
+		});
+	}
+
 	@Test
 	void longestIntactPrefixIsRecoveredOnlyOnRequest() {
 		tell(RecoveryOptions.of(3).withDisks().continuing(), (world) -> {
@@ -427,7 +465,6 @@ class ForcedRecoveryStoryTests {
 			world.later(15);
 			assertThat(world.checker().recoveries()).as("STORY").isEmpty();
 			assertRefused(world.recover(B), Reason.NO_STATE);
-			assertRefused(world.recover(A), Reason.BUSY, C);
 			assertThat(assertRecovered(world.recover(A)).complete()).isFalse();
 			assertThat(world.converge(A, B, C)).containsAll(tokens.subList(0, 50));
 		});

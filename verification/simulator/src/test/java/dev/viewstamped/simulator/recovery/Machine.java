@@ -188,6 +188,10 @@ final class Machine implements SimulatedLoop.Host {
 		this.disk.replace();
 	}
 
+	SimulatedTime.Clock clock() {
+		return this.clock;
+	}
+
 	SimulatedLanes lanes() {
 		return Objects.requireNonNull(this.open).lanes;
 	}

@@ -81,6 +81,9 @@ class RecoveryMutationTests {
 			new Mutation("continues by itself although the others could commit",
 					NaiveRule.replace("this.proposal.automatic() && othersSuffice", "false"),
 					"survivorWaitsIfTheOthersCouldCommitWithoutIt", "STORY"),
+			new Mutation("believes the survivor's clock at once",
+					NaiveRule.replace("learn(successor.followedNanos(),", "learn(0,"),
+					"wrongClockOfTheSurvivorCountsAsAStep", "STORY"),
 			new Mutation("continues by itself from a damaged disk",
 					NaiveRule.replace(
 							"!this.state.status().hasLog() || !this.voter.hasState() || this.voter.isLeaving()",

@@ -108,7 +108,7 @@ class ClockStepTests {
 
 	@Test
 	void startingFromTheClocksAloneIsCaught() {
-		NaiveRule.replace("this.steps.learn(pong.followedNanos() - now);", "")
+		NaiveRule.replace("learn(pong.followedNanos(), now);", "")
 			.isCaughtBy(getClass(), "memberThatRestartsDuringTheStepDoesNotFollowIt", RIGHT_TIME);
 	}
 

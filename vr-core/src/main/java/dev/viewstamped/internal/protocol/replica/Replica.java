@@ -106,6 +106,7 @@ public final class Replica {
 	 */
 	public void start(Successor successor) {
 		this.state.readClock();
+		this.state.clocks().learn(successor.followedNanos(), this.state.nowNanos());
 		this.protocols.forcedRecovery.started(successor);
 		this.protocols.transitions.join(successor.location().groupId(), 0, CrashVector.of());
 		this.protocols.checkpoints.install(successor.checkpoint());

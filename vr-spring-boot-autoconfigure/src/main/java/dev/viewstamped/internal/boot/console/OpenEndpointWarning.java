@@ -37,7 +37,7 @@ public final class OpenEndpointWarning implements SmartInitializingSingleton {
 		if (this.roles.isEmpty() && !hasSpringSecurity() && this.endpoint.isWritable()) {
 			logger.warn("The access to " + this.endpoint.path() + " is unrestricted, and the application does not use "
 					+ "Spring Security. Anyone who can reach the Actuator's port can download a backup, which holds all data "
-					+ "including the IDs of HTTP sessions, and can change the members, transfer leadership, release locks "
+					+ "including the IDs of HTTP sessions, and can change the members, force a recovery, transfer leadership, release locks "
 					+ "and delete data. Add Spring Security and set 'management.endpoint.vr.roles', or set "
 					+ "'management.endpoint.vr.access=read-only'. An operator on a replica's machine can take a backup in any case");
 		}

@@ -61,9 +61,7 @@ public final class ClusterClock {
 		if (pong.sentAtNanos() <= now) {
 			Peer peer = this.state.peer(pong.header().from());
 			peer.clockRate.add(pong.sentAtNanos(), now, pong.monotonicNanos());
-			if (pong.followedNanos() != 0) {
-				this.steps.learn(pong.followedNanos() - now);
-			}
+			learn(pong.followedNanos(), now);
 			addReading(peer, pong.wallClockNanos(), pong.sentAtNanos(), now);
 		}
 	}
@@ -100,8 +98,17 @@ public final class ClusterClock {
 	 * Return the time that this replica tells others to measure steps from.
 	 * @return nanoseconds since the Unix epoch, or 0 if it knows none
 	 */
-	long followedNanos() {
+	public long followedNanos() {
 		return this.steps.hasTime() ? this.state.time().inputNanos() + this.steps.followedNanos() : 0;
+	}
+
+	/**
+	 * Take note of the {@link #followedNanos()} of another replica or incarnation.
+	 */
+	public void learn(long followedNanos, long nowNanos) {
+		if (followedNanos != 0) {
+			this.steps.learn(followedNanos - nowNanos);
+		}
 	}
 
 	/**

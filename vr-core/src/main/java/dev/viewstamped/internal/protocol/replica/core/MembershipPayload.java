@@ -40,8 +40,9 @@ public final class MembershipPayload {
 	 * @param processId the process ID
 	 * @param displaced the ID of the standby to remove if the maximum number of standbys
 	 * is reached, or -1 for none
-	 * @param absent the ID under which the process is {@linkplain Lineage#absent()
-	 * absent}, or -1 if it is not
+	 * @param absent the ID under which the process is
+	 * {@linkplain dev.viewstamped.internal.protocol.model.Lineage#absent() absent}, or -1
+	 * if it is not
 	 */
 	public record NewStandby(String address, UUID processId, int displaced, int absent) {
 

@@ -44,7 +44,6 @@ final class PendingFlushes {
 	PendingFlushes(ReplicaState state, Network network) {
 		this.state = state;
 		this.network = network;
-
 	}
 
 	void appended(Entry entry) {

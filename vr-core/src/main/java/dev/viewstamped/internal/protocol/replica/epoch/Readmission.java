@@ -15,9 +15,10 @@ import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 
 /**
- * Brings back the members that are {@linkplain Lineage#absent() absent} since a forced
- * recovery. The primary admits each as a standby under its old ID, and reconfigures the
- * group once those that have returned have caught up. Not in the paper.
+ * Brings back the members that are
+ * {@linkplain dev.viewstamped.internal.protocol.model.Lineage#absent() absent} since a
+ * forced recovery. The primary admits each as a standby under its old ID, and
+ * reconfigures the group once those that have returned have caught up. Not in the paper.
  */
 public final class Readmission {
 

@@ -10,6 +10,9 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
  * @param location the ID and the membership of the group
  * @param checkpoint the founding checkpoint
  * @param outcome what was kept of the predecessor
+ * @param followedNanos the time that the predecessor followed, or 0 if it is unknown. The
+ * survivor's clock is now the only one, and may be one that the others had outvoted
  */
-public record Successor(GroupLocation location, Checkpoint checkpoint, RecoveryOutcome.Recovered outcome) {
+public record Successor(GroupLocation location, Checkpoint checkpoint, RecoveryOutcome.Recovered outcome,
+		long followedNanos) {
 }

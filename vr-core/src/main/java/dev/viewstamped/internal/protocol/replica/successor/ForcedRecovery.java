@@ -296,7 +296,8 @@ public final class ForcedRecovery {
 	private void found(Attempt current, Survey survey, SurvivingState surviving) {
 		current.founding = true;
 		UUID groupId = survey.proposal().successor();
-		long opNumber = surviving.foundingOpNumber(this.state.time().wallClockNanos());
+		long opNumber = surviving
+			.foundingOpNumber(Math.max(this.state.time().wallClockNanos(), this.state.clocks().followedNanos()));
 		Membership founders = founders(survey, surviving, opNumber);
 		Recovered outcome = new Recovered(surviving.groupId(), groupId, surviving.last().opNumber(),
 				surviving.timestampNanos(), surviving.last().opNumber() - surviving.commitNumber(), opNumber,
@@ -306,7 +307,8 @@ public final class ForcedRecovery {
 					.filter(this.layout::isSelfContained)
 					.map((maps) -> surviving.checkpoint(maps, founders, this.layout)),
 				(built) -> built.ifPresentOrElse((checkpoint) -> {
-					this.successor = new Successor(new GroupLocation(groupId, founders, 0), checkpoint, outcome);
+					this.successor = new Successor(new GroupLocation(groupId, founders, 0), checkpoint, outcome,
+							this.state.clocks().followedNanos());
 					current.requester.accept(outcome);
 				}, () -> refuse(new Refused(Reason.SEVERAL_GROUPS))));
 	}

@@ -104,11 +104,16 @@ final class Survey {
 
 	/**
 	 * Return whether further votes cannot change the decision. An operator waits for all
-	 * of them, to learn the reason that lasts.
+	 * of them, to learn the reason that lasts, and for those that are busy, as a replica
+	 * with a damaged disk is at its first vote.
 	 */
 	boolean isComplete() {
+		Refused objection = objection();
+		if (this.proposal.automatic() && objection != null) {
+			return true;
+		}
 		return this.votes.keySet().containsAll(this.voters.keySet())
-				|| (this.proposal.automatic() && objection() != null);
+				&& (objection == null || objection.reason() != Reason.BUSY);
 	}
 
 	/**
