@@ -1,5 +1,7 @@
 package dev.viewstamped.sample.config.security;
 
+import java.util.Objects;
+
 import dev.viewstamped.sample.config.Http;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,9 +46,13 @@ class SecretReadTests {
 	 * Read a secret, and return the newest audit record.
 	 */
 	private JsonNode read(String path, String user, String... headers) {
-		assertThat(this.http
-			.get("/config-server/" + path, StringUtils.concatenateStringArrays(AccessTableTests.basic(user), headers))
-			.body()).contains("s3cret");
+		assertThat(
+				this.http
+					.get("/config-server/" + path,
+							Objects.requireNonNull(
+									StringUtils.concatenateStringArrays(AccessTableTests.basic(user), headers)))
+					.body())
+			.contains("s3cret");
 		return Http.json(this.http.get("/api/v1/audit?size=1", AccessTableTests.basic("root"))).at("/records/0");
 	}
 
