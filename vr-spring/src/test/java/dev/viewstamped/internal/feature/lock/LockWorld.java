@@ -177,9 +177,9 @@ final class LockWorld {
 		Process(double rate, @Nullable ChangeFeed feed) {
 			this.rate = rate;
 			LockTable shared = Objects.requireNonNull(LockWorld.this.table);
-			UUID id = new UUID(7, LockWorld.this.processes.size());
+			int number = LockWorld.this.processes.size() + 1;
 			this.requests = new LocalLockRequests(this, LEASE, () -> "process", this.time,
-					() -> new UUID(id.getLeastSignificantBits(), LockWorld.this.opNumber), new Background(this),
+					() -> new UUID(number, LockWorld.this.opNumber), new Background(this),
 					(task) -> new Thread(task).start());
 			if (feed != null) {
 				this.requests.listen(feed, shared);
