@@ -198,7 +198,7 @@ class LockLeaseTests {
 
 	@Test
 	void restoredReplicaLoadsAllLeases() {
-		for (int i = 0; i < 1001; i++) {
+		for (int i = 1; i <= 1001; i++) {
 			this.world.run(new RenewSession(new UUID(i, i), "client", 1000, true));
 		}
 		LockWorld.Process restored = this.world.new Process(1);
