@@ -47,8 +47,8 @@ public interface HeldLock extends AutoCloseable {
 	/**
 	 * Reset the lease of a lock that was acquired with an explicit lease. The new lease
 	 * starts now and may be shorter than the old one. If the old lease has expired, the
-	 * lock is reacquired, unless another holder has had it since or the lease expired
-	 * more than {@code vr.locks.lease} ago.
+	 * lock is reacquired, unless another holder has had it since, the lease expired more
+	 * than {@code vr.locks.lease} ago, or a forced recovery has followed the grant.
 	 * <p>
 	 * This method does not change a lock that was acquired without an explicit lease,
 	 * because its process renews it automatically.

@@ -312,7 +312,8 @@ final class LocalLockRequest {
 		Long end = this.releaseAtNanos;
 		long delayNanos = (end != null) ? end - this.time.monotonicNanos() : 0;
 		return (delayNanos > 0) ? new RenewLock(this.id, nextRenewal(),
-				LeaseDeadline.leaseMillisForDelay(Duration.ofNanos(delayNanos)), true) : new ReleaseLock(this.id);
+				LeaseDeadline.leaseMillisForDelay(Duration.ofNanos(delayNanos)), true, false)
+				: new ReleaseLock(this.id);
 	}
 
 	/**

@@ -321,7 +321,7 @@ final class LocalLockRequests {
 		LeaseDeadline next = LeaseDeadline.startingNow(explicitLease, this.time);
 		long number = request.nextRenewal();
 		request.shorten(next);
-		if (!renewal.execute(new RenewLock(request.id(), number, explicitLease.toMillis(), false))) {
+		if (!renewal.execute(new RenewLock(request.id(), number, explicitLease.toMillis(), false, !request.isHeld()))) {
 			lose(request);
 			return false;
 		}

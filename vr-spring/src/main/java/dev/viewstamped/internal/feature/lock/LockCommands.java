@@ -81,9 +81,11 @@ final class LockCommands {
 	 * later one is ignored
 	 * @param leaseMillis the length of the lease
 	 * @param last whether the lock is released when this lease expires
+	 * @param reacquires whether the previous lease has expired by the holder's clock
 	 */
 	@UsesGlobalState
-	record RenewLock(LockRequestId id, long number, long leaseMillis, boolean last) implements Command<Boolean> {
+	record RenewLock(LockRequestId id, long number, long leaseMillis, boolean last,
+			boolean reacquires) implements Command<Boolean> {
 
 	}
 

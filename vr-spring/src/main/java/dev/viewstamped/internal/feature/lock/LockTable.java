@@ -237,6 +237,10 @@ public final class LockTable {
 		if (request == null || request.state() == RequestState.WAITING) {
 			return false;
 		}
+		if (command.reacquires() && this.pause.follows(request.queuePosition())) {
+			// The lost part of the log may have had another holder
+			return false;
+		}
 		if (command.number() <= request.renewals()) {
 			return request.state() == RequestState.HELD;
 		}

@@ -86,7 +86,7 @@ class LockTableTests {
 		}).satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.STATE_FULL));
 		assertThat(locks()).hasSizeGreaterThan(500);
 		for (long number = 1; number <= 10; number++) {
-			assertThat(run(new RenewLock(new LockRequestId(SHOP, number), 1, 60_000, true))).isTrue();
+			assertThat(run(new RenewLock(new LockRequestId(SHOP, number), 1, 60_000, true, false))).isTrue();
 		}
 		assertThat(run(new RenewSession(SHOP, "shop:8080", 10_000, false))).isTrue();
 		assertThat(release(SHOP, 11)).isTrue();
@@ -147,14 +147,14 @@ class LockTableTests {
 	void lockWithExpiredExplicitLeaseIsHeldUntilContended() {
 		requestWithLease(SHOP, 1, 5000);
 		run(new EndLease(new LockRequestId(SHOP, 1), this.opNumber));
-		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 1, 7000, false)))
+		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 1, 7000, false, false)))
 			.as("no other process requested the lock")
 			.isTrue();
 		run(new EndLease(new LockRequestId(SHOP, 1), this.opNumber));
-		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 1, 7000, false))).as("the request arrives late")
+		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 1, 7000, false, false))).as("the request arrives late")
 			.isFalse();
 		assertThat(request(DEPOT, 1, false)).isEqualTo(granted());
-		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 2, 7000, false))).isFalse();
+		assertThat(run(new RenewLock(new LockRequestId(SHOP, 1), 2, 7000, false, false))).isFalse();
 		assertThat(release(SHOP, 1)).isFalse();
 	}
 
@@ -180,7 +180,7 @@ class LockTableTests {
 	@Test
 	void delayedReleaseFreesLockWhenLeaseExpires() {
 		request(SHOP, 1, true);
-		run(new RenewLock(new LockRequestId(SHOP, 1), 1, 3000, true));
+		run(new RenewLock(new LockRequestId(SHOP, 1), 1, 3000, true, false));
 		long releasedAt = this.opNumber;
 		run(new EndLease(LockRequestId.ofSession(SHOP), 0));
 		assertThat(request(DEPOT, 1, false).outcome()).isEqualTo(Outcome.REFUSED);
@@ -191,8 +191,8 @@ class LockTableTests {
 	@Test
 	void delayedReleaseFreesLockOnTimeWithoutLeaseWatch() {
 		request(SHOP, 1, true);
-		run(new RenewLock(new LockRequestId(SHOP, 1), 1, LeaseDeadline.leaseMillisForDelay(Duration.ofHours(23)),
-				true));
+		run(new RenewLock(new LockRequestId(SHOP, 1), 1, LeaseDeadline.leaseMillisForDelay(Duration.ofHours(23)), true,
+				false));
 		this.group.runTimer(this.opNumber += TimeUnit.HOURS.toMicros(23) - 1000);
 		assertThat(locks()).hasSize(1);
 		this.group.runTimer(this.opNumber += 10_000);

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.feature.lock;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,6 +36,8 @@ import dev.viewstamped.internal.protocol.replica.SampleBackups;
 import dev.viewstamped.internal.protocol.replica.SettableTime;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.support.LongPoll;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +77,19 @@ final class LockWorld {
 
 	synchronized BackupFile backUp() {
 		return SampleBackups.of(this.group.service().snapshot(), this.opNumber, 0, Versions.FIRST);
+	}
+
+	synchronized Snapshot snapshot() {
+		return this.group.service().snapshot();
+	}
+
+	/**
+	 * Replace the group with the successor that a survivor with the given state founds.
+	 */
+	synchronized void recover(Snapshot surviving) {
+		this.group.service()
+			.restore(++this.opNumber, surviving.withOnlyEntry(StateLayout.RECOVERY, new byte[0],
+					Long.toString(this.opNumber).getBytes(StandardCharsets.US_ASCII)));
 	}
 
 	/**
