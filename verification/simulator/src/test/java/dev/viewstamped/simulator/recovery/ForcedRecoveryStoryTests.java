@@ -452,6 +452,93 @@ class ForcedRecoveryStoryTests {
 		});
 	}
 
+	/**
+	 * B is still a standby of the successor, and does not know that C has become a
+	 * member.
+	 */
+	@Test
+	void absentMemberMustConsentToTheNextRecovery() {
+		tell(RecoveryOptions.of(3).continuing(), (world) -> {
+			world.lose(B, C);
+			assertRecovered(world.recover(A, B, C));
+			world.drop(B, A, PrepareOk.class, Ping.class, Pong.class);
+			world.start(B);
+			world.until("B has the state", () -> !world.machine(B).applied().isEmpty());
+			world.isolate(B);
+			world.later(2);
+			world.start(C);
+			world.converge(A, C);
+			String token = world.commit(A);
+			world.heal();
+			world.isolate(C);
+			world.wipe(A);
+			world.later(10);
+			assertThat(world.checker().recoveries()).as("STORY").hasSize(1);
+			assertRefused(world.recover(B), Reason.SILENT, C);
+			world.heal();
+			assertThat(world.converge(A, B, C)).contains(token);
+		});
+	}
+
+	/**
+	 * B and D would be a quorum of the next epoch, but nobody knows that it has started.
+	 */
+	@Test
+	void epochThatHasNotStartedHasNoQuorum() {
+		tell(RecoveryOptions.of(3), (world) -> {
+			world.addStandby(A);
+			world.later(1);
+			world.drop(B, A, PrepareOk.class);
+			world.drop(C, A, PrepareOk.class);
+			world.askToReconfigure(A, A, B, D);
+			world.later(0.5);
+			world.lose(C);
+			world.wipe(A);
+			world.heal();
+			world.later(10);
+			assertThat(world.machine(B).report().available()).isFalse();
+			assertRecovered(world.recover(B, C));
+			world.converge(A, B, D);
+		});
+	}
+
+	@Test
+	void successorDoesNotUpgradeWithoutItsAbsentMembers() {
+		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
+			world.machine(A).crash();
+			world.machine(A).deploy(1);
+			world.start(A);
+			world.converge(A, B, C);
+			world.lose(B, C);
+			assertRecovered(world.recover(A, B, C));
+			world.later(5);
+			assertThat(world.membership(A).versions().level()).as("STORY").isZero();
+			world.start(B, C);
+			world.converge(A, B, C);
+		});
+	}
+
+	/**
+	 * The survivor is not in the settings of the others, and is slow to admit them.
+	 */
+	@Test
+	void membersThatKnowOfASuccessorFormNoEmptyGroup() {
+		tell(RecoveryOptions.of(3), (world) -> {
+			world.addStandby(A);
+			world.lose(A, B, C);
+			assertRecovered(world.recover(D, A, B, C));
+			world.drop(-1, D, Rejoin.class);
+			List.of(A, B, C).forEach((member) -> world.machine(member).letNextProcessBootstrap());
+			world.start(A);
+			world.later(2);
+			world.start(B, C);
+			world.later(5);
+			assertThat(world.machine(A).report().status()).as("STORY").isEqualTo(Status.RECOVERING);
+			world.heal();
+			world.converge(A, B, C, D);
+		});
+	}
+
 	@Test
 	void longestIntactPrefixIsRecoveredOnlyOnRequest() {
 		tell(RecoveryOptions.of(3).withDisks().continuing(), (world) -> {

@@ -13,8 +13,10 @@ import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.ClientSession;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.Network;
@@ -22,6 +24,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.Successor;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.storage.DurableOptions;
 import dev.viewstamped.internal.storage.DurableStorage;
@@ -64,6 +67,10 @@ final class Machine implements SimulatedLoop.Host {
 
 	private int incarnation;
 
+	private boolean mayBootstrap = true;
+
+	private @Nullable UpgradeOptions release;
+
 	private @Nullable Running running;
 
 	private @Nullable OpenDisk open;
@@ -91,7 +98,22 @@ final class Machine implements SimulatedLoop.Host {
 	}
 
 	private ReplicaOptions settings() {
-		return this.world.options().replicaOptions(this.memberId, this.world.randomId(), this.incarnation == 0);
+		ReplicaOptions options = this.world.options()
+			.replicaOptions(this.memberId, this.world.randomId(), this.mayBootstrap);
+		this.mayBootstrap = false;
+		return (this.release != null) ? options.withUpgrades(this.release) : options;
+	}
+
+	void letNextProcessBootstrap() {
+		this.mayBootstrap = true;
+	}
+
+	/**
+	 * Let later processes run a release with another application level.
+	 */
+	void deploy(int level) {
+		this.release = new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, level), ""),
+				RecoveryOptions.TIMEOUT_NANOS);
 	}
 
 	private void start(ReplicaOptions options, @Nullable Successor successor) {

@@ -183,6 +183,14 @@ final class World {
 		operate(at, IntStream.of(members).mapToObj(RecoveryOptions::address).toList(), OperatorRequest.INHERIT);
 	}
 
+	/**
+	 * Ask for other members once, without waiting for the outcome.
+	 */
+	void askToReconfigure(int at, int... members) {
+		ask(at, membership(at).epoch(), IntStream.of(members).mapToObj(RecoveryOptions::address).toList(),
+				OperatorRequest.INHERIT);
+	}
+
 	void limitReplicationQuorum(int at, int max) {
 		operate(at, List.of(), max);
 	}
@@ -190,10 +198,14 @@ final class World {
 	private void operate(int at, List<String> addresses, int replicationQuorumMax) {
 		long epoch = membership(at).epoch();
 		until("the epoch has ended", () -> {
-			machine(at).input((replica) -> replica.onClientMessage(1, new OperatorRequest(new UUID(0, 1), 1,
-					OperatorCommand.RECONFIGURE, epoch, addresses, replicationQuorumMax)));
+			ask(at, epoch, addresses, replicationQuorumMax);
 			return membership(at).epoch() > epoch;
 		});
+	}
+
+	private void ask(int at, long epoch, List<String> addresses, int replicationQuorumMax) {
+		machine(at).input((replica) -> replica.onClientMessage(1, new OperatorRequest(new UUID(0, 1), 1,
+				OperatorCommand.RECONFIGURE, epoch, addresses, replicationQuorumMax)));
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
+import dev.viewstamped.internal.protocol.model.Lineage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
@@ -37,10 +38,13 @@ final class VersionSurvey {
 		for (Member member : membership.configuration().members()) {
 			add(member, false);
 		}
+		Lineage lineage = membership.lineage();
+		lineage.absent().forEach((member) -> add(member, false));
 		// A standby that has had no contact for this long has resigned
 		long resignNanos = StandbyLifecycle.SILENT_TIMEOUTS * state.timing().viewChangeTimeoutNanos();
 		for (Standby standby : membership.standbys()) {
-			if (standby.memberId() == state.self() || failureDetector.silentNanos(standby.memberId()) <= resignNanos) {
+			if (!lineage.isAbsent(standby.memberId()) && (standby.memberId() == state.self()
+					|| failureDetector.silentNanos(standby.memberId()) <= resignNanos)) {
 				add(new Member(standby.memberId(), standby.address()), true);
 			}
 		}

@@ -210,7 +210,7 @@ public final class ForcedRecovery {
 			return;
 		}
 		Survey survey = new Survey(this.voter.ownVote(this.state.randomId()), current.automatic, surviving.groupId(),
-				configurations(current, surviving), surviving.lastMembership().standbys(), current.gone);
+				configurations(current, surviving), surviving.lastMembership(), current.gone);
 		current.survey = survey;
 		current.deadlineNanos = this.state.nowNanos() + SURVEY_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
 		current.nextSendNanos = this.state.nowNanos();

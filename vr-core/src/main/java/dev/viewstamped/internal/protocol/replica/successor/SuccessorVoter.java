@@ -228,6 +228,8 @@ public final class SuccessorVoter {
 			this.state.stop(new Condition.Succeeded(this.state.groupId(), location.groupId()));
 			return;
 		}
+		// The successor may be slow to admit this replica
+		this.state.bootstrapConsent().groupFound();
 		this.leaving = hasState();
 		Standby listed = message.membership().standby(this.state.self());
 		UUID processId = this.state.options().processId();

@@ -16,7 +16,9 @@ import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.SuccessorVote;
 import dev.viewstamped.internal.protocol.message.SuccessorVote.Standing;
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Lineage;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
@@ -44,6 +46,9 @@ final class Survey {
 
 	private final SortedMap<Integer, Member> voters = new TreeMap<>();
 
+	/** Absent members, which may have returned without the survivor's knowledge. */
+	private final Lineage lineage;
+
 	private final Set<Integer> gone;
 
 	private final Map<Integer, SuccessorVote> votes = new HashMap<>();
@@ -53,16 +58,20 @@ final class Survey {
 	 * @param own the survivor's own vote
 	 * @param groupId the ID of the old group
 	 * @param configurations the configurations in which that group may be
+	 * @param last the membership with which the survivor's log ends
 	 * @param gone the members that an operator has confirmed to be gone
 	 */
-	Survey(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations,
-			List<Standby> standbys, Set<Integer> gone) {
+	Survey(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations, Membership last,
+			Set<Integer> gone) {
 		this.proposal = new ProposeSuccessor(own.header(), own.successor(), own.position(), automatic);
 		this.groupId = groupId;
 		this.configurations = configurations;
 		this.gone = gone;
-		standbys.forEach(
-				(standby) -> this.voters.put(standby.memberId(), new Member(standby.memberId(), standby.address())));
+		this.lineage = last.lineage();
+		this.lineage.absent().forEach((member) -> this.voters.put(member.memberId(), member));
+		last.standbys()
+			.forEach((standby) -> this.voters.put(standby.memberId(),
+					new Member(standby.memberId(), standby.address())));
 		configurations
 			.forEach((each) -> each.members().forEach((member) -> this.voters.put(member.memberId(), member)));
 		this.votes.put(self(), own);
@@ -77,7 +86,7 @@ final class Survey {
 	}
 
 	/**
-	 * Return all members and standbys, in ascending order of ID.
+	 * Return all members, absent or not, and standbys, in ascending order of ID.
 	 */
 	Collection<Member> voters() {
 		return this.voters.values();
@@ -133,8 +142,12 @@ final class Survey {
 
 	/** No quorum depends on a standby, so an operator need not vouch for it. */
 	private boolean isExcused(Member voter) {
-		return !this.proposal.automatic() && (this.gone.contains(voter.memberId())
-				|| this.configurations.stream().noneMatch((each) -> each.contains(voter.memberId())));
+		return !this.proposal.automatic() && (this.gone.contains(voter.memberId()) || !mayBeMember(voter.memberId()));
+	}
+
+	private boolean mayBeMember(int memberId) {
+		return this.lineage.isAbsent(memberId)
+				|| this.configurations.stream().anyMatch((each) -> each.contains(memberId));
 	}
 
 	private @Nullable Refused objection() {
@@ -170,7 +183,9 @@ final class Survey {
 			long others = count(configuration, (vote) -> hasLog(vote) && vote.header().from() != self());
 			boolean othersSuffice = others > 0
 					&& others >= Math.min(quorums.replication(), quorums.neededOthersToRecover());
-			if (count(configuration, (vote) -> vote.standing() == Standing.ACTIVE) >= quorums.viewChange()
+			// Only the members of the epoch before can commit a reconfiguration
+			boolean started = !with((vote) -> vote.knownEpoch() >= configuration.epoch()).isEmpty();
+			if ((started && count(configuration, (vote) -> vote.standing() == Standing.ACTIVE) >= quorums.viewChange())
 					|| (this.proposal.automatic() && othersSuffice)) {
 				return true;
 			}
