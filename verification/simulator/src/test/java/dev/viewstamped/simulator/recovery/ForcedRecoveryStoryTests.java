@@ -502,6 +502,27 @@ class ForcedRecoveryStoryTests {
 		});
 	}
 
+	/**
+	 * E has consented to the first recovery, and still has its log when the second asks
+	 * it.
+	 */
+	@Test
+	void logOfAPredecessorDoesNotBlockTheNextRecovery() {
+		tell(RecoveryOptions.of(5), (world) -> {
+			world.later(1);
+			world.wipe(A, B, C);
+			world.later(3);
+			world.drop(E, D, Rejoin.class);
+			assertRecovered(world.recover(D));
+			world.converge(A, B, C, D);
+			world.wipe(B, C, D);
+			world.later(3);
+			assertRecovered(world.recover(A));
+			world.heal();
+			world.converge(A, B, C, D, E);
+		});
+	}
+
 	@Test
 	void successorDoesNotUpgradeWithoutItsAbsentMembers() {
 		tell(RecoveryOptions.of(3).withDisks(), (world) -> {

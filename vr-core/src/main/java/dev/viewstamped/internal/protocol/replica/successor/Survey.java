@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.SuccessorVote;
 import dev.viewstamped.internal.protocol.message.SuccessorVote.Standing;
@@ -105,10 +106,13 @@ final class Survey {
 	}
 
 	/**
-	 * Record a vote. It replaces the sender's earlier one.
+	 * Record a vote. It replaces the sender's earlier one. The log of a predecessor
+	 * counts as no state, because it has already been given up.
 	 */
 	void add(SuccessorVote vote) {
-		this.votes.put(vote.header().from(), vote);
+		boolean replaced = this.lineage.predecessors().contains(vote.header().groupId());
+		this.votes.put(vote.header().from(), replaced
+				? new SuccessorVote(vote.header(), vote.successor(), Standing.NO_STATE, Viewstamp.ZERO, 0) : vote);
 	}
 
 	/**
