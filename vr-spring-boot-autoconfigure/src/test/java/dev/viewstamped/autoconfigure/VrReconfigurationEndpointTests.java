@@ -144,6 +144,7 @@ class VrReconfigurationEndpointTests {
 				"{\"expectedEpoch\":[0,1],\"members\":[\"a:1\"]}", "x".repeat(100_000))) {
 			assertThat(post("/reconfiguration", body).statusCode()).as(body).isEqualTo(400);
 		}
+		assertThat(post("/recovery", "%7B%22gone").body()).contains("not valid JSON", "Content-Type: application/json");
 		assertThat(this.node.requests()).isEmpty();
 	}
 

@@ -14,6 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -22,7 +23,6 @@ import org.springframework.http.HttpInputMessage;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.HttpMessageConverter;
-import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.context.request.RequestAttributes;
@@ -77,21 +77,21 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 			Class<? extends HttpMessageConverter<?>> converterType) throws IOException {
 		byte[] body = inputMessage.getBody().readNBytes(MAX_BODY_LENGTH + 1);
 		if (body.length > MAX_BODY_LENGTH) {
-			throw new HttpMessageNotReadableException("The body is larger than " + MAX_BODY_LENGTH + " bytes",
-					inputMessage);
+			throw new RefusedBodyException(WebEndpointResponse.STATUS_BAD_REQUEST,
+					"The body is larger than " + MAX_BODY_LENGTH + " bytes");
 		}
 		try {
 			return new Replaced(inputMessage.getHeaders(), new ByteArrayInputStream(withStrings(body)));
 		}
 		catch (JacksonException ex) {
-			throw new HttpMessageNotReadableException("The body is not valid JSON: " + ex.getOriginalMessage(), ex,
-					inputMessage);
+			throw new RefusedBodyException(WebEndpointResponse.STATUS_BAD_REQUEST,
+					"The body is not valid JSON. Check its syntax, and send it with the header 'Content-Type: application/json'");
 		}
 	}
 
 	@ExceptionHandler
-	ResponseEntity<byte[]> refuse(UnknownFieldException ex) {
-		return ResponseEntity.status(GroupOperations.UNPROCESSABLE)
+	ResponseEntity<byte[]> refuse(RefusedBodyException ex) {
+		return ResponseEntity.status(ex.status)
 			.contentType(MediaType.APPLICATION_JSON)
 			.body(this.mapper.writeValueAsBytes(this.mapper.createObjectNode().put("message", ex.getMessage())));
 	}
@@ -102,7 +102,9 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 		}
 		for (String field : object.propertyNames()) {
 			if (!fields().contains(field)) {
-				throw new UnknownFieldException(field);
+				throw new RefusedBodyException(GroupOperations.UNPROCESSABLE,
+						"The request has the unknown field '%s'. The fields are %s"
+							.formatted(GroupOperations.truncate(field), String.join(", ", fields())));
 			}
 		}
 		JsonNode limit = object.get(LIMIT);
@@ -110,7 +112,7 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 			object.put(LIMIT, limit.toString());
 		}
 		object.propertyStream().toList().forEach((property) -> {
-			String joined = joined(property.getValue());
+			String joined = joined(property.getValue(), RecoveryOperation.GONE.equals(property.getKey()));
 			if (joined != null) {
 				object.put(property.getKey(), joined);
 			}
@@ -118,13 +120,13 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 		return this.mapper.writeValueAsBytes(object);
 	}
 
-	private static @Nullable String joined(JsonNode value) {
+	private static @Nullable String joined(JsonNode value, boolean acceptsNumbers) {
 		if (!value.isArray()) {
 			return null;
 		}
 		StringJoiner joined = new StringJoiner(",");
 		for (JsonNode element : value) {
-			if (!element.isString() && !element.isNumber()) {
+			if (!element.isString() && !(acceptsNumbers && element.isNumber())) {
 				return null;
 			}
 			joined.add(element.asString());
@@ -133,11 +135,13 @@ public class ReconfigurationBodyAdvice extends RequestBodyAdviceAdapter {
 	}
 
 	@SuppressWarnings("serial")
-	static final class UnknownFieldException extends RuntimeException {
+	static final class RefusedBodyException extends RuntimeException {
 
-		UnknownFieldException(String field) {
-			super("The request has the unknown field '%s'. The fields are %s".formatted(GroupOperations.truncate(field),
-					String.join(", ", fields())));
+		private final int status;
+
+		RefusedBodyException(int status, String message) {
+			super(message);
+			this.status = status;
 		}
 
 	}
