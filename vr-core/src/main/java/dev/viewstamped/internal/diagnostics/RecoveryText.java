@@ -31,7 +31,8 @@ public final class RecoveryText {
 				: "Commands that members %s acknowledged after op %s (%s) may be lost".formatted(it.lost(),
 						it.lastOpNumber(), Instant.EPOCH.plusNanos(it.lastTimestampNanos()));
 		return kept + lost + ((it.uncommitted() > 0)
-				? ". Entries that were not known to be committed have now taken effect: " + it.uncommitted() : "");
+				? ". Entries that were not known to be committed have now taken effect: " + it.uncommitted() : "")
+				+ ". The new group starts with this member alone, and takes the others back once they run without state";
 	}
 
 	private static String refused(RecoveryOutcome.Refused it) {
@@ -40,7 +41,7 @@ public final class RecoveryText {
 			.map((replica) -> "member " + replica.memberId()
 					+ (replica.address().isEmpty() ? "" : " (" + replica.address() + ")"))
 			.collect(Collectors.joining(", "));
-		String confirm = "repeat the request with the JSON body {\"gone\":%s}"
+		String confirm = "request the recovery with the JSON body {\"gone\":%s}"
 			.formatted(it.replicas().stream().map(Member::memberId).toList().toString().replace(" ", ""));
 		return switch (it.reason()) {
 			case NOT_RUNNING ->
@@ -60,7 +61,7 @@ public final class RecoveryText {
 			case HAS_QUORUM -> "The group has a quorum and needs no recovery. The state is at " + replicas;
 			case BUSY -> (replicas.isEmpty() ? "The group is still making progress"
 					: "A recovery or a read of the disk is in progress at " + replicas)
-					+ ". Repeat the request in a few seconds";
+					+ ". A recovery may be possible in a few seconds";
 			case OTHER_GROUP -> "There is another group of this name, at " + replicas
 					+ ". Stop the replicas of the group that you do not want to keep";
 			case MORE_RECENT_LOG -> "There is a more recent log at " + replicas

@@ -32,7 +32,7 @@ function recover(node) {
 		action: (form) => write('POST', 'recovery', { json: { gone: form.getAll('gone').map(Number) } }),
 		body: [
 			el('p', 'A new group starts with the state and the whole log of this replica. Commands that only the missing members had are lost, ',
-				'and those members stop if they come back with their state.'),
+				'and those members stop if they come back with their state. If they still serve out of reach, there will be two groups.'),
 			silent.map((member) => el('label.check', el('input', { type: 'checkbox', name: 'gone', value: member.memberId, required: true }),
 				`Member ${member.memberId} at ${member.address} is gone for good`)),
 		],

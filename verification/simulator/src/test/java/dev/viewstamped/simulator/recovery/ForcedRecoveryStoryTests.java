@@ -352,6 +352,20 @@ class ForcedRecoveryStoryTests {
 	}
 
 	@Test
+	void stoppedMemberDoesNotClaimToWaitForAnAutomaticRecovery() {
+		tell(RecoveryOptions.of(3).continuing(), (world) -> {
+			world.checker().operatorIsMisinformed();
+			world.lose(B);
+			world.isolate(C);
+			assertWaits(world, A, Reason.SILENT, B, C);
+			assertRecovered(world.recover(C, A, B));
+			world.heal();
+			world.until("A has stopped", () -> world.machine(A).report().status() == Status.STOPPED);
+			assertThat(world.machine(A).report().membership().recovery().latest()).as("STORY").isNull();
+		});
+	}
+
+	@Test
 	void silentStandbyBlocksUntilItsAddressAsksToJoin() {
 		tell(RecoveryOptions.of(3).continuing(), (world) -> {
 			world.addStandby(A);

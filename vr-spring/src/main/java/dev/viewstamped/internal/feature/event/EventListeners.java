@@ -313,7 +313,7 @@ final class EventListeners {
 	void replicaDetached(boolean detachedNow) {
 		if (detachedNow && !this.detached && !this.subscribers.isEmpty()) {
 			logger.warn("The local replica no longer follows its group, so the @ReplicatedEventListener methods of "
-					+ this.subscribers.keySet() + " receive no further events");
+					+ this.subscribers.keySet() + " receive no events until it does again");
 			this.subscribers.values().forEach(Subscriber::detach);
 		}
 		this.detached = detachedNow;

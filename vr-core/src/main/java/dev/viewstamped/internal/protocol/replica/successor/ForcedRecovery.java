@@ -122,7 +122,9 @@ public final class ForcedRecovery {
 	}
 
 	public RecoveryReport report() {
-		return new RecoveryReport(this.state.participants().membership().lineage(), this.latest);
+		// A stopped replica no longer waits to continue by itself
+		boolean obsolete = this.latest instanceof Refused && this.state.status() == Status.STOPPED;
+		return new RecoveryReport(this.state.participants().membership().lineage(), obsolete ? null : this.latest);
 	}
 
 	/**
