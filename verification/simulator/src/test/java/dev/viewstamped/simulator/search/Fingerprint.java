@@ -59,11 +59,13 @@ final class Fingerprint {
 			"StepDown.lastProgressNanos", "Durability.watch", "FailureDetector.ownObstacle");
 
 	/**
-	 * The classes for reconfiguration, upgrades, pings and local callers.
+	 * The classes for reconfiguration, forced recovery, upgrades, pings and local
+	 * callers.
 	 */
 	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("Participants", "Epochs", "EpochAnnouncements",
 			"StandbyLifecycle", "LeadershipTransfer", "OperatorRequests", "Reconfiguration", "JoinRequests",
-			"PrimaryLink", "ReconfigurationProgress", "Restore", "Upgrade", "UpgradeSuccession");
+			"PrimaryLink", "ForcedRecovery", "SuccessorVoter", "Readmission", "ReconfigurationProgress", "Restore",
+			"Upgrade", "UpgradeSuccession");
 
 	/** The classes that a replica no longer uses once it has state. */
 	private static final Set<String> WITHOUT_STATE = Set.of("Bootstrap", "CrashRecovery");
