@@ -50,7 +50,7 @@ class MemberIdReuseTests {
 
 	@Test
 	void reusingMemberIdsIsCaught() {
-		NaiveRule.replace("nextMemberId++;", "")
+		NaiveRule.replace("nextMemberId++;", "nextMemberId;")
 			.isCaughtBy(getClass(), "newcomersGetNewIds", "S12-ID-REUSED", "gets id 4");
 	}
 
