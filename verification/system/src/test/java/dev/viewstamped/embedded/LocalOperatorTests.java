@@ -51,7 +51,7 @@ class LocalOperatorTests {
 
 	private static final String CLIENT_SECRET = "secret-of-the-clients";
 
-	private static final Pattern COMMAND = Pattern.compile("`(.+)`");
+	private static final Pattern COMMAND = Pattern.compile("`([^`]+/operator/backup[^`]*)`");
 
 	private final Http http = new Http();
 
@@ -156,7 +156,7 @@ class LocalOperatorTests {
 	}
 
 	/**
-	 * Run the command that a text quotes, and return what it prints.
+	 * Run the backup command that a text quotes, and return what it prints.
 	 */
 	private String run(String text, String secret) throws Exception {
 		ProcessBuilder shell = new ProcessBuilder("sh", "-c",

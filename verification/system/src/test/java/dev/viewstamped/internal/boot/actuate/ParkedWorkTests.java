@@ -45,6 +45,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import org.springframework.util.Assert;
 import org.springframework.web.context.WebApplicationContext;
 
@@ -224,18 +225,24 @@ class ParkedWorkTests {
 		return backup().getBean(VrOperations.class);
 	}
 
+	/** The endpoint as a user with the role that write operations need. */
 	private static MockMvcTester web() {
-		return MockMvcTester.from((WebApplicationContext) backup());
+		return webAs("OPERATOR");
+	}
+
+	private static MockMvcTester webAs(@Nullable String role) {
+		return MockMvcTester.from((WebApplicationContext) backup(),
+				(builder) -> builder.defaultRequest(MockMvcRequestBuilders.get("/").with((request) -> {
+					if (role != null) {
+						request.setUserPrincipal(() -> "user");
+						request.addUserRole(role);
+					}
+					return request;
+				})).build());
 	}
 
 	private static JsonNode get(String path, @Nullable String role) {
-		MvcTestResult result = web().get().uri("/actuator/vr/" + path).with((request) -> {
-			if (role != null) {
-				request.setUserPrincipal(() -> "user");
-				request.addUserRole(role);
-			}
-			return request;
-		}).exchange();
+		MvcTestResult result = webAs(role).get().uri("/actuator/vr/" + path).exchange();
 		assertThat(result).hasStatusOk();
 		return JsonMapper.shared().readTree(result.getResponse().getContentAsByteArray());
 	}
