@@ -108,7 +108,11 @@ final class RecoveryChecker {
 				"S30-PREDECESSOR-ENDS", "%s commits op %d after %s", machine.name(), inside.commitNumber(), replaced);
 		if (inside.status() == Status.STOPPED) {
 			Condition condition = machine.report().condition();
-			check(condition instanceof Condition.Succeeded, "NOT-STOPPED", "%s stopped: %s", machine.name(), condition);
+			// If every STARTEPOCH is lost, another message of the successor fences it off
+			boolean fenced = condition instanceof Condition.OtherGroup other
+					&& this.built.containsKey(other.otherGroupId());
+			check(fenced || condition instanceof Condition.Succeeded, "NOT-STOPPED", "%s stopped: %s", machine.name(),
+					condition);
 			check(replaced != null, "S30-DURABLE-SUCCESSOR", "%s stopped for a successor that a crash can undo",
 					machine.name());
 		}
