@@ -79,7 +79,7 @@ class SimulatorTests {
 	/** Seeds that once failed in a way that the default seeds do not cover. */
 	@ParameterizedTest
 	@Tag("slow")
-	@ValueSource(longs = { 1389, 2833, 3964, 4090, 4931, 4935, 9245, 10127, 10394, 11746, 18779, 19442, 774430,
+	@ValueSource(longs = { 1139, 1389, 2833, 3964, 4090, 4931, 4935, 9245, 10127, 10394, 11746, 18779, 19442, 774430,
 			15010921, 15018055 })
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	@Tag("thorough")

@@ -62,6 +62,10 @@ final class ReconfigurationProgress {
 		if (membership.epoch() == 0) {
 			return Phase.NONE;
 		}
+		if (this.state.epoch() < membership.epoch()) {
+			// The replica stopped while it installed the state of that epoch
+			return Phase.TRANSITIONING;
+		}
 		return this.state.participants().isChecked() ? Phase.COMPLETE : Phase.TRANSITIONING;
 	}
 
