@@ -259,10 +259,11 @@ class MutationTests {
 						private Function<String, Tree> applied;
 						private void measure(ChangeFeed changes, Function<String, Tree> applied) {
 							this.applied = applied;"""), "S23-ONCE-PER-KEY").from(76),
-			Mutation.of("resumes a migration at the start of the map",
-					NaiveRule.replace("KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(job.map()))",
-							"KeyRange.ALL.cursor(work.tree(job.map()))"),
-					"S24-MIGRATED-ONCE")
+			Mutation
+				.of("resumes a migration at the start of the map",
+						NaiveRule.replace("KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(job.map()))",
+								"KeyRange.ALL.cursor(work.tree(job.map()))"),
+						"S24-MIGRATED-ONCE", "L10-LIVENESS-MIGRATION")
 				.from(258));
 
 	@ParameterizedTest

@@ -106,11 +106,15 @@ class RecoveryMutationTests {
 		mutation.rule().isCaughtBy(ForcedRecoveryStoryTests.class, mutation.story(), mutation.checks());
 	}
 
+	/**
+	 * Shows that the random runs can fail. Mutations that need a precise schedule are
+	 * left to their stories.
+	 */
 	@Test
 	@EnabledIfSystemProperty(named = "seeds", matches = ".+")
 	void randomRunsFindLostCommands() {
 		for (Mutation mutation : MUTATIONS) {
-			if (List.of("S30-WHOLE-LOG", "S30-MOST-RECENT").contains(mutation.checks()[0])) {
+			if (List.of("keeps only committed entries", "ignores a more recent log").contains(mutation.description())) {
 				System.out.printf("A replica that %s: %s%n", mutation,
 						mutation.rule().isFoundBySeeds(RecoveryRun.class, 1, 3000, "S30-"));
 			}
