@@ -52,6 +52,7 @@ class IncompatibleTomcatTests {
 	@Tag("slow")
 	void classThatTomcatDoesNotHaveLeadsToItsWebSockets(CapturedOutput output) {
 		assertLinked(new ChangedTomcat());
+		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> output.toString().contains(GIVEN_UP));
 		assertThat(output.toString().split(GIVEN_UP)).hasSize(2);
 		assertThat(output).contains("NoClassDefFoundError: planted");
 	}
@@ -63,6 +64,8 @@ class IncompatibleTomcatTests {
 		TransportNode changed = start(0, upgrades);
 		start(1, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
 		start(2, new ConnectionUpgradeStrategy(new TomcatSocketTakeover()));
+		// A starting application resets the log levels, so connect only afterwards
+		this.nodes.forEach((node) -> node.transport.start());
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(30))
 			.until(() -> changed.transport.connections().stream().filter(ConnectionReport::connected).count() == 2);
@@ -73,7 +76,6 @@ class IncompatibleTomcatTests {
 				"logging.level." + TomcatSocketTakeover.class.getName() + "=info");
 		this.nodes.add(node);
 		this.ports.set(memberId, node.port);
-		node.transport.start();
 		return node;
 	}
 
