@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.epoch.TargetMembers;
 import dev.viewstamped.internal.protocol.replica.epoch.WarmUp;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +63,7 @@ final class ReconfigurationProgress {
 		if (membership.epoch() == 0) {
 			return Phase.NONE;
 		}
-		if (this.state.epoch() < membership.epoch()) {
+		if (this.state.status() == Status.STOPPED && this.state.epoch() < membership.epoch()) {
 			// The replica stopped while it installed the state of that epoch
 			return Phase.TRANSITIONING;
 		}
