@@ -1,6 +1,7 @@
 package dev.viewstamped;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -90,6 +91,26 @@ public interface ReplicatedMap<K, V> {
 	 * expiry
 	 */
 	void put(K key, V value, Duration timeToLive);
+
+	/**
+	 * Set the value for the given key, and let the entry expire at a given time. To move
+	 * an entry to another key, pass the result of {@link #expiresAt}.
+	 * @param key the key
+	 * @param value the value
+	 * @param expiry the expiry time, or {@code null} for never, even if the map has a
+	 * {@linkplain #expireAfter time to live}. A time that has already been reached
+	 * removes the entry
+	 * @see #put(Object, Object, Duration)
+	 */
+	void putUntil(K key, V value, @Nullable Instant expiry);
+
+	/**
+	 * Return the time at which an entry expires, without deserializing its value.
+	 * @param key the key
+	 * @return the expiry time, or {@code null} if the key has no value or never expires.
+	 * A time after the year 2262 counts as never
+	 */
+	@Nullable Instant expiresAt(K key);
 
 	/**
 	 * Set the value for the given key, unless it has one.

@@ -158,6 +158,10 @@ public class StateView {
 		return tree(map.name()).contains(key) && !expiry(map).isExpired(key);
 	}
 
+	long expiryNanos(TypedMap<?, ?> map, byte[] key) {
+		return expiry(map).timeOf(key);
+	}
+
 	long size(TypedMap<?, ?> map) {
 		return tree(map.name()).size();
 	}

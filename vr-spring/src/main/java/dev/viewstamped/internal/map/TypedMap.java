@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.map;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -223,6 +224,29 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	public void put(K key, V value, Duration timeToLive) {
 		byte[] encoded = encode("key", key);
 		forWriting(key, encoded).put(this, encoded, requireValue(value), requirePositive(timeToLive));
+	}
+
+	@Override
+	public void putUntil(K key, V value, @Nullable Instant expiry) {
+		requireValue(value);
+		byte[] encoded = encode("key", key);
+		UnitOfWork work = forWriting(key, encoded);
+		Duration remaining = (expiry != null) ? Duration.between(Instant.ofEpochSecond(0, work.timeNanos()), expiry)
+				: null;
+		if (remaining == null || remaining.compareTo(Duration.ZERO) > 0) {
+			work.put(this, encoded, value, remaining);
+		}
+		else {
+			work.remove(this, encoded);
+		}
+	}
+
+	@Override
+	public @Nullable Instant expiresAt(K key) {
+		byte[] encoded = encode("key", key);
+		StateView view = forReading(key, encoded);
+		long nanos = view.contains(this, encoded) ? view.expiryNanos(this, encoded) : ExpiryTimes.NEVER;
+		return (nanos != ExpiryTimes.NEVER) ? Instant.ofEpochSecond(0, nanos) : null;
 	}
 
 	@Override

@@ -167,6 +167,13 @@ public final class UnitOfWork extends StateView {
 	}
 
 	@Override
+	long expiryNanos(TypedMap<?, ?> map, byte[] key) {
+		ManagedValue<?> known = managed(map).touched(key);
+		return (known != null && known.expiryNanos() != ManagedValue.SAME_EXPIRY) ? known.expiryNanos()
+				: super.expiryNanos(map, key);
+	}
+
+	@Override
 	long size(TypedMap<?, ?> map) {
 		return managed(map).size();
 	}

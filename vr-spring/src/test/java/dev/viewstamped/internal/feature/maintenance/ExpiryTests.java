@@ -2,6 +2,7 @@ package dev.viewstamped.internal.feature.maintenance;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -63,6 +64,41 @@ class ExpiryTests {
 		this.service.advance(MINUTE);
 		this.service.settle();
 		assertThat(this.service.query(() -> this.map.keys().toList())).containsExactly("longer", "put");
+	}
+
+	@Test
+	void movedEntryKeepsItsExpiryTime() {
+		ReplicatedMap<String, List<Integer>> expiring = this.service
+			.deploy((state) -> declare(state).expireAfter(MINUTE));
+		this.service.command(() -> {
+			expiring.put("a", List.of(1), MINUTE.multipliedBy(2));
+			expiring.putUntil("b", List.of(2), null);
+		});
+		Instant expiry = this.service.query(() -> Objects.requireNonNull(expiring.expiresAt("a")));
+		this.service.advance(MINUTE);
+		this.service.command(() -> {
+			for (String key : List.of("a", "b")) {
+				expiring.putUntil("moved " + key, Objects.requireNonNull(expiring.get(key)), expiring.expiresAt(key));
+				expiring.remove(key);
+			}
+			assertThat(Stream.of("a", "moved a", "moved b").map(expiring::expiresAt)).containsExactly(null, expiry,
+					null);
+		});
+		assertThat(this.service.query(() -> Optional.ofNullable(expiring.expiresAt("moved a")))).contains(expiry);
+		this.service.advance(MINUTE);
+		this.service.command(() -> assertThat(expiring.expiresAt("moved a")).isNull());
+		assertThat(this.service.query(() -> expiring.keys().toList())).containsExactly("moved b");
+	}
+
+	@Test
+	void expiryTimeThatHasPassedRemovesTheEntry() {
+		this.service.command(() -> {
+			this.map.put("past", List.of(1));
+			this.map.putUntil("past", List.of(2), Instant.MIN);
+			this.map.putUntil("future", List.of(3), Instant.MAX);
+			assertThat(this.map.keys()).containsExactly("future");
+			assertThat(this.map.expiresAt("future")).isNull();
+		});
 	}
 
 	@Test
