@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.state.Cursor;
@@ -16,13 +17,20 @@ import dev.viewstamped.internal.protocol.state.Tree;
  *
  * @param tree the stored tree
  * @param nowNanos the replicated time, in nanoseconds since the Unix epoch
+ * @param lockedAtNanos returns when the partition of a key was locked, or {@link #NEVER}.
+ * Time stands still for a locked partition, because the holder judges its entries by the
+ * time of the lock, and may renew one that a reader would otherwise see expire
  */
-public record ExpiryTimes(Tree tree, long nowNanos) {
+public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> lockedAtNanos) {
 
 	/** The expiry time of an entry that does not expire. */
 	public static final long NEVER = Long.MAX_VALUE;
 
 	private static final KeyRange POSITIONS = IndexTree.between(KeyRange.MIN_KEY, null);
+
+	ExpiryTimes(Tree tree, long nowNanos) {
+		this(tree, nowNanos, (key) -> NEVER);
+	}
 
 	/**
 	 * Return the name of the tree that holds the expiry times of a map.
@@ -42,6 +50,17 @@ public record ExpiryTimes(Tree tree, long nowNanos) {
 	static List<byte[]> indexKeys(long expiryNanos) {
 		return (expiryNanos != NEVER) ? List.of(ByteBuffer.allocate(Long.BYTES).putLong(expiryNanos).array())
 				: List.of();
+	}
+
+	/**
+	 * Return the record of an expiry time for the group that takes over its entry. An
+	 * entry that has expired stays so, even if the clock of that group is behind.
+	 * @param sourceNanos the time of the old owner when it locked the entry
+	 * @param targetNanos the time of the new owner
+	 */
+	public static byte[] afterMove(byte[] record, long sourceNanos, long targetNanos) {
+		long timeNanos = ByteBuffer.wrap(IndexTree.decode(record).get(0)).getLong();
+		return (timeNanos <= sourceNanos) ? IndexTree.encode(indexKeys(Math.min(timeNanos, targetNanos))) : record;
 	}
 
 	/**
@@ -69,7 +88,8 @@ public record ExpiryTimes(Tree tree, long nowNanos) {
 	}
 
 	public boolean isExpired(byte[] key) {
-		return timeOf(key) <= this.nowNanos;
+		long timeNanos = timeOf(key);
+		return timeNanos <= this.nowNanos && timeNanos <= this.lockedAtNanos.applyAsLong(key);
 	}
 
 	/**

@@ -130,7 +130,7 @@ final class IndexTree {
 		return ByteBuffer.allocate(1 + first.length + second.length).put(part).put(first).put(second).array();
 	}
 
-	private static byte[] encode(List<byte[]> indexKeys) {
+	static byte[] encode(List<byte[]> indexKeys) {
 		int length = 0;
 		for (byte[] indexKey : indexKeys) {
 			length += Integer.BYTES + indexKey.length;
@@ -140,7 +140,7 @@ final class IndexTree {
 		return out.array();
 	}
 
-	private static List<byte[]> decode(byte @Nullable [] bytes) {
+	static List<byte[]> decode(byte @Nullable [] bytes) {
 		if (bytes == null) {
 			return List.of();
 		}

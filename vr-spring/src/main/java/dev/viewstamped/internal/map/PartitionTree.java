@@ -48,6 +48,10 @@ public record PartitionTree(String name, String map, int offset) {
 		return !this.name.equals(this.map);
 	}
 
+	public boolean hasExpiryTimes() {
+		return this.name.equals(ExpiryTimes.treeName(this.map));
+	}
+
 	/**
 	 * Return the position of the partition in the keys of this tree.
 	 * @return the number of bytes before it
@@ -73,8 +77,7 @@ public record PartitionTree(String name, String map, int offset) {
 	 */
 	public List<KeyRange> readableRanges(byte[] prefix) {
 		KeyRange entries = KeyRange.startingWith(start(prefix));
-		return (derived() && !this.name.equals(ExpiryTimes.treeName(this.map)))
-				? List.of(IndexTree.startingWith(prefix), entries) : List.of(entries);
+		return (derived() && !hasExpiryTimes()) ? List.of(IndexTree.startingWith(prefix), entries) : List.of(entries);
 	}
 
 	/**

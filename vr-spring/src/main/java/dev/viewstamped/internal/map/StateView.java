@@ -7,6 +7,7 @@ import java.util.function.Function;
 
 import dev.viewstamped.CallerContext;
 import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -131,7 +132,14 @@ public class StateView {
 	 * Return the stored expiry times of a map.
 	 */
 	public final ExpiryTimes expiry(TypedMap<?, ?> map) {
-		return new ExpiryTimes(tree(map.expiryTreeName()), this.timeNanos);
+		Tree times = tree(map.expiryTreeName());
+		return map.isPartitioned() ? new ExpiryTimes(times, this.timeNanos, (key) -> lockedAtNanos(map, key))
+				: new ExpiryTimes(times, this.timeNanos);
+	}
+
+	private long lockedAtNanos(TypedMap<?, ?> map, byte[] key) {
+		Ownership.Holder holder = ownership().holderOf(Partition.at(key, map.partitionOffset()).prefix());
+		return (holder != null) ? holder.timeNanos() : ExpiryTimes.NEVER;
 	}
 
 	/**

@@ -74,10 +74,12 @@ public final class UnitOfWork extends StateView {
 	 * Create the unit of work for the partitions that this command has locked in another
 	 * group.
 	 * @param state returns that group's tree by its name
+	 * @param timeNanos the time of the lock in that group, whose clock decides when its
+	 * entries expire
 	 * @return a unit of work whose changes are for that group
 	 */
-	public UnitOfWork remote(Function<String, Tree> state) {
-		UnitOfWork remote = new UnitOfWork(state, timeNanos(), versions());
+	public UnitOfWork remote(Function<String, Tree> state, long timeNanos) {
+		UnitOfWork remote = new UnitOfWork(state, timeNanos, versions());
 		remote.joinCallOf(this);
 		remote.readOnly = this.readOnly;
 		return remote;

@@ -127,10 +127,14 @@ final class CommittedState {
 		this.slots.forEach((key, slot) -> {
 			if (versions[slot] > old[slot]) {
 				this.deployment.count(Situation.PARTITION_MOVED);
-				Map<String, ByteBuffer> expected = ownerOf(slot, now).entriesOf(slot);
-				InvariantViolation.check(now.entriesOf(slot).equals(expected), "S20-ONE-OWNER",
+				StoredGroup source = ownerOf(slot, now);
+				Ownership.Holder move = source.ownership().holderOf(Partition.slotPrefix(slot));
+				long lockedAtNanos = (move != null) ? move.timeNanos() : 0;
+				Map<String, ByteBuffer> expected = source.entriesOf(slot, lockedAtNanos);
+				Map<String, ByteBuffer> moved = now.entriesOf(slot, lockedAtNanos);
+				InvariantViolation.check(moved.equals(expected), "S20-ONE-OWNER",
 						"the slot of %s has moved to group %d with the entries %s, but had %s", key, now.number(),
-						now.entriesOf(slot).keySet(), expected.keySet());
+						moved.keySet(), expected.keySet());
 			}
 		});
 	}

@@ -71,7 +71,8 @@ final class Deployment {
 		this.log = new EventLog(this.time, printing);
 		this.packets = new PacketSimulator(PacketOptions.reliable(), this.events, splitRandom(), this.log);
 		for (int size : options.sizes()) {
-			this.groups.add(new SimulatedGroup(this, this.groups.size(), size));
+			this.groups.add(new SimulatedGroup(this, this.groups.size(), size,
+					(options.groupSkewNanos() > 0) ? this.random.nextLong(options.groupSkewNanos()) : 0));
 		}
 		this.groups.forEach((group) -> this.members.addAll(group.members()));
 		this.calls = new Calls(this);
@@ -83,7 +84,7 @@ final class Deployment {
 
 	private Application startClient() {
 		Application started = new Application(this,
-				new SimulatedProcess(CLIENT_NODE, newClock(), this.events, splitRandom(), Runnable::run), null);
+				new SimulatedProcess(CLIENT_NODE, newClock(0), this.events, splitRandom(), Runnable::run), null);
 		started.start();
 		return started;
 	}
@@ -207,8 +208,8 @@ final class Deployment {
 		return this.counts;
 	}
 
-	SimulatedTime.Clock newClock() {
-		return this.time.clock(this.random.nextLong(1L << 40), this.random.nextLong(MAX_SKEW_NANOS),
+	SimulatedTime.Clock newClock(long groupSkewNanos) {
+		return this.time.clock(this.random.nextLong(1L << 40), groupSkewNanos + this.random.nextLong(MAX_SKEW_NANOS),
 				this.random.nextInt(-MAX_DRIFT_PARTS_PER_MILLION, MAX_DRIFT_PARTS_PER_MILLION));
 	}
 

@@ -168,6 +168,19 @@ class GroupsMutationTests {
 					NaiveRule.replace("this.waiting.remove(id);", ""), "timerThatMovesWithoutAHandlerHoldsUpNoOther", 0,
 					"L10-LIVENESS-SETTLED"));
 
+	/** The mutations whose stories are in {@link ExpiryStoryTests}. */
+	static final List<Mutation> EXPIRY_MUTATIONS = List.of(
+			new Mutation("judges the entries of a participant by its own clock",
+					NaiveRule.replace("excerpt::map), this.grant.timeNanos());", "excerpt::map), local.timeNanos());"),
+					"clockOfTheCoordinatorExpiresNothingInAnotherGroup", 1, ExpiryHistory.NAME),
+			new Mutation("imports expiry times as they are",
+					NaiveRule.replace("tree.hasExpiryTimes() ? ExpiryTimes.afterMove(",
+							"false ? ExpiryTimes.afterMove("),
+					"expiredEntryStaysExpiredInAGroupWhoseClockIsBehind", 1, ExpiryHistory.NAME),
+			new Mutation("lets entries expire while they are locked",
+					NaiveRule.replace("&& timeNanos <= this.lockedAtNanos.applyAsLong(key)", ""),
+					"queryThatPrecedesALockSeesNoLaterExpiry", 1, ExpiryHistory.NAME));
+
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
 	void mutationIsCaughtByItsStory(Mutation mutation) {
@@ -181,6 +194,12 @@ class GroupsMutationTests {
 	}
 
 	@ParameterizedTest
+	@FieldSource("EXPIRY_MUTATIONS")
+	void mutationIsCaughtByItsExpiryStory(Mutation mutation) {
+		mutation.rule().isCaughtBy(ExpiryStoryTests.class, mutation.story(), mutation.checks());
+	}
+
+	@ParameterizedTest
 	@MethodSource("reachedByRandomRuns")
 	@EnabledIfSystemProperty(named = "seeds", matches = ".+")
 	void mutationIsFoundByRandomRuns(Mutation mutation) {
@@ -189,7 +208,8 @@ class GroupsMutationTests {
 	}
 
 	static Stream<Mutation> reachedByRandomRuns() {
-		return MUTATIONS.stream().filter((mutation) -> mutation.firstSeed() > 0);
+		return Stream.concat(MUTATIONS.stream(), EXPIRY_MUTATIONS.stream())
+			.filter((mutation) -> mutation.firstSeed() > 0);
 	}
 
 	/**

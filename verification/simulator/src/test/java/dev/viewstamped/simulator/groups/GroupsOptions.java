@@ -35,10 +35,12 @@ import dev.viewstamped.simulator.network.PacketOptions;
  * @param checkpointInterval the number of entries between checkpoints
  * @param inlineHandlers whether handlers run on the event loop once they have been fast
  * @param oversizedCommands whether some commands write more than a participant accepts
+ * @param groupSkewNanos how far the clocks of two groups may be apart, besides the skew
+ * of each machine
  */
 record GroupsOptions(long seed, List<Integer> sizes, List<String> keys, boolean durable, long viewChangeTimeoutNanos,
 		PacketOptions packets, long faultNanos, long callIntervalNanos, double ambushProbability, int clientWindow,
-		int checkpointInterval, boolean inlineHandlers, boolean oversizedCommands) {
+		int checkpointInterval, boolean inlineHandlers, boolean oversizedCommands, long groupSkewNanos) {
 
 	static final int MAX_COMMAND_BYTES = 1 << 20;
 
@@ -60,7 +62,7 @@ record GroupsOptions(long seed, List<Integer> sizes, List<String> keys, boolean 
 				random.nextLong(2500, 4500) * MILLI, random.nextLong(6, 25) * MILLI,
 				(random.nextInt(4) == 0) ? 0 : random.nextDouble(0.04), 1 << random.nextInt(5),
 				random.nextBoolean() ? random.nextInt(30, 200) : Integer.MAX_VALUE, random.nextInt(4) != 0,
-				random.nextInt(SEEDS_PER_OVERSIZED) == 0);
+				random.nextInt(SEEDS_PER_OVERSIZED) == 0, random.nextLong(1, 3000) * MILLI);
 	}
 
 	/**
@@ -73,7 +75,7 @@ record GroupsOptions(long seed, List<Integer> sizes, List<String> keys, boolean 
 	static GroupsOptions quiet(List<Integer> sizes, List<String> keys, boolean durable, int clientWindow,
 			long viewChangeTimeoutNanos) {
 		return new GroupsOptions(1, sizes, keys, durable, viewChangeTimeoutNanos, PacketOptions.reliable(), 0, 0, 0,
-				clientWindow, Integer.MAX_VALUE, true, false);
+				clientWindow, Integer.MAX_VALUE, true, false, 0);
 	}
 
 	/**

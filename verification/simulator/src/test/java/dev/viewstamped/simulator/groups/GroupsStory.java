@@ -156,6 +156,13 @@ final class GroupsStory {
 				null);
 	}
 
+	/**
+	 * Step all wall clocks of a group forward.
+	 */
+	void advanceClocks(int group, long millis) {
+		group(group).members().forEach((member) -> member.clock().jumpWallClock(millis * MILLI));
+	}
+
 	void refreshRouting() {
 		runFor(10);
 		this.deployment.callers().forEach((caller) -> caller.topology().refresh());

@@ -129,9 +129,7 @@ public final class Ledger {
 
 	@ReplicatedQuery
 	public Seen scan(Scan query) {
-		return new Seen(this.lists.entries()
-			.map((entry) -> new Contents(entry.getKey(), entry.getValue().tokens(), null))
-			.toList(), null);
+		return new Seen(this.lists.entries().map((entry) -> contents(entry.getKey(), false)).toList(), null);
 	}
 
 	private Seen run(List<String> keys, Plan plan, @Nullable UUID timer) {
@@ -170,20 +168,20 @@ public final class Ledger {
 		if (leavesNote(token)) {
 			this.notes.put(new Position(key, token), "lasting", Duration.ofHours(1));
 		}
-		else if (token % 7 == 1) {
-			this.notes.put(new Position(key, token), "brief", Duration.ofMillis(1 + token % 400));
+		else if (leavesBriefNote(token)) {
+			this.notes.put(new Position(key, token), "brief", lifeOfBriefNote(token));
 		}
 	}
 
 	private Contents contents(String key, boolean detailed) {
 		if (key.equals(GLOBAL)) {
-			return new Contents(key, tokensIn(this.globals, key), null);
+			return new Contents(key, tokensIn(this.globals, key), List.of(), null);
 		}
-		return new Contents(key, tokensIn(this.lists, key), detailed ? new Details(
-				this.rows.partition(key).map((entry) -> entry.getValue().token()).toList(),
-				this.rowsByTag.inPartition(key).all().values().map(Row::token).toList(),
-				this.notes.partition(key).map((entry) -> entry.getKey().number()).filter(Ledger::leavesNote).toList())
-				: null);
+		List<Integer> notes = this.notes.partition(key).map((entry) -> entry.getKey().number()).toList();
+		return new Contents(key, tokensIn(this.lists, key), notes.stream().filter(Ledger::leavesBriefNote).toList(),
+				detailed ? new Details(this.rows.partition(key).map((entry) -> entry.getValue().token()).toList(),
+						this.rowsByTag.inPartition(key).all().values().map(Row::token).toList(),
+						notes.stream().filter(Ledger::leavesNote).toList()) : null);
 	}
 
 	private static List<Integer> tokensIn(ReplicatedMap<String, Tokens> map, String key) {
@@ -208,6 +206,17 @@ public final class Ledger {
 	 */
 	static boolean leavesNote(int token) {
 		return token % 7 == 0;
+	}
+
+	/**
+	 * Return whether a token leaves a note that expires during the run.
+	 */
+	static boolean leavesBriefNote(int token) {
+		return token % 7 > 0 && token % 7 < 4;
+	}
+
+	static Duration lifeOfBriefNote(int token) {
+		return Duration.ofMillis(1 + token * 151 % 400);
 	}
 
 	/**
@@ -301,7 +310,7 @@ public final class Ledger {
 	record Seen(List<Contents> contents, @Nullable UUID timer) {
 	}
 
-	record Contents(String key, List<Integer> tokens, @Nullable Details details) {
+	record Contents(String key, List<Integer> tokens, List<Integer> briefNotes, @Nullable Details details) {
 	}
 
 	/**

@@ -36,6 +36,8 @@ final class LedgerHistory {
 
 	private final List<ListCall> reads = new ArrayList<>();
 
+	private final ExpiryHistory expiry = new ExpiryHistory();
+
 	/** When a write to each list was first acknowledged. */
 	private final Map<String, Long> createdNanos = new TreeMap<>();
 
@@ -71,6 +73,9 @@ final class LedgerHistory {
 		write.outcome = Outcome.SUCCEEDED;
 		write.endNanos = this.nanoTime.getAsLong();
 		write.seen = seen;
+		seen.contents()
+			.forEach((contents) -> this.expiry.add("token " + token, write.beginNanos, write.endNanos, contents,
+					write.lists.contains(contents.key())));
 		write.lists.forEach((list) -> this.createdNanos.putIfAbsent(list, write.endNanos));
 	}
 
@@ -83,6 +88,7 @@ final class LedgerHistory {
 	 */
 	void read(String name, long beginNanos, List<Contents> contents) {
 		contents.forEach(LedgerHistory::checkDetails);
+		contents.forEach((each) -> this.expiry.add(name, beginNanos, this.nanoTime.getAsLong(), each, false));
 		this.reads.add(new ListCall(name, beginNanos, this.nanoTime.getAsLong(), Outcome.SUCCEEDED, steps(contents)));
 	}
 
@@ -120,6 +126,7 @@ final class LedgerHistory {
 			calls.add(new ListCall("token " + write.token, write.beginNanos, write.endNanos, write.outcome, steps));
 		}
 		SerializabilityChecker.check(calls);
+		this.expiry.check();
 	}
 
 	private static List<Step> steps(List<Contents> contents) {

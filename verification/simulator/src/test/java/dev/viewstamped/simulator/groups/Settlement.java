@@ -93,8 +93,8 @@ record Settlement(Deployment deployment) {
 			if (group.version(slot) > 0) {
 				notes += group.list(key).stream().filter(Ledger::leavesNote).count();
 			}
-			else if (!group.entriesOf(slot).isEmpty()) {
-				return "has the leftovers " + group.entriesOf(slot).keySet();
+			else if (!group.entriesOf(slot, 0).isEmpty()) {
+				return "has the leftovers " + group.entriesOf(slot, 0).keySet();
 			}
 		}
 		if (group.size(Ledger.NOTES) != notes) {

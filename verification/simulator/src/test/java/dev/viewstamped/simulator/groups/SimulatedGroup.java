@@ -37,11 +37,11 @@ final class SimulatedGroup {
 
 	private boolean lost;
 
-	SimulatedGroup(Deployment deployment, int number, int size) {
+	SimulatedGroup(Deployment deployment, int number, int size, long skewNanos) {
 		this.deployment = deployment;
 		this.number = number;
 		for (int memberId = 0; memberId < size; memberId++) {
-			this.members.add(new SimulatedMember(deployment, this, memberId));
+			this.members.add(new SimulatedMember(deployment, this, memberId, skewNanos));
 		}
 	}
 

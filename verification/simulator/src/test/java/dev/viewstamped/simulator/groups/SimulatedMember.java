@@ -66,12 +66,12 @@ final class SimulatedMember implements SimulatedLoop.Host {
 
 	private @Nullable Running running;
 
-	SimulatedMember(Deployment deployment, SimulatedGroup group, int memberId) {
+	SimulatedMember(Deployment deployment, SimulatedGroup group, int memberId, long groupSkewNanos) {
 		this.deployment = deployment;
 		this.group = group;
 		this.memberId = memberId;
 		this.random = deployment.splitRandom();
-		this.clock = deployment.newClock();
+		this.clock = deployment.newClock(groupSkewNanos);
 		this.disk = new SimulatedStorage(StorageOptions.reliable(), this.random.split());
 		this.loop = new SimulatedLoop(this, deployment.events(), deployment.log(),
 				deployment.options().viewChangeTimeoutNanos(), this.random.split(), this.clock, this::afterStep);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
+import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.PartitionTree;
 import dev.viewstamped.internal.map.ReplicatedMaps;
@@ -88,16 +89,18 @@ record StoredGroup(int number, Snapshot snapshot) {
 
 	/**
 	 * Return the entries of a slot in all maps, indexes and expiry times.
+	 * @param lockedAtNanos the time up to which all expiry times count as the same
 	 * @return the values by tree and key
 	 */
-	Map<String, ByteBuffer> entriesOf(int slot) {
+	Map<String, ByteBuffer> entriesOf(int slot, long lockedAtNanos) {
 		Map<String, ByteBuffer> entries = new TreeMap<>();
 		for (PartitionTree tree : PartitionTree.in(this.snapshot::map)) {
 			Cursor cursor = KeyRange.startingWith(tree.start(Partition.slotPrefix(slot)))
 				.cursor(this.snapshot.map(tree.name()));
 			while (cursor.next()) {
 				entries.put(tree.name() + " " + HexFormat.of().formatHex(cursor.key()),
-						ByteBuffer.wrap(cursor.value()));
+						ByteBuffer.wrap(tree.hasExpiryTimes() ? ExpiryTimes.afterMove(cursor.value(), lockedAtNanos, 0)
+								: cursor.value()));
 			}
 		}
 		return entries;

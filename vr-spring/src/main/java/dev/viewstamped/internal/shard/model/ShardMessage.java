@@ -41,12 +41,13 @@ public sealed interface ShardMessage<R> {
 	 *
 	 * @param opNumber the op-number of the lock. With the participant's ID, it is the
 	 * <em>pset</em> entry of the 1988 paper
+	 * @param timeNanos the time of the lock on the participant's clock
 	 * @param excerpt what the coordinator can read without a fetch
 	 * @param quotaBytes the participant's quota
 	 * @param usedBytes how much of it each area uses
 	 * @param slotVersion the highest version among the slots
 	 */
-	record Grant(long opNumber, Excerpt excerpt, long quotaBytes, long[] usedBytes, long slotVersion) {
+	record Grant(long opNumber, long timeNanos, Excerpt excerpt, long quotaBytes, long[] usedBytes, long slotVersion) {
 	}
 
 	/**

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.MapStatus.MigrationStatus;
 import dev.viewstamped.internal.map.Migration;
@@ -199,9 +200,12 @@ final class Move {
 				.formatted(tree.map(), this.source.number())));
 		}
 		command.markAsMove();
+		long lockedAtNanos = Objects.requireNonNull(this.grant).timeNanos();
 		for (RawEntry entry : RawEntries.decode(chunk.entries())) {
 			if (entry.tree().equals(tree.name())) {
-				tree.set(command.changes(), entry.key(), entry.value());
+				byte[] value = Objects.requireNonNull(entry.value());
+				tree.set(command.changes(), entry.key(), tree.hasExpiryTimes()
+						? ExpiryTimes.afterMove(value, lockedAtNanos, command.invocation().timestampNanos()) : value);
 			}
 			else {
 				command.set(entry.tree(), entry.key(), entry.value());

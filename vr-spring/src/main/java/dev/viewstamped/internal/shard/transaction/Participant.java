@@ -69,8 +69,8 @@ public final class Participant {
 				: Excerpt.of(lock.locksSlots() ? List.of() : lock.prefixes(),
 						new LockedEntries(head, this.context.service().plugins()));
 		StateQuota quota = command.quota();
-		return command
-			.reply(new Grant(holder.opNumber(), excerpt, quota.quotaBytes(), quota.used().toArray(), slotVersion));
+		return command.reply(new Grant(holder.opNumber(), holder.timeNanos(), excerpt, quota.quotaBytes(),
+				quota.used().toArray(), slotVersion));
 	}
 
 	private @Nullable Deferral obstacleTo(Lock lock, ShardState head) {

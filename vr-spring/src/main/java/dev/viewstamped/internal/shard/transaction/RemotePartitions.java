@@ -82,7 +82,7 @@ final class RemotePartitions {
 		if (this.work == null) {
 			Snapshot excerpt = RawEntries.toTrees(this.grant.excerpt().entries());
 			this.grant.excerpt().trees().forEach((part) -> addTree(part, excerpt));
-			this.work = local.remote((name) -> this.trees.computeIfAbsent(name, excerpt::map));
+			this.work = local.remote((name) -> this.trees.computeIfAbsent(name, excerpt::map), this.grant.timeNanos());
 		}
 		return this.work;
 	}
