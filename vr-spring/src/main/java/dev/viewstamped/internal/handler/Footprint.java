@@ -34,6 +34,14 @@ public record Footprint(Set<Partition> partitions, boolean global) {
 	}
 
 	/**
+	 * Return whether the parts can belong to different groups. The limits of a
+	 * transaction then apply, wherever the parts are now.
+	 */
+	public boolean maySpanGroups() {
+		return this.partitions.size() + (this.global ? 1 : 0) > 1;
+	}
+
+	/**
 	 * Return the first partition.
 	 * @return the partition, or {@code null} if the call has no partition keys
 	 */

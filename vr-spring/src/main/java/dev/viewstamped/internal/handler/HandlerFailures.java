@@ -141,11 +141,12 @@ public final class HandlerFailures {
 	 * Return the result for a command whose return value exceeds the size limit.
 	 */
 	public byte[] resultTooLarge(FailedCall call, int bytes, int maxBytes) {
-		return encode(call,
-				new Failure("result-too-large",
-						("The result of the %s has %s bytes, but the limit is %s (vr.limits.command-size). "
-								+ "Nothing was changed. Return a smaller result, and fetch the rest with a query")
-							.formatted(call, bytes, maxBytes)));
+		return encode(call, new Failure("result-too-large",
+				("The result of the %s has %s bytes, but the limit is %s (vr.limits.command-size). " + "%s").formatted(
+						call, bytes, maxBytes,
+						(call.handler().type().kind() == HandlerKind.QUERY)
+								? "Read fewer partitions at a time, or only one"
+								: "Nothing was changed. Return a smaller result, and fetch the rest with a query")));
 	}
 
 	/**

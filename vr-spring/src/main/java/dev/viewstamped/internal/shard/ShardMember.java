@@ -211,6 +211,11 @@ public final class ShardMember implements Transactions {
 	}
 
 	@Override
+	public StateQuota settled(StateQuota quota, Function<String, Tree> state) {
+		return ShardState.settled(quota, state);
+	}
+
+	@Override
 	public Admission admit(Claim claim, StateMaps head) {
 		Deferral misdirected = checkRouting(claim.footprint(), claim.groupId());
 		if (misdirected != null || claim.footprint().partitions().isEmpty()) {

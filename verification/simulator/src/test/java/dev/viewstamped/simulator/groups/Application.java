@@ -10,6 +10,7 @@ import java.util.concurrent.Future;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.Command;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.event.EventPublisher;
 import dev.viewstamped.internal.feature.idempotency.IdempotencySettings;
@@ -25,6 +26,7 @@ import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.MessageType;
 import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
@@ -41,7 +43,6 @@ import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.VrTemplate;
 import dev.viewstamped.simulator.groups.Ledger.Scan;
 import dev.viewstamped.simulator.groups.Ledger.Seen;
-import dev.viewstamped.simulator.groups.Ledger.Update;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,6 +106,7 @@ final class Application {
 		EventPublisher.plugInto(this.service);
 		List<CandidateBean> beans = new ArrayList<>(release.beans().apply(this.maps));
 		beans.add(CandidateBean.of("ledger", new Ledger(this.maps)));
+		beans.add(CandidateBean.of("blobs", new Blobs(this.maps)));
 		beans.add(CandidateBean.of("maintenance", new MaintenanceCommands(this.maps, Long.MAX_VALUE, nanoTime)));
 		registry.register(beans);
 		this.links = new SimulatedLinks(deployment, process, member);
@@ -173,13 +175,17 @@ final class Application {
 
 	/**
 	 * Send a command to the local group, as a process with stale routing may.
+	 * @return its result, or its {@link Deferral}
 	 */
-	CompletableFuture<Seen> submitLocally(Update command) {
-		MessageType type = MAPPER.typeOf(HandlerKind.COMMAND, Update.class);
+	CompletableFuture<?> submitLocally(Command<?> command) {
+		MessageType type = MAPPER.typeOf(HandlerKind.COMMAND, command.getClass());
 		return this.links.local()
 			.calls()
-			.submit(MAPPER.encode(Update.class.getSimpleName(), type, command), this.timeout)
-			.thenApply((reply) -> (Seen) Objects.requireNonNull(MAPPER.decodeResult(reply.result(), type)));
+			.submit(MAPPER.encode(command.getClass().getSimpleName(), type, command), this.timeout)
+			.thenApply((reply) -> {
+				Deferral deferral = Deferral.in(reply.result());
+				return (deferral != null) ? deferral : MAPPER.decodeResult(reply.result(), type);
+			});
 	}
 
 	void onLocalReply(ClientMessage reply) {

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.handler.execution.Transactions;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.Cursor;
@@ -98,6 +99,12 @@ final class CommittedState {
 	private void check(StoredGroup before, StoredGroup now) {
 		if (now.size(ShardTrees.DECISIONS) > before.size(ShardTrees.DECISIONS)) {
 			this.deployment.count(Situation.DECISION);
+		}
+		if (now.differsIn(Blobs.MAP, before)) {
+			long bytes = now.sizeBytes((tree) -> !tree.startsWith(Transactions.PREFIX));
+			long quotaBytes = this.deployment.group(now.number()).quotaBytes();
+			InvariantViolation.check(bytes <= quotaBytes, "S20-QUOTA", "group %d has %d bytes, but its quota is %d",
+					now.number(), bytes, quotaBytes);
 		}
 		if (now.differsIn(Ownership.SLOTS, before)) {
 			checkMove(before, now);

@@ -51,8 +51,8 @@ class GroupsMutationTests {
 					NaiveRule.replace("holder == null || holder.opNumber() != commit.opNumber()", "holder == null"),
 					"repeatedCommitDoesNotMatchALateLock", 0, "S20-ATOMIC"),
 			new Mutation("releases what it has only read when the handler returns", NaiveRule.replace(
-					"if (record.changes() == 0) { return null; }",
-					"if (record.changes() == 0) { this.context.messenger().release(this.group, this.lock.attempt()); return null; }"),
+					"if (this.changes.isEmpty()) { return null; }",
+					"if (this.changes.isEmpty()) { this.context.messenger().release(this.group, this.lock.attempt()); return null; }"),
 					"partitionThatIsOnlyReadStaysLockedUntilTheCommit", 0, "S20-SERIALIZABLE"),
 			new Mutation("lets queries read through locks",
 					NaiveRule.replace("holder != null && holder.opNumber() <= sinceOpNumber", "false"),
@@ -91,7 +91,8 @@ class GroupsMutationTests {
 					NaiveRule.replace("Math.min(2 * ageNanos, MAX_HOLD_BACK_NANOS)", "STARVING_NANOS"),
 					"slowCallWithManyPartitionsGetsItsTurnBetweenMoves", 0, "L10-LIVENESS-SERVED"),
 			new Mutation("decides changes of any size",
-					NaiveRule.replace("changes.length() > MAX_CHANGES_BYTES", "false"),
+					NaiveRule.replace("ChangesSize.check(bytes);", "")
+						.and("if (remoteBytes() > ChangesSize.MAX_BYTES)", "if (false)"),
 					"changesThatDoNotFitIntoACommitAreNotDecided", 0, "L10-LIVENESS-SETTLED"),
 			new Mutation("lets a request follow its slot",
 					NaiveRule.replace(
@@ -181,6 +182,18 @@ class GroupsMutationTests {
 					NaiveRule.replace("&& timeNanos <= this.lockedAtNanos.applyAsLong(key)", ""),
 					"queryThatPrecedesALockSeesNoLaterExpiry", 1, ExpiryHistory.NAME));
 
+	/** The mutations whose stories are in {@link LimitStoryTests}. */
+	static final List<Mutation> LIMIT_MUTATIONS = List.of(
+			new Mutation("checks only the quota that a participant had at the lock",
+					NaiveRule.replace("reserved &= remote.hasRoomFor(growth);", ""),
+					"concurrentTransactionsFillAParticipantAsFarAsOneAtATime", 0, "S20-QUOTA"),
+			new Mutation("gives reserved room to its own commands",
+					NaiveRule.replace("Reservations.addedTo(this.speculative.maps())",
+							"this.speculative.maps().size()"),
+					"roomForADecidedTransactionOutlastsTheParticipantsPrimary", 0, "S20-QUOTA"),
+			new Mutation("keeps any number of decisions", NaiveRule.replace("&& this.followsDecisions", "&& false"),
+					"decisionsNeitherOverfillTheirCoordinatorNorMakeItRefuseCalls", 0, "S20-QUOTA"));
+
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
 	void mutationIsCaughtByItsStory(Mutation mutation) {
@@ -197,6 +210,12 @@ class GroupsMutationTests {
 	@FieldSource("EXPIRY_MUTATIONS")
 	void mutationIsCaughtByItsExpiryStory(Mutation mutation) {
 		mutation.rule().isCaughtBy(ExpiryStoryTests.class, mutation.story(), mutation.checks());
+	}
+
+	@ParameterizedTest
+	@FieldSource("LIMIT_MUTATIONS")
+	void mutationIsCaughtByItsLimitStory(Mutation mutation) {
+		mutation.rule().isCaughtBy(LimitStoryTests.class, mutation.story(), mutation.checks());
 	}
 
 	@ParameterizedTest

@@ -113,10 +113,10 @@ record GroupsOptions(long seed, List<Integer> sizes, List<String> keys, boolean 
 	}
 
 	ReplicaOptions replicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
-			int level) {
+			int level, long quotaBytes) {
 		ReplicaTiming timing = new ReplicaTiming(this.viewChangeTimeoutNanos / 5, this.viewChangeTimeoutNanos, false);
 		ReplicaLimits limits = new ReplicaLimits(256, 16, 1 << 20, this.clientWindow, 256, 1 << 24,
-				requestTimeout().toNanos(), MAX_COMMAND_BYTES, commandTimeout().toNanos());
+				requestTimeout().toNanos(), MAX_COMMAND_BYTES, commandTimeout().toNanos(), quotaBytes);
 		CheckpointOptions checkpoints = new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 10,
 				Long.MAX_VALUE, Long.MAX_VALUE, 1 << 16);
 		return new ReplicaOptions(memberId, processId, configuration, mayBootstrap, timing, limits, checkpoints)

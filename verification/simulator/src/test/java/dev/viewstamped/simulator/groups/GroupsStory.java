@@ -103,8 +103,21 @@ final class GroupsStory {
 				1000 * MILLI), started, script);
 	}
 
+	/**
+	 * Run a script in which one group has a quota.
+	 */
+	static void tellWithQuota(List<Integer> sizes, int started, int group, long quotaBytes,
+			Consumer<GroupsStory> script) {
+		GroupsStory story = new GroupsStory(GroupsOptions.quiet(sizes, KEYS, true, CLIENT_WINDOW, 500 * MILLI));
+		story.group(group).setQuota(quotaBytes);
+		tell(story, started, script);
+	}
+
 	private static void tell(GroupsOptions options, int started, Consumer<GroupsStory> script) {
-		GroupsStory story = new GroupsStory(options);
+		tell(new GroupsStory(options), started, script);
+	}
+
+	private static void tell(GroupsStory story, int started, Consumer<GroupsStory> script) {
 		Deployment deployment = story.deployment;
 		Settlement settlement = new Settlement(deployment);
 		deployment.checked(() -> {
@@ -144,6 +157,18 @@ final class GroupsStory {
 		return IntStream.iterate(0, (number) -> number + 1)
 			.mapToObj((number) -> "m" + number)
 			.filter((key) -> three.homeOf(Partition.of(key).slot()) == 2)
+			.limit(count)
+			.toList();
+	}
+
+	/**
+	 * Find keys in any slots that belong to one of two groups.
+	 */
+	static List<String> keysOf(int group, int count) {
+		Directory two = directory(2);
+		return IntStream.iterate(0, (number) -> number + 1)
+			.mapToObj((number) -> "b" + number)
+			.filter((key) -> two.homeOf(Partition.of(key).slot()) == group)
 			.limit(count)
 			.toList();
 	}

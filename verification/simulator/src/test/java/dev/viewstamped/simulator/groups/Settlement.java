@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.Reservations;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.shard.ShardTrees;
 import dev.viewstamped.internal.shard.model.Directory;
@@ -29,7 +30,7 @@ record Settlement(Deployment deployment) {
 	static final Duration LIMIT = Duration.ofSeconds(20);
 
 	private static final List<String> TRANSIENT_TREES = List.of(ShardTrees.LOCKS, Ownership.LOCKED,
-			ShardTrees.DECISIONS, ShardTrees.PAUSE);
+			ShardTrees.DECISIONS, Reservations.TREE, ShardTrees.PAUSE);
 
 	/**
 	 * Run until no lock, decision, pause, timer, expired entry or leftover remains, and

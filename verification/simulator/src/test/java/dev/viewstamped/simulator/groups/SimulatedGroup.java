@@ -31,6 +31,8 @@ final class SimulatedGroup {
 
 	private Release release = Release.LEDGER_ONLY;
 
+	private long quotaBytes = Long.MAX_VALUE;
+
 	private boolean started;
 
 	private boolean established;
@@ -69,6 +71,17 @@ final class SimulatedGroup {
 		stop();
 		this.release = next;
 		start();
+	}
+
+	/**
+	 * Set the quota of the members that start from now on.
+	 */
+	void setQuota(long bytes) {
+		this.quotaBytes = bytes;
+	}
+
+	long quotaBytes() {
+		return this.quotaBytes;
 	}
 
 	Release release() {
@@ -124,7 +137,7 @@ final class SimulatedGroup {
 		BackupFile file = this.backup;
 		return this.deployment.options()
 			.replicaOptions(memberId, processId, new Configuration(0, configuration), !this.established,
-					this.release.level())
+					this.release.level(), this.quotaBytes)
 			.withBackup((file != null) ? new FixedBackup(file) : null);
 	}
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.Ownership;
@@ -62,6 +63,17 @@ record StoredGroup(int number, Snapshot snapshot) {
 
 	long size(String tree) {
 		return this.snapshot.map(tree).size();
+	}
+
+	/**
+	 * Return the size of some trees, as the quota counts it.
+	 */
+	long sizeBytes(Predicate<String> trees) {
+		return this.snapshot.mapNames()
+			.stream()
+			.filter(trees)
+			.mapToLong((tree) -> this.snapshot.map(tree).sizeBytes())
+			.sum();
 	}
 
 	boolean differsIn(String tree, StoredGroup other) {

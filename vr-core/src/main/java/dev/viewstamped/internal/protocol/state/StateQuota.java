@@ -41,6 +41,13 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 	}
 
 	/**
+	 * Return the same quota for a state of another size.
+	 */
+	public StateQuota withUsed(StateSize size) {
+		return new StateQuota(this.quotaBytes, this.layout, size);
+	}
+
+	/**
 	 * Return the maximum size of an area.
 	 */
 	public long limitBytes(StateArea area) {

@@ -25,6 +25,15 @@ public final class StateSize {
 	}
 
 	/**
+	 * Create the size of a single area.
+	 */
+	public static StateSize of(StateArea area, long bytes) {
+		long[] areas = new long[area.index() + 1];
+		areas[area.index()] = bytes;
+		return new StateSize(areas);
+	}
+
+	/**
 	 * Create a size from the sizes of the areas.
 	 * @param bytes the result of {@link #toArray()}, possibly of another release
 	 */
@@ -50,6 +59,22 @@ public final class StateSize {
 	 */
 	public long bytes(StateArea area) {
 		return (area.index() < this.bytes.length) ? this.bytes[area.index()] : 0;
+	}
+
+	public StateSize plus(StateSize other) {
+		return combine(other, 1);
+	}
+
+	public StateSize minus(StateSize other) {
+		return combine(other, -1);
+	}
+
+	private StateSize combine(StateSize other, int sign) {
+		long[] result = Arrays.copyOf(this.bytes, Math.max(this.bytes.length, other.bytes.length));
+		for (int i = 0; i < other.bytes.length; i++) {
+			result[i] += sign * other.bytes[i];
+		}
+		return new StateSize(result);
 	}
 
 	/**

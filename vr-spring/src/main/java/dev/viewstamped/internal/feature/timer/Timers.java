@@ -254,7 +254,7 @@ public final class Timers implements CommandScheduler {
 			else if (outcome.handlerRefusal() != null) {
 				Timers.this.selector.postpone(this.timer, outcome.handlerRefusal());
 			}
-			else if (outcome.failedFetch()) {
+			else if (outcome.deferred()) {
 				Timers.this.selector.await(this.timer, null);
 			}
 			else {

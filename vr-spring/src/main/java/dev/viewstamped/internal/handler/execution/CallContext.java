@@ -160,9 +160,21 @@ public final class CallContext implements InternalCommandContext {
 	 * @return the refusal, or {@code null} if the changes fit
 	 */
 	@Nullable QuotaRefusal checkQuota(WriteSetWriter changes) {
-		StateGrowth growth = changes.growth(this.quota.layout());
-		StateQuota.Excess excess = this.exempt ? null : this.quota.check(growth, this.mayUseReserve);
-		return (excess != null) ? new QuotaRefusal(this.quota, growth, excess) : null;
+		return checkQuota(changes, this.quota);
+	}
+
+	/**
+	 * Variant of {@link #checkQuota(WriteSetWriter)} for the state as it is apart from
+	 * the transactions in progress.
+	 */
+	@Nullable QuotaRefusal checkSettledQuota(WriteSetWriter changes) {
+		return checkQuota(changes, this.environment.plugins().transactions().settled(this.quota, this.work::tree));
+	}
+
+	private @Nullable QuotaRefusal checkQuota(WriteSetWriter changes, StateQuota limits) {
+		StateGrowth growth = changes.growth(limits.layout());
+		StateQuota.Excess excess = this.exempt ? null : limits.check(growth, this.mayUseReserve);
+		return (excess != null) ? new QuotaRefusal(limits, growth, excess) : null;
 	}
 
 	public StateQuota quota() {

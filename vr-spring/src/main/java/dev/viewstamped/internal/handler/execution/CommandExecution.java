@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.internal.handler.FailedCall;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerFailures;
@@ -125,7 +126,7 @@ final class CommandExecution {
 				this.traceId = this.environment.propagation().traceId();
 			}
 			byte[] reply = this.environment.handlers().run(this.work, this::invoke);
-			if (hasFailedFetch()) {
+			if (isDeferred()) {
 				return defer();
 			}
 			int maxPayloadBytes = this.environment.maxPayloadBytes();
@@ -134,10 +135,19 @@ final class CommandExecution {
 						FailureCause.EXCEPTION);
 			}
 			WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
-			this.work.addTo(record);
+			collectChanges(record);
 			QuotaRefusal refused = this.context.checkQuota(record);
+			if (refused != null) {
+				refused = this.context.checkSettledQuota(record);
+				if (refused == null) {
+					return awaitRoom();
+				}
+			}
 			if (this.transaction != null && refused == null) {
 				this.transaction.decide(record, this.context.quota());
+				if (isDeferred()) {
+					return defer();
+				}
 			}
 			if (record.length() > Entry.MAX_PAYLOAD_BYTES) {
 				return failureRecord(this.failures.tooLarge(failedCall(), record.changes(), record.length()),
@@ -148,7 +158,7 @@ final class CommandExecution {
 		catch (Throwable ex) {
 			// Free the unit of work first, in case the failure was an OutOfMemoryError
 			this.work.clear();
-			if (hasFailedFetch()) {
+			if (isDeferred()) {
 				return defer();
 			}
 			Throwable failure = this.origin.envelope().refusalOr(ex);
@@ -174,17 +184,47 @@ final class CommandExecution {
 				: this.call.invoke(this.context);
 	}
 
-	private boolean hasFailedFetch() {
+	private void collectChanges(WriteSetWriter record) {
+		boolean limited = this.call.footprint().maySpanGroups();
+		if (!limited && this.transaction == null) {
+			this.work.addTo(record);
+			return;
+		}
+		ChangesSize local = new ChangesSize();
+		record.reportTo(local);
+		this.work.addTo(record);
+		long bytes = (this.transaction != null) ? this.transaction.collect(local.bytes()) : local.bytes();
+		if (limited) {
+			ChangesSize.check(bytes);
+		}
+	}
+
+	/**
+	 * Discard changes that would fit but for transactions in progress. Only a call with
+	 * partition keys is sent again by its caller.
+	 */
+	private byte[] awaitRoom() {
+		if (this.call.footprint().partitions().isEmpty()) {
+			throw new HandlerRefusal("The command '%s' was not executed, because %s. Try again later"
+				.formatted(this.handler.name(), Deferral.NO_ROOM.reason()), Reason.BUSY);
+		}
+		return defer(Deferral.NO_ROOM);
+	}
+
+	private boolean isDeferred() {
 		return this.transaction != null && this.transaction.deferral() != null;
 	}
 
 	/**
-	 * Discard the outcome of a handler that could not read its partitions, whatever it
-	 * has made of the exception.
+	 * Discard the outcome of a handler whose transaction cannot go on, whatever it has
+	 * made of a failed fetch.
 	 */
 	private byte[] defer() {
-		this.outcome = Outcome.FAILED_FETCH;
-		Deferral deferral = Objects.requireNonNull(Objects.requireNonNull(this.transaction).deferral());
+		return defer(Objects.requireNonNull(Objects.requireNonNull(this.transaction).deferral()));
+	}
+
+	private byte[] defer(Deferral deferral) {
+		this.outcome = Outcome.DEFERRED;
 		return new WriteSetWriter(this.handler.name(), deferral.with(this.origin.firstRequest()).encode())
 			.toByteArray();
 	}

@@ -107,14 +107,15 @@ public interface CommandOrigin {
 	 *
 	 * @param quotaRefusal why its changes do not fit, or {@code null}
 	 * @param handlerRefusal why it cannot be served yet, or {@code null}
-	 * @param failedFetch whether it could not read the partitions of another group
+	 * @param deferred whether it could not read the partitions of another group, or has
+	 * to wait for room
 	 */
-	record Outcome(@Nullable QuotaRefusal quotaRefusal, @Nullable HandlerRefusal handlerRefusal, boolean failedFetch) {
+	record Outcome(@Nullable QuotaRefusal quotaRefusal, @Nullable HandlerRefusal handlerRefusal, boolean deferred) {
 
 		/** The command has succeeded or failed. */
 		static final Outcome COMPLETED = new Outcome(null, null, false);
 
-		static final Outcome FAILED_FETCH = new Outcome(null, null, true);
+		static final Outcome DEFERRED = new Outcome(null, null, true);
 
 	}
 

@@ -15,6 +15,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record Deferral(Kind kind, String reason, CallRouting.@Nullable Retry retry) {
 
+	/** The changes would fit into the quota, but for other transactions. */
+	public static final Deferral NO_ROOM = busy("transactions in progress hold the rest of the state quota");
+
 	/** Follows the status bytes of success and failure. */
 	private static final byte STATUS = 3;
 

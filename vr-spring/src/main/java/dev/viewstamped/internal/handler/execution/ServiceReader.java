@@ -43,7 +43,11 @@ final class ServiceReader {
 		try {
 			scope = this.environment.propagation().receive(HandlerKind.QUERY, handler.name(), this.envelope);
 			traceId = (scope != CallScope.NONE) ? this.environment.propagation().traceId() : null;
-			return call(handler, () -> query.invoke(null));
+			byte[] result = call(handler, () -> query.invoke(null));
+			// Such a query runs as a command whenever its partitions are apart or locked
+			int maxBytes = this.environment.maxPayloadBytes();
+			return (result.length > maxBytes && query.footprint().maySpanGroups()) ? this.environment.failures()
+				.resultTooLarge(new FailedCall(handler, true, traceId), result.length, maxBytes) : result;
 		}
 		catch (Throwable ex) {
 			Throwable failure = this.envelope.refusalOr(ex);

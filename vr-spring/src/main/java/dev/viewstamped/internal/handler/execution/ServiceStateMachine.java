@@ -18,6 +18,7 @@ import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.map.Reservations;
 import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -310,7 +311,8 @@ public final class ServiceStateMachine implements StateMachine {
 		this.maps.seal();
 		this.execution = null;
 		String name = this.mapper.nameIn(command);
-		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), layout(), this.speculative.maps().size());
+		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), layout(),
+				Reservations.addedTo(this.speculative.maps()));
 		Handler handler = handlerOf(name, command);
 		if (handler != null) {
 			CallEnvelope envelope = CallEnvelope.in(command);

@@ -28,14 +28,23 @@ public interface Transaction {
 	@Nullable UnitOfWork workOf(Partition partition, UnitOfWork local);
 
 	/**
-	 * Return why the handler's outcome does not count, because a fetch has failed.
-	 * @return the deferral, or {@code null} if all fetches have succeeded
+	 * Return why the handler's outcome does not count, because a fetch has failed or
+	 * there is no room for its changes yet.
+	 * @return the deferral, or {@code null} if it counts
 	 */
 	@Nullable Deferral deferral();
 
 	/**
+	 * Collect the changes in other groups, once the handler has returned.
+	 * @param localBytes the {@link ChangesSize} of the local changes
+	 * @return the size of all changes
+	 */
+	long collect(long localBytes);
+
+	/**
 	 * Add a decision record for each participant that has changes. The commit of the
-	 * entry is the commit point of the transaction.
+	 * entry is the commit point of the transaction, unless there is a {@link #deferral()}
+	 * afterwards.
 	 * @param record the command's entry
 	 * @param quota the local quota
 	 * @throws RuntimeException if a participant could not apply its changes

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.handler.execution;
 
 import java.util.BitSet;
 import java.util.UUID;
+import java.util.function.Function;
 
 import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.map.StateView;
@@ -9,6 +10,7 @@ import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,15 @@ public interface Transactions {
 	 */
 	default long opNumberOffset() {
 		return 0;
+	}
+
+	/**
+	 * Return a quota without what transactions occupy or have reserved only until they
+	 * end. May be called on any thread.
+	 * @param state returns a tree of the state to which the quota belongs
+	 */
+	default StateQuota settled(StateQuota quota, Function<String, Tree> state) {
+		return quota;
 	}
 
 	/**

@@ -8,7 +8,6 @@ import java.util.Objects;
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
-import dev.viewstamped.internal.protocol.state.ChangeObserver;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Entries or changes that one group sends to another, as the trees store them.
  */
-public final class RawEntries implements ChangeObserver {
+public final class RawEntries {
 
 	private final ByteWriter out = new ByteWriter(256);
 
@@ -24,16 +23,6 @@ public final class RawEntries implements ChangeObserver {
 		this.out.writeString(tree);
 		this.out.writeBytes(key);
 		this.out.writeOptional(value, ByteWriter::writeBytes);
-	}
-
-	@Override
-	public boolean observes(String map) {
-		return true;
-	}
-
-	@Override
-	public void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
-		add(map, key, after);
 	}
 
 	public int length() {

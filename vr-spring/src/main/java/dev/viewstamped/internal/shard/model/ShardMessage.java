@@ -6,6 +6,8 @@ import java.util.UUID;
 
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.state.StateGrowth;
+import dev.viewstamped.internal.protocol.state.StateSize;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +28,32 @@ public sealed interface ShardMessage<R> {
 	 * @param command the name of the command, for operators
 	 * @param prefixes the prefixes of the partitions, or of the slots
 	 * @param sinceNanos when the call first asked. Older calls get a lock first
+	 * @param need what an earlier attempt of the call would have added to the group, if
+	 * it was deferred for lack of room
 	 */
 	record Lock(UUID attempt, int coordinator, UUID coordinatorId, String command, List<byte[]> prefixes,
-			long sinceNanos) implements ShardMessage<Grant> {
+			long sinceNanos, @Nullable Need need) implements ShardMessage<Grant> {
 
 		public boolean locksSlots() {
 			return Partition.isSlot(this.prefixes.get(0));
+		}
+
+	}
+
+	/**
+	 * The {@link StateGrowth} for which a lock should reserve room.
+	 *
+	 * @param bytes the growth of each area
+	 * @param removesEntries whether the command removes an entry of the application
+	 */
+	record Need(long[] bytes, boolean removesEntries) {
+
+		public static Need of(StateGrowth growth) {
+			return new Need(growth.size().toArray(), growth.removesEntries());
+		}
+
+		public StateGrowth growth() {
+			return new StateGrowth(StateSize.of(this.bytes), this.removesEntries);
 		}
 
 	}
@@ -44,10 +66,12 @@ public sealed interface ShardMessage<R> {
 	 * @param timeNanos the time of the lock on the participant's clock
 	 * @param excerpt what the coordinator can read without a fetch
 	 * @param quotaBytes the participant's quota
-	 * @param usedBytes how much of it each area uses
+	 * @param usedBytes how much of it each area uses, apart from transactions in progress
+	 * @param roomBytes how much the transaction may add to each area
 	 * @param slotVersion the highest version among the slots
 	 */
-	record Grant(long opNumber, long timeNanos, Excerpt excerpt, long quotaBytes, long[] usedBytes, long slotVersion) {
+	record Grant(long opNumber, long timeNanos, Excerpt excerpt, long quotaBytes, long[] usedBytes, long[] roomBytes,
+			long slotVersion) {
 	}
 
 	/**

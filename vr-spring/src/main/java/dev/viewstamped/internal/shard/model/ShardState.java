@@ -6,14 +6,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.Ownership.Holder;
 import dev.viewstamped.internal.map.PartitionedMaps;
+import dev.viewstamped.internal.map.Reservations;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.StateLayout;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
@@ -50,6 +55,18 @@ public final class ShardState {
 		this.number = number;
 		this.id = id;
 		this.directory = directory;
+	}
+
+	/**
+	 * Return a quota without the locks, decisions and reservations of its state.
+	 */
+	public static StateQuota settled(StateQuota quota, Function<String, Tree> trees) {
+		long bytes = Stream.of(LOCKS, Ownership.LOCKED, DECISIONS, Reservations.TREE)
+			.mapToLong((tree) -> trees.apply(tree).sizeBytes())
+			.sum();
+		return quota.withUsed(quota.used()
+			.minus(StateSize.of(StateLayout.APPLICATION, bytes))
+			.minus(Reservations.total(trees.apply(Reservations.TREE))));
 	}
 
 	public Tree tree(String name) {

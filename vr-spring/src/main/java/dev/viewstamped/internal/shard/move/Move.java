@@ -144,7 +144,7 @@ final class Move {
 	private void lock() {
 		this.lockedSinceNanos = this.context.nowNanos();
 		Lock lock = new Lock(this.id, this.context.local().number(), this.context.groupId(), COMMAND,
-				this.slots.stream().mapToObj(Partition::slotPrefix).toList(), 0);
+				this.slots.stream().mapToObj(Partition::slotPrefix).toList(), 0, null);
 		this.context.messenger().lock(this.source, lock, this.context.commandTimeout(), (granted) -> {
 			this.grant = granted;
 			this.sourceStatus = RawEntries.toTrees(granted.excerpt().entries());

@@ -11,12 +11,14 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import dev.viewstamped.internal.handler.execution.ChangesSize;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.Transaction;
 import dev.viewstamped.internal.handler.execution.Transactions.Claim;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
+import dev.viewstamped.internal.protocol.state.StateGrowth;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.shard.member.ShardContext;
@@ -24,6 +26,7 @@ import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardJson;
 import dev.viewstamped.internal.shard.model.ShardMessage.Grant;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
+import dev.viewstamped.internal.shard.model.ShardMessage.Need;
 import dev.viewstamped.internal.shard.model.ShardState;
 import dev.viewstamped.internal.shard.model.ShardState.Decision;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +67,17 @@ final class Attempt implements Transaction {
 
 	private final Map<Partition, RemotePartitions> byPartition = new HashMap<>();
 
+	/** What the call adds to each group, as far as an earlier attempt has shown. */
+	private final Map<Integer, Need> earlierNeeds;
+
+	/** The same for the next attempt, if this one has reserved too little room. */
+	private volatile Map<Integer, Need> unmetNeeds = Map.of();
+
+	/** Why the outcome of the handler does not count, although it has read everything. */
+	private volatile @Nullable Deferral discarded;
+
+	private boolean followsDecisions;
+
 	private @Nullable Deferral failure;
 
 	private long opNumber;
@@ -73,9 +87,12 @@ final class Attempt implements Transaction {
 	/**
 	 * Create an attempt.
 	 * @param steps the groups and their partitions, highest group first
+	 * @param earlierNeeds the {@link #unmetNeeds()} of the call's last attempt
 	 * @param onAppended called when the entry of the command is in the log
 	 */
-	Attempt(ShardContext context, Claim claim, List<Step> steps, Consumer<Attempt> onAppended) {
+	Attempt(ShardContext context, Claim claim, List<Step> steps, Map<Integer, Need> earlierNeeds,
+			Consumer<Attempt> onAppended) {
+		this.earlierNeeds = earlierNeeds;
 		this.context = context;
 		this.id = context.newId();
 		this.claim = claim;
@@ -100,7 +117,7 @@ final class Attempt implements Transaction {
 			return;
 		}
 		Lock lock = new Lock(this.id, this.context.local().number(), this.context.groupId(), this.claim.command(),
-				step.prefixes(), this.claim.sinceNanos());
+				step.prefixes(), this.claim.sinceNanos(), this.earlierNeeds.get(step.group().number()));
 		this.context.messenger()
 			.lock(step.group(), lock, this.context.commandTimeout(), (grant) -> granted(step, lock, grant),
 					this::abort);
@@ -186,6 +203,21 @@ final class Attempt implements Transaction {
 		return this.participants;
 	}
 
+	Claim claim() {
+		return this.claim;
+	}
+
+	Map<Integer, Need> unmetNeeds() {
+		return this.unmetNeeds;
+	}
+
+	/**
+	 * Called on the loop when the handler is about to run.
+	 */
+	void admitted(ShardState head) {
+		this.followsDecisions = head.tree(ShardState.DECISIONS).size() > 0;
+	}
+
 	long opNumber() {
 		return this.opNumber;
 	}
@@ -207,17 +239,57 @@ final class Attempt implements Transaction {
 			.map(RemotePartitions::failedFetch)
 			.filter(Objects::nonNull)
 			.findFirst()
-			.orElse(null);
+			.orElse(this.discarded);
+	}
+
+	@Override
+	public long collect(long localBytes) {
+		this.remotes.forEach(RemotePartitions::collect);
+		if (localBytes + remoteBytes() > ChangesSize.MAX_BYTES) {
+			this.remotes.forEach(RemotePartitions::refine);
+		}
+		return localBytes + remoteBytes();
+	}
+
+	private long remoteBytes() {
+		return this.remotes.stream().mapToLong(RemotePartitions::changedBytes).sum();
 	}
 
 	@Override
 	public void decide(WriteSetWriter record, StateQuota quota) {
+		if (remoteBytes() > ChangesSize.MAX_BYTES) {
+			// It has a single partition, whose own group has no such limit
+			this.discarded = Deferral.moved("its partition belongs to another group");
+			return;
+		}
+		Map<Integer, Need> needs = new HashMap<>();
+		boolean reserved = true;
 		for (RemotePartitions remote : this.remotes) {
-			Decision decision = remote.decide(quota.layout());
+			StateGrowth growth = remote.checkedGrowth(quota.layout());
+			needs.put(remote.groupNumber(), Need.of(growth));
+			reserved &= remote.hasRoomFor(growth);
+		}
+		// The records take room too, but those of one transaction always fit
+		if (!reserved || (addDecisions(record) && this.followsDecisions
+				&& quota.check(record.growth(quota.layout()), true) != null)) {
+			this.unmetNeeds = needs;
+			this.discarded = Deferral.NO_ROOM;
+		}
+	}
+
+	/**
+	 * Add the decision records.
+	 * @return whether there are any
+	 */
+	private boolean addDecisions(WriteSetWriter record) {
+		int changesBefore = record.changes();
+		for (RemotePartitions remote : this.remotes) {
+			Decision decision = remote.decision();
 			if (decision != null) {
 				record.put(ShardState.DECISIONS, decision.key(), ShardJson.write(decision), null);
 			}
 		}
+		return record.changes() > changesBefore;
 	}
 
 	@Override

@@ -19,8 +19,10 @@ import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.shard.member.ShardContext;
 import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.internal.shard.model.ShardMessage.Need;
 import dev.viewstamped.internal.shard.model.ShardState;
 import dev.viewstamped.internal.shard.transaction.Attempt.Step;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a command with partition keys runs at the primary, and coordinates it if
@@ -51,6 +53,12 @@ public final class Coordinator {
 	 * The attempts whose entry is in the log but not applied, in the order of the log.
 	 */
 	private final Deque<Attempt> appended = new ArrayDeque<>();
+
+	/**
+	 * The room that calls need at their next attempt. It is only a hint, so the oldest
+	 * are dropped.
+	 */
+	private final Map<CallKey, Map<Integer, Need>> needs = new LinkedHashMap<>();
 
 	public Coordinator(ShardContext context, LockQueue queue, CommitSender commits) {
 		this.context = context;
@@ -96,7 +104,8 @@ public final class Coordinator {
 				.partitions()
 				.add(partition);
 		}
-		Attempt attempt = new Attempt(this.context, claim, List.copyOf(steps.values()), this::appended);
+		Attempt attempt = new Attempt(this.context, claim, List.copyOf(steps.values()),
+				this.needs.getOrDefault(CallKey.of(claim), Map.of()), this::appended);
 		this.pending.put(claim.key(), attempt);
 		this.undecided.put(attempt.id(), attempt);
 		attempt.lockNext();
@@ -113,6 +122,7 @@ public final class Coordinator {
 		}
 		this.pending.remove(claim.key());
 		if (admission.deferral() == null) {
+			attempt.admitted(head);
 			return Admission.of(attempt);
 		}
 		if (admission.deferral().kind() == Deferral.Kind.MOVED) {
@@ -146,6 +156,14 @@ public final class Coordinator {
 	private void appended(Attempt attempt) {
 		this.undecided.remove(attempt.id());
 		this.appended.add(attempt);
+		CallKey call = CallKey.of(attempt.claim());
+		this.needs.remove(call);
+		if (!attempt.unmetNeeds().isEmpty()) {
+			this.needs.put(call, attempt.unmetNeeds());
+			if (this.needs.size() > MAX_ATTEMPTS) {
+				this.needs.remove(this.needs.keySet().iterator().next());
+			}
+		}
 	}
 
 	/**
@@ -195,6 +213,18 @@ public final class Coordinator {
 		this.pending.clear();
 		this.undecided.clear();
 		this.appended.clear();
+		this.needs.clear();
+	}
+
+	/**
+	 * What all requests of a call have in common.
+	 */
+	private record CallKey(long sinceNanos, @Nullable Partition first) {
+
+		static CallKey of(Claim claim) {
+			return new CallKey(claim.sinceNanos(), claim.footprint().first());
+		}
+
 	}
 
 }

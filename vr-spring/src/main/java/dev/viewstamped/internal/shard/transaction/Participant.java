@@ -1,16 +1,23 @@
 package dev.viewstamped.internal.shard.transaction;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 import dev.viewstamped.internal.handler.execution.Admission;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.Ownership.Holder;
+import dev.viewstamped.internal.map.Reservations;
+import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateGrowth;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.shard.member.ShardCommand;
 import dev.viewstamped.internal.shard.member.ShardContext;
 import dev.viewstamped.internal.shard.model.Excerpt;
@@ -28,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * is committed, so a view change never loses a lock that a coordinator relies on.
  */
 public final class Participant {
+
+	private static final StateGrowth NO_GROWTH = new StateGrowth(StateSize.ZERO, false);
 
 	private final ShardContext context;
 
@@ -58,6 +67,18 @@ public final class Participant {
 		if (admission.deferral() != null) {
 			return command.defer(admission.deferral());
 		}
+		StateQuota quota = command.quota();
+		StateQuota settled = ShardState.settled(quota, head::tree);
+		// A need that can never be met gets the lock, so that its coordinator refuses it
+		StateGrowth need = (lock.need() != null) ? lock.need().growth() : NO_GROWTH;
+		need = (settled.check(need, false) == null) ? need : NO_GROWTH;
+		if (quota.check(need, false) != null) {
+			return command.defer(Deferral.NO_ROOM);
+		}
+		boolean own = lock.coordinator() == this.context.local().number();
+		StateSize room = (own || lock.locksSlots()) ? StateSize.ZERO
+				: Room.of(quota, need.size(), areasOfPartitions(quota.layout()), head.tree(ShardState.LOCKS).size());
+		Reservations.set(command.changes(), ShardState.keyOf(lock.attempt()), room);
 		Holder holder = new Holder(lock.attempt(), invocation.opNumber(), invocation.timestampNanos());
 		command.set(ShardState.LOCKS, ShardState.keyOf(lock.attempt()), ShardState.encodeLock(holder, lock));
 		long slotVersion = 0;
@@ -65,12 +86,22 @@ public final class Participant {
 			command.set(Ownership.LOCKED, prefix, holder.encode());
 			slotVersion = Math.max(slotVersion, ownership.version(Partition.slotOf(prefix)));
 		}
-		Excerpt excerpt = (lock.coordinator() == this.context.local().number()) ? Excerpt.EMPTY
-				: Excerpt.of(lock.locksSlots() ? List.of() : lock.prefixes(),
-						new LockedEntries(head, this.context.service().plugins()));
-		StateQuota quota = command.quota();
+		Excerpt excerpt = own ? Excerpt.EMPTY : Excerpt.of(lock.locksSlots() ? List.of() : lock.prefixes(),
+				new LockedEntries(head, this.context.service().plugins()));
 		return command.reply(new Grant(holder.opNumber(), holder.timeNanos(), excerpt, quota.quotaBytes(),
-				quota.used().toArray(), slotVersion));
+				settled.used().toArray(), room.toArray(), slotVersion));
+	}
+
+	private List<StateArea> areasOfPartitions(StateLayout layout) {
+		return this.context.service()
+			.maps()
+			.all()
+			.stream()
+			.filter(TypedMap::isPartitioned)
+			.map((map) -> layout.areaOf(map.name()))
+			.filter(Objects::nonNull)
+			.distinct()
+			.toList();
 	}
 
 	private @Nullable Deferral obstacleTo(Lock lock, ShardState head) {
@@ -98,7 +129,7 @@ public final class Participant {
 
 	/**
 	 * Apply a decision, unless that has been done. The quota does not apply, because the
-	 * coordinator has checked it before it decided.
+	 * changes fit into the room that the lock has reserved.
 	 */
 	public HandlerResult commit(Commit commit, ShardCommand command) {
 		Holder holder = command.head().holder(commit.attempt());
@@ -115,6 +146,7 @@ public final class Participant {
 		Lock lock = command.head().lock(attempt);
 		if (lock != null) {
 			command.set(ShardState.LOCKS, ShardState.keyOf(attempt), null);
+			Reservations.set(command.changes(), ShardState.keyOf(attempt), StateSize.ZERO);
 			lock.prefixes().forEach((prefix) -> command.set(Ownership.LOCKED, prefix, null));
 			this.queue.wakeNext(lock.prefixes());
 		}

@@ -3,7 +3,9 @@ package dev.viewstamped.internal.shard.transaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.VrException;
@@ -26,7 +28,6 @@ import dev.viewstamped.internal.shard.member.ShardContext;
 import dev.viewstamped.internal.shard.model.DeferredException;
 import dev.viewstamped.internal.shard.model.Excerpt;
 import dev.viewstamped.internal.shard.model.RawEntries;
-import dev.viewstamped.internal.shard.model.RawEntries.RawEntry;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardMessage.Chunk;
 import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
@@ -35,7 +36,6 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Grant;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
 import dev.viewstamped.internal.shard.model.ShardState.Decision;
 import dev.viewstamped.internal.support.HandlerRefusal;
-import dev.viewstamped.internal.support.OversizedChangesException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +43,6 @@ import org.jspecify.annotations.Nullable;
  * them. Used on the thread of the handler.
  */
 final class RemotePartitions {
-
-	/** Lets a {@link Commit} fit into the smallest command size that groups may have. */
-	private static final int MAX_CHANGES_BYTES = 512 * 1024;
 
 	private static final int FETCHES_PER_TIME_LIMIT = 4;
 
@@ -58,6 +55,8 @@ final class RemotePartitions {
 	private final Grant grant;
 
 	private final Map<String, Tree> trees = new HashMap<>();
+
+	private final ParticipantChanges changes = new ParticipantChanges();
 
 	private @Nullable UnitOfWork work;
 
@@ -125,29 +124,36 @@ final class RemotePartitions {
 	}
 
 	/**
-	 * Return the decision for this participant. It cannot refuse a decision, so
-	 * everything that could make it fail is checked here.
-	 * @return the decision, or {@code null} if the handler has changed nothing there
+	 * Collect the changes, once the handler has returned.
 	 */
-	@Nullable Decision decide(StateLayout layout) {
-		if (this.work == null) {
-			return null;
+	void collect() {
+		if (this.work != null) {
+			WriteSetWriter record = new WriteSetWriter("", new byte[0]);
+			record.reportTo(this.changes);
+			this.work.addTo(record);
 		}
-		RawEntries changes = new RawEntries();
-		WriteSetWriter record = new WriteSetWriter("", new byte[0]);
-		record.reportTo(changes);
-		this.work.addTo(record);
-		if (record.changes() == 0) {
-			return null;
-		}
-		if (changes.length() > MAX_CHANGES_BYTES) {
-			throw new OversizedChangesException(
-					("it changed %s bytes in group %s, but the limit for a group other than "
-							+ "the executing one is %s. Split it into several commands")
-						.formatted(changes.length(), this.group.number(), MAX_CHANGES_BYTES));
-		}
+	}
+
+	long changedBytes() {
+		return this.changes.bytes();
+	}
+
+	void refine() {
+		this.changes.refine((name) -> Objects.requireNonNull(this.trees.get(name)));
+	}
+
+	/**
+	 * Return what the changes add to the participant.
+	 * @throws HandlerRefusal if that exceeds its quota, whatever other transactions do
+	 */
+	StateGrowth checkedGrowth(StateLayout layout) {
 		StateQuota quota = new StateQuota(this.grant.quotaBytes(), layout, StateSize.of(this.grant.usedBytes()));
-		StateGrowth growth = record.growth(layout);
+		StateGrowth growth = this.changes.growth(layout);
+		if (quota.check(growth, false) == null) {
+			return growth;
+		}
+		refine();
+		growth = this.changes.growth(layout);
 		StateQuota.Excess excess = quota.check(growth, false);
 		if (excess != null) {
 			throw new HandlerRefusal(
@@ -155,14 +161,37 @@ final class RemotePartitions {
 							new QuotaRefusal(quota, growth, excess).message(this.lock.command())),
 					CommandRejectedException.Reason.STATE_FULL);
 		}
-		byte[] encoded = changes.toByteArray();
-		return new Decision(this.group,
-				new Commit(this.lock.attempt(), this.grant.opNumber(), encoded, indexesOf(encoded)));
+		return growth;
 	}
 
-	private Map<String, List<String>> indexesOf(byte[] changes) {
+	/**
+	 * Return whether the lock has reserved enough room. The participant cannot refuse a
+	 * decision.
+	 */
+	boolean hasRoomFor(StateGrowth growth) {
+		return LongStream.of(StateSize.of(this.grant.roomBytes()).minus(growth.size()).toArray())
+			.allMatch((left) -> left >= 0);
+	}
+
+	int groupNumber() {
+		return this.group.number();
+	}
+
+	/**
+	 * Return the decision for this participant.
+	 * @return the decision, or {@code null} if the handler has changed nothing there
+	 */
+	@Nullable Decision decision() {
+		if (this.changes.isEmpty()) {
+			return null;
+		}
+		return new Decision(this.group,
+				new Commit(this.lock.attempt(), this.grant.opNumber(), this.changes.encode(), indexes()));
+	}
+
+	private Map<String, List<String>> indexes() {
 		Map<String, List<String>> indexes = new TreeMap<>();
-		RawEntries.decode(changes).stream().map(RawEntry::tree).distinct().forEach((tree) -> {
+		this.changes.trees().forEach((tree) -> {
 			TypedMap<?, ?> map = this.context.service().maps().find(tree);
 			if (map != null && map.isPartitioned()) {
 				indexes.put(tree, map.indexes().stream().map(MapIndex::treeName).toList());

@@ -28,7 +28,8 @@ final class RemoteTree implements Tree {
 
 	private static final int MAX_CHUNK_BYTES = 256 * 1024;
 
-	private static final byte[] UNKNOWN = {};
+	/** Stands for a value that a handler has replaced without reading it. */
+	static final byte[] UNKNOWN = {};
 
 	private final Excerpt.Part part;
 

@@ -38,7 +38,7 @@ class ShardDescriptionTests {
 
 	private void grant(long opNumber, String command, List<byte[]> prefixes) {
 		Holder holder = new Holder(new UUID(0, -opNumber), opNumber, opNumber);
-		Lock lock = new Lock(holder.attempt(), 1, new UUID(1, 1), command, prefixes, 0);
+		Lock lock = new Lock(holder.attempt(), 1, new UUID(1, 1), command, prefixes, 0, null);
 		this.trees.map(ShardState.LOCKS).put(ShardState.keyOf(holder.attempt()), ShardState.encodeLock(holder, lock));
 		prefixes.forEach((prefix) -> this.trees.map(Ownership.LOCKED).put(prefix, holder.encode()));
 	}

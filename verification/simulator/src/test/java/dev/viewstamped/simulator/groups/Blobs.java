@@ -1,0 +1,54 @@
+package dev.viewstamped.simulator.groups;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.PartitionKey;
+import dev.viewstamped.PartitionedMap;
+import dev.viewstamped.Query;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.ReplicatedState;
+
+/**
+ * Large values, with which stories reach the quota and the limits on sizes.
+ */
+public final class Blobs {
+
+	static final String MAP = "blobs";
+
+	private final PartitionedMap<String, String> blobs;
+
+	Blobs(ReplicatedState state) {
+		this.blobs = state.partitionedMap(MAP, String.class, String.class);
+	}
+
+	@ReplicatedCommand
+	public void put(PutBlob command) {
+		this.blobs.put(command.keys().get(0), command.letter().repeat(command.length()));
+	}
+
+	@ReplicatedCommand
+	public void extend(ExtendBlob command) {
+		this.blobs.merge(command.keys().get(0), "+", String::concat);
+	}
+
+	@ReplicatedQuery
+	public String join(JoinBlobs query) {
+		return query.keys().stream().map(this.blobs::get).collect(Collectors.joining());
+	}
+
+	/**
+	 * Writes to the first partition without reading it, and only declares the others.
+	 */
+	record PutBlob(@PartitionKey List<String> keys, String letter, int length) implements Command<Void> {
+	}
+
+	record ExtendBlob(@PartitionKey List<String> keys) implements Command<Void> {
+	}
+
+	record JoinBlobs(@PartitionKey List<String> keys) implements Query<String> {
+	}
+
+}

@@ -1,0 +1,169 @@
+package dev.viewstamped.simulator.groups;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.simulator.check.InvariantViolation;
+import dev.viewstamped.simulator.groups.Blobs.ExtendBlob;
+import dev.viewstamped.simulator.groups.Blobs.JoinBlobs;
+import dev.viewstamped.simulator.groups.Blobs.PutBlob;
+import dev.viewstamped.simulator.groups.GroupsStory.Hold;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+import static dev.viewstamped.simulator.groups.GroupsStory.V;
+import static dev.viewstamped.simulator.groups.GroupsStory.X;
+import static dev.viewstamped.simulator.groups.GroupsStory.Y;
+import static dev.viewstamped.simulator.groups.GroupsStory.Z;
+import static dev.viewstamped.simulator.groups.GroupsStory.tell;
+import static dev.viewstamped.simulator.groups.GroupsStory.tellWithQuota;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Stories of the quota and of the limits on sizes, which must hold wherever the keys are
+ * and however many calls overlap.
+ */
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+class LimitStoryTests {
+
+	private static final List<Integer> SINGLE = List.of(1, 1);
+
+	private static final String COMMIT = "vr.group.commit";
+
+	private static final int BLOB = 50_000;
+
+	/** Has room for ten blobs, and for what a group stores about its slots. */
+	private static final long QUOTA = 10 * BLOB + 125_000;
+
+	@Test
+	void concurrentTransactionsFillAParticipantAsFarAsOneAtATime() {
+		tellWithQuota(SINGLE, 2, 1, QUOTA, (story) -> {
+			Hold commits = story.holdAll(COMMIT);
+			List<CompletableFuture<?>> calls = GroupsStory.keysOf(1, 20)
+				.stream()
+				.<CompletableFuture<?>>map((key) -> put(story, BLOB, key, X))
+				.toList();
+			story.runFor(200);
+			commits.release();
+			story.until(() -> calls.stream().allMatch(Future::isDone));
+			story.runFor(100);
+			assertThat(calls).filteredOn(CompletableFuture::isCompletedExceptionally)
+				.hasSize(10)
+				.allSatisfy(LimitStoryTests::assertFull);
+		});
+	}
+
+	@Test
+	void roomForADecidedTransactionOutlastsTheParticipantsPrimary() {
+		tellWithQuota(List.of(1, 3), 2, 1, QUOTA, (story) -> {
+			Hold commit = story.holdAll(COMMIT);
+			story.await(put(story, 6 * BLOB, Y, X));
+			story.transferLeadership(1);
+			CompletableFuture<?> local = put(story, 6 * BLOB, Z);
+			story.runFor(200);
+			commit.release();
+			story.until(local::isDone);
+			story.runFor(100);
+			assertFull(local);
+		});
+	}
+
+	@Test
+	void callWaitsForRoomThatAnAbortedTransactionGivesBack() {
+		tellWithQuota(SINGLE, 2, 1, QUOTA, (story) -> {
+			Hold release = story.holdAll("vr.group.release");
+			story.await(story.look(X, Y));
+			CompletableFuture<?> local = put(story, 10 * BLOB, Z);
+			story.runFor(100);
+			release.release();
+			story.await(local);
+		});
+	}
+
+	@Test
+	void decisionsNeitherOverfillTheirCoordinatorNorMakeItRefuseCalls() {
+		tellWithQuota(SINGLE, 2, 0, QUOTA, (story) -> {
+			Hold commits = story.holdAll(COMMIT);
+			List<Future<?>> calls = new ArrayList<>();
+			GroupsStory.keysOf(1, 20).forEach((key) -> calls.add(put(story, BLOB, key, X)));
+			story.runFor(200);
+			calls.add(put(story, BLOB, V));
+			story.runFor(20);
+			long bytes = story.committed().group(0).sizeBytes((tree) -> true);
+			InvariantViolation.check(bytes < QUOTA + 256 * 1024, "S20-QUOTA", "group 0 has %d bytes", bytes);
+			commits.release();
+			calls.forEach(story::await);
+		});
+	}
+
+	@Test
+	void transactionReplacesAValueInAFullGroup() {
+		tellWithQuota(SINGLE, 2, 1, QUOTA, (story) -> {
+			story.await(put(story, 10 * BLOB, Y));
+			story.await(story.client().operations().submit(new PutBlob(List.of(Y, X), "b", 10 * BLOB)));
+		});
+	}
+
+	@Test
+	void limitOnChangesDoesNotDependOnTheGroupOfAKey() {
+		tell(SINGLE, 2, (story) -> {
+			for (String key : List.of(V, Y)) {
+				story.await(put(story, 600_000, key));
+				story.await(story.client().operations().submit(new ExtendBlob(List.of(key, X))));
+				story.await(put(story, 800_000, key));
+				assertFails(story, story.client().operations().submit(new ExtendBlob(List.of(key, X))),
+						"the limit for a command with several partitions");
+				// This changes nothing, although the coordinator has not read the value
+				story.await(put(story, 800_000, key, X));
+			}
+		});
+	}
+
+	@Test
+	void largeCommandOnOnePartitionIsSentOnToItsOwner() {
+		tell(SINGLE, 2, (story) -> {
+			CompletableFuture<?> call = story.primary(0)
+				.application()
+				.submitLocally(new PutBlob(List.of(Y), "a", 800_000));
+			story.await(call);
+			assertThat(call.join()).isInstanceOfSatisfying(Deferral.class,
+					(deferral) -> assertThat(deferral.kind()).isEqualTo(Deferral.Kind.MOVED));
+		});
+	}
+
+	@Test
+	void limitOnTheResultOfAQueryDoesNotDependOnTheGroupOfAKey() {
+		tell(SINGLE, 2, (story) -> {
+			List.of(X, V, Y).forEach((key) -> story.await(put(story, 600_000, key)));
+			for (String key : List.of(Y, V)) {
+				assertFails(story,
+						story.client()
+							.operations()
+							.submitQuery(new JoinBlobs(List.of(X, key)), ReadOptions.linearizable()),
+						"vr.limits.command-size");
+			}
+		});
+	}
+
+	private static CompletableFuture<?> put(GroupsStory story, int length, String... keys) {
+		return story.client().operations().submit(new PutBlob(List.of(keys), "a", length));
+	}
+
+	private static void assertFails(GroupsStory story, Future<?> call, String message) {
+		story.until(call::isDone);
+		assertThatThrownBy(call::get).hasMessageContaining(message);
+	}
+
+	private static void assertFull(Future<?> call) {
+		assertThatThrownBy(call::get).cause()
+			.isInstanceOfSatisfying(CommandRejectedException.class,
+					(ex) -> assertThat(ex.getReason()).isEqualTo(CommandRejectedException.Reason.STATE_FULL));
+	}
+
+}

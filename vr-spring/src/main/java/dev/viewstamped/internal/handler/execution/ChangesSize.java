@@ -1,0 +1,60 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.nio.charset.StandardCharsets;
+
+import dev.viewstamped.internal.map.MapStatus;
+import dev.viewstamped.internal.map.PartitionedMaps;
+import dev.viewstamped.internal.protocol.state.ChangeObserver;
+import dev.viewstamped.internal.protocol.state.StateSize;
+import dev.viewstamped.internal.support.OversizedChangesException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures the changes of a command that may span groups. They travel to another group
+ * with their complete values, as one command. Its limit applies to all changes together,
+ * so that the outcome does not depend on where the keys are.
+ */
+public final class ChangesSize implements ChangeObserver {
+
+	/** Fits into the smallest command size that groups may have, once it is in Base64. */
+	public static final int MAX_BYTES = 700 * 1024;
+
+	private long bytes;
+
+	/**
+	 * Return the size of a change. The status of a map does not count, because it depends
+	 * on what else a group stores.
+	 */
+	public static long of(String tree, byte[] key, byte @Nullable [] after) {
+		if (tree.equals(MapStatus.MAP) || tree.equals(PartitionedMaps.TREE)) {
+			return 0;
+		}
+		return StateSize.ENTRY_OVERHEAD_BYTES + tree.getBytes(StandardCharsets.UTF_8).length + key.length
+				+ ((after != null) ? after.length : 0);
+	}
+
+	@Override
+	public boolean observes(String map) {
+		return true;
+	}
+
+	@Override
+	public void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+		this.bytes += of(map, key, after);
+	}
+
+	long bytes() {
+		return this.bytes;
+	}
+
+	static void check(long bytes) {
+		if (bytes > MAX_BYTES) {
+			throw new OversizedChangesException(
+					("the entries that it changed have %s bytes, but the limit for a command "
+							+ "with several partitions, or with a partition and the global state, is %s. "
+							+ "Split it into several commands, or split its large values into several entries")
+						.formatted(bytes, MAX_BYTES));
+		}
+	}
+
+}

@@ -1,0 +1,95 @@
+package dev.viewstamped.internal.shard.transaction;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.handler.execution.ChangesSize;
+import dev.viewstamped.internal.protocol.state.ChangeObserver;
+import dev.viewstamped.internal.protocol.state.StateGrowth;
+import dev.viewstamped.internal.protocol.state.StateLayout;
+import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.shard.model.RawEntries;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes of a transaction in one other group. A value that was put without a fetch
+ * counts as a new entry, so the sizes are upper bounds until they are {@linkplain #refine
+ * refined}.
+ */
+final class ParticipantChanges implements ChangeObserver {
+
+	/** Bounds the round trips for which the coordinator's group runs nothing else. */
+	private static final int MAX_REFINED = 256;
+
+	private final List<Change> changes = new ArrayList<>();
+
+	@Override
+	public boolean observes(String map) {
+		return true;
+	}
+
+	@Override
+	public void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+		this.changes.add(new Change(map, key, before, after));
+	}
+
+	/**
+	 * Fetch the largest values that were replaced unseen, before a limit refuses what it
+	 * would accept in the local group.
+	 */
+	void refine(Function<String, Tree> trees) {
+		this.changes.sort(Comparator.comparingLong(Change::bytes).reversed());
+		int refined = 0;
+		for (int i = 0; i < this.changes.size() && refined < MAX_REFINED; i++) {
+			Change change = this.changes.get(i);
+			if (change.before() == RemoteTree.UNKNOWN) {
+				this.changes.set(i, new Change(change.tree(), change.key(),
+						trees.apply(change.tree()).get(change.key()), change.after()));
+				refined++;
+			}
+		}
+		this.changes.removeIf((change) -> Arrays.equals(change.before(), change.after()));
+	}
+
+	boolean isEmpty() {
+		return this.changes.isEmpty();
+	}
+
+	/**
+	 * Return the {@link ChangesSize}.
+	 */
+	long bytes() {
+		return this.changes.stream().mapToLong(Change::bytes).sum();
+	}
+
+	StateGrowth growth(StateLayout layout) {
+		WriteSetWriter record = new WriteSetWriter("", new byte[0]);
+		this.changes.forEach((change) -> record.change(change.tree(), change.key(),
+				(change.before() != RemoteTree.UNKNOWN) ? change.before() : null, change.after()));
+		return record.growth(layout);
+	}
+
+	Stream<String> trees() {
+		return this.changes.stream().map(Change::tree).distinct();
+	}
+
+	byte[] encode() {
+		RawEntries entries = new RawEntries();
+		this.changes.forEach((change) -> entries.add(change.tree(), change.key(), change.after()));
+		return entries.toByteArray();
+	}
+
+	private record Change(String tree, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+
+		long bytes() {
+			return ChangesSize.of(this.tree, this.key, this.after);
+		}
+
+	}
+
+}
