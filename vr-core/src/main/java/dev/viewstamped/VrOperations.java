@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
@@ -156,6 +157,21 @@ public interface VrOperations {
 	 * @throws CommandFailedException if the handler threw an exception
 	 */
 	<R extends @Nullable Object> List<R> queryAll(Query<R> query);
+
+	/**
+	 * Variant of {@link #queryAll} for results that do not fit into memory or into a
+	 * reply. Each run of the handler sees partitions that take about 1 MB together, or
+	 * more if a single partition is larger. The stream is lazy: it runs the handler for
+	 * one result at a time, each within {@code vr.timing.request-timeout}, and throws the
+	 * exceptions of {@link #queryAll} as it is consumed. It holds no lock, and need not
+	 * be closed.
+	 * @param <R> the result type
+	 * @param query a query without partition keys
+	 * @return one or more partial results, which together cover every partition exactly
+	 * once
+	 * @throws IllegalArgumentException if the query has partition keys
+	 */
+	<R extends @Nullable Object> Stream<R> queryAllInPages(Query<R> query);
 
 	/**
 	 * Run a linearizable read on the calling thread.

@@ -17,10 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param query whether a query is sent as a command, so that it can lock partitions
  * @param slots the slots that a part of {@code queryAll} is to read, or {@code null} for
  * any other call
+ * @param page whether that part is to read only as many of them as fill a page
  */
-public record CallRouting(@Nullable UUID groupId, @Nullable Retry retry, boolean query, @Nullable BitSet slots) {
+public record CallRouting(@Nullable UUID groupId, @Nullable Retry retry, boolean query, @Nullable BitSet slots,
+		boolean page) {
 
-	public static final CallRouting NONE = new CallRouting(null, null, false, null);
+	public static final CallRouting NONE = new CallRouting(null, null, false, null, false);
 
 	void writeTo(ByteWriter out) {
 		out.writeOptional(this.groupId, ByteWriter::writeUuid);
@@ -30,12 +32,14 @@ public record CallRouting(@Nullable UUID groupId, @Nullable Retry retry, boolean
 		});
 		out.writeBoolean(this.query);
 		out.writeOptional(this.slots, (field, set) -> field.writeBytes(set.toByteArray()));
+		out.writeBoolean(this.page);
 	}
 
 	static CallRouting readFrom(ByteReader in) throws MalformedDataException {
 		return new CallRouting(in.readOptional(ByteReader::readUuid),
 				in.readOptional((field) -> new Retry(field.readUuid(), field.readLong())), in.readBoolean(),
-				in.readOptional((field) -> BitSet.valueOf(field.readBytes(Partition.SLOTS / Byte.SIZE))));
+				in.readOptional((field) -> BitSet.valueOf(field.readBytes(Partition.SLOTS / Byte.SIZE))),
+				in.readBoolean());
 	}
 
 	/**

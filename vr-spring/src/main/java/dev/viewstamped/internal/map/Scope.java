@@ -27,11 +27,15 @@ public final class Scope {
 
 	private final @Nullable BitSet slots;
 
+	private final boolean page;
+
 	private final Function<Partition, @Nullable StateView> remoteViews;
 
-	private Scope(Footprint footprint, @Nullable BitSet slots, Function<Partition, @Nullable StateView> remoteViews) {
+	private Scope(Footprint footprint, @Nullable BitSet slots, boolean page,
+			Function<Partition, @Nullable StateView> remoteViews) {
 		this.footprint = footprint;
 		this.slots = slots;
+		this.page = page;
 		this.remoteViews = remoteViews;
 	}
 
@@ -50,15 +54,20 @@ public final class Scope {
 	 * {@code null} for the local group
 	 */
 	public static Scope of(Footprint footprint, Function<Partition, @Nullable StateView> remoteViews) {
-		return new Scope(footprint, null, remoteViews);
+		return new Scope(footprint, null, false, remoteViews);
 	}
 
 	/**
 	 * Return the scope of one part of {@code queryAll}.
 	 * @param slots the slots that the part reads
+	 * @param page whether they are only a {@link SlotPage} of those that the group has
 	 */
-	public static Scope ofSlots(BitSet slots) {
-		return new Scope(Footprint.NONE, slots, (partition) -> null);
+	public static Scope ofSlots(BitSet slots, boolean page) {
+		return new Scope(Footprint.NONE, slots, page, (partition) -> null);
+	}
+
+	boolean isPage() {
+		return this.page;
 	}
 
 	public Footprint footprint() {

@@ -51,13 +51,21 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 	}
 
 	/**
-	 * Subtract the entries in other slots, of which there are normally none.
+	 * Subtract the entries in other slots, of which there are normally none, unless the
+	 * call reads only a page.
 	 */
 	@Override
 	public long size() {
 		StateView view = forReading();
 		BitSet slots = view.scope().slots("size()", this);
 		Tree entries = view.tree(name());
+		if (view.scope().isPage()) {
+			long count = 0;
+			for (Cursor cursor = clip(KeyRange.ALL, slots).cursor(entries); cursor.next();) {
+				count += slots.get(Partition.slotOf(cursor.key())) ? 1 : 0;
+			}
+			return count;
+		}
 		long size = entries.size();
 		Cursor cursor = entries.cursor(Partition.slotPrefix(slots.nextClearBit(0)), null);
 		while (cursor.next()) {
@@ -111,10 +119,21 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 		boolean bounded = ordered.from().length > 0 || ordered.to() != null;
 		return new SelectedRange<>(this, KeyRange.ALL, (view, range) -> {
 			BitSet slots = view.scope().slots(operation, this);
-			return view.scan(this, range)
+			return view.scan(this, clip(range, slots))
 				.filter((key) -> slots.get(Partition.slotOf(key))
 						&& (!bounded || ordered.contains(keyCodec().ordered(key))));
 		});
+	}
+
+	/**
+	 * Limit a range to the keys from the first of the slots to the last.
+	 */
+	private static KeyRange clip(KeyRange range, BitSet slots) {
+		byte[] start = Partition.slotPrefix(slots.nextSetBit(0));
+		byte[] end = Partition.slotPrefix(slots.length());
+		byte[] from = (Arrays.compareUnsigned(range.from(), start) > 0) ? range.from() : start;
+		byte[] to = (range.to() != null && Arrays.compareUnsigned(range.to(), end) < 0) ? range.to() : end;
+		return new KeyRange(from, (Arrays.compareUnsigned(from, to) < 0) ? to : from, range.descending());
 	}
 
 	Partition partitionOf(Object key) {

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.template;
 
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -8,6 +9,7 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.handler.execution.PartialResult;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
@@ -62,6 +64,10 @@ public final class CallRouter {
 
 	CompletableFuture<List<byte[]>> queryAll(byte[] payload, Duration timeout) {
 		return byPartition().queryAll(payload, timeout);
+	}
+
+	CompletableFuture<PartialResult> queryPage(byte[] payload, BitSet unread, Duration timeout) {
+		return byPartition().queryPage(payload, unread, timeout);
 	}
 
 	GroupClient local() {

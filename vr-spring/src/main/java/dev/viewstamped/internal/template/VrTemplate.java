@@ -1,12 +1,18 @@
 package dev.viewstamped.internal.template;
 
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandFailedException;
@@ -31,8 +37,10 @@ import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.handler.context.OutgoingCall;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
+import dev.viewstamped.internal.handler.execution.PartialResult;
 import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.json.UnreadableJsonException;
+import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.support.LocalQuery;
@@ -147,11 +155,48 @@ public class VrTemplate implements VrOperations {
 	}
 
 	@Override
-	public <R extends @Nullable Object> List<R> queryAll(Query<R> query) {
+	public <R extends @Nullable Object> Stream<R> queryAllInPages(Query<R> query) {
+		Call call = callOnAllPartitions(query);
+		BitSet unread = new BitSet();
+		unread.set(0, Partition.SLOTS);
+		return StreamSupport.stream(new Spliterators.AbstractSpliterator<R>(Long.MAX_VALUE, Spliterator.ORDERED) {
+
+			@Override
+			public boolean tryAdvance(Consumer<? super R> action) {
+				if (unread.isEmpty()) {
+					return false;
+				}
+				action.accept(VrTemplate.this.<R>nextPage(call, unread));
+				return true;
+			}
+
+		}, false);
+	}
+
+	/**
+	 * Read some of the slots, and clear them unless that fails.
+	 */
+	private <R extends @Nullable Object> R nextPage(Call call, BitSet unread) {
+		return this.<PartialResult, R>start(call,
+				(payload, footprint) -> this.router.queryPage(payload, unread, this.requestTimeout), (page) -> {
+					R value = this.<R>queryValue(call.name(), call.type(), page.result());
+					unread.andNot(page.slots());
+					return value;
+				})
+			.await(this.threads, this.requestTimeout.plus(MARGIN));
+	}
+
+	private Call callOnAllPartitions(Query<?> query) {
 		Call call = callOf(HandlerKind.QUERY, query);
 		Assert.isTrue(!call.type().partitions().hasKeys(),
 				() -> "'%s' has partition keys, so it cannot run on all partitions. Send it with query()"
 					.formatted(call.name()));
+		return call;
+	}
+
+	@Override
+	public <R extends @Nullable Object> List<R> queryAll(Query<R> query) {
+		Call call = callOnAllPartitions(query);
 		return this.<List<byte[]>, List<R>>start(call,
 				(payload, footprint) -> this.router.queryAll(payload, this.requestTimeout),
 				(results) -> results.stream().<R>map((result) -> queryValue(call.name(), call.type(), result)).toList())

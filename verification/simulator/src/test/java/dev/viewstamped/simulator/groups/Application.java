@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.groups;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -11,6 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.Query;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.event.EventPublisher;
 import dev.viewstamped.internal.feature.idempotency.IdempotencySettings;
@@ -29,6 +31,7 @@ import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -171,6 +174,26 @@ final class Application {
 			.thenApply((results) -> results.stream()
 				.map((result) -> (Seen) Objects.requireNonNull(MAPPER.decodeResult(result, type)))
 				.toList());
+	}
+
+	/**
+	 * Variant of {@link VrOperations#queryAllInPages} that does not block.
+	 */
+	<R> CompletableFuture<List<R>> queryAllInPages(Query<R> query) {
+		BitSet unread = new BitSet();
+		unread.set(0, Partition.SLOTS);
+		return readPages(query, unread, new ArrayList<>());
+	}
+
+	@SuppressWarnings("unchecked")
+	private <R> CompletableFuture<List<R>> readPages(Query<R> query, BitSet unread, List<R> pages) {
+		MessageType type = MAPPER.typeOf(HandlerKind.QUERY, query.getClass());
+		return this.router.queryPage(MAPPER.encode(query.getClass().getSimpleName(), type, query), unread, this.timeout)
+			.thenCompose((page) -> {
+				pages.add((R) Objects.requireNonNull(MAPPER.decodeResult(page.result(), type)));
+				unread.andNot(page.slots());
+				return unread.isEmpty() ? CompletableFuture.completedFuture(pages) : readPages(query, unread, pages);
+			});
 	}
 
 	/**

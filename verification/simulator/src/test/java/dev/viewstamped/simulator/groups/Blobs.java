@@ -11,6 +11,8 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 
+import org.springframework.util.Assert;
+
 /**
  * Large values, with which stories reach the quota and the limits on sizes.
  */
@@ -37,6 +39,16 @@ public final class Blobs {
 	@ReplicatedQuery
 	public String join(JoinBlobs query) {
 		return query.keys().stream().map(this.blobs::get).collect(Collectors.joining());
+	}
+
+	@ReplicatedQuery
+	public List<String> list(ListBlobs query) {
+		List<String> keys = this.blobs.keys().toList();
+		Assert.state(keys.size() == this.blobs.size(), "size() counts other slots");
+		return keys;
+	}
+
+	record ListBlobs() implements Query<List<String>> {
 	}
 
 	/**

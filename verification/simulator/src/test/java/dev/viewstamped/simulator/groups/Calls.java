@@ -178,11 +178,13 @@ final class Calls {
 	CompletableFuture<List<Seen>> scan(Application caller) {
 		String name = "scan " + ++this.lastQuery;
 		long beginNanos = this.deployment.events().nowNanos();
-		return observe(caller, name, caller.queryAll(new Scan()), false, (parts) -> {
-			this.deployment.count(Situation.SCAN);
-			this.history.scanned(name, beginNanos, parts);
-		}, (failure) -> {
-		});
+		return observe(caller, name,
+				(this.lastQuery % 2 == 0) ? caller.queryAllInPages(new Scan()) : caller.queryAll(new Scan()), false,
+				(parts) -> {
+					this.deployment.count(Situation.SCAN);
+					this.history.scanned(name, beginNanos, parts);
+				}, (failure) -> {
+				});
 	}
 
 	/**

@@ -39,6 +39,8 @@ final class CommittedState {
 
 	private final long[] opNumbers;
 
+	private final EventReceiver events = new EventReceiver();
+
 	/** The tokens of each list at its owner. */
 	private final Map<String, List<Integer>> lists = new HashMap<>();
 
@@ -76,6 +78,7 @@ final class CommittedState {
 			this.lists.put(key, ownerOf(key).list(key));
 			this.tokens.addAll(list(key));
 		}
+		this.events.restore(this.lists);
 	}
 
 	/**
@@ -121,6 +124,7 @@ final class CommittedState {
 		}
 		this.incomplete.forEach((token, keys) -> keys.forEach((key) -> InvariantViolation.check(isLocked(key),
 				"S20-ATOMIC", "token %d has taken effect, but %s neither has it nor is locked", token, key)));
+		this.events.applied(before, now);
 	}
 
 	private void checkMove(StoredGroup before, StoredGroup now) {

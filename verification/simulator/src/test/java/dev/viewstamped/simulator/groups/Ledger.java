@@ -19,8 +19,9 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
-import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.UsesGlobalState;
+import dev.viewstamped.internal.map.CurrentHandler;
+import dev.viewstamped.internal.map.ReplicatedMaps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +66,10 @@ public final class Ledger {
 
 	private final ReplicatedMap<String, Tokens> globals;
 
-	Ledger(ReplicatedState state) {
+	private final CurrentHandler handlers;
+
+	Ledger(ReplicatedMaps state) {
+		this.handlers = state.handlers();
 		this.lists = state.partitionedMap(LISTS, String.class, Tokens.class);
 		this.rows = state.partitionedMap("rows", Position.class, Row.class);
 		this.rowsByTag = this.rows.index("tag", Integer.class, (row) -> tagOf(row.token()));
@@ -152,6 +156,7 @@ public final class Ledger {
 		List<Integer> tokens = new ArrayList<>(tokensIn(map, key));
 		tokens.add(token);
 		map.put(key, new Tokens(tokens, key.startsWith(LARGE_LIST) ? LIST_PADDING : ""));
+		this.handlers.command().publish(new Appended(key, tokens.size()));
 		if (key.equals(GLOBAL)) {
 			return;
 		}
@@ -296,6 +301,14 @@ public final class Ledger {
 	}
 
 	record Tokens(List<Integer> tokens, String padding) {
+	}
+
+	/**
+	 * The event of an append.
+	 *
+	 * @param number the new length of the list
+	 */
+	record Appended(String key, int number) {
 	}
 
 	record Position(String key, int number) {

@@ -4,15 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.shard.model.ShardDescription;
 import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.groups.Blobs.ExtendBlob;
 import dev.viewstamped.simulator.groups.Blobs.JoinBlobs;
+import dev.viewstamped.simulator.groups.Blobs.ListBlobs;
 import dev.viewstamped.simulator.groups.Blobs.PutBlob;
 import dev.viewstamped.simulator.groups.GroupsStory.Hold;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
@@ -149,6 +153,44 @@ class LimitStoryTests {
 						"vr.limits.command-size");
 			}
 		});
+	}
+
+	@Test
+	void pagesAreBoundedAndCoverEachPartitionOnceWhileSlotsMove() {
+		tell(SINGLE, 1, (story) -> {
+			List<String> keys = Stream.of(0, 1).flatMap((group) -> GroupsStory.keysOf(group, 12).stream()).toList();
+			keys.forEach((key) -> story.await(put(story, 300_000, key)));
+			story.delay(40, (packet) -> packet.from() == Deployment.CLIENT_NODE);
+			story.group(1).start();
+			story.until(() -> story.committed().group(1).size(Blobs.MAP) > 0);
+			CompletableFuture<List<List<String>>> pages = story.client().queryAllInPages(new ListBlobs());
+			long movedBefore = story.committed().group(1).size(Blobs.MAP);
+			story.await(pages);
+			assertThat(story.committed().group(1).size(Blobs.MAP)).isGreaterThan(movedBefore + 3);
+			assertThat(pages.join()).allSatisfy((page) -> assertThat(page).hasSizeLessThan(4));
+			assertThat(pages.join().stream().flatMap(List::stream)).containsExactlyInAnyOrderElementsOf(keys);
+		});
+	}
+
+	@Test
+	void everyReplicaNamesTheQuotaThatHasStalledAMove() {
+		tellWithQuota(List.of(1, 3), 1, 1, QUOTA, (story) -> {
+			story.await(put(story, 13 * BLOB, Y));
+			story.group(1).start();
+			story.runFor(2000);
+			for (SimulatedMember member : story.group(1).members()) {
+				assertThat(obstacleAt(story, member)).contains("the state of group 1 is full");
+			}
+			story.await(put(story, BLOB, Y));
+			story.until(() -> story.committed().ownerOf(Y).number() == 1);
+			assertThat(obstacleAt(story, story.primary(1))).isNull();
+		});
+	}
+
+	private static @Nullable String obstacleAt(GroupsStory story, SimulatedMember member) {
+		CompletableFuture<ShardDescription> description = member.application().topology().describe(null);
+		story.await(description);
+		return description.join().obstacle();
 	}
 
 	private static CompletableFuture<?> put(GroupsStory story, int length, String... keys) {

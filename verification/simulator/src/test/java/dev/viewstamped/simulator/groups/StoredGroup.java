@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
+import dev.viewstamped.internal.feature.event.EventPublisher;
 import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.PartitionTree;
@@ -86,6 +87,11 @@ record StoredGroup(int number, Snapshot snapshot) {
 	byte @Nullable [] storedList(String key) {
 		TypedMap<String, Tokens> map = mapOf(key);
 		return this.snapshot.map(map.name()).get(map.keyCodec().encode(key));
+	}
+
+	byte @Nullable [] lastPublication() {
+		Cursor cursor = this.snapshot.map(EventPublisher.MAP).cursor(null, null);
+		return cursor.next() ? cursor.value() : null;
 	}
 
 	List<Integer> list(String key) {

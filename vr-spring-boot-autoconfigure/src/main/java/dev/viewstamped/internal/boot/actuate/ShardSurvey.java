@@ -160,6 +160,15 @@ final class ShardSurvey {
 			.with("slotOwners", digits.toString());
 	}
 
+	/**
+	 * Return the response of {@code /actuator/vr/groups/<map>/<key>}.
+	 */
+	JsonObject describeSlot(int slot) {
+		return new JsonObject().with("slot", slot)
+			.with("group", (this.owners[slot] != UNKNOWN_OWNER) ? this.owners[slot] : null)
+			.with("targetGroup", this.directory, (it) -> it.homeOf(slot));
+	}
+
 	private JsonObject describe(Answer answer) {
 		ShardEntry entry = answer.entry();
 		ShardDescription description = answer.description();

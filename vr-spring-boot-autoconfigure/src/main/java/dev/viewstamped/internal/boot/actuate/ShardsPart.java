@@ -8,13 +8,18 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.group.Partitioning;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.Assert;
 
 /**
  * Implements {@code /actuator/vr/groups}.
@@ -48,6 +53,37 @@ final class ShardsPart implements EndpointPart {
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
 		return new WebEndpointResponse<>(new ShardSurvey(this.group, this.clock).describe());
+	}
+
+	/**
+	 * Locate a partition. Its map gives the type of the key, on which the slot depends.
+	 */
+	@Override
+	public WebEndpointResponse<OperationResponseBody> read(String item, ReadRequest request) {
+		String[] mapAndKey = item.split("/", 2);
+		if (mapAndKey.length < 2) {
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_NOT_FOUND,
+					"Name a partitioned map and a partition key, as in /groups/{map}/{key}");
+		}
+		TypedMap<?, ?> map = this.group.service().maps().find(mapAndKey[0]);
+		Class<?> type = (map != null) ? map.keyCodec().partitionKeyType() : null;
+		if (type == null) {
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_NOT_FOUND,
+					"This instance declares no partitioned map named '%s'. Other maps belong to group 0"
+						.formatted(GroupOperations.truncate(mapAndKey[0])));
+		}
+		int slot;
+		try {
+			Object key = JsonMapper.shared().convertValue(mapAndKey[1], type);
+			Assert.notNull(key, "The key is null");
+			slot = Partition.of(key).slot();
+		}
+		catch (IllegalArgumentException | JacksonException ex) {
+			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
+					"'%s' is not a %s that can be a partition key".formatted(GroupOperations.truncate(mapAndKey[1]),
+							type.getSimpleName()));
+		}
+		return new WebEndpointResponse<>(new ShardSurvey(this.group, this.clock).describeSlot(slot));
 	}
 
 	@Override

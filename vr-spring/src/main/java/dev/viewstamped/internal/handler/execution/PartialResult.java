@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.message.QueryReply;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ public record PartialResult(BitSet slots, byte[] result) {
 	private static final byte STATUS = 4;
 
 	private static final int HEADER_BYTES = 1 + Partition.SLOTS / Byte.SIZE;
+
+	/** The size of the largest result that fits into a reply. */
+	static final int MAX_RESULT_BYTES = QueryReply.MAX_RESULT_BYTES - HEADER_BYTES;
 
 	/**
 	 * Decode a result.

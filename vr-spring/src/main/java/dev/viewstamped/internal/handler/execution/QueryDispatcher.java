@@ -3,17 +3,21 @@ package dev.viewstamped.internal.handler.execution;
 import java.util.BitSet;
 import java.util.function.Supplier;
 
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.Scope;
+import dev.viewstamped.internal.map.SlotPage;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.support.HandlerRefusal;
 import dev.viewstamped.internal.support.LongPoll;
 import org.jspecify.annotations.Nullable;
 
@@ -69,17 +73,36 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 			return (signal != null) ? HandlerResult.provisional(deferral.encode(), signal, LOCK_WAIT_MILLIS)
 					: HandlerResult.of(deferral.encode());
 		}
-		view.restrictTo((slots != null) ? Scope.ofSlots(slots) : Scope.of(call.footprint()));
+
 		ServiceReader reader = new ServiceReader(view, envelope, this.environment);
 		if (slots != null) {
-			return HandlerResult.deferred(() -> new PartialResult(slots, reader.runQuery(call)).encode());
+			boolean page = envelope.routing().page();
+			return HandlerResult.deferred(() -> {
+				BitSet read = page ? SlotPage.first(slots, view) : slots;
+				view.restrictTo(Scope.ofSlots(read, page));
+				return new PartialResult(read, checkSize(reader.runQuery(call), handler, page)).encode();
+			});
 		}
+		view.restrictTo(Scope.of(call.footprint()));
 		LongPoll<Object> poll = handler.isLongPoll() ? longPoll(handler, query) : null;
 		if (poll != null) {
 			return reader.runQuery(handler, poll, () -> signalFor(poll));
 		}
 		return this.environment.mayRunInline(handler) ? HandlerResult.of(reader.runQuery(call))
 				: HandlerResult.deferred(() -> reader.runQuery(call));
+	}
+
+	private byte[] checkSize(byte[] result, Handler handler, boolean page) {
+		if (result.length <= PartialResult.MAX_RESULT_BYTES) {
+			return result;
+		}
+		String remedy = page
+				? "Leave its largest partitions out, and read those in ranges with a query that has their key"
+				: "Send it with queryAllInPages";
+		return FailureTranslator
+			.toFailure(new HandlerRefusal("A partial result of the query '%s' has %s bytes, but the limit is %s. %s"
+				.formatted(handler.name(), result.length, PartialResult.MAX_RESULT_BYTES, remedy), Reason.TOO_LARGE))
+			.encode();
 	}
 
 	/**

@@ -77,6 +77,15 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 		return partitionedKeys().partitionOf(key);
 	}
 
+	/**
+	 * Return the type of the partition keys.
+	 * @return the type, or {@code null} unless the application has declared a partitioned
+	 * map
+	 */
+	public @Nullable Class<?> partitionKeyType() {
+		return (this.partitioned != null) ? this.partitioned.partitionKeyType() : null;
+	}
+
 	public boolean isRecord() {
 		return this.type.isRecord();
 	}

@@ -4,12 +4,14 @@ import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.Transactions;
 import dev.viewstamped.internal.map.PendingTrees;
 import dev.viewstamped.internal.map.UnitOfWork;
+import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.shard.model.ShardCodec;
+import dev.viewstamped.internal.shard.model.ShardJson;
 import dev.viewstamped.internal.shard.model.ShardState;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +82,16 @@ public final class ShardCommand {
 	 */
 	public HandlerResult defer(Deferral deferral) {
 		this.work.clear();
+		return reply(deferral);
+	}
+
+	/**
+	 * Variant of {@link #defer} for a move that needs an operator, who can then learn the
+	 * reason from any replica.
+	 */
+	public HandlerResult stall(Deferral deferral) {
+		this.work.clear();
+		set(ShardState.STALL, KeyRange.MIN_KEY, ShardJson.write(deferral.reason()));
 		return reply(deferral);
 	}
 

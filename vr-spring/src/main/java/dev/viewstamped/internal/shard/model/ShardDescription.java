@@ -81,7 +81,8 @@ public record ShardDescription(int number, @Nullable UUID id, @Nullable Director
 		if (obstacle != null) {
 			return obstacle.reason();
 		}
-		return state.hasUnfinishedJob() ? "group %s has an unfinished index or migration".formatted(number) : null;
+		return state.hasUnfinishedJob() ? "group %s has an unfinished index or migration".formatted(number)
+				: state.stall();
 	}
 
 	/**

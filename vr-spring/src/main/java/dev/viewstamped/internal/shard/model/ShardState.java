@@ -2,10 +2,12 @@ package dev.viewstamped.internal.shard.model;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.handler.execution.Deferral;
@@ -15,6 +17,7 @@ import dev.viewstamped.internal.map.Ownership.Holder;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.Reservations;
 import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateQuota;
@@ -38,6 +41,9 @@ public final class ShardState {
 
 	/** The {@link Pause}, if there is one. */
 	public static final String PAUSE = "vr.group.pause";
+
+	/** Why the group has refused the slots of its last move, until one succeeds. */
+	public static final String STALL = "vr.group.stall";
 
 	/** Has an entry once the group has retired. */
 	public static final String RETIRED = "vr.group.retired";
@@ -169,6 +175,21 @@ public final class ShardState {
 	 */
 	public boolean hasGlobalEntries(String map) {
 		return tree(map).size() > 0 && !PartitionedMaps.in(tree(PartitionedMaps.TREE)).containsKey(map);
+	}
+
+	/**
+	 * Return why the group has refused slots that are still due to it.
+	 * @return a clause, or {@code null} if it has not
+	 */
+	@Nullable String stall() {
+		byte[] stored = tree(STALL).get(KeyRange.MIN_KEY);
+		if (stored == null) {
+			return null;
+		}
+		BitSet owned = ownership().owned();
+		boolean due = IntStream.range(0, Partition.SLOTS)
+			.anyMatch((slot) -> !owned.get(slot) && listing().homeOf(slot) == this.number);
+		return due ? ShardJson.read(stored, String.class) : null;
 	}
 
 	public @Nullable Pause pause() {

@@ -195,7 +195,7 @@ final class Move {
 
 	private HandlerResult importChunk(PartitionTree tree, Chunk chunk, ShardCommand command) {
 		if (command.head().hasGlobalEntries(tree.map())) {
-			return command.defer(Deferral.busy(("'%s' is a partitioned map in group %s, but has entries here that "
+			return command.stall(Deferral.busy(("'%s' is a partitioned map in group %s, but has entries here that "
 					+ "were stored by map(). Drop one of the two")
 				.formatted(tree.map(), this.source.number())));
 		}
@@ -214,8 +214,8 @@ final class Move {
 		PartitionedMaps.update(command.changes(), tree.map(), tree.offset());
 		command.changes()
 			.acceptForeignChanges(tree.map(), MapStatus.in(this.sourceStatus::map, tree.map()).indexes().keySet());
-		return command.fitsIntoQuota() ? command.reply(true)
-				: command.defer(Deferral.busy("the state of group %s is full. Increase its heap or vr.limits.state-size"
+		return command.fitsIntoQuota() ? command.reply(true) : command.stall(Deferral.busy(
+				"the state of group %s is full, so its quota has stalled the move of slots to it. Increase its heap or vr.limits.state-size"
 					.formatted(this.context.local().number())));
 	}
 
@@ -229,6 +229,7 @@ final class Move {
 		Decision decision = new Decision(this.source,
 				new Commit(this.id, granted.opNumber(), released.toByteArray(), Map.of()));
 		command.set(ShardState.DECISIONS, decision.key(), ShardJson.write(decision));
+		command.set(ShardState.STALL, KeyRange.MIN_KEY, null);
 		this.decided = true;
 		return command.reply(true);
 	}
@@ -247,8 +248,11 @@ final class Move {
 		if (obstacle == null && this.slots.stream().anyMatch(command.head().ownership()::owns)) {
 			obstacle = Deferral.moved("this group still owns a slot");
 		}
-		obstacle = (obstacle != null) ? obstacle : obstacleInMaps(command.head());
-		return (obstacle != null) ? command.defer(obstacle) : current.apply(command);
+		if (obstacle != null) {
+			return command.defer(obstacle);
+		}
+		obstacle = obstacleInMaps(command.head());
+		return (obstacle != null) ? command.stall(obstacle) : current.apply(command);
 	}
 
 	/**

@@ -129,6 +129,19 @@ public final class Router {
 	}
 
 	/**
+	 * Run a query on as many slots as fill a page.
+	 * @param payload the query
+	 * @param unread the slots to choose from
+	 * @param timeout the time for all requests together
+	 * @return the result of the handler, and the slots that it has seen
+	 */
+	public CompletableFuture<PartialResult> queryPage(byte[] payload, BitSet unread, Duration timeout) {
+		PageCall call = new PageCall(payload, (BitSet) unread.clone(), timeout);
+		call.send();
+		return call.result;
+	}
+
+	/**
 	 * Return the group with a number. Group 0 stands in for one that is not known.
 	 */
 	private Target target(int number) {
@@ -153,9 +166,14 @@ public final class Router {
 			return blocking ? this.link.calls().waiting() : this.link.calls();
 		}
 
-		byte[] route(byte[] payload, CallRouting.@Nullable Retry retry, boolean query, @Nullable BitSet slots) {
-			return (this.id == null && retry == null && !query && slots == null) ? payload
-					: CallEnvelope.route(payload, new CallRouting(this.id, retry, query, slots));
+		byte[] route(byte[] payload, CallRouting.@Nullable Retry retry, boolean query) {
+			return (this.id == null && retry == null && !query) ? payload
+					: CallEnvelope.route(payload, new CallRouting(this.id, retry, query, null, false));
+		}
+
+		CompletableFuture<QueryReply> querySlots(byte[] payload, BitSet slots, boolean page, Duration timeout) {
+			return client(false).query(CallEnvelope.route(payload, new CallRouting(this.id, null, false, slots, page)),
+					Consistency.LINEARIZABLE, 0, timeout);
 		}
 
 	}
@@ -295,17 +313,17 @@ public final class Router {
 			if (waitsFor(target)) {
 				return;
 			}
-			when(target.client(this.blocking)
-				.submit(target.route(this.payload, this.first, this.query, null), remaining()), (reply) -> {
-					Deferral deferral = Deferral.in(reply.result());
-					if (deferral == null) {
-						this.result.complete(reply);
-					}
-					else {
-						this.first = deferral.retry();
-						retry(deferral);
-					}
-				});
+			when(target.client(this.blocking).submit(target.route(this.payload, this.first, this.query), remaining()),
+					(reply) -> {
+						Deferral deferral = Deferral.in(reply.result());
+						if (deferral == null) {
+							this.result.complete(reply);
+						}
+						else {
+							this.first = deferral.retry();
+							retry(deferral);
+						}
+					});
 		}
 
 	}
@@ -343,8 +361,7 @@ public final class Router {
 				return;
 			}
 			when(target.client(this.blocking)
-				.query(target.route(this.payload, null, false, null),
-						foreign ? Consistency.LINEARIZABLE : this.consistency,
+				.query(target.route(this.payload, null, false), foreign ? Consistency.LINEARIZABLE : this.consistency,
 						(this.token != null && !foreign) ? this.token.opNumber() : 0, remaining()),
 					(reply) -> {
 						Deferral deferral = Deferral.in(reply.result());
@@ -374,6 +391,39 @@ public final class Router {
 
 	}
 
+	/**
+	 * Asks the owner of the first unread slot, which chooses among those that it owns.
+	 */
+	private final class PageCall extends Call<PartialResult> {
+
+		private final BitSet unread;
+
+		PageCall(byte[] payload, BitSet unread, Duration timeout) {
+			super(Footprint.NONE, payload, timeout);
+			this.unread = unread;
+		}
+
+		@Override
+		void send() {
+			Target target = target(Router.this.topology.ownerOf(this.unread.nextSetBit(0)));
+			if (waitsFor(target)) {
+				return;
+			}
+			when(target.querySlots(this.payload, this.unread, true, remaining()), (reply) -> {
+				Deferral deferral = Deferral.in(reply.result());
+				if (deferral != null) {
+					retry(deferral);
+				}
+				else {
+					// Any other result is a failure
+					this.result.complete(Objects.requireNonNullElseGet(PartialResult.in(reply.result()),
+							() -> new PartialResult(new BitSet(), reply.result())));
+				}
+			});
+		}
+
+	}
+
 	private final class ScatterCall extends Call<List<byte[]>> {
 
 		private final BitSet unread = new BitSet();
@@ -397,11 +447,8 @@ public final class Router {
 				}
 			}
 			List<CompletableFuture<QueryReply>> parts = new ArrayList<>();
-			byOwner.forEach((owner, slots) -> {
-				Target target = target(owner);
-				parts.add(target.client(false)
-					.query(target.route(this.payload, null, false, slots), Consistency.LINEARIZABLE, 0, remaining()));
-			});
+			byOwner.forEach(
+					(owner, slots) -> parts.add(target(owner).querySlots(this.payload, slots, false, remaining())));
 			when(CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new)),
 					(all) -> gather(parts.stream().map((part) -> part.join().result()).toList()));
 		}

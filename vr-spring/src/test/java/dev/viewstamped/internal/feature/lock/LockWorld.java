@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandOutcomeUnknownException;
@@ -260,6 +261,11 @@ final class LockWorld {
 				return new QueryResult<>(old, 0, "");
 			}
 			return new QueryResult<>(LockWorld.this.query(query), LockWorld.this.opNumber, "");
+		}
+
+		@Override
+		public <R extends @Nullable Object> Stream<R> queryAllInPages(Query<R> query) {
+			throw new UnsupportedOperationException("Locks only send commands and queries");
 		}
 
 		@Override

@@ -45,7 +45,7 @@ class PartitionedMapReleaseTests {
 	private <T> T queryAll(Supplier<T> query) {
 		BitSet slots = new BitSet();
 		slots.set(0, Partition.SLOTS);
-		return this.service.query(Scope.ofSlots(slots), query);
+		return this.service.query(Scope.ofSlots(slots, false), query);
 	}
 
 	@Test
@@ -139,7 +139,7 @@ class PartitionedMapReleaseTests {
 		List<String> some = KEYS.subList(0, 15);
 		BitSet slots = new BitSet();
 		some.forEach((key) -> slots.set(Partition.of(key).slot()));
-		Scope part = Scope.ofSlots(slots);
+		Scope part = Scope.ofSlots(slots, false);
 		assertThat(this.service.query(part, () -> map.keys().toList())).hasSameElementsAs(some);
 		assertThat(this.service.query(part, map::size)).isEqualTo(some.size());
 		assertThat(this.service.query(part, () -> KEYS.stream().filter(map::containsKey).toList())).isEqualTo(some);

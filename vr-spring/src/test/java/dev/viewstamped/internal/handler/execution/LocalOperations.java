@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandResult;
@@ -80,6 +81,11 @@ public final class LocalOperations implements VrOperations {
 	@Override
 	public <R extends @Nullable Object> QueryResult<R> queryForResult(Query<R> query, ReadOptions options) {
 		return new QueryResult<>(this.queryTarget.query(query), this.opNumber, "token");
+	}
+
+	@Override
+	public <R extends @Nullable Object> Stream<R> queryAllInPages(Query<R> query) {
+		throw new UnsupportedOperationException("These operations only send commands and queries");
 	}
 
 	@Override
