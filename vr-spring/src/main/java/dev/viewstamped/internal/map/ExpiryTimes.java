@@ -18,7 +18,7 @@ import dev.viewstamped.internal.protocol.state.Tree;
  * @param tree the stored tree
  * @param nowNanos the replicated time, in nanoseconds since the Unix epoch
  * @param lockedAtNanos returns when the partition of a key was locked, or {@link #NEVER}.
- * Time stands still for a locked partition, because the holder judges its entries by the
+ * Time is paused for a locked partition, because the holder judges its entries by the
  * time of the lock, and may renew one that a reader would otherwise see expire
  */
 public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> lockedAtNanos) {
