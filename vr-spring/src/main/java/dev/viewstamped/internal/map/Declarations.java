@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.map.key.EnumNames;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.support.StartupException;
 
@@ -23,6 +25,12 @@ final class Declarations {
 	private volatile List<Migration<?, ?>> migrations = List.of();
 
 	private volatile boolean sealed;
+
+	private final PayloadMapper mapper;
+
+	Declarations(PayloadMapper mapper) {
+		this.mapper = mapper;
+	}
 
 	void seal() {
 		if (!this.sealed) {
@@ -50,7 +58,9 @@ final class Declarations {
 	<I> KeyCodec<I> addIndex(String map, String name, Class<I> type) {
 		String subject = add("index", map, name);
 		try {
-			return new KeyCodec<>(type);
+			KeyCodec<I> codec = new KeyCodec<>(type);
+EnumNames.checkAgreement(type, this.mapper.json(map));
+return codec;
 		}
 		catch (IllegalArgumentException ex) {
 			throw new StartupException("%s cannot use %s as its 'type' argument".formatted(subject, type.getTypeName()),

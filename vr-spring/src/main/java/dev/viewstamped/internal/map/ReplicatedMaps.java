@@ -19,6 +19,7 @@ import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.ValueType;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.json.ValueCodec;
+import dev.viewstamped.internal.map.key.EnumNames;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.support.StartupException;
@@ -41,7 +42,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	private final PayloadMapper mapper;
 
-	private final Declarations declarations = new Declarations();
+	private final Declarations declarations;
 
 	private final List<TypedMap<?, ?>> partitioned = new CopyOnWriteArrayList<>();
 
@@ -59,6 +60,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	 */
 	public ReplicatedMaps(PayloadMapper mapper) {
 		this.mapper = mapper;
+this.declarations = new Declarations(mapper);
 	}
 
 	@Override
@@ -199,9 +201,13 @@ public final class ReplicatedMaps implements ReplicatedState {
 		return map;
 	}
 
-	private static <K> KeyCodec<K> keyCodec(String name, Class<K> keyType, Supplier<KeyCodec<K>> factory) {
+	private <K> KeyCodec<K> keyCodec(String name, Class<K> keyType, Supplier<KeyCodec<K>> factory) {
 		checkType(name, "keyType", keyType);
-		return create(name, "keyType", keyType, factory);
+		return create(name, "keyType", keyType, () -> {
+KeyCodec<K> codec = factory.get();
+EnumNames.checkAgreement(keyType, this.mapper.json(name));
+return codec;
+});
 	}
 
 	private <V> ValueCodec<V> valueCodec(String name, Type valueType) {

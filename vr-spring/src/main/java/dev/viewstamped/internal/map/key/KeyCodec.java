@@ -16,7 +16,7 @@ import org.springframework.util.ClassUtils;
  * Order-preserving binary encoding of a map's keys, in which the unsigned byte order
  * equals the key order. Replicas can therefore sort, find and compare keys without any
  * application class. Strings are ordered by code point, numbers and times by value, enums
- * by constant name, a {@link java.util.UUID} by its digits, and records component by
+ * by stored name, a {@link java.util.UUID} by its digits, and records component by
  * component, with {@code null} first. All integral types share one format, so that a
  * later release can widen an {@code int} to a {@code long}.
  */

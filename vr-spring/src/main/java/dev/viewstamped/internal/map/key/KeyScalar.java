@@ -53,17 +53,8 @@ record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reade
 	 * Return the format for a type.
 	 * @return the format, or {@code null} if the type is not a scalar
 	 */
-	@SuppressWarnings({ "rawtypes", "unchecked" })
 	static @Nullable KeyScalar<?> of(Class<?> type) {
-		return type.isEnum() ? ofEnum((Class) type) : KNOWN.get(type);
-	}
-
-	/**
-	 * Constants are encoded by name, so that a later release can add or reorder them.
-	 */
-	private static <E extends Enum<E>> KeyScalar<E> ofEnum(Class<E> type) {
-		return new KeyScalar<>((value, out) -> out.writeString(value.name()),
-				(in) -> Enum.valueOf(type, in.readString()));
+		return type.isEnum() ? EnumNames.format(type) : KNOWN.get(type);
 	}
 
 	@Override

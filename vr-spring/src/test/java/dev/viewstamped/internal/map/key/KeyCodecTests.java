@@ -185,7 +185,7 @@ class KeyCodecTests {
 
 	@Test
 	void unreadableKeyIsReportedWithReason() {
-		assertUnreadable(new KeyCodec<>(Color.class).encode(Color.BLUE), Fewer.class, "No enum constant", "BLUE");
+		assertUnreadable(new KeyCodec<>(Color.class).encode(Color.BLUE), Fewer.class, "no constant of", "BLUE");
 		assertUnreadable(new KeyCodec<>(Old.class).encode(new Old(1, 1, "a")), Name.class,
 				"a different " + Name.class.getName());
 		assertUnreadable(new KeyCodec<>(Name.class).encode(new Name("a")), TwoNames.class, "fewer components");

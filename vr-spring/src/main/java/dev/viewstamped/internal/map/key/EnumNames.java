@@ -1,0 +1,103 @@
+package dev.viewstamped.internal.map.key;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.json.mapper.ExactJson;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.Assert;
+
+/**
+ * The stored names of enum constants. A constant has the same name in a key as in the
+ * JSON of a value, so an annotation that keeps the one through a rename keeps both.
+ */
+public final class EnumNames {
+
+	private static final JsonMapper PLAIN = ExactJson.mapper();
+
+	private EnumNames() {
+	}
+
+	/**
+	 * Return the stored name of a constant, which no customizer affects.
+	 */
+	public static String of(Enum<?> constant) {
+		return of(constant, PLAIN);
+	}
+
+	private static String of(Enum<?> constant, JsonMapper mapper) {
+		JsonNode json = mapper.valueToTree(constant);
+		return json.isContainer() ? constant.name() : json.asString();
+	}
+
+	/**
+	 * Return the format of an enum's keys.
+	 * @throws IllegalArgumentException if two constants have the same stored name
+	 */
+	static KeyScalar<Enum<?>> format(Class<?> type) {
+		List<String> names = new ArrayList<>();
+		Map<String, Enum<?>> constants = new HashMap<>();
+		for (Enum<?> constant : (Enum<?>[]) type.getEnumConstants()) {
+			String name = of(constant);
+			names.add(name);
+			Enum<?> other = constants.put(name, constant);
+			Assert.isNull(other, () -> "%s and %s of %s have the same stored name '%s'. Change one with @JsonProperty"
+				.formatted(other, constant, type.getName(), name));
+		}
+		return new KeyScalar<>((value, out) -> out.writeString(names.get(value.ordinal())), (in) -> {
+			String name = in.readString();
+			Enum<?> constant = constants.get(name);
+			Assert.notNull(constant, () -> "no constant of %s has the stored name '%s'".formatted(type.getName(), name));
+			return constant;
+		});
+	}
+
+	/**
+	 * Check that values know each constant in a key type by no other name than keys do.
+	 * Otherwise a rename that keeps the values readable would hide keys.
+	 * @param keyType a valid key type
+	 * @param values the mapper for the values
+	 * @throws IllegalArgumentException if there is another name
+	 */
+	public static void checkAgreement(Class<?> keyType, JsonMapper values) {
+		if (keyType.isRecord()) {
+			Stream.of(keyType.getRecordComponents()).forEach((part) -> checkAgreement(part.getType(), values));
+		}
+		else if (keyType.isEnum()) {
+			Enum<?>[] constants = (Enum<?>[]) keyType.getEnumConstants();
+			String[][] aliases = new String[constants.length][];
+			DeserializationConfig config = values.deserializationConfig();
+			config.getAnnotationIntrospector()
+				.findEnumAliases(config,
+						config.classIntrospectorInstance().introspectClassAnnotations(values.constructType(keyType)),
+						constants, aliases);
+			Stream.of(constants).forEach((constant) -> check(constant, aliases[constant.ordinal()], values));
+		}
+	}
+
+	private static void check(Enum<?> constant, String @Nullable [] aliases, JsonMapper values) {
+		String subject = constant.getDeclaringClass().getName() + "." + constant.name();
+		String name = of(constant);
+		String inValues = of(constant, values);
+		Assert.isTrue(name.equals(inValues),
+				() -> ("A VrJsonMapperCustomizer writes %s as '%s', but it does not apply to keys and indexes, which "
+						+ "have '%s'. Name the constant with @JsonProperty in the enum itself, or use a string instead")
+					.formatted(subject, inValues, name));
+		for (String alias : (aliases != null) ? aliases : new String[0]) {
+			// The Java name only prepares a rename, so nothing is stored under it
+			Assert.isTrue(name.equals(alias) || constant.name().equals(alias),
+					() -> ("%s has the alias '%s', but keys and indexes find a constant under one name only. If entries "
+							+ "were stored with that name, replace the alias with @JsonProperty(\"%2$s\"). "
+							+ "Otherwise remove it, or use a string instead")
+						.formatted(subject, alias));
+		}
+	}
+
+}
