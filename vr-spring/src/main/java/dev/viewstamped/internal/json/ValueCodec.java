@@ -3,6 +3,7 @@ package dev.viewstamped.internal.json;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.json.check.JsonCheck;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
@@ -13,7 +14,9 @@ import dev.viewstamped.internal.protocol.state.RangeDecoder;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.StringNode;
 
 import org.springframework.util.Assert;
 
@@ -144,16 +147,13 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 	 */
 	public byte[] rewrite(byte[] before, V value) {
 		V original = decode(before);
+		byte[] json = encode(value);
 		return this.type.translatingFailures(() -> {
-			byte[] known = this.type.write(NO_PREFIX, original);
-			if (isPermutation(known, before) || original.getClass() != value.getClass()) {
-				return replace(before, value);
-			}
-			byte[] json = encode(value);
 			Set<String> unknown = this.type.unknownProperties(before, 0);
-			if (unknown.isEmpty()) {
+			if (unknown.isEmpty() || original.getClass() != value.getClass()) {
 				return json;
 			}
+			byte[] known = this.type.write(NO_PREFIX, original);
 			byte[] merged = merge(new UnknownProperties(unknown, false), before, known, json);
 			this.type.check(value, merged, 0, Purpose.STORE);
 			return merged;
@@ -183,7 +183,7 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 	 * time, as encryption with a random initialization vector does.
 	 */
 	private boolean differsOnlyInForm(V original, byte[] known, V value, byte[] json) {
-		boolean unstable = isPermutation(known, json)
+		boolean unstable = differInOrder(known, json)
 				|| (ExactJson.isCustomized(this.mapper) && !Arrays.equals(known, this.type.write(NO_PREFIX, original)));
 		return unstable && RoundTripCheck.compare(value, original, Purpose.DIRTY_CHECK) == null;
 	}
@@ -223,7 +223,7 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 			return json;
 		}
 		Set<String> unknown = this.type.unknownProperties(before, 0);
-		if (unknown.isEmpty() && isPermutation(known, before)) {
+		if (unknown.isEmpty() && differInOrder(known, before)) {
 			return json;
 		}
 		byte[] merged = merge(new UnknownProperties(unknown, true), before, known, json);
@@ -241,6 +241,29 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 				this.mapper.readTree(json)));
 	}
 
+	/**
+	 * Return whether two JSON texts differ at most in the order of elements and
+	 * properties.
+	 */
+	private boolean differInOrder(byte[] first, byte[] second) {
+		return isPermutation(first, second)
+				&& sorted(this.mapper.readTree(first)).equals(sorted(this.mapper.readTree(second)));
+	}
+
+	private static String sorted(JsonNode json) {
+		if (json.isObject()) {
+			return json.propertyStream()
+				.map((property) -> StringNode.valueOf(property.getKey()) + ":" + sorted(property.getValue()))
+				.sorted()
+				.collect(Collectors.joining(",", "{", "}"));
+		}
+		return json.isArray() ? json.valueStream().map(ValueCodec::sorted).sorted().toList().toString() : json.toString();
+	}
+
+	/**
+	 * Return whether two arrays have the same bytes in any order. That only selects the
+	 * values that need an exact comparison.
+	 */
 	private static boolean isPermutation(byte[] first, byte[] second) {
 		if (first.length != second.length) {
 			return false;

@@ -137,8 +137,8 @@ final class ManagedValue<V> {
 		if (!this.set && codec.isImmutable(current)) {
 			return this.stored;
 		}
-		if (this.migrated && !this.fullyKnown) {
-			return codec.rewrite(before, current);
+		if (this.migrated) {
+			return this.fullyKnown ? codec.encode(current) : codec.rewrite(before, current);
 		}
 		byte[] after = this.fullyKnown ? codec.updateExact(before, current, this.set)
 				: this.set ? codec.replace(before, current) : codec.update(before, current);

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.feature.maintenance;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +16,7 @@ import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.map.MapStatus;
+import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -156,6 +159,34 @@ class MigrationTests {
 	}
 
 	@Test
+	void renameThatOnlySwapsLettersIsRewritten() {
+		ReplicatedMap<Integer, Misspelled> old = this.service
+			.deploy((state) -> state.map("m", Integer.class, Misspelled.class));
+		this.service.command(() -> old.put(1, new Misspelled("today")));
+		this.service
+			.deploy((state) -> state.map("m", Integer.class, Corrected.class).migrate("a", 1, (key, value) -> value));
+		this.service.settle();
+		assertThat(stored("m")).containsExactly("{\"received\":\"today\"}");
+	}
+
+	@Test
+	void changeInPlaceThatOnlySwapsDigitsIsStored() {
+		ReplicatedMap<Integer, Counter> map = this.service
+			.deploy((state) -> state.map("m", Integer.class, Counter.class));
+		this.service.command(() -> map.put(1, new Counter()));
+		this.service.command(() -> Objects.requireNonNull(map.get(1)).setCount(21));
+		assertThat(stored("m")).containsExactly("{\"count\":21}");
+	}
+
+	private List<String> stored(String map) {
+		List<String> values = new ArrayList<>();
+		for (Cursor cursor = this.service.view().tree(map).cursor(null, null); cursor.next();) {
+			values.add(new String(cursor.value(), StandardCharsets.UTF_8));
+		}
+		return values;
+	}
+
+	@Test
 	void fullQuotaIsReportedUntilTheMigrationContinues() {
 		fill(40);
 		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> "x".repeat(100)));
@@ -214,6 +245,29 @@ class MigrationTests {
 		this.service.advance(Duration.ofHours(1));
 		this.service.settle();
 		assertThat(this.service.storedMaps()).containsExactly(MapStatus.MAP);
+	}
+
+	record Misspelled(String recieved) {
+	}
+
+	record Corrected(@JsonAlias("recieved") String received) {
+	}
+
+	/**
+	 * Its JSON shows a change that a comparison of its fields does not.
+	 */
+	static class Counter {
+
+		private transient int value = 12;
+
+		public int getCount() {
+			return this.value;
+		}
+
+		public void setCount(int count) {
+			this.value = count;
+		}
+
 	}
 
 	record Original(String mail, String note) {
