@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,12 +22,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.viewstamped.internal.json.JsonArguments;
 import dev.viewstamped.internal.json.JsonType;
 import dev.viewstamped.internal.json.MessageJson;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.map.key.EnumNames;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationConfig;
@@ -43,8 +45,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Computes fingerprints that tell whether two calls have the same arguments. The order of
- * sets, maps and properties makes no difference, and neither do properties that are
- * {@code null}. A fingerprint covers the decoded objects, field by field as in
+ * sets, maps and properties makes no difference, unless the declared type keeps it. Neither
+ * do properties that are {@code null}, but a map's entry with {@code null} does. A fingerprint covers the decoded objects, field by field as in
  * {@link RoundTripCheck}, because a module may write other JSON each time.
  * <p>
  * Another release may know a property or an enum constant by another name. The digest
@@ -141,10 +143,9 @@ final class Fingerprints {
 
 	private static List<String> findNames(Enum<?> constant) {
 		Field field = Objects.requireNonNull(ReflectionUtils.findField(constant.getDeclaringClass(), constant.name()));
-		JsonProperty property = field.getAnnotation(JsonProperty.class);
 		JsonAlias alias = field.getAnnotation(JsonAlias.class);
 		return Stream
-			.concat(Stream.of((property != null && !property.value().isEmpty()) ? property.value() : constant.name()),
+			.concat(Stream.of(EnumNames.of(constant)),
 					(alias != null) ? Stream.of(alias.value()) : Stream.empty())
 			.toList();
 	}
@@ -213,13 +214,13 @@ final class Fingerprints {
 			for (int i = 0; i < parameters.size(); i++) {
 				JsonArguments.Parameter parameter = parameters.get(i);
 				addProperty(parts, Stream.concat(Stream.of(parameter.name()), parameter.aliases().stream()).toList(),
-						((@Nullable Object[]) message)[i], parameter.type(), 0);
+						nullIfEmpty(((@Nullable Object[]) message)[i]), parameter.type(), 0);
 			}
 			return this.digests.of(List.of(unordered('o', parts)));
 		}
 
 		private byte[] form(@Nullable Object value, JavaType declared, int place) {
-			if (value == null || isEmpty(value)) {
+			if (value == null || nullIfEmpty(value) == null) {
 				return NULL;
 			}
 			if (value instanceof String || value instanceof UUID) {
@@ -240,12 +241,13 @@ final class Fingerprints {
 				return form(reference.get(), content, place);
 			}
 			if (value instanceof Map<?, ?> map) {
-				return entries(map.entrySet(), orUnknown(declared.getKeyType()), content, place);
+				List<byte[]> entries = entries(map.entrySet(), orUnknown(declared.getKeyType()), content, place);
+return declared.isTypeOrSubTypeOf(LinkedHashMap.class) ? ordered('m', entries) : unordered('m', entries);
 			}
 			if (value instanceof Map.Entry<?, ?> entry) {
 				return ordered('l', elements(Arrays.asList(entry.getKey(), entry.getValue()), UNKNOWN, place));
 			}
-			if (value instanceof Set<?> set) {
+			if (value instanceof Set<?> set && !declared.isTypeOrSubTypeOf(LinkedHashSet.class)) {
 				return unordered('u', elements(set, content, place));
 			}
 			if (value instanceof Collection<?> collection) {
@@ -255,7 +257,7 @@ final class Fingerprints {
 				return ordered('l', elements(Arrays.asList(array), content, place));
 			}
 			if (value instanceof JsonNode node && node.isContainer()) {
-				return node.isObject() ? entries(node.properties(), UNKNOWN, UNKNOWN, place)
+				return node.isObject() ? unordered('m', entries(node.properties(), UNKNOWN, UNKNOWN, place))
 						: ordered('l', elements(node, UNKNOWN, place));
 			}
 			Class<?> type = value.getClass();
@@ -283,8 +285,9 @@ final class Fingerprints {
 			this.depths.put(value, this.depth++);
 			List<byte[]> parts = new ArrayList<>();
 			for (Property property : all) {
-				addProperty(parts, property.names(), ReflectionUtils.getField(property.field(), value), property.type(),
-						place);
+				Object part = ReflectionUtils.getField(property.field(), value);
+// Only a class can tell an absent Optional from an empty one
+addProperty(parts, property.names(), type.isRecordType() ? nullIfEmpty(part) : part, property.type(), place);
 			}
 			this.depth--;
 			this.depths.put(value, LEFT);
@@ -293,21 +296,18 @@ final class Fingerprints {
 
 		private void addProperty(List<byte[]> parts, List<String> names, @Nullable Object value, JavaType type,
 				int place) {
-			if (value != null && !isEmpty(value)) {
+			if (value != null) {
 				int label = label(names, place);
 				parts.add(this.digests.of(List.of(Digests.bytesOf(label), form(value, type, label))));
 			}
 		}
 
-		private byte[] entries(Set<? extends Map.Entry<?, ?>> entries, JavaType keys, JavaType values, int place) {
+		private List<byte[]> entries(Set<? extends Map.Entry<?, ?>> entries, JavaType keys, JavaType values, int place) {
 			List<byte[]> parts = new ArrayList<>();
 			for (Map.Entry<?, ?> entry : entries) {
-				byte[] value = form(entry.getValue(), values, place);
-				if (value != NULL) {
-					parts.add(this.digests.of(List.of(form(entry.getKey(), keys, place), value)));
-				}
+				parts.add(this.digests.of(List.of(form(entry.getKey(), keys, place), form(entry.getValue(), values, place))));
 			}
-			return unordered('m', parts);
+			return parts;
 		}
 
 		private List<byte[]> elements(Iterable<?> elements, JavaType type, int place) {
@@ -351,9 +351,8 @@ final class Fingerprints {
 			return ByteBuffer.allocate(1 + content.length).put((byte) tag).put(content).array();
 		}
 
-		private static boolean isEmpty(Object value) {
-			Object empty = JsonArguments.EMPTY.get(value.getClass());
-			return (empty != null && empty.equals(value)) || (value instanceof JsonNode node && node.isNull());
+		private static @Nullable Object nullIfEmpty(@Nullable Object value) {
+			return (value != null && Objects.equals(JsonArguments.EMPTY.get(value.getClass()), value)) ? null : value;
 		}
 
 	}

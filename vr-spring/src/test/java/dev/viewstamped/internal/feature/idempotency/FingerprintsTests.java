@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.idempotency;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -45,7 +46,7 @@ class FingerprintsTests {
 	void orderOfSetsAndMapsMakesNoDifferenceAtAnyDepth() {
 		assertSame(new Any(List.of(set(set(1, 2), map("a", set("x", "y"), "b", 2)))),
 				new Any(List.of(set(map("b", 2, "a", set("y", "x")), set(2, 1)))));
-		assertSame(new Any(json("{'a':1,'b':[1,2]}")), new Any(json("{'b':[1,2],'c':null,'a':1}")));
+		assertSame(new Any(json("{'a':1,'b':[1,2]}")), new Any(json("{'b':[1,2],'a':1}")));
 	}
 
 	@Test
@@ -63,6 +64,27 @@ class FingerprintsTests {
 				assertThat(matches(new Any(one), new Any(other))).as("%s and %s", one, other).isEqualTo(one == other);
 			}
 		}
+	}
+
+	@Test
+	void explicitNullDiffersFromAbsence() {
+		List<Object> patches = List.of(Map.of(), Collections.singletonMap("mail", null),
+				Collections.singletonMap("phone", null), Map.of("fax", Optional.empty()), json("{'name':null}"),
+				json("{'city':null}"), json("{'city':{}}"), json("{'city':{'zip':null}}"), new Patch(null, null),
+				new Patch(Optional.empty(), null), new Patch(null, json("null")));
+		for (Object one : patches) {
+			for (Object other : patches) {
+				assertThat(matches(new Any(one), new Any(other))).as("%s and %s", one, other).isEqualTo(one == other);
+			}
+		}
+	}
+
+	@Test
+	void orderCountsIfTheDeclaredTypeKeepsIt() {
+		Rules rules = new Rules(new LinkedHashMap<>(map("a", 1, "b", 2)), new LinkedHashSet<>(set(1, 2)));
+		assertThat(matches(rules, new Rules(new LinkedHashMap<>(map("b", 2, "a", 1)), rules.set()))).isFalse();
+		assertThat(matches(rules, new Rules(rules.map(), new LinkedHashSet<>(set(2, 1))))).isFalse();
+		assertSame(rules, rules);
 	}
 
 	@Test
@@ -151,6 +173,22 @@ class FingerprintsTests {
 	}
 
 	record Any(@Nullable Object value) {
+	}
+
+	record Rules(LinkedHashMap<String, Object> map, LinkedHashSet<Object> set) {
+	}
+
+	static class Patch {
+
+		final Optional<String> mail;
+
+		final JsonNode extra;
+
+		Patch(Optional<String> mail, JsonNode extra) {
+			this.mail = mail;
+			this.extra = extra;
+		}
+
 	}
 
 	record Transfer(@Nullable String from, @Nullable String to) {
