@@ -292,8 +292,10 @@ public interface ReplicatedMap<K, V> {
 	 * level and then by declaration, and resume after a failover. Entries retain their
 	 * expiry time.
 	 * <p>
-	 * Other commands run between the batches, so handlers must read both forms. If the
-	 * function throws an exception, its batch changes nothing and the migration stops.
+	 * Other commands run between the batches, so handlers must read both forms. If such a
+	 * command moves or copies a value to a key that the batches have passed, the function
+	 * runs as part of that command. If the function throws an exception, its batch
+	 * changes nothing and the migration stops.
 	 * @param name a name that is unique within this map, as for {@link #index}. The group
 	 * remembers that a migration with this name has run
 	 * @param level the {@code vr.application.level} of the first release that reads the

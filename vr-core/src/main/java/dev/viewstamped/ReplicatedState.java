@@ -8,9 +8,9 @@ package dev.viewstamped;
  * <p>
  * A key can be a string, a number, a boolean, a {@code UUID}, an {@code Instant}, a
  * {@code LocalDate}, an enum, or a record of these types. Strings are ordered by code
- * point, numbers and times by value, enums by their name in JSON, UUIDs by their digits, and records by
- * their components. A value can be of any type that Jackson can serialize and
- * deserialize.
+ * point, numbers and times by value, enums by their name in JSON, UUIDs by their digits,
+ * and records by their components. A value can be of any type that Jackson can serialize
+ * and deserialize.
  * <p>
  * All methods throw {@link IllegalArgumentException} if the name is blank, longer than
  * 200 characters or already in use, or if the type cannot be stored. They throw

@@ -257,7 +257,8 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 				.sorted()
 				.collect(Collectors.joining(",", "{", "}"));
 		}
-		return json.isArray() ? json.valueStream().map(ValueCodec::sorted).sorted().toList().toString() : json.toString();
+		return json.isArray() ? json.valueStream().map(ValueCodec::sorted).sorted().toList().toString()
+				: json.toString();
 	}
 
 	/**

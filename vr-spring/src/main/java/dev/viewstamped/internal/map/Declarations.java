@@ -59,8 +59,8 @@ final class Declarations {
 		String subject = add("index", map, name);
 		try {
 			KeyCodec<I> codec = new KeyCodec<>(type);
-EnumNames.checkAgreement(type, this.mapper.json(map));
-return codec;
+			EnumNames.checkAgreement(type, this.mapper.json(map));
+			return codec;
 		}
 		catch (IllegalArgumentException ex) {
 			throw new StartupException("%s cannot use %s as its 'type' argument".formatted(subject, type.getTypeName()),

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -25,7 +26,7 @@ final class ManagedMap<V> {
 
 	private final TypedMap<?, V> map;
 
-	private final StateView view;
+	private final UnitOfWork view;
 
 	private final Tree stored;
 
@@ -46,12 +47,28 @@ final class ManagedMap<V> {
 	/** The exclusive end of that range. */
 	private byte[] emptyTo = KeyRange.MIN_KEY;
 
-	ManagedMap(TypedMap<?, V> map, StateView view) {
+	ManagedMap(TypedMap<?, V> map, UnitOfWork view) {
 		this.map = map;
 		this.view = view;
 		this.stored = view.tree(map.name());
 		this.expiry = view.expiry(map);
 		this.size = this.stored.size();
+	}
+
+	TypedMap<?, V> map() {
+		return this.map;
+	}
+
+	Map<byte[], ManagedValue<V>> touched() {
+		return this.values;
+	}
+
+	/**
+	 * Return whether the command has set an entry, or has changed it in place.
+	 */
+	boolean isWritten(byte[] key) {
+		ManagedValue<V> value = Objects.requireNonNull(this.values.get(key));
+		return value.value() != null && (value.isSet() || !Arrays.equals(encode(key, value), value.stored()));
 	}
 
 	boolean isOf(TypedMap<?, ?> other) {
@@ -223,7 +240,7 @@ final class ManagedMap<V> {
 	/**
 	 * Record that the migrations of this map are complete, because it was empty. That
 	 * must wait for earlier migrations that have work to do, because they may write the
-	 * old form to this map.
+	 * old form to this map. So may a command that has read it elsewhere.
 	 */
 	private void skipMigrations(Supplier<PendingTrees> trees) {
 		Instant now = Instant.ofEpochSecond(0, this.view.timeNanos());
@@ -232,7 +249,8 @@ final class ManagedMap<V> {
 				return;
 			}
 			if (migration.map() == this.map && migration.mayRun(this.view) && migration.status(this.view) == null
-					&& !migration.awaitsTransaction(this.view)) {
+					&& !migration.awaitsTransaction(this.view)
+					&& !this.view.migrationsOfWrites().hasReadOldForm(migration)) {
 				trees.get()
 					.updateStatus(this.map.name(), (status) -> status.withMigration(migration.name(),
 							new MapStatus.MigrationStatus(migration.level(), null, 0, now, now, null)));

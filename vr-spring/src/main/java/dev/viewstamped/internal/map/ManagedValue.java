@@ -25,6 +25,8 @@ final class ManagedValue<V> {
 
 	private @Nullable V value;
 
+	private boolean read;
+
 	private boolean set;
 
 	private boolean migrated;
@@ -45,6 +47,7 @@ final class ManagedValue<V> {
 	static <V> ManagedValue<V> read(byte @Nullable [] stored, byte[] readFrom, ValueCodec<V> codec) {
 		ManagedValue<V> managed = new ManagedValue<>(stored);
 		V exact = codec.decodeExact(readFrom);
+		managed.read = true;
 		managed.readFrom = readFrom;
 		managed.fullyKnown = exact != null;
 		managed.value = (exact != null) ? exact : codec.decode(readFrom);
@@ -77,6 +80,13 @@ final class ManagedValue<V> {
 	 */
 	@Nullable V value() {
 		return this.value;
+	}
+
+	/**
+	 * Return whether the command has read this entry before it has changed it.
+	 */
+	boolean wasRead() {
+		return this.read;
 	}
 
 	boolean isSet() {

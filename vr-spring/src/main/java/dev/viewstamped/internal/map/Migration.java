@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
 import org.jspecify.annotations.Nullable;
 
@@ -22,15 +23,28 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 		BiFunction<? super K, ? super V, ? extends V> function) {
 
 	/**
-	 * Migrate one entry as part of a command, unless the entry has expired.
+	 * Migrate one entry as part of a batch. An expired entry is removed instead.
 	 */
 	public void apply(UnitOfWork work, byte[] key) {
+		work.migrationsOfWrites().disable();
+		Partition partition = this.map.partitionAt(key);
+		if (partition != null) {
+			work.restrictTo(Scope.of(new Footprint(Set.of(partition), false)));
+		}
+		if (work.contains(this.map, key)) {
+			rewrite(work, key);
+		}
+		else {
+			work.remove(this.map, key);
+		}
+	}
+
+	/**
+	 * Pass an entry through the function, if it exists.
+	 */
+	void rewrite(UnitOfWork work, byte[] key) {
 		V value = work.get(this.map, key);
 		if (value != null) {
-			Partition partition = this.map.partitionAt(key);
-			if (partition != null) {
-				work.restrictTo(Scope.of(new Footprint(Set.of(partition), false)));
-			}
 			V migrated = this.function.apply(this.map.keyCodec().decode(key), value);
 			// The function may have removed the entry, for example to change its key
 			if (work.contains(this.map, key)) {
@@ -45,6 +59,15 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	 */
 	public MapStatus.@Nullable MigrationStatus status(StateView view) {
 		return this.map.status(view).migrations().get(this.name);
+	}
+
+	/**
+	 * Return whether the batches are done with a key.
+	 */
+	boolean hasPassed(StateView view, byte[] key) {
+		MapStatus.MigrationStatus status = status(view);
+		return status != null
+				&& (status.completedAt() != null || !KeyRange.ALL.afterPosition(status.position()).contains(key));
 	}
 
 	public boolean isComplete(StateView view) {

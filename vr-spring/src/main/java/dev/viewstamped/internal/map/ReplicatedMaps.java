@@ -60,7 +60,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	 */
 	public ReplicatedMaps(PayloadMapper mapper) {
 		this.mapper = mapper;
-this.declarations = new Declarations(mapper);
+		this.declarations = new Declarations(mapper);
 	}
 
 	@Override
@@ -204,10 +204,10 @@ this.declarations = new Declarations(mapper);
 	private <K> KeyCodec<K> keyCodec(String name, Class<K> keyType, Supplier<KeyCodec<K>> factory) {
 		checkType(name, "keyType", keyType);
 		return create(name, "keyType", keyType, () -> {
-KeyCodec<K> codec = factory.get();
-EnumNames.checkAgreement(keyType, this.mapper.json(name));
-return codec;
-});
+			KeyCodec<K> codec = factory.get();
+			EnumNames.checkAgreement(keyType, this.mapper.json(name));
+			return codec;
+		});
 	}
 
 	private <V> ValueCodec<V> valueCodec(String name, Type valueType) {

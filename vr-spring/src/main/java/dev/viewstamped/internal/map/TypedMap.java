@@ -56,6 +56,8 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	private final List<MapIndex<?, K, V>> indexes = new CopyOnWriteArrayList<>();
 
+	private volatile List<Migration<?, ?>> migrations = List.of();
+
 	private volatile @Nullable Duration defaultTimeToLive;
 
 	private volatile DecodedStatus lastStatus = new DecodedStatus(null, MapStatus.NONE);
@@ -111,6 +113,13 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	 */
 	List<Migration<?, ?>> allMigrations() {
 		return this.declarations.migrations();
+	}
+
+	/**
+	 * Return the migrations of this map, in the order in which they run.
+	 */
+	List<Migration<?, ?>> migrations() {
+		return this.migrations;
 	}
 
 	String expiryTreeName() {
@@ -352,7 +361,12 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	public ReplicatedMap<K, V> migrate(String migrationName, int level,
 			BiFunction<? super K, ? super V, ? extends V> function) {
 		Objects.requireNonNull(function, "'function' must not be null");
-		this.declarations.addMigration(new Migration<>(this, migrationName, level, function));
+		return add(new Migration<>(this, migrationName, level, function));
+	}
+
+	private ReplicatedMap<K, V> add(Migration<K, V> migration) {
+		this.declarations.addMigration(migration);
+		this.migrations = allMigrations().stream().filter((each) -> each.map() == this).toList();
 		return this;
 	}
 

@@ -35,6 +35,8 @@ public final class UnitOfWork extends StateView {
 
 	private @Nullable PendingTrees trees;
 
+	private @Nullable MigrationsOfWrites migrationsOfWrites;
+
 	private @Nullable Runnable onWritten;
 
 	private volatile boolean aborted;
@@ -110,6 +112,36 @@ public final class UnitOfWork extends StateView {
 		return current;
 	}
 
+	MigrationsOfWrites migrationsOfWrites() {
+		UnitOfWork call = call();
+		MigrationsOfWrites current = call.migrationsOfWrites;
+		if (current == null) {
+			current = new MigrationsOfWrites();
+			call.migrationsOfWrites = current;
+		}
+		return current;
+	}
+
+	List<ManagedMap<?>> managedMaps() {
+		return this.maps;
+	}
+
+	/**
+	 * Migrate the values that the command has written behind a migration. Must be called
+	 * on the thread of the handler, once that has returned.
+	 */
+	public void migrateWrites() {
+		if (this.migrationsOfWrites != null && !this.readOnly) {
+			this.migrationsOfWrites.run();
+		}
+	}
+
+	private void read(TypedMap<?, ?> map, byte[] key) {
+		if (!map.migrations().isEmpty()) {
+			migrationsOfWrites().read(this, map, key);
+		}
+	}
+
 	/**
 	 * Register a callback for when the values have been serialized and the indexes have
 	 * been updated, which happens after the handler has returned.
@@ -153,7 +185,11 @@ public final class UnitOfWork extends StateView {
 			return known.value();
 		}
 		byte[] stored = managed.stored(key);
-		return (stored != null) ? manage(map, key, stored, stored) : null;
+		if (stored == null) {
+			return null;
+		}
+		read(map, key);
+		return manage(map, key, stored, stored);
 	}
 
 	@Override
@@ -196,6 +232,7 @@ public final class UnitOfWork extends StateView {
 	 */
 	@Override
 	<V> V valueOf(TypedMap<?, V> map, byte[] key, byte[] stored) {
+		read(map, key);
 		ManagedValue<V> known = managed(map).touched(key);
 		if (known == null) {
 			// A command may scan a whole map, so track only values that are mutable or
@@ -227,8 +264,13 @@ public final class UnitOfWork extends StateView {
 	<V> ManagedValue<V> replace(TypedMap<?, V> map, byte[] key, V value) {
 		Map<Object, Origin> known = call().origins;
 		Origin origin = (known != null) ? known.get(value) : null;
-		return managed(map).put(key, value,
-				(origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null);
+		byte[] source = (origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null;
+		ManagedValue<V> entry = managed(map).put(key, value, source);
+		// The bytes of another entry may have names that a migration of this map removes
+		if (source != null && source != entry.stored() && !map.migrations().isEmpty()) {
+			entry.markMigrated();
+		}
+		return entry;
 	}
 
 	public void remove(TypedMap<?, ?> map, byte[] key) {
@@ -272,6 +314,9 @@ public final class UnitOfWork extends StateView {
 		}
 		ManagedMap<V> created = new ManagedMap<>(map, this);
 		this.maps.add(created);
+		if (!map.migrations().isEmpty()) {
+			migrationsOfWrites().usedBy(this);
+		}
 		return created;
 	}
 

@@ -70,7 +70,7 @@ class ManagedMapTests {
 
 	@Test
 	void rangeSkipsEntriesRemovedFromItsHead() {
-		ManagedMap<Integer> queue = new ManagedMap<>(this.map, new StateView(
+		ManagedMap<Integer> queue = new ManagedMap<>(this.map, new UnitOfWork(
 				(name) -> name.equals("m") ? stored(KEYS.stream()).entries() : PageTree.EMPTY, 0, Versions.FIRST));
 		for (String key : KEYS) {
 			queue.remove(this.map.keyCodec().encode(key));

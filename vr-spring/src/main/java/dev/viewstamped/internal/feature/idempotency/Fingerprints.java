@@ -45,9 +45,10 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Computes fingerprints that tell whether two calls have the same arguments. The order of
- * sets, maps and properties makes no difference, unless the declared type keeps it. Neither
- * do properties that are {@code null}, but a map's entry with {@code null} does. A fingerprint covers the decoded objects, field by field as in
- * {@link RoundTripCheck}, because a module may write other JSON each time.
+ * sets, maps and properties makes no difference, unless the declared type keeps it.
+ * Neither do properties that are {@code null}, but a map's entry with {@code null} does.
+ * A fingerprint covers the decoded objects, field by field as in {@link RoundTripCheck},
+ * because a module may write other JSON each time.
  * <p>
  * Another release may know a property or an enum constant by another name. The digest
  * therefore contains a <em>label</em> instead of each name, and is followed by a table
@@ -145,8 +146,7 @@ final class Fingerprints {
 		Field field = Objects.requireNonNull(ReflectionUtils.findField(constant.getDeclaringClass(), constant.name()));
 		JsonAlias alias = field.getAnnotation(JsonAlias.class);
 		return Stream
-			.concat(Stream.of(EnumNames.of(constant)),
-					(alias != null) ? Stream.of(alias.value()) : Stream.empty())
+			.concat(Stream.of(EnumNames.of(constant)), (alias != null) ? Stream.of(alias.value()) : Stream.empty())
 			.toList();
 	}
 
@@ -242,7 +242,8 @@ final class Fingerprints {
 			}
 			if (value instanceof Map<?, ?> map) {
 				List<byte[]> entries = entries(map.entrySet(), orUnknown(declared.getKeyType()), content, place);
-return declared.isTypeOrSubTypeOf(LinkedHashMap.class) ? ordered('m', entries) : unordered('m', entries);
+				return declared.isTypeOrSubTypeOf(LinkedHashMap.class) ? ordered('m', entries)
+						: unordered('m', entries);
 			}
 			if (value instanceof Map.Entry<?, ?> entry) {
 				return ordered('l', elements(Arrays.asList(entry.getKey(), entry.getValue()), UNKNOWN, place));
@@ -286,8 +287,9 @@ return declared.isTypeOrSubTypeOf(LinkedHashMap.class) ? ordered('m', entries) :
 			List<byte[]> parts = new ArrayList<>();
 			for (Property property : all) {
 				Object part = ReflectionUtils.getField(property.field(), value);
-// Only a class can tell an absent Optional from an empty one
-addProperty(parts, property.names(), type.isRecordType() ? nullIfEmpty(part) : part, property.type(), place);
+				// Only a class can tell an absent Optional from an empty one
+				addProperty(parts, property.names(), type.isRecordType() ? nullIfEmpty(part) : part, property.type(),
+						place);
 			}
 			this.depth--;
 			this.depths.put(value, LEFT);
@@ -302,10 +304,12 @@ addProperty(parts, property.names(), type.isRecordType() ? nullIfEmpty(part) : p
 			}
 		}
 
-		private List<byte[]> entries(Set<? extends Map.Entry<?, ?>> entries, JavaType keys, JavaType values, int place) {
+		private List<byte[]> entries(Set<? extends Map.Entry<?, ?>> entries, JavaType keys, JavaType values,
+				int place) {
 			List<byte[]> parts = new ArrayList<>();
 			for (Map.Entry<?, ?> entry : entries) {
-				parts.add(this.digests.of(List.of(form(entry.getKey(), keys, place), form(entry.getValue(), values, place))));
+				parts.add(this.digests
+					.of(List.of(form(entry.getKey(), keys, place), form(entry.getValue(), values, place))));
 			}
 			return parts;
 		}

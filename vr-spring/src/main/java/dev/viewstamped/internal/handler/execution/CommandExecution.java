@@ -179,9 +179,11 @@ final class CommandExecution {
 	private byte[] invoke() throws Throwable {
 		this.origin.beforeHandler();
 		boolean keyed = this.handler.type().key() != null || this.origin.envelope().hasKey();
-		return (keyed && !this.origin.isScheduled())
+		byte[] reply = (keyed && !this.origin.isScheduled())
 				? this.environment.plugins().deduplicator().execute(this.handler, this.call.message(), this.context)
 				: this.call.invoke(this.context);
+		this.work.migrateWrites();
+		return reply;
 	}
 
 	private void collectChanges(WriteSetWriter record) {

@@ -54,7 +54,8 @@ public final class EnumNames {
 		return new KeyScalar<>((value, out) -> out.writeString(names.get(value.ordinal())), (in) -> {
 			String name = in.readString();
 			Enum<?> constant = constants.get(name);
-			Assert.notNull(constant, () -> "no constant of %s has the stored name '%s'".formatted(type.getName(), name));
+			Assert.notNull(constant,
+					() -> "no constant of %s has the stored name '%s'".formatted(type.getName(), name));
 			return constant;
 		});
 	}

@@ -15,8 +15,8 @@ import dev.viewstamped.internal.protocol.state.Tree;
  * trip.
  *
  * @param trees the trees that have entries of partitions
- * @param entries the {@link RawEntries} of the locked partitions, and the status of the
- * maps
+ * @param entries the {@link RawEntries} of the locked partitions, the status of the maps,
+ * and the level of all groups
  */
 public record Excerpt(List<Part> trees, byte[] entries) {
 
@@ -54,6 +54,9 @@ public record Excerpt(List<Part> trees, byte[] entries) {
 			if (status != null) {
 				entries.add(MapStatus.MAP, cursor.key(), status);
 			}
+		}
+		for (Cursor cursor = state.tree(PartitionedMaps.LEVEL).cursor(null, null); cursor.next();) {
+			entries.add(PartitionedMaps.LEVEL, cursor.key(), cursor.value());
 		}
 		return new Excerpt(parts, entries.toByteArray());
 	}

@@ -102,20 +102,55 @@ class EnumNamesTests {
 
 	}
 
-	enum Original { OPEN, CANCELED }
+	enum Original {
 
-	enum Named { OPEN, @JsonProperty("CANCELED") CANCELLED }
+		OPEN, CANCELED
 
-	enum Prepared { OPEN, @JsonProperty("CANCELED") @JsonAlias("CANCELLED") CANCELLED }
+	}
 
-	enum Aliased { OPEN, @JsonAlias("CANCELED") CANCELLED }
+	enum Named {
 
-	enum Merged { CANCELED, @JsonProperty("CANCELED") CANCELLED }
+		OPEN, @JsonProperty("CANCELED")
+		CANCELLED
+
+	}
+
+	enum Prepared {
+
+		OPEN, @JsonProperty("CANCELED")
+		@JsonAlias("CANCELLED")
+		CANCELLED
+
+	}
+
+	enum Aliased {
+
+		OPEN, @JsonAlias("CANCELED")
+		CANCELLED
+
+	}
+
+	enum Merged {
+
+		CANCELED, @JsonProperty("CANCELED")
+		CANCELLED
+
+	}
 
 	@EnumNaming(EnumNamingStrategies.LowerCamelCaseStrategy.class)
-	enum Lowered { OPEN, CANCELED }
+	enum Lowered {
 
-	enum NamedInLowerCase { @JsonProperty("open") OPEN, @JsonProperty("canceled") CANCELLED }
+		OPEN, CANCELED
+
+	}
+
+	enum NamedInLowerCase {
+
+		@JsonProperty("open")
+		OPEN, @JsonProperty("canceled")
+		CANCELLED
+
+	}
 
 	enum Coded {
 
@@ -129,10 +164,18 @@ class EnumNamesTests {
 	}
 
 	@JsonFormat(shape = JsonFormat.Shape.NUMBER)
-	enum Numbered { OPEN, CANCELED }
+	enum Numbered {
+
+		OPEN, CANCELED
+
+	}
 
 	@JsonFormat(shape = JsonFormat.Shape.NUMBER)
-	enum Renumbered { OPEN, CANCELLED }
+	enum Renumbered {
+
+		OPEN, CANCELLED
+
+	}
 
 	record Nested(String customer, Aliased status) {
 	}
