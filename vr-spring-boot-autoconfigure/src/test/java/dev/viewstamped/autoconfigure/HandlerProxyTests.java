@@ -87,9 +87,9 @@ class HandlerProxyTests {
 		this.runner.withUserConfiguration(Notes.class, Batches.class).run((context) -> {
 			Batches batches = context.getBean(Batches.class);
 			Notes notes = context.getBean(Notes.class);
-			assertThat(batches.putAndCatch("a")).as("A joined call has no rollback of its own").contains("half");
-			assertThat(notes.find("a")).contains("half");
-			assertThat(batches.read("a")).contains("half");
+			assertThat(batches.putAndCatch("a")).as("The changes of the failed call").isEmpty();
+			notes.put("a", "1");
+			assertThat(batches.read("a")).contains("1");
 			assertThatThrownBy(batches::writeInQuery)
 				.hasMessageContaining("'notes.put' cannot be called inside a query");
 			assertThatThrownBy(() -> notes.putAndFail("b")).hasMessageContaining("Failed halfway");

@@ -69,7 +69,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		for (String annotation : CALLER_ANNOTATIONS) {
 			if (this.bean.hasAnnotation(annotation)) {
 				String name = "@" + ClassUtils.getShortName(annotation);
-				String effect = name.startsWith("@Retry") ? "a second attempt would see the changes of the first"
+				String effect = name.startsWith("@Retry") ? "all other commands would wait for its attempts"
 						: "the cache would belong to one replica, and would hold results that are not committed";
 				throw invalid("it is annotated with %s, but %s".formatted(name, effect),
 						"Move %s from the method and its class to the caller".formatted(name));

@@ -135,6 +135,7 @@ public final class CurrentHandler {
 					+ "replica only. Change it in a @ReplicatedCommand method, and call that method from outside the query or read")
 				.formatted(map));
 		}
+		work.countWrite();
 		return work;
 	}
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.json.check.LossyValueException;
@@ -39,6 +40,12 @@ public final class UnitOfWork extends StateView {
 
 	private @Nullable Runnable onWritten;
 
+	private List<UnitOfWork> remotes = List.of();
+
+	private long writes;
+
+	private boolean hasMutableValues;
+
 	private volatile boolean aborted;
 
 	private boolean readOnly;
@@ -59,6 +66,35 @@ public final class UnitOfWork extends StateView {
 	 */
 	public void abort() {
 		this.aborted = true;
+	}
+
+	public boolean isAborted() {
+		return call().aborted;
+	}
+
+	/**
+	 * Return how often the command has asked to write, in any group, since
+	 * {@link #resetActivity}.
+	 */
+	public long writes() {
+		return this.writes;
+	}
+
+	void countWrite() {
+		call().writes++;
+	}
+
+	/**
+	 * Return whether the command has read or put a value since {@link #resetActivity}
+	 * that it could modify without a further write.
+	 */
+	public boolean hasMutableValues() {
+		return this.hasMutableValues;
+	}
+
+	public void resetActivity() {
+		this.writes = 0;
+		this.hasMutableValues = false;
 	}
 
 	/**
@@ -84,6 +120,7 @@ public final class UnitOfWork extends StateView {
 		UnitOfWork remote = new UnitOfWork(state, timeNanos, versions());
 		remote.joinCallOf(this);
 		remote.readOnly = this.readOnly;
+		this.remotes = Stream.concat(this.remotes.stream(), Stream.of(remote)).toList();
 		return remote;
 	}
 
@@ -98,6 +135,7 @@ public final class UnitOfWork extends StateView {
 		this.maps.clear();
 		this.origins = null;
 		this.trees = null;
+		this.remotes.forEach(UnitOfWork::clear);
 	}
 
 	/**
@@ -262,6 +300,7 @@ public final class UnitOfWork extends StateView {
 	 * Set a value without changing the expiry time.
 	 */
 	<V> ManagedValue<V> replace(TypedMap<?, V> map, byte[] key, V value) {
+		call().hasMutableValues |= !map.valueCodec().isImmutable(value);
 		Map<Object, Origin> known = call().origins;
 		Origin origin = (known != null) ? known.get(value) : null;
 		byte[] source = (origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null;
@@ -291,6 +330,7 @@ public final class UnitOfWork extends StateView {
 		}
 		managed(map).read(key, managed);
 		V value = Objects.requireNonNull(managed.value());
+		call().hasMutableValues |= !map.valueCodec().isImmutable(value);
 		byte[] origin = managed.unknownOrigin();
 		if (origin != null) {
 			UnitOfWork call = call();
@@ -302,7 +342,7 @@ public final class UnitOfWork extends StateView {
 
 	@SuppressWarnings("unchecked")
 	private <V> ManagedMap<V> managed(TypedMap<?, V> map) {
-		if (call().aborted) {
+		if (isAborted()) {
 			throw new IllegalStateException(("The command was aborted because it took too long. "
 					+ "Its further changes to '%s' have no effect")
 				.formatted(map.name()));

@@ -5,6 +5,7 @@ import java.util.List;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.template.proxy.HandlerAdvisor;
+import dev.viewstamped.internal.template.proxy.RollbackAdvisor;
 import dev.viewstamped.internal.template.proxy.ServiceProxyFactoryBean;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
@@ -41,6 +42,9 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 			.toList();
 		this.group.register(beans);
 		beans.forEach(this.advisor::takeFirstPlace);
+		if (this.group.hasFullReplica()) {
+			beans.forEach(new RollbackAdvisor(this.group.maps().handlers())::surroundAdvice);
+		}
 		if (this.group.hasFullReplica() && this.group.handlers().isEmpty()) {
 			boolean known = AutoConfigurationPackages.has(this.beanFactory);
 			warn(known ? AutoConfigurationPackages.get(this.beanFactory) : List.of());

@@ -37,6 +37,8 @@ public final class CallContext implements InternalCommandContext {
 
 	private final HandlerEnvironment environment;
 
+	private final RollbackScope rollback;
+
 	private boolean exempt;
 
 	private boolean mayUseReserve;
@@ -64,6 +66,14 @@ public final class CallContext implements InternalCommandContext {
 		this.work = work;
 		this.quota = quota;
 		this.environment = environment;
+		this.rollback = new RollbackScope(work, () -> {
+			this.published = null;
+			origin.beforeHandler();
+		});
+	}
+
+	public RollbackScope rollback() {
+		return this.rollback;
 	}
 
 	@Override

@@ -177,11 +177,12 @@ final class CommandExecution {
 	 * the key could belong to, and runs once anyway.
 	 */
 	private byte[] invoke() throws Throwable {
-		this.origin.beforeHandler();
+		this.context.rollback().begin();
 		boolean keyed = this.handler.type().key() != null || this.origin.envelope().hasKey();
 		byte[] reply = (keyed && !this.origin.isScheduled())
 				? this.environment.plugins().deduplicator().execute(this.handler, this.call.message(), this.context)
 				: this.call.invoke(this.context);
+		this.context.rollback().checkCommittable();
 		this.work.migrateWrites();
 		return reply;
 	}

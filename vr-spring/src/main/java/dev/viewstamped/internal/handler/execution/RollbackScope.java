@@ -1,0 +1,91 @@
+package dev.viewstamped.internal.handler.execution;
+
+import dev.viewstamped.internal.map.UnitOfWork;
+import org.aopalliance.intercept.Invocation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the changes of a failed call out of its command, even if something catches the
+ * exception.
+ * <p>
+ * A handler modifies values in place, so there are no savepoints. If the command had done
+ * nothing before the call, it starts afresh. Otherwise it can only fail as a whole, like
+ * a transaction that is marked rollback-only.
+ */
+public final class RollbackScope {
+
+	private final UnitOfWork work;
+
+	private final Runnable prepare;
+
+	/** The exception of a call whose changes are still in the unit of work. */
+	private @Nullable Throwable caught;
+
+	/**
+	 * Create the scope of a command.
+	 * @param prepare makes the changes that precede those of the handler
+	 */
+	RollbackScope(UnitOfWork work, Runnable prepare) {
+		this.work = work;
+		this.prepare = prepare;
+	}
+
+	void begin() {
+		this.prepare.run();
+		this.work.resetActivity();
+		this.caught = null;
+	}
+
+	/**
+	 * Call a handler method, or advice around it.
+	 */
+	public @Nullable Object run(Invocation call) throws Throwable {
+		checkCommittable();
+		long writes = this.work.writes();
+		boolean first = writes == 0 && !this.work.hasMutableValues();
+		try {
+			Object result = call.proceed();
+			checkCommittable();
+			return result;
+		}
+		catch (Throwable ex) {
+			if (this.work.isAborted()) {
+				// @Transactional would commit after a checked exception
+				throw (ex instanceof RuntimeException || ex instanceof Error) ? ex : aborted(ex);
+			}
+			if (this.work.writes() != writes || this.work.hasMutableValues()) {
+				discard(first, ex);
+			}
+			throw ex;
+		}
+	}
+
+	private void discard(boolean first, Throwable failure) {
+		if (first) {
+			this.work.clear();
+			begin();
+		}
+		else if (this.caught == null) {
+			this.caught = failure;
+		}
+	}
+
+	/**
+	 * Check that the command's changes can still be committed.
+	 */
+	void checkCommittable() {
+		if (this.work.isAborted()) {
+			throw aborted(null);
+		}
+		if (this.caught != null) {
+			throw new IllegalStateException("A handler failed and its exception was caught, but what it may have "
+					+ "changed cannot be separated from the other changes of the command, so all are discarded. "
+					+ "Check with a query before the call, or catch the exception outside the command", this.caught);
+		}
+	}
+
+	private static IllegalStateException aborted(@Nullable Throwable cause) {
+		return new IllegalStateException("The command was aborted, so none of its changes are committed", cause);
+	}
+
+}
