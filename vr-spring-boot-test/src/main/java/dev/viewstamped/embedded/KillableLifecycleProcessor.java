@@ -2,12 +2,16 @@ package dev.viewstamped.embedded;
 
 import java.security.CodeSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import dev.viewstamped.internal.handler.FrameworkClasses;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -21,11 +25,17 @@ import org.springframework.context.support.DefaultLifecycleProcessor;
  */
 final class KillableLifecycleProcessor extends DefaultLifecycleProcessor {
 
+	private final BeanFactory beanFactory;
+
 	private volatile boolean killed;
 
+	private KillableLifecycleProcessor(BeanFactory beanFactory) {
+		this.beanFactory = beanFactory;
+		setBeanFactory(beanFactory);
+	}
+
 	static void register(ConfigurableApplicationContext context) {
-		KillableLifecycleProcessor processor = new KillableLifecycleProcessor();
-		processor.setBeanFactory(context.getBeanFactory());
+		KillableLifecycleProcessor processor = new KillableLifecycleProcessor(context.getBeanFactory());
 		processor.setTimeoutPerShutdownPhase(Binder.get(context.getEnvironment())
 			.bindOrCreate("spring.lifecycle", LifecycleProperties.class)
 			.getTimeoutPerShutdownPhase()
@@ -43,13 +53,15 @@ final class KillableLifecycleProcessor extends DefaultLifecycleProcessor {
 	protected Map<String, Lifecycle> getLifecycleBeans() {
 		Map<String, Lifecycle> beans = new LinkedHashMap<>(super.getLifecycleBeans());
 		if (this.killed) {
-			beans.values().removeIf((bean) -> !isInfrastructure(AopUtils.getTargetClass(bean)));
+			FrameworkClasses frameworks = new FrameworkClasses(AutoConfigurationPackages.has(this.beanFactory)
+					? AutoConfigurationPackages.get(this.beanFactory) : List.of());
+			beans.values().removeIf((bean) -> !isInfrastructure(AopUtils.getTargetClass(bean), frameworks));
 		}
 		return beans;
 	}
 
-	private static boolean isInfrastructure(Class<?> type) {
-		return type.getName().startsWith("org.springframework.") || (type.getName().startsWith("dev.viewstamped.")
+	private static boolean isInfrastructure(Class<?> type, FrameworkClasses frameworks) {
+		return frameworks.contains(type) || (type.getName().startsWith("dev.viewstamped.")
 				&& Objects.equals(sourceOf(type), sourceOf(KillableLifecycleProcessor.class)));
 	}
 

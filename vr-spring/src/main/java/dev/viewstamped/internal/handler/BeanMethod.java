@@ -8,6 +8,7 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
@@ -27,6 +28,7 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -44,6 +46,9 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	/** The annotations that make Spring run a method on another thread. */
 	private static final List<String> ASYNC_ANNOTATIONS = List.of("org.springframework.scheduling.annotation.Async",
 			"jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous");
+
+	/** Every bean's class is searched several times, and once more for each context. */
+	private static final Map<List<Class<?>>, Set<Method>> SEARCHES = new ConcurrentReferenceHashMap<>();
 
 	/**
 	 * Find the methods that have an annotation, ordered by bean and then by signature.
@@ -65,6 +70,10 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	 * Find the methods of a class that have an annotation.
 	 */
 	public static Set<Method> annotatedMethods(Class<?> beanType, Class<? extends Annotation> annotation) {
+		return SEARCHES.computeIfAbsent(List.of(beanType, annotation), (key) -> search(beanType, annotation));
+	}
+
+	private static Set<Method> search(Class<?> beanType, Class<? extends Annotation> annotation) {
 		try {
 			return MethodIntrospector.selectMethods(beanType,
 					(ReflectionUtils.MethodFilter) (method) -> AnnotatedElementUtils.hasAnnotation(method, annotation));

@@ -39,8 +39,7 @@ public record CandidateBean(String name, Class<?> type, BooleanSupplier singleto
 	}
 
 	/**
-	 * List the beans of a bean factory, except those of Spring itself. Searching their
-	 * methods would add 3 % to the startup time.
+	 * List the beans of a bean factory.
 	 * @param beanFactory the bean factory, whose singletons must exist
 	 * @return the candidates, in the order of their registration
 	 */
@@ -48,7 +47,7 @@ public record CandidateBean(String name, Class<?> type, BooleanSupplier singleto
 		List<CandidateBean> beans = new ArrayList<>();
 		for (String name : beanFactory.getBeanNamesForType(Object.class)) {
 			Class<?> type = typeOf(beanFactory, name);
-			if (type != null && !type.getName().startsWith("org.springframework.")) {
+			if (type != null) {
 				beans.add(new CandidateBean(name, type, () -> beanFactory.isSingleton(name),
 						() -> beanFactory.getBean(name)));
 			}

@@ -29,11 +29,6 @@ import org.springframework.util.StringUtils;
 public final class StateInspector {
 
 	/**
-	 * Package prefixes of framework classes, whose own fields are not inspected.
-	 */
-	private static final List<String> FRAMEWORKS = List.of("java.", "javax.", "jakarta.", "org.springframework.");
-
-	/**
 	 * Annotations that do not indicate injection.
 	 */
 	private static final Set<String> NEUTRAL = Set.of("Nullable", "NonNull", "Nonnull", "Deprecated");
@@ -54,7 +49,9 @@ public final class StateInspector {
 		for (Object next = bean; next != null; next = AopProxyUtils.getSingletonTarget(next)) {
 			target = next;
 		}
-		for (Class<?> type = ClassUtils.getUserClass(target); isInspected(type); type = type.getSuperclass()) {
+		Class<?> beanClass = ClassUtils.getUserClass(target);
+		FrameworkClasses frameworks = FrameworkClasses.seenFrom(beanClass);
+		for (Class<?> type = beanClass; type != null && !frameworks.contains(type); type = type.getSuperclass()) {
 			for (Field field : type.getDeclaredFields()) {
 				String reason = isCandidate(field) ? reason(field, target) : null;
 				if (reason != null) {
@@ -73,10 +70,6 @@ public final class StateInspector {
 				"Move the state into a ReplicatedMap or a ReplicatedValue. "
 						+ "If the field is not part of the replicated state (for example a cache, a metric or a setting), "
 						+ "mark it 'transient', or 'final' if only the constructor sets it.");
-	}
-
-	private static boolean isInspected(@Nullable Class<?> type) {
-		return type != null && FRAMEWORKS.stream().noneMatch(type.getName()::startsWith);
 	}
 
 	private static boolean isCandidate(Field field) {

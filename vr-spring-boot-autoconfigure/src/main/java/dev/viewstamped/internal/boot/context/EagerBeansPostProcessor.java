@@ -58,7 +58,7 @@ public final class EagerBeansPostProcessor implements BeanFactoryPostProcessor {
 	}
 
 	private static boolean refersToState(@Nullable Class<?> type) {
-		if (type == null || type.getName().startsWith("java.") || type.getName().startsWith("org.springframework.")) {
+		if (type == null || type.getName().startsWith("java.")) {
 			return false;
 		}
 		return Arrays.stream(type.getDeclaredConstructors()).anyMatch(EagerBeansPostProcessor::takesState)

@@ -32,8 +32,7 @@ final class HandlerMethods {
 	 * the class then needs no proxy
 	 */
 	static List<Method> toProxy(Class<?> type) {
-		return type.getName().startsWith("org.springframework.") ? List.of()
-				: CACHE.computeIfAbsent(type, HandlerMethods::find);
+		return CACHE.computeIfAbsent(type, HandlerMethods::find);
 	}
 
 	private static List<Method> find(Class<?> type) {
