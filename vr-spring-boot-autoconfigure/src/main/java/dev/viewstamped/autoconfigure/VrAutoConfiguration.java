@@ -20,6 +20,7 @@ import dev.viewstamped.internal.boot.context.GroupEventPublisher;
 import dev.viewstamped.internal.boot.context.GroupLifecycle;
 import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
 import dev.viewstamped.internal.boot.context.HandlerDiscovery;
+import dev.viewstamped.internal.boot.context.HiddenMethods;
 import dev.viewstamped.internal.boot.context.LivenessReporter;
 import dev.viewstamped.internal.boot.web.WebFluxCheck;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
@@ -105,6 +106,11 @@ public final class VrAutoConfiguration {
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static HandlerAdvisor vrHandlerAdvisor(ObjectProvider<ReplicaGroup> group) {
 		return new HandlerAdvisor(group::getObject);
+	}
+
+	@Bean
+	static HiddenMethods vrHiddenMethods(ConfigurableListableBeanFactory beanFactory) {
+		return new HiddenMethods(beanFactory);
 	}
 
 	@Bean
@@ -234,9 +240,9 @@ public final class VrAutoConfiguration {
 	}
 
 	@Bean
-	HandlerDiscovery vrHandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor,
+	HandlerDiscovery vrHandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor, HiddenMethods hidden,
 			ConfigurableListableBeanFactory beanFactory) {
-		return new HandlerDiscovery(group, advisor, beanFactory);
+		return new HandlerDiscovery(group, advisor, hidden, beanFactory);
 	}
 
 	@Bean

@@ -1,11 +1,23 @@
 package dev.viewstamped.autoconfigure;
 
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -15,8 +27,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Scope;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class LazyInitializationTests {
 
@@ -34,6 +48,113 @@ class LazyInitializationTests {
 				assertThat(new String[] { "constructor", "setter", "method" })
 					.allSatisfy((name) -> assertThat(maps.find(name)).as(name).isNotNull());
 			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { BehindInterface.class, BehindFactoryBean.class, BehindJdkProxy.class })
+	void listenerIsFoundBehindItsDeclaredType(Class<?> configuration) {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+			.withInitializer(
+					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+			.withUserConfiguration(configuration, Orders.class)
+			.run((context) -> {
+				context.getBean(Orders.class).place();
+				assertThat(context.getBean(Mailer.class).sent().poll(10, TimeUnit.SECONDS)).isNotNull();
+			});
+	}
+
+	@Test
+	void listenerThatAppearsOnlyAfterTheStartIsRefused() {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+			.withUserConfiguration(Prototype.class)
+			.run((context) -> assertThatThrownBy(() -> context.getBean(Mailer.class))
+				.hasMessageContaining("declared type does not show"));
+	}
+
+	record Placed(int number) {
+	}
+
+	static class Orders {
+
+		private final CommandContext context;
+
+		Orders(CommandContext context) {
+			this.context = context;
+		}
+
+		@ReplicatedCommand("place")
+		void place() {
+			this.context.publish(new Placed(1));
+		}
+
+	}
+
+	interface Mailer {
+
+		void on(Placed event);
+
+		BlockingQueue<Placed> sent();
+
+	}
+
+	static class OutboxMailer implements Mailer {
+
+		private final BlockingQueue<Placed> sent = new LinkedBlockingQueue<>();
+
+		@Override
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		public void on(Placed event) {
+			this.sent.add(event);
+		}
+
+		@Override
+		public BlockingQueue<Placed> sent() {
+			return this.sent;
+		}
+
+	}
+
+	static class BehindInterface {
+
+		@Bean
+		Mailer mailer() {
+			return new OutboxMailer();
+		}
+
+	}
+
+	static class BehindJdkProxy {
+
+		@Bean
+		@Lazy(false)
+		Mailer mailer() {
+			return (Mailer) new ProxyFactory(new OutboxMailer()).getProxy();
+		}
+
+	}
+
+	static class BehindFactoryBean implements FactoryBean<Mailer> {
+
+		@Override
+		public Mailer getObject() {
+			return new OutboxMailer();
+		}
+
+		@Override
+		public Class<?> getObjectType() {
+			return Mailer.class;
+		}
+
+	}
+
+	static class Prototype {
+
+		@Bean
+		@Scope("prototype")
+		Mailer mailer() {
+			return new OutboxMailer();
+		}
+
 	}
 
 	@Lazy
@@ -71,8 +192,8 @@ class LazyInitializationTests {
 		}
 
 		@Bean
-		Object unrelated() {
-			return new Object();
+		StringBuilder unrelated() {
+			return new StringBuilder();
 		}
 
 	}

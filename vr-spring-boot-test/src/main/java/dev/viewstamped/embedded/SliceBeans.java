@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
+import dev.viewstamped.internal.boot.context.HiddenMethods;
+
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -89,6 +91,7 @@ record SliceBeans(Set<Class<?>> handlers) implements ContextCustomizer {
 			else if (declaring.isAnnotated(ENABLE_METHOD_SECURITY)
 					&& !declaring.isAnnotated(SpringBootConfiguration.class.getName())) {
 				definition.setLazyInit(true);
+				definition.setAttribute(HiddenMethods.KEEP_LAZY, true);
 			}
 		}
 

@@ -9,10 +9,12 @@ import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
@@ -59,7 +61,13 @@ public record CandidateBean(String name, Class<?> type, BooleanSupplier singleto
 		// The target of a scoped proxy is listed under its own name
 		boolean scopedProxy = beanFactory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name));
 		try {
-			return scopedProxy ? null : AutoProxyUtils.determineTargetClass(beanFactory, name);
+			if (scopedProxy) {
+				return null;
+			}
+			Object singleton = beanFactory.getSingleton(name);
+			return (singleton != null && !(singleton instanceof FactoryBean))
+					? AopProxyUtils.ultimateTargetClass(singleton)
+					: AutoProxyUtils.determineTargetClass(beanFactory, name);
 		}
 		catch (BeansException | LinkageError ex) {
 			// The bean is lazy, and the application may never request it

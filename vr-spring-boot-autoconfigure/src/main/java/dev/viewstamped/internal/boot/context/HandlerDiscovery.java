@@ -4,6 +4,7 @@ import java.util.List;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.CandidateBean;
+import dev.viewstamped.internal.handler.FrameworkClasses;
 import dev.viewstamped.internal.template.proxy.HandlerAdvisor;
 import dev.viewstamped.internal.template.proxy.RollbackAdvisor;
 import dev.viewstamped.internal.template.proxy.ServiceProxyFactoryBean;
@@ -26,28 +27,37 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 
 	private final HandlerAdvisor advisor;
 
+	private final HiddenMethods hidden;
+
 	private final ConfigurableListableBeanFactory beanFactory;
 
-	public HandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor, ConfigurableListableBeanFactory beanFactory) {
+	public HandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor, HiddenMethods hidden, ConfigurableListableBeanFactory beanFactory) {
 		this.group = group;
 		this.advisor = advisor;
+		this.hidden = hidden;
 		this.beanFactory = beanFactory;
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		List<String> packages = AutoConfigurationPackages.has(this.beanFactory)
+				? AutoConfigurationPackages.get(this.beanFactory) : List.of();
 		List<CandidateBean> beans = CandidateBean.allIn(this.beanFactory)
 			.stream()
 			.filter((bean) -> !ServiceProxyFactoryBean.isProxy(bean))
 			.toList();
+		if (!this.group.settings().isWitness()) {
+			FrameworkClasses frameworks = new FrameworkClasses(packages);
+			beans = beans.stream().map((bean) -> this.hidden.reveal(bean, frameworks)).toList();
+			this.hidden.allowOnly(beans);
+		}
 		this.group.register(beans);
 		beans.forEach(this.advisor::takeFirstPlace);
 		if (this.group.hasFullReplica()) {
 			beans.forEach(new RollbackAdvisor(this.group.maps().handlers())::surroundAdvice);
 		}
 		if (this.group.hasFullReplica() && this.group.handlers().isEmpty()) {
-			boolean known = AutoConfigurationPackages.has(this.beanFactory);
-			warn(known ? AutoConfigurationPackages.get(this.beanFactory) : List.of());
+			warn(packages);
 		}
 	}
 
