@@ -91,7 +91,7 @@ public final class JsonType implements MessageJson {
 	 * @param prefix the bytes that precede the JSON
 	 * @return those bytes, followed by the JSON
 	 */
-	byte[] write(byte[] prefix, Object value) {
+	public byte[] write(byte[] prefix, Object value) {
 		byte[] json = this.writer.writeValueAsBytes(value);
 		if (prefix.length == 0) {
 			return json;

@@ -8,6 +8,7 @@ import java.lang.reflect.Modifier;
 import java.security.Principal;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.jspecify.annotations.Nullable;
@@ -112,9 +113,9 @@ final class ExceptionClass {
 	/**
 	 * Serialize the fields that are not {@code null}.
 	 * @param exception an instance of this class or of a subclass
-	 * @throws IllegalArgumentException if a field cannot be serialized
+	 * @param omitted receives the reason for each field that is left out
 	 */
-	Map<String, byte[]> writeFields(Throwable exception) {
+	Map<String, byte[]> writeFields(Throwable exception, Consumer<String> omitted) {
 		Map<String, byte[]> values = new LinkedHashMap<>();
 		this.fields.forEach((name, sent) -> {
 			Object value = ReflectionUtils.getField(sent.field(), exception);
@@ -123,9 +124,8 @@ final class ExceptionClass {
 					values.put(name, sent.codec().writer().apply(value));
 				}
 			}
-			catch (RuntimeException ex) {
-				throw new IllegalArgumentException(
-						"its field '%s' cannot be written as JSON (%s)".formatted(name, ex.getMessage()), ex);
+			catch (RuntimeException | StackOverflowError ex) {
+				omitted.accept("its field '%s' cannot be written as JSON (%s)".formatted(name, ex.getMessage()));
 			}
 		});
 		return values;
@@ -134,15 +134,21 @@ final class ExceptionClass {
 	/**
 	 * Build an exception with the stack trace of the calling thread. Fields without a
 	 * value keep the default of their type, and values without a field are ignored.
+	 * @param omitted receives the reason for each value that cannot be read
 	 */
-	Exception build(@Nullable String message, Map<String, byte[]> values) throws ReflectiveOperationException {
+	Exception build(@Nullable String message, Map<String, byte[]> values, Consumer<String> omitted) throws ReflectiveOperationException {
 		Exception exception = (Exception) this.constructor.obtain().newInstance(message);
 		// Without the frames of reflection
 		exception.fillInStackTrace();
 		for (Map.Entry<String, byte[]> value : values.entrySet()) {
 			SentField sent = this.fields.get(value.getKey());
-			if (sent != null) {
-				sent.field().set(exception, sent.codec().reader().apply(value.getValue()));
+			try {
+				if (sent != null) {
+					sent.field().set(exception, sent.codec().reader().apply(value.getValue()));
+				}
+			}
+			catch (RuntimeException ex) {
+				omitted.accept("its field '%s' cannot be read (%s)".formatted(value.getKey(), ex.getMessage()));
 			}
 		}
 		return exception;

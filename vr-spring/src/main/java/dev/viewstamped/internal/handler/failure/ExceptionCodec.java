@@ -2,11 +2,14 @@ package dev.viewstamped.internal.handler.failure;
 
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
@@ -20,12 +23,15 @@ import org.springframework.util.Assert;
 
 /**
  * Serializes a handler's exception, and rebuilds it for the caller. The format consists
- * of the names of its class and its superclasses, its message, and its fields as JSON. If
- * a class cannot be written or rebuilt, the nearest superclass that can takes its place.
+ * of the names of its class and its superclasses, its message, and its fields as JSON. A
+ * value that cannot be sent is left out, so that it does not change the type. If a class cannot be written or rebuilt, the nearest superclass that can takes its place.
  */
 final class ExceptionCodec {
 
 	static final int MAX_BYTES = 8 * 1024;
+
+	/** A character takes at most three bytes, which leaves room for the class names. */
+	private static final int MAX_MESSAGE_LENGTH = MAX_BYTES / 4;
 
 	private static final Log logger = NonBlockingLog.of(ExceptionCodec.class);
 
@@ -51,12 +57,11 @@ final class ExceptionCodec {
 	byte @Nullable [] write(Throwable exception, boolean expected) {
 		for (Class<?> type = exception.getClass(); AllowedExceptions.isSpecific(type); type = type.getSuperclass()) {
 			try {
-				return write(exception, type);
+				return write(exception, type, expected);
 			}
 			catch (RuntimeException | LinkageError ex) {
 				if (expected && this.reported.add(type)) {
-					logger.warn(("%s cannot reach the caller as itself: %s. Keep exceptions small, and mark the fields "
-							+ "that the caller does not need as transient. This is logged once")
+					logger.warn("%s cannot reach the caller as itself: %s. This is logged once"
 						.formatted(type.getName(), ex.getMessage()));
 				}
 			}
@@ -64,7 +69,42 @@ final class ExceptionCodec {
 		return null;
 	}
 
-	private byte[] write(Throwable exception, Class<?> type) {
+	private byte[] write(Throwable exception, Class<?> type, boolean expected) {
+		Consumer<String> omitted = (reason) -> {
+			if (expected) {
+				reportOmission(type, reason);
+			}
+		};
+		String message = ExceptionClass.storedMessage(exception);
+		Map<String, byte[]> fields = classOf(type).writeFields(exception, omitted);
+		byte[] bytes = encode(exception, type, message, fields);
+		if (bytes.length > MAX_BYTES && message != null && message.length() > MAX_MESSAGE_LENGTH) {
+			omitted.accept("its message is too long");
+			message = FailureCode.truncate(message, MAX_MESSAGE_LENGTH);
+			bytes = encode(exception, type, message, fields);
+		}
+		while (bytes.length > MAX_BYTES) {
+			Assert.isTrue(!fields.isEmpty(), "the names of its classes are too long");
+			String largest = Collections
+				.max(fields.entrySet(), Comparator.comparingInt((field) -> field.getValue().length))
+				.getKey();
+			omitted.accept("its field '%s' does not fit into %s bytes".formatted(largest, MAX_BYTES));
+			fields.remove(largest);
+			bytes = encode(exception, type, message, fields);
+		}
+		return bytes;
+	}
+
+	private void reportOmission(Class<?> type, String reason) {
+		if (this.reported.add(type)) {
+			logger.warn(("%s reaches the caller incomplete: %s. Keep exceptions small, and mark the fields "
+					+ "that the caller does not need as transient. This is logged once")
+				.formatted(type.getName(), reason));
+		}
+	}
+
+	private static byte[] encode(Throwable exception, Class<?> type, @Nullable String message,
+			Map<String, byte[]> fields) {
 		List<String> names = new ArrayList<>();
 		for (Class<?> each = type; AllowedExceptions.isSpecific(each); each = each.getSuperclass()) {
 			names.add(each.getName());
@@ -72,13 +112,11 @@ final class ExceptionCodec {
 		ByteWriter out = new ByteWriter(256);
 		out.writeList(names, ByteWriter::writeString);
 		out.writeBoolean(type == exception.getClass());
-		out.writeOptional(ExceptionClass.storedMessage(exception), ByteWriter::writeString);
-		out.writeList(List.copyOf(classOf(type).writeFields(exception).entrySet()), (writer, field) -> {
+		out.writeOptional(message, ByteWriter::writeString);
+		out.writeList(List.copyOf(fields.entrySet()), (writer, field) -> {
 			writer.writeString(field.getKey());
 			writer.writeBytes(field.getValue());
 		});
-		Assert.isTrue(out.position() <= MAX_BYTES,
-				() -> "it takes %s bytes, but the limit is %s".formatted(out.position(), MAX_BYTES));
 		return out.toByteArray();
 	}
 
@@ -114,7 +152,7 @@ final class ExceptionCodec {
 		try {
 			ExceptionClass exceptionClass = classOf(type);
 			Exception exception = exceptionClass
-				.build((message != null || exceptionClass.computesMessage()) ? message : fallbackMessage, fields);
+				.build((message != null || exceptionClass.computesMessage()) ? message : fallbackMessage, fields, (reason) -> reportOmission(type, reason));
 			// These calls fail if they depend on a field that was not sent
 			exception.getMessage();
 			if (HttpError.WEB_PRESENT) {

@@ -109,10 +109,14 @@ public record FailureCode(String code, String message) {
 	}
 
 	private static String truncate(String message) {
-		if (message.length() <= MAX_MESSAGE_LENGTH) {
+		return truncate(message, MAX_MESSAGE_LENGTH);
+	}
+
+	static String truncate(String message, int maxLength) {
+		if (message.length() <= maxLength) {
 			return message;
 		}
-		int end = MAX_MESSAGE_LENGTH - 1;
+		int end = maxLength - 1;
 		return message.substring(0, Character.isHighSurrogate(message.charAt(end - 1)) ? end - 1 : end) + "…";
 	}
 

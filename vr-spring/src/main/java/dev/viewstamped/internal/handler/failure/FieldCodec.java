@@ -3,7 +3,22 @@ package dev.viewstamped.internal.handler.failure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 
 import dev.viewstamped.internal.json.JsonType;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
@@ -21,16 +36,41 @@ import tools.jackson.databind.json.JsonMapper;
 record FieldCodec(Function<Object, byte[]> writer, Function<byte[], @Nullable Object> reader) {
 
 	/**
-	 * Create a codec that treats the value like the result of a handler.
+	 * The classes that are kept in a field of a more general type. Their positions are
+	 * sent, so new ones go at the end.
+	 */
+	private static final List<Class<?>> SCALARS = List.of(String.class, Boolean.class, Character.class, Byte.class,
+			Short.class, Integer.class, Long.class, Float.class, Double.class, BigInteger.class, BigDecimal.class,
+			UUID.class, URI.class, Instant.class, Duration.class, LocalDate.class, LocalTime.class, LocalDateTime.class,
+			OffsetDateTime.class, ZonedDateTime.class);
+
+	/**
+	 * Create a codec that treats the value like the result of a handler. The first byte
+	 * is the position of the value's class in {@link #SCALARS}, or -1 for the declared
+	 * type.
 	 */
 	static FieldCodec of(JsonMapper mapper, Type declared) {
 		JavaType type = mapper.constructType(declared);
-		JsonType json = new JsonType(mapper, type);
+		Map<Integer, JsonType> codecs = new ConcurrentHashMap<>();
+		IntFunction<JsonType> codecOf = (tag) -> codecs.computeIfAbsent(tag,
+				(key) -> new JsonType(mapper, (tag < 0) ? type : mapper.constructType(SCALARS.get(tag))));
 		return new FieldCodec((value) -> {
+			int tag = type.isFinal() ? -1 : SCALARS.indexOf(value.getClass());
+			JsonType json = codecOf.apply(tag);
 			// The exception of a library may refer to an object graph of any size
-			mapper.writerFor(type).writeValue(new SizeLimit(), value);
-			return json.writeLossless(new byte[0], value, RoundTripCheck.Purpose.READ);
-		}, (bytes) -> json.read(bytes, 0));
+			mapper.writerFor(json.type()).writeValue(new SizeLimit(), value);
+			byte[] prefix = { (byte) tag };
+			return (tag < 0 && isUntyped(type)) ? json.write(prefix, value)
+					: json.writeLossless(prefix, value, RoundTripCheck.Purpose.READ);
+		}, (bytes) -> codecOf.apply(bytes[0]).read(bytes, 1));
+	}
+
+	/**
+	 * Return whether a type is {@code Object} or a container of it, which is read as
+	 * maps, lists, strings, numbers and booleans.
+	 */
+	private static boolean isUntyped(JavaType type) {
+		return type.isJavaLangObject() || (type.isContainerType() && isUntyped(type.getContentType()));
 	}
 
 	/**

@@ -131,7 +131,8 @@ class FailureTranslatorTests {
 
 	@Test
 	void endlessFieldIsNotWrittenToItsEnd() {
-		assertThat(send(new Endless()).getCause()).isExactlyInstanceOf(Booking.class);
+		assertThat(send(new Cyclic()).getCause()).isExactlyInstanceOf(Cyclic.class).hasMessage("cyclic");
+		assertThat(send(new Endless()).getCause()).isExactlyInstanceOf(Endless.class);
 	}
 
 	@Test
@@ -172,9 +173,9 @@ class FailureTranslatorTests {
 	}
 
 	@Test
-	void exceptionOverTheLimitIsNotRebuilt() {
+	void exceptionOverTheLimitKeepsItsType() {
 		assertThat(send(new Holder("x".repeat(7900))).getCause()).isInstanceOf(Holder.class);
-		assertThat(send(new Holder("x".repeat(8192)))).hasMessageContaining("code holder").hasNoCause();
+		assertThat(send(new Holder("x".repeat(8192))).getCause()).isInstanceOf(Holder.class);
 		assertThat(send(new AccessDeniedException("x".repeat(9000))).getCause())
 			.isInstanceOf(AccessDeniedException.class);
 		assertThat(HttpError.of(send(new ResponseStatusException(HttpStatus.GONE, "x".repeat(9000)))).status())
@@ -182,8 +183,7 @@ class FailureTranslatorTests {
 	}
 
 	@Test
-	void superclassTakesThePlaceOfAClassThatCannotBeWrittenOrIsUnknown() {
-		assertThat(send(new Cyclic()).getCause()).isExactlyInstanceOf(Booking.class).hasMessage("cyclic");
+	void superclassTakesThePlaceOfAClassThatIsUnknownOrHasNoMessage() {
 		assertThat(receive(rename(encode(new Release1(1)), "Release1", "Release9")).getCause())
 			.isExactlyInstanceOf(Booking.class);
 		assertThat(send(new NeedsTransient()).getCause()).isExactlyInstanceOf(Booking.class).hasMessage("LOCAL");
@@ -195,7 +195,7 @@ class FailureTranslatorTests {
 		assertThat(rebuilt.kept).isEqualTo(5);
 		assertThat(rebuilt.added).isNull();
 		assertThat(receive(rename(encode(new Release1(5)), "Release1", "Release3")).getCause())
-			.isExactlyInstanceOf(Booking.class);
+			.isExactlyInstanceOf(Release3.class);
 	}
 
 	@Test
