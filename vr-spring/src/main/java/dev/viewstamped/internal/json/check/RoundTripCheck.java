@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -79,12 +80,17 @@ public final class RoundTripCheck {
 
 	private final @Nullable RoundTripCheck outer;
 
-	private RoundTripCheck(RoundTripCheck outer) {
+	/** Whether an empty value differs from {@code null}. */
+	private final boolean exact;
+
+	private RoundTripCheck(RoundTripCheck outer, boolean exact) {
+		this.exact = exact;
 		this.outer = outer;
 		this.purpose = outer.purpose;
 	}
 
 	private RoundTripCheck(Purpose purpose) {
+		this.exact = purpose == Purpose.DIRTY_CHECK;
 		this.outer = null;
 		this.purpose = purpose;
 	}
@@ -103,7 +109,7 @@ public final class RoundTripCheck {
 	}
 
 	private @Nullable Difference difference(@Nullable Object written, @Nullable Object read) {
-		if (written == read || (written == null && this.purpose != Purpose.DIRTY_CHECK && ObjectUtils.isEmpty(read))) {
+		if (written == read || (written == null && !this.exact && ObjectUtils.isEmpty(read))) {
 			return null;
 		}
 		if (written == null || read == null) {
@@ -212,10 +218,27 @@ public final class RoundTripCheck {
 		if (elements.size() != copies.size()) {
 			return Difference.ofValue(written, read);
 		}
-		// Jackson writes in iteration order, so an ordered copy has the same order
-		boolean aligned = traits.ordered()
-				|| (this.purpose != Purpose.DIRTY_CHECK && others.ordered() && others.isPlain());
-		return aligned ? compareInOrder(elements, copies, map) : compareInAnyOrder(elements, copies, map);
+		if (traits.ordered()) {
+			return compareInOrder(elements, copies, map);
+		}
+		if (this.purpose == Purpose.DIRTY_CHECK || !others.ordered() || !others.isPlain()) {
+			return compareInAnyOrder(elements, copies, map, null);
+		}
+		// An ordered copy has the same order, unless a getter or a constructor changes it
+		Difference inOrder = attempt(this.exact, (scope) -> scope.compareInOrder(elements, copies, map));
+		return (inOrder != null) ? compareInAnyOrder(elements, copies, map, inOrder) : null;
+	}
+
+	/**
+	 * Compare in a scope of its own, whose objects count as compared only if they match.
+	 */
+	private @Nullable Difference attempt(boolean exactly, Function<RoundTripCheck, @Nullable Difference> comparison) {
+		RoundTripCheck scope = new RoundTripCheck(this, exactly);
+		Difference difference = comparison.apply(scope);
+		if (difference == null) {
+			this.compared.putAll(scope.compared);
+		}
+		return difference;
 	}
 
 	private boolean areAlike(@Nullable Comparator<?> written, @Nullable Comparator<?> read) {
@@ -259,7 +282,12 @@ public final class RoundTripCheck {
 		return (inside != null) ? inside.in("[" + index + "]") : null;
 	}
 
-	private @Nullable Difference compareInAnyOrder(Collection<?> written, Collection<?> read, boolean entries) {
+	/**
+	 * Match each element with a copy.
+	 * @param inOrder what to report for an element that resembles no copy
+	 */
+	private @Nullable Difference compareInAnyOrder(Collection<?> written, Collection<?> read, boolean entries,
+			@Nullable Difference inOrder) {
 		Map<Integer, List<Object>> unmatched = new HashMap<>();
 		for (Object copy : read) {
 			unmatched.computeIfAbsent(fingerprint(copy, FINGERPRINT_DEPTH), (key) -> new ArrayList<>()).add(copy);
@@ -267,25 +295,46 @@ public final class RoundTripCheck {
 		int index = 0;
 		for (Object element : written) {
 			List<Object> candidates = unmatched.getOrDefault(fingerprint(element, FINGERPRINT_DEPTH), List.of());
-			Difference last = null;
-			int match = candidates.size() - 1;
-			// Use a fresh scope for each attempt, so that a failed one is not recorded as
-			// compared
-			while (match >= 0 && (last = new RoundTripCheck(this).compareElement(element, candidates.get(match),
-					entries, index)) != null) {
-				match--;
+			if (candidates.isEmpty()) {
+				return (inOrder != null) ? inOrder : Difference.ofValue(element, read).in("[" + index + "]");
 			}
-			if (match < 0) {
-				return (last != null) ? last : Difference.ofValue(element, read).in("[" + index + "]");
+			// An element with null must not take the copy of one with an empty value
+			boolean matched = !this.exact && candidates.size() > 1
+					&& removeMatch(element, candidates, entries, index, true) == null;
+			Difference difference = matched ? null : removeMatch(element, candidates, entries, index, this.exact);
+			if (difference != null) {
+				return difference;
 			}
-			candidates.remove(match);
 			index++;
 		}
 		return null;
 	}
 
-	/** Return a hash of the contents that does not depend on identity hash codes. */
+	/**
+	 * Remove a candidate that matches an element, or return how the first one differs.
+	 */
+	private @Nullable Difference removeMatch(@Nullable Object element, List<Object> candidates, boolean entry, int index,
+			boolean exactly) {
+		Difference difference = null;
+		for (int i = candidates.size() - 1; i >= 0; i--) {
+			Object candidate = candidates.get(i);
+			difference = attempt(exactly, (scope) -> scope.compareElement(element, candidate, entry, index));
+			if (difference == null) {
+				candidates.remove(i);
+				break;
+			}
+		}
+		return difference;
+	}
+
+	/**
+	 * Return a hash that is equal for objects that match. It depends neither on identity
+	 * hash codes nor on the class of a container.
+	 */
 	private static int fingerprint(@Nullable Object object, int depth) {
+		if (object instanceof Collection || object instanceof Map || ObjectUtils.isEmpty(object)) {
+			return 0;
+		}
 		if (object instanceof String || object instanceof Enum || object instanceof UUID
 				|| object instanceof Temporal) {
 			return object.hashCode() + 1;
