@@ -7,7 +7,7 @@ package dev.viewstamped;
  * may be long after the application started.
  * <p>
  * The event is published on a dedicated thread, so listeners may block on commands and
- * queries.
+ * queries. A listener that throws is not called again, unlike a {@link GroupInitializer}.
  *
  * @param group the name of the group
  */

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.boot.actuate.Backlog;
 import dev.viewstamped.internal.boot.actuate.MapWarnings;
 import dev.viewstamped.internal.boot.actuate.ReadinessGroupMember;
 import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
+import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.VrNode;
@@ -47,7 +48,8 @@ public final class VrHealthContributorAutoConfiguration {
 	VrHealthIndicator vrHealthIndicator(VrNode node, ObjectProvider<BootstrapGuard> guards,
 			ObjectProvider<ReplicaGroup> groups) {
 		ReplicaGroup group = groups.getIfAvailable();
-		return new VrHealthIndicator(node, guards.orderedStream().toList(), (group != null && group.hasFullReplica())
+		GroupReadyPublisher ready = (group != null) ? group.extension(GroupReadyPublisher.class).orElse(null) : null;
+		return new VrHealthIndicator(node, guards.orderedStream().toList(), () -> (ready != null) ? ready.pendingInitializer() : null, (group != null && group.hasFullReplica())
 				? List.of(new Backlog(group)::warnings, new MapWarnings(group)) : List.of());
 	}
 

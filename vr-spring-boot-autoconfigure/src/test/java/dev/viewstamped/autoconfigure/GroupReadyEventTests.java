@@ -1,10 +1,17 @@
 package dev.viewstamped.autoconfigure;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.GroupInitializer;
 import dev.viewstamped.GroupReadyEvent;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.ReplicatedCommand;
@@ -21,6 +28,8 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -49,6 +58,34 @@ class GroupReadyEventTests {
 			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> results.size() == 2);
 			assertThat(results).containsExactly("numbers", 42);
 		});
+	}
+
+	@Test
+	void initializerIsRetriedAndHoldsBackReadiness() {
+		Semaphore failures = new Semaphore(0);
+		CountDownLatch repaired = new CountDownLatch(1);
+		AtomicInteger earlier = new AtomicInteger();
+		this.runner.withConfiguration(AutoConfigurations.of(VrHealthContributorAutoConfiguration.class))
+			.withBean(Listener.class)
+			.withBean("earlier", GroupInitializer.class, () -> earlier::incrementAndGet)
+			.withBean("seed", GroupInitializer.class, () -> () -> {
+				if (repaired.getCount() > 0) {
+					failures.release();
+					throw new IOException("The file of the seed is missing");
+				}
+			})
+			.run((context) -> {
+				HealthIndicator health = context.getBean(HealthIndicator.class);
+				Queue<Object> results = context.getBean(Listener.class).results;
+				assertThat(failures.tryAcquire(2, 20, TimeUnit.SECONDS)).as("Two attempts").isTrue();
+				assertThat(Objects.requireNonNull(health.health()).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+				assertThat(Objects.requireNonNull(health.health()).getDetails().get("reason")).asString().contains("'seed'");
+				assertThat(results).isEmpty();
+				repaired.countDown();
+				Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> results.size() == 2);
+				assertThat(Objects.requireNonNull(health.health()).getStatus()).isEqualTo(Status.UP);
+				assertThat(earlier).hasValue(1);
+			});
 	}
 
 	@Test

@@ -52,8 +52,8 @@ class HandlersTests {
 
 	@Test
 	void openingBalanceIsAddedOnce() {
-		bean(OpeningBalance.class).whenReady();
-		bean(OpeningBalance.class).whenReady();
+		bean(OpeningBalance.class).initialize();
+		bean(OpeningBalance.class).initialize();
 		assertThat(bean(Accounts.class).balance("bank")).isEqualTo(1_000_000);
 	}
 

@@ -1,16 +1,15 @@
 package com.example.handlers;
 
-import dev.viewstamped.GroupReadyEvent;
+import dev.viewstamped.GroupInitializer;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
+
+import org.springframework.stereotype.Component;
 import org.springframework.stereotype.Service;
 
-import org.springframework.context.event.EventListener;
-import org.springframework.stereotype.Component;
-
 @Component
-class OpeningBalance {
+class OpeningBalance implements GroupInitializer {
 
 	private final Opening opening;
 
@@ -18,8 +17,8 @@ class OpeningBalance {
 		this.opening = opening;
 	}
 
-	@EventListener(GroupReadyEvent.class)
-	void whenReady() {
+	@Override
+	public void initialize() {
 		this.opening.open();
 	}
 

@@ -17,6 +17,7 @@ import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.TimeWarnings;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -26,7 +27,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * {@link HealthIndicator} that reports {@code UP} while this application can serve
  * requests. A replica must be normal, in contact with a quorum, and able to send commands
  * to the primary. A client-only application must know the primary. A new group is not up
- * until its bootstrap has been recorded. The status is {@code DOWN} if a fault stopped
+ * until its bootstrap has been recorded, nor an instance until its initializers have succeeded. The status is {@code DOWN} if a fault stopped
  * the replica. Any other problem is considered transient and reported as
  * {@code OUT_OF_SERVICE}.
  */
@@ -36,18 +37,22 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 
 	private final List<BootstrapGuard> guards;
 
+	private final Supplier<@Nullable String> pendingInitializer;
+
 	private final List<Supplier<Map<String, String>>> warnings;
 
 	/**
 	 * Create a new health indicator.
 	 * @param node the local replica or client
 	 * @param guards the guards that must record a new group before it accepts traffic
+	 * @param pendingInitializer supplies the name of an initializer that has not succeeded
 	 * @param warnings supply details about work that is unfinished or stuck. They do not
 	 * affect the status, because taking replicas out of service would not help
 	 */
-	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards, List<Supplier<Map<String, String>>> warnings) {
+	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards, Supplier<@Nullable String> pendingInitializer, List<Supplier<Map<String, String>>> warnings) {
 		super("Replica health check failed");
 		this.node = node;
+		this.pendingInitializer = pendingInitializer;
 		this.warnings = warnings;
 		this.guards = List.copyOf(guards);
 	}
@@ -57,7 +62,8 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		NodeReport report = this.node.report();
 		ReplicaReport replica = report.replica();
 		boolean admitted = replica == null || this.guards.stream().allMatch((guard) -> guard.admitsTraffic(replica));
-		if (report.isAvailable() && admitted) {
+		String initializer = this.pendingInitializer.get();
+		if (report.isAvailable() && admitted && initializer == null) {
 			builder.up();
 			this.warnings.forEach((details) -> builder.withDetails(details.get()));
 		}
@@ -77,6 +83,9 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		}
 		if (!admitted) {
 			builder.withDetail("reason", "The formation of this group has not been recorded yet");
+		}
+		else if (initializer != null && report.isAvailable()) {
+			builder.withDetail("reason", "The GroupInitializer '%s' has not succeeded yet".formatted(initializer));
 		}
 		GroupCondition condition = report.condition();
 		if (condition != null) {

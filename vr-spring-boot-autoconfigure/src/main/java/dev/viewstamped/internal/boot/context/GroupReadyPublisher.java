@@ -1,29 +1,44 @@
 package dev.viewstamped.internal.boot.context;
 
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import dev.viewstamped.GroupInitializer;
 import dev.viewstamped.GroupReadyEvent;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
 
 /**
- * Publishes the {@link GroupReadyEvent} once, when the application has started and the
- * group has become available.
+ * Runs the {@link GroupInitializer} beans and then publishes the {@link GroupReadyEvent},
+ * once, when the application has started and the group has become available.
  */
 public final class GroupReadyPublisher implements GroupExtension {
 
 	private static final Log logger = NonBlockingLog.of(GroupReadyPublisher.class);
 
+	private static final long FIRST_PAUSE_MILLIS = 100;
+
+	private static final long MAX_PAUSE_MILLIS = 30_000;
+
 	private final ReplicaGroup group;
 
-	private final ApplicationEventPublisher publisher;
+	private final ApplicationContext context;
+
+	/** The initializers that have not succeeded yet, with their bean names. */
+	private final Queue<Map.Entry<String, GroupInitializer>> initializers = new ConcurrentLinkedQueue<>();
 
 	private final CountDownLatch available = new CountDownLatch(1);
 
@@ -31,9 +46,11 @@ public final class GroupReadyPublisher implements GroupExtension {
 
 	private final Worker worker;
 
-	public GroupReadyPublisher(ReplicaGroup group, ApplicationEventPublisher publisher) {
+	private volatile boolean stopped;
+
+	public GroupReadyPublisher(ReplicaGroup group, ApplicationContext context) {
 		this.group = group;
-		this.publisher = publisher;
+		this.context = context;
 		this.worker = new Worker(group.threads(), "group-ready");
 		group.monitor().addListener((event) -> {
 			if (event.current().available()) {
@@ -48,22 +65,63 @@ public final class GroupReadyPublisher implements GroupExtension {
 	}
 
 	@Override
+	public void register(List<CandidateBean> beans) {
+		Map<GroupInitializer, String> names = new IdentityHashMap<>();
+		this.context.getBeansOfType(GroupInitializer.class).forEach((name, bean) -> names.put(bean, name));
+		this.context.getBeanProvider(GroupInitializer.class)
+			.orderedStream()
+			.forEach((bean) -> this.initializers.add(Map.entry(names.getOrDefault(bean, bean.toString()), bean)));
+	}
+
+	@Override
 	public void start() {
+		this.stopped = false;
 		this.worker.start(this::publishWhenAvailable);
 	}
 
 	private void publishWhenAvailable() throws InterruptedException {
 		this.available.await();
+		for (Map.Entry<String, GroupInitializer> next : this.initializers) {
+			runUntilSuccess(next.getKey(), next.getValue());
+			this.initializers.remove(next);
+		}
 		try {
 			if (!this.published.getAndSet(true)) {
-				this.publisher.publishEvent(new GroupReadyEvent(this.group.monitor().status().group()));
+				this.context.publishEvent(new GroupReadyEvent(this.group.monitor().status().group()));
 			}
 		}
 		catch (RuntimeException | Error ex) {
 			logger.error(
-					"A GroupReadyEvent listener failed. It will not be called again until the application restarts",
+					"A GroupReadyEvent listener failed. It will not be called again until the application restarts. "
++ "Use a GroupInitializer for work that must succeed",
 					ex);
 		}
+	}
+
+	private void runUntilSuccess(String name, GroupInitializer initializer) throws InterruptedException {
+		for (long pause = FIRST_PAUSE_MILLIS;; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
+			try {
+				initializer.initialize();
+				return;
+			}
+			catch (Exception | Error ex) {
+				// The initializer may have consumed the interrupt
+				if (this.stopped) {
+					throw new InterruptedException();
+				}
+				logger.error("The GroupInitializer '%s' failed, so this instance is not ready. It is called again in %s ms"
+					.formatted(name, pause), ex);
+			}
+			Thread.sleep(pause);
+		}
+	}
+
+	/**
+	 * Return the bean name of the first initializer that has not succeeded, if any.
+	 */
+	public @Nullable String pendingInitializer() {
+		Map.Entry<String, GroupInitializer> next = this.initializers.peek();
+		return (next != null) ? next.getKey() : null;
 	}
 
 	/**
@@ -76,6 +134,7 @@ public final class GroupReadyPublisher implements GroupExtension {
 
 	@Override
 	public void stop() {
+		this.stopped = true;
 		this.worker.stop();
 	}
 

@@ -1,0 +1,24 @@
+package dev.viewstamped;
+
+/**
+ * A bean that prepares the replicated state before the application accepts traffic, for
+ * example by sending a command that seeds it.
+ * <p>
+ * Each instance, except a witness, calls its initializers in their order each time it
+ * starts, once the group is available. One that throws is called again until it returns.
+ * Until all have returned, the {@code vr} health component is {@code OUT_OF_SERVICE},
+ * which holds back readiness, and {@link GroupReadyEvent} is not published.
+ */
+@FunctionalInterface
+public interface GroupInitializer {
+
+	/**
+	 * Prepare the state. Runs on a dedicated thread, and may block on commands and
+	 * queries. A command that must take effect only once has to record that in the
+	 * replicated state.
+	 * @throws Exception to be called again after a pause, which doubles from 100 ms to
+	 * at most 30 s
+	 */
+	void initialize() throws Exception;
+
+}
