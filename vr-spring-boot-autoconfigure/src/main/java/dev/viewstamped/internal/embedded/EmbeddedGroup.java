@@ -133,8 +133,12 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 	 * even if the configured directory depends on a port that was not known then.
 	 */
 	String directory(int memberId, String configured) {
+		return this.directories.computeIfAbsent(memberId, (id) -> subdirectory(id, configured));
+	}
+
+	String subdirectory(int memberId, String parent) {
 		String prefix = (this.number > 0) ? "group-" + this.number + "-member-" : "member-";
-		return this.directories.computeIfAbsent(memberId, (id) -> Path.of(configured, prefix + id).toString());
+		return Path.of(parent, prefix + memberId).toString();
 	}
 
 }

@@ -13,6 +13,7 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.system.ApplicationTemp;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ApplicationListener;
@@ -47,6 +48,12 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	private static final String DIRECTORY = "vr.storage.directory";
 
 	private static final String DEFAULT_DIRECTORY = "./vr-data";
+
+	private static final String SESSION_DIRECTORY = "server.servlet.session.store-dir";
+
+	/** Unless these are set, each web server has a temporary directory of its own. */
+	private static final List<String> TOMCAT_DIRECTORIES = List.of("server.tomcat.basedir",
+			"server.tomcat.accesslog.directory");
 
 	private static final String CONNECTION_DETAILS_BEAN_NAME = "vrEmbeddedConnectionDetails";
 
@@ -144,7 +151,7 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	public void initialize(ConfigurableApplicationContext context) {
 		addProperties(context.getEnvironment());
 		inherit(context.getEnvironment().getPropertySources());
-		assignDirectory(context.getEnvironment());
+		assignDirectories(context.getEnvironment());
 		context.getBeanFactory().registerSingleton(BEAN_NAME, this);
 		registerConnectionDetails((BeanDefinitionRegistry) context.getBeanFactory());
 		context.getBeanFactory().registerSingleton(BOOTSTRAP_GUARD_BEAN_NAME, AUTHORITATIVE_GUARD);
@@ -170,13 +177,29 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	}
 
 	/**
-	 * Give this member its own storage subdirectory, since replicas cannot share one. The
-	 * application's configured directory is not known any earlier.
+	 * Give this member its own subdirectories, since neither replicas nor web servers can share one. The
+	 * application's configured directories are not known any earlier.
 	 */
-	private void assignDirectory(ConfigurableEnvironment environment) {
-		String directory = Binder.get(environment).bind(DIRECTORY, String.class).orElse(DEFAULT_DIRECTORY);
+	private void assignDirectories(ConfigurableEnvironment environment) {
+		Binder binder = Binder.get(environment);
+		String directory = binder.bind(DIRECTORY, String.class).orElse(DEFAULT_DIRECTORY);
 		this.properties.put(DIRECTORY, this.group.directory(this.memberId, directory));
+		assignServerDirectories(binder);
 		addProperties(environment);
+	}
+
+	private void assignServerDirectories(Binder binder) {
+		TOMCAT_DIRECTORIES
+			.forEach((name) -> binder.bind(name, String.class).ifBound((parent) -> assignSubdirectory(name, parent)));
+		// DevTools makes sessions persistent
+		if (binder.bind("server.servlet.session.persistent", Boolean.class).orElse(false)) {
+			assignSubdirectory(SESSION_DIRECTORY, binder.bind(SESSION_DIRECTORY, String.class)
+				.orElseGet(() -> new ApplicationTemp().getDir("servlet-sessions").getPath()));
+		}
+	}
+
+	private void assignSubdirectory(String property, String parent) {
+		this.properties.put(property, this.group.subdirectory(this.memberId, parent));
 	}
 
 	private void inherit(MutablePropertySources sources) {
