@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
@@ -53,6 +54,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 	HandlerSignature signature() {
 		this.bean.checkSynchronous();
 		checkAdvice();
+		checkErasedResult();
 		boolean takesObject = HandlerSignature.takesObject(method(), this.bean.owner().type());
 		String name = takesObject ? objectName() : methodName();
 		checkLength(name);
@@ -74,6 +76,18 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 				throw invalid("it is annotated with %s, but %s".formatted(name, effect),
 						"Move %s from the method and its class to the caller".formatted(name));
 			}
+		}
+	}
+
+	/**
+	 * Kotlin compiles a value class to the type that it wraps, and marks the method with a
+	 * hyphen in its name, which Java does not allow.
+	 */
+	private void checkErasedResult() {
+		if (KotlinDetector.isKotlinType(method().getDeclaringClass()) && method().getName().contains("-")
+				&& method().getGenericReturnType() == Object.class) {
+			throw invalid("it returns kotlin.Result or another type that is compiled to Object, "
+					+ "so the type of its value is unknown", JsonCheck.KOTLIN_RESULT_REMEDY);
 		}
 	}
 
@@ -217,13 +231,14 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 
 	private void checkJson(JsonMapper json, JavaType type, String place) {
 		boolean unchecked = type.isPrimitive() || type.hasRawClass(Void.class) || type.hasRawClass(Object.class);
-		String problem = unchecked ? null : new JsonCheck(json).problemWith(type);
+		JsonCheck check = new JsonCheck(json);
+		String problem = unchecked ? null : check.problemWith(type);
 		if (problem != null) {
-			throw invalid(place + problem, remedyFor(type.getRawClass()));
+			throw invalid(place + problem, remedyFor(type.getRawClass(), check));
 		}
 	}
 
-	private static String remedyFor(Class<?> type) {
+	private static String remedyFor(Class<?> type, JsonCheck check) {
 		if (BaseStream.class.isAssignableFrom(type)) {
 			return "Use a List, or a CursorPage if there can be many elements";
 		}
@@ -234,7 +249,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		if (type.getName().equals("org.springframework.http.ResponseEntity")) {
 			return "Use the type of the body, and leave HTTP to a controller that calls the handler";
 		}
-		return JsonCheck.REMEDY;
+		return check.remedy();
 	}
 
 	private static ResolvableType boxed(ResolvableType type) {

@@ -47,8 +47,9 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 	 */
 	public static <V> ValueCodec<V> of(Type type, JsonMapper mapper) {
 		JavaType javaType = mapper.constructType(type);
-		String problem = javaType.hasRawClass(Object.class) ? null : new JsonCheck(mapper).problemWith(javaType);
-		Assert.isTrue(problem == null, () -> problem + ". " + JsonCheck.REMEDY);
+		JsonCheck check = new JsonCheck(mapper);
+		String problem = javaType.hasRawClass(Object.class) ? null : check.problemWith(javaType);
+		Assert.isTrue(problem == null, () -> problem + ". " + check.remedy());
 		return new ValueCodec<>(mapper, javaType);
 	}
 

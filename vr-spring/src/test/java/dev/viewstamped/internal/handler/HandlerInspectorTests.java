@@ -10,6 +10,7 @@ import dev.viewstamped.CommandContext;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.internal.json.check.JsonCheck;
 import dev.viewstamped.internal.support.StartupException;
 import org.junit.jupiter.api.Test;
 
@@ -94,7 +95,7 @@ class HandlerInspectorTests {
 
 	@Test
 	void typesThatJacksonCannotReadAreRefused() {
-		String action = "Make it a record, or add Jackson annotations that describe how to write and read it";
+		String action = JsonCheck.REMEDY;
 		assertRefused(TakesUnreadable.class, "put(Unreadable)",
 				PACKAGE + "Unreadable cannot be read from JSON because it has no usable constructor", action);
 		assertRefused(ReturnsAbstract.class, "put(PutAbstract)",

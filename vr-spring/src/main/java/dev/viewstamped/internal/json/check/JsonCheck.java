@@ -31,7 +31,15 @@ import tools.jackson.databind.ser.bean.BeanSerializerBase;
 public final class JsonCheck {
 
 	/** The suggested fix for a type that Jackson cannot serialize or deserialize. */
-	public static final String REMEDY = "Make it a record, or add Jackson annotations that describe how to write and read it";
+	public static final String REMEDY = "Make it a record, or add Jackson annotations that describe how to write and read it. "
+			+ "If you cannot change the type, use one of your own in its place, "
+			+ "or register a serializer and a deserializer with a VrJsonMapperCustomizer";
+
+	/** The suggested fix for Kotlin's {@code Result}. */
+	public static final String KOTLIN_RESULT_REMEDY = "Use the type of the value itself. "
+			+ "Let the handler throw its exception, and put runCatching around the call";
+
+	private static final String KOTLIN_RESULT = "kotlin.Result";
 
 	/** Generic types can expand indefinitely. */
 	private static final int MAX_TYPES = 1000;
@@ -41,6 +49,8 @@ public final class JsonCheck {
 	private final Set<JavaType> visited = new HashSet<>();
 
 	private boolean foundObject;
+
+	private @Nullable Class<?> refused;
 
 	public JsonCheck(JsonMapper mapper) {
 		this.mapper = mapper;
@@ -63,7 +73,32 @@ public final class JsonCheck {
 		return (problem != null) ? problem.toString() : null;
 	}
 
+	/**
+	 * Return the suggested fix for the problem that was found.
+	 */
+	public String remedy() {
+		String name = (this.refused != null) ? this.refused.getName() : "";
+		if (name.equals(KOTLIN_RESULT)) {
+			return KOTLIN_RESULT_REMEDY;
+		}
+		return name.startsWith("org.springframework.data.domain.")
+				? "In place of a Pageable, use a PageRequest, or a cursor and a limit. "
+						+ "In place of a Page or Slice, use a CursorPage, a List or a record of your own"
+				: REMEDY;
+	}
+
 	private @Nullable Problem find(JavaType type) {
+		Problem problem = inspect(type);
+		if (problem != null && this.refused == null) {
+			this.refused = type.getRawClass();
+		}
+		return problem;
+	}
+
+	private @Nullable Problem inspect(JavaType type) {
+		if (type.getRawClass().getName().equals(KOTLIN_RESULT)) {
+			return new Problem("", "kotlin.Result does not keep the type of its value or exception in JSON");
+		}
 		if (type.hasRawClass(Object.class)) {
 			return new Problem("", "Object is not specific enough to be read from JSON");
 		}

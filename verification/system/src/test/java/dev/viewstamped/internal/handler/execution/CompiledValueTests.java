@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
@@ -102,6 +103,9 @@ class CompiledValueTests {
 			    override fun call() = till.sell(Data("a", listOf("x")), Cents(5), null).value
 			}
 			class ClosedTill { @dev.viewstamped.ReplicatedCommand("till.close") fun close() {} }
+			open class ResultTill { @dev.viewstamped.ReplicatedCommand("till.try") open fun sell(n: Int) = runCatching { Cents(1) } }
+			open class ResultsTill { @dev.viewstamped.ReplicatedCommand("till.try") open fun sell() = listOf(runCatching { 1L }) }
+			open class SuspendingTill { @dev.viewstamped.ReplicatedCommand("till.try") open suspend fun sell() = 1 }
 			""";
 
 	private static URLClassLoader classes;
@@ -137,6 +141,15 @@ class CompiledValueTests {
 		});
 		runner.withUserConfiguration(classes.loadClass("ClosedTill"))
 			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("kotlin-spring"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "ResultTill, kotlin.Result", "ResultsTill, kotlin.Result", "SuspendingTill, suspending function" })
+	void kotlinHandlerWhoseResultCannotBeSentFailsTheStart(String bean, String cause) throws ClassNotFoundException {
+		new WebApplicationContextRunner().withClassLoader(classes)
+			.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+			.withUserConfiguration(classes.loadClass(bean))
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining(cause));
 	}
 
 	private static String jarOf(String className) throws Exception {
