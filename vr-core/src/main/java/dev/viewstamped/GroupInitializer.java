@@ -16,8 +16,8 @@ public interface GroupInitializer {
 	 * Prepare the state. Runs on a dedicated thread, and may block on commands and
 	 * queries. A command that must take effect only once has to record that in the
 	 * replicated state.
-	 * @throws Exception to be called again after a pause, which doubles from 100 ms to
-	 * at most 30 s
+	 * @throws Exception to be called again after a pause, which doubles from 100 ms to at
+	 * most 30 s
 	 */
 	void initialize() throws Exception;
 

@@ -18,11 +18,10 @@ import java.lang.annotation.Target;
  * returns the command's result. Callers pass the command to {@link VrOperations}. A bean
  * whose handlers all have this style gets no proxy.</li>
  * </ul>
- * Called inside another command, the method joins it. If it throws, its changes are
- * never committed, even if the exception is caught. That can fail the whole command.
- * Other advice, such as {@code @PreAuthorize}, runs where the handler runs.
- * {@code @Async}, {@code @Retryable} and the cache annotations make the application fail
- * to start.
+ * Called inside another command, the method joins it. If it throws, its changes are never
+ * committed, even if the exception is caught. That can fail the whole command. Other
+ * advice, such as {@code @PreAuthorize}, runs where the handler runs. {@code @Async},
+ * {@code @Retryable} and the cache annotations make the application fail to start.
  * <p>
  * Write the handler as you would a {@code @Transactional} method. It may read and change
  * {@link ReplicatedMap}s and {@link ReplicatedValue}s, and it may use clocks, random

@@ -49,8 +49,9 @@ public final class VrHealthContributorAutoConfiguration {
 			ObjectProvider<ReplicaGroup> groups) {
 		ReplicaGroup group = groups.getIfAvailable();
 		GroupReadyPublisher ready = (group != null) ? group.extension(GroupReadyPublisher.class).orElse(null) : null;
-		return new VrHealthIndicator(node, guards.orderedStream().toList(), () -> (ready != null) ? ready.pendingInitializer() : null, (group != null && group.hasFullReplica())
-				? List.of(new Backlog(group)::warnings, new MapWarnings(group)) : List.of());
+		return new VrHealthIndicator(node, guards.orderedStream().toList(),
+				() -> (ready != null) ? ready.pendingInitializer() : null, (group != null && group.hasFullReplica())
+						? List.of(new Backlog(group)::warnings, new MapWarnings(group)) : List.of());
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -79,7 +79,8 @@ class GroupReadyEventTests {
 				Queue<Object> results = context.getBean(Listener.class).results;
 				assertThat(failures.tryAcquire(2, 20, TimeUnit.SECONDS)).as("Two attempts").isTrue();
 				assertThat(Objects.requireNonNull(health.health()).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-				assertThat(Objects.requireNonNull(health.health()).getDetails().get("reason")).asString().contains("'seed'");
+				assertThat(Objects.requireNonNull(health.health()).getDetails().get("reason")).asString()
+					.contains("'seed'");
 				assertThat(results).isEmpty();
 				repaired.countDown();
 				Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> results.size() == 2);

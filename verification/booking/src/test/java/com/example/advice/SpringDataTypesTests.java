@@ -25,8 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SpringDataTypesTests {
 
 	@ParameterizedTest
-	@ValueSource(classes = { TakesPageable.class, TakesNested.class,
-			ReturnsPage.class, ReturnsPageImpl.class })
+	@ValueSource(classes = { TakesPageable.class, TakesNested.class, ReturnsPage.class, ReturnsPageImpl.class })
 	void adviceDoesNotAskToChangeTheType(Class<?> bean) {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
 			.withUserConfiguration(bean)

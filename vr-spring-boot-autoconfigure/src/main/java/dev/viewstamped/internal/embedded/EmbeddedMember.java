@@ -177,8 +177,8 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	}
 
 	/**
-	 * Give this member its own subdirectories, since neither replicas nor web servers can share one. The
-	 * application's configured directories are not known any earlier.
+	 * Give this member its own subdirectories, since neither replicas nor web servers can
+	 * share one. The application's configured directories are not known any earlier.
 	 */
 	private void assignDirectories(ConfigurableEnvironment environment) {
 		Binder binder = Binder.get(environment);

@@ -15,7 +15,9 @@ public record FrameworkClasses(List<String> applicationPackages) {
 
 	private static final List<String> PREFIXES = List.of("java.", "javax.", "jakarta.", "org.springframework.");
 
-	/** The length of a project's root package, such as {@code org.springframework.aop}. */
+	/**
+	 * The length of a project's root package, such as {@code org.springframework.aop}.
+	 */
 	private static final int PROJECT_SEGMENTS = 3;
 
 	/**

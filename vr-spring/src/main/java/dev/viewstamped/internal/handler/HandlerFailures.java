@@ -162,8 +162,9 @@ public final class HandlerFailures {
 	public byte[] timedOut(FailedCall call) {
 		return encode(call, new Failure(FailureTranslator.TIMEOUT,
 				("The %s was aborted because it ran longer than vr.limits.command-time. Its changes were discarded, "
-				+ "but calls that it made from other threads, such as those of a parallel stream, "
-				+ "are separate commands and may take effect").formatted(call)));
+						+ "but calls that it made from other threads, such as those of a parallel stream, "
+						+ "are separate commands and may take effect")
+					.formatted(call)));
 	}
 
 	/**

@@ -80,8 +80,8 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 	}
 
 	/**
-	 * Kotlin compiles a value class to the type that it wraps, and marks the method with a
-	 * hyphen in its name, which Java does not allow.
+	 * Kotlin compiles a value class to the type that it wraps, and marks the method with
+	 * a hyphen in its name, which Java does not allow.
 	 */
 	private void checkErasedResult() {
 		if (KotlinDetector.isKotlinType(method().getDeclaringClass()) && method().getName().contains("-")

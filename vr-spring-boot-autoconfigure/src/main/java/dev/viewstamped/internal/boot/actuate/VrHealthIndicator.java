@@ -27,9 +27,9 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * {@link HealthIndicator} that reports {@code UP} while this application can serve
  * requests. A replica must be normal, in contact with a quorum, and able to send commands
  * to the primary. A client-only application must know the primary. A new group is not up
- * until its bootstrap has been recorded, nor an instance until its initializers have succeeded. The status is {@code DOWN} if a fault stopped
- * the replica. Any other problem is considered transient and reported as
- * {@code OUT_OF_SERVICE}.
+ * until its bootstrap has been recorded, nor an instance until its initializers have
+ * succeeded. The status is {@code DOWN} if a fault stopped the replica. Any other problem
+ * is considered transient and reported as {@code OUT_OF_SERVICE}.
  */
 public class VrHealthIndicator extends AbstractHealthIndicator {
 
@@ -45,11 +45,13 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 	 * Create a new health indicator.
 	 * @param node the local replica or client
 	 * @param guards the guards that must record a new group before it accepts traffic
-	 * @param pendingInitializer supplies the name of an initializer that has not succeeded
+	 * @param pendingInitializer supplies the name of an initializer that has not
+	 * succeeded
 	 * @param warnings supply details about work that is unfinished or stuck. They do not
 	 * affect the status, because taking replicas out of service would not help
 	 */
-	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards, Supplier<@Nullable String> pendingInitializer, List<Supplier<Map<String, String>>> warnings) {
+	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards, Supplier<@Nullable String> pendingInitializer,
+			List<Supplier<Map<String, String>>> warnings) {
 		super("Replica health check failed");
 		this.node = node;
 		this.pendingInitializer = pendingInitializer;

@@ -91,10 +91,9 @@ public final class GroupReadyPublisher implements GroupExtension {
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			logger.error(
-					"A GroupReadyEvent listener failed. It will not be called again until the application restarts. "
-+ "Use a GroupInitializer for work that must succeed",
-					ex);
+			logger
+				.error("A GroupReadyEvent listener failed. It will not be called again until the application restarts. "
+						+ "Use a GroupInitializer for work that must succeed", ex);
 		}
 	}
 
@@ -109,8 +108,10 @@ public final class GroupReadyPublisher implements GroupExtension {
 				if (this.stopped) {
 					throw new InterruptedException();
 				}
-				logger.error("The GroupInitializer '%s' failed, so this instance is not ready. It is called again in %s ms"
-					.formatted(name, pause), ex);
+				logger.error(
+						"The GroupInitializer '%s' failed, so this instance is not ready. It is called again in %s ms"
+							.formatted(name, pause),
+						ex);
 			}
 			Thread.sleep(pause);
 		}

@@ -31,7 +31,8 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 
 	private final ConfigurableListableBeanFactory beanFactory;
 
-	public HandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor, HiddenMethods hidden, ConfigurableListableBeanFactory beanFactory) {
+	public HandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor, HiddenMethods hidden,
+			ConfigurableListableBeanFactory beanFactory) {
 		this.group = group;
 		this.advisor = advisor;
 		this.hidden = hidden;

@@ -24,7 +24,8 @@ import org.springframework.util.Assert;
 /**
  * Serializes a handler's exception, and rebuilds it for the caller. The format consists
  * of the names of its class and its superclasses, its message, and its fields as JSON. A
- * value that cannot be sent is left out, so that it does not change the type. If a class cannot be written or rebuilt, the nearest superclass that can takes its place.
+ * value that cannot be sent is left out, so that it does not change the type. If a class
+ * cannot be written or rebuilt, the nearest superclass that can takes its place.
  */
 final class ExceptionCodec {
 
@@ -151,8 +152,9 @@ final class ExceptionCodec {
 			Map<String, byte[]> fields) {
 		try {
 			ExceptionClass exceptionClass = classOf(type);
-			Exception exception = exceptionClass
-				.build((message != null || exceptionClass.computesMessage()) ? message : fallbackMessage, fields, (reason) -> reportOmission(type, reason));
+			Exception exception = exceptionClass.build(
+					(message != null || exceptionClass.computesMessage()) ? message : fallbackMessage, fields,
+					(reason) -> reportOmission(type, reason));
 			// These calls fail if they depend on a field that was not sent
 			exception.getMessage();
 			if (HttpError.WEB_PRESENT) {

@@ -313,8 +313,8 @@ public final class RoundTripCheck {
 	/**
 	 * Remove a candidate that matches an element, or return how the first one differs.
 	 */
-	private @Nullable Difference removeMatch(@Nullable Object element, List<Object> candidates, boolean entry, int index,
-			boolean exactly) {
+	private @Nullable Difference removeMatch(@Nullable Object element, List<Object> candidates, boolean entry,
+			int index, boolean exactly) {
 		Difference difference = null;
 		for (int i = candidates.size() - 1; i >= 0; i--) {
 			Object candidate = candidates.get(i);
