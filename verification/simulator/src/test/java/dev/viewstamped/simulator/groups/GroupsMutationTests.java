@@ -190,7 +190,8 @@ class GroupsMutationTests {
 			new Mutation("gives reserved room to its own commands",
 					NaiveRule.replace("Reservations.addedTo(this.speculative.maps())",
 							"this.speculative.maps().size()"),
-					"roomForADecidedTransactionOutlastsTheParticipantsPrimary", 0, "S20-QUOTA"),
+					"roomForADecidedTransactionOutlastsTheParticipantsPrimary", 0,
+					"Expecting code to raise a throwable"),
 			new Mutation("keeps any number of decisions", NaiveRule.replace("&& this.followsDecisions", "&& false"),
 					"decisionsNeitherOverfillTheirCoordinatorNorMakeItRefuseCalls", 0, "S20-QUOTA"));
 

@@ -184,8 +184,7 @@ class MutationTests {
 								this.lastNumber--;
 							}
 							this.repliedNanos = now;"""), "ACKNOWLEDGED"),
-			Mutation
-				.of("keeps a timer that has run", NaiveRule.replace("this.origin.beforeHandler();", ""), "TIMER-ONCE")
+			Mutation.of("keeps a timer that has run", NaiveRule.replace("origin.beforeHandler();", ""), "TIMER-ONCE")
 				.from(6),
 			Mutation.of("runs timers a little early",
 					NaiveRule.replace("if (TimerQueue.dueNanos(id) > nowNanos)",
@@ -243,8 +242,8 @@ class MutationTests {
 				.from(50),
 			Mutation
 				.of("shows an entry at its expiry time",
-						NaiveRule.replace("return timeOf(key) <= this.nowNanos;",
-								"return timeOf(key) < this.nowNanos;"),
+						NaiveRule.replace("return timeNanos <= this.nowNanos &&",
+								"return timeNanos < this.nowNanos &&"),
 						"S22-EXPIRY")
 				.from(271),
 			Mutation
