@@ -212,7 +212,8 @@ public final class PeerMessageCodec {
 				type(31, GetReadIndex.class, (out, get) -> {
 					out.writeNumber(get.round());
 					out.writeBoolean(get.onLease());
-				}, (in) -> new GetReadIndex(readHeader(in), in.readNumber(), in.readBoolean())),
+					out.writeBoolean(get.advanceTime());
+				}, (in) -> new GetReadIndex(readHeader(in), in.readNumber(), in.readBoolean(), in.readBoolean())),
 				type(32, ReadIndex.class, (out, index) -> {
 					out.writeNumber(index.round());
 					out.writeNumber(index.opNumber());

@@ -101,6 +101,14 @@ public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> locke
 	}
 
 	/**
+	 * Return the earliest expiry time that has not been reached.
+	 */
+	long nextNanos() {
+		Cursor cursor = IndexTree.between(indexKeys(this.nowNanos + 1).get(0), null).cursor(this.tree);
+		return cursor.next() ? timeAt(cursor.key()) : NEVER;
+	}
+
+	/**
 	 * Pass the keys of the expired entries to an action, oldest first, while it returns
 	 * {@code true}.
 	 */

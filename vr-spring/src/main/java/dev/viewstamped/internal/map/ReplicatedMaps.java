@@ -17,6 +17,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.ValueType;
+import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.map.key.EnumNames;
@@ -45,6 +46,8 @@ public final class ReplicatedMaps implements ReplicatedState {
 	private final Declarations declarations;
 
 	private final List<TypedMap<?, ?>> partitioned = new CopyOnWriteArrayList<>();
+
+	private final List<TypedMap<?, ?>> ofApplication = new CopyOnWriteArrayList<>();
 
 	/**
 	 * Create a factory with its own mapper.
@@ -216,6 +219,22 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
+	 * Return the first time after the given one at which an entry of the application's
+	 * maps expires, or {@link ExpiryTimes#NEVER}.
+	 * @param state returns a tree by its name
+	 */
+	public long nextExpiryNanos(Function<String, Tree> state, long timeNanos) {
+		long nextNanos = ExpiryTimes.NEVER;
+		for (TypedMap<?, ?> map : this.ofApplication) {
+			Tree times = state.apply(map.expiryTreeName());
+			if (times.size() > 0) {
+				nextNanos = Math.min(nextNanos, new ExpiryTimes(times, timeNanos).nextNanos());
+			}
+		}
+		return nextNanos;
+	}
+
+	/**
 	 * Return whether the application has declared a partitioned map.
 	 */
 	public boolean hasPartitioned() {
@@ -275,6 +294,9 @@ public final class ReplicatedMaps implements ReplicatedState {
 		if (this.declared.putIfAbsent(name, new Declared(map, change)) != null) {
 			throw new StartupException("A replicated map or value named '%s' already exists".formatted(name),
 					"Choose another name, or share the existing one between the beans.");
+		}
+		if (!name.startsWith(HandlerRegistry.OWN_PREFIX)) {
+			this.ofApplication.add(map);
 		}
 		return map;
 	}

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.CommandResult;
+import dev.viewstamped.QueryResult;
 import dev.viewstamped.simulator.groups.GroupsStory.Hold;
 import dev.viewstamped.simulator.groups.Ledger.Seen;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import static dev.viewstamped.simulator.groups.GroupsStory.X;
 import static dev.viewstamped.simulator.groups.GroupsStory.Y;
 import static dev.viewstamped.simulator.groups.GroupsStory.Z;
 import static dev.viewstamped.simulator.groups.GroupsStory.tell;
+import static dev.viewstamped.simulator.groups.GroupsStory.tellDurable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -117,6 +119,40 @@ class ExpiryStoryTests {
 			first.release();
 			story.runFor(50);
 		});
+	}
+
+	/**
+	 * The last log entry is older than the expiry, and nothing else appends one.
+	 */
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1, 2 })
+	void linearizableQuerySeesAnExpiryDuringAnOutage(int member) {
+		tellDurable(List.of(3), 1, (story) -> {
+			story.holdAll(REMOVAL);
+			story.await(story.write(Y));
+			story.group(0).stop();
+			story.runFor(29_000);
+			story.group(0).start();
+			story.until(() -> story.group(0).members().stream().anyMatch(SimulatedMember::isPrimary));
+			assertThat(briefNotesAt(story, story.group(0).members().get(member).application())).isEmpty();
+		});
+	}
+
+	@Test
+	void linearizableQueryAtAPrimaryWithoutBackupsSeesAnExpiry() {
+		tell(List.of(1), 1, (story) -> {
+			story.holdAll(REMOVAL);
+			story.await(story.write(Y));
+			assertThat(briefNotesAt(story, story.client())).containsExactly(1);
+			story.runFor(153);
+			assertThat(briefNotesAt(story, story.client())).isEmpty();
+		});
+	}
+
+	private static List<Integer> briefNotesAt(GroupsStory story, Application caller) {
+		CompletableFuture<QueryResult<Seen>> call = story.calls().look(caller, List.of(Y), true);
+		story.await(call);
+		return call.join().value().contents().get(0).briefNotes();
 	}
 
 	private static List<Integer> briefNotes(GroupsStory story, String key) {

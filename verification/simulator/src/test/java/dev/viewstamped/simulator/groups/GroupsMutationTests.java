@@ -180,7 +180,10 @@ class GroupsMutationTests {
 					"expiredEntryStaysExpiredInAGroupWhoseClockIsBehind", 1, ExpiryHistory.NAME),
 			new Mutation("lets entries expire while they are locked",
 					NaiveRule.replace("&& timeNanos <= this.lockedAtNanos.applyAsLong(key)", ""),
-					"queryThatPrecedesALockSeesNoLaterExpiry", 1, ExpiryHistory.NAME));
+					"queryThatPrecedesALockSeesNoLaterExpiry", 1, ExpiryHistory.NAME),
+			new Mutation("serves linearizable reads at the time of the last entry",
+					NaiveRule.replace("return this.stateMachine.nextExpiryNanos() <= timeNanos;", "return false;"),
+					"linearizableQueryAtAPrimaryWithoutBackupsSeesAnExpiry", 0, "Expecting empty"));
 
 	/** The mutations whose stories are in {@link LimitStoryTests}. */
 	static final List<Mutation> LIMIT_MUTATIONS = List.of(

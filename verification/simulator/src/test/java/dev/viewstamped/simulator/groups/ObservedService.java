@@ -83,6 +83,11 @@ record ObservedService(ServiceStateMachine service, SimulatedMember member,
 	}
 
 	@Override
+	public long nextExpiryNanos() {
+		return this.service.nextExpiryNanos();
+	}
+
+	@Override
 	public byte[] query(byte[] query) {
 		return this.service.query(query);
 	}

@@ -131,6 +131,11 @@ public final class MixedStateMachine implements StateMachine {
 	}
 
 	@Override
+	public long nextExpiryNanos() {
+		return this.service.nextExpiryNanos();
+	}
+
+	@Override
 	public byte[] query(byte[] query) {
 		return of(query).query(query);
 	}

@@ -10,8 +10,10 @@ package dev.viewstamped.internal.protocol.message;
  * between the backup's processes
  * @param onLease whether all of the waiting queries may rely on the primary's lease
  * (§6.3.1)
+ * @param advanceTime whether a query needs the time to advance, in which case the read
+ * index is that of a new entry
  */
-public record GetReadIndex(Header header, long round, boolean onLease) implements PeerMessage {
+public record GetReadIndex(Header header, long round, boolean onLease, boolean advanceTime) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -42,6 +42,12 @@ public enum Operation {
 	 * Agree on newer {@link Versions}. Created by the primary once all members support
 	 * them.
 	 */
-	UPGRADE
+	UPGRADE,
+
+	/**
+	 * Advance the replicated time, and change nothing else. Created by the primary for
+	 * reads that would otherwise see an entry which has expired since the last operation.
+	 */
+	ADVANCE_TIME
 
 }

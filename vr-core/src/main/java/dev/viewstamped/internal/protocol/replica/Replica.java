@@ -244,6 +244,9 @@ public final class Replica {
 			this.protocols.reads.leftView();
 			return false;
 		}
+		if (canAdvanceTime()) {
+			this.protocols.reads.advanceTime();
+		}
 		if (this.protocols.sequencer.mustWait()) {
 			// Operator requests go first, so that waiting commands cannot starve them
 			this.protocols.operators.proceed();
@@ -269,7 +272,12 @@ public final class Replica {
 
 		checkInvariants();
 		// A new epoch starts with messages that the next call sends
-		return more || this.protocols.sequencer.canResume() || epoch != this.state.epoch();
+		return more || this.protocols.sequencer.canResume() || epoch != this.state.epoch() || canAdvanceTime();
+	}
+
+	private boolean canAdvanceTime() {
+		return this.protocols.reads.awaitsTime() && this.protocols.requests.acceptsOwnEntry()
+				&& !this.protocols.checkpoints.isLogFull();
 	}
 
 	/**

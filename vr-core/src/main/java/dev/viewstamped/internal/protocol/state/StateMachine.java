@@ -110,6 +110,17 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Return when the next entry of the applied state expires. Queries judge expiry by
+	 * the time of the last applied entry, so a linearizable one that begins at or after
+	 * the returned time first waits for another entry.
+	 * @return a time after that of the last applied entry, in nanoseconds since the Unix
+	 * epoch, or {@link Long#MAX_VALUE} if nothing expires
+	 */
+	default long nextExpiryNanos() {
+		return Long.MAX_VALUE;
+	}
+
+	/**
 	 * Run a query against the applied state. A handler's exception is returned as a
 	 * result, whereas an exception from this method stops the replica.
 	 * @param query the query, which must not be modified

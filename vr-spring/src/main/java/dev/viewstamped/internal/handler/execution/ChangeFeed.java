@@ -218,6 +218,10 @@ public final class ChangeFeed implements ChangeObserver {
 		return new StateView(snapshot, this.timeNanos, this.versions);
 	}
 
+	long timeNanos() {
+		return this.timeNanos;
+	}
+
 	Versions versions() {
 		return this.versions;
 	}

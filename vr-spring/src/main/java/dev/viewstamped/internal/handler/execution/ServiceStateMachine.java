@@ -257,6 +257,11 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	@Override
+	public long nextExpiryNanos() {
+		return this.maps.nextExpiryNanos(this.applied::entries, this.changes.timeNanos());
+	}
+
+	@Override
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.maps.seal();
 		this.speculative.forget();

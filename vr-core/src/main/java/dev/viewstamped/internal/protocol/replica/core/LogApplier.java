@@ -166,6 +166,14 @@ public final class LogApplier {
 		}
 	}
 
+	/**
+	 * Return whether a read that began at the given time would see an expired entry.
+	 * @see StateMachine#nextExpiryNanos()
+	 */
+	public boolean missesExpiryAt(long timeNanos) {
+		return this.stateMachine.nextExpiryNanos() <= timeNanos;
+	}
+
 	public StateQuota quota(long quotaBytes) {
 		return this.stateMachine.quota(quotaBytes);
 	}
@@ -192,6 +200,9 @@ public final class LogApplier {
 		switch (entry.operation()) {
 			case REGISTER, COMMAND, ACKNOWLEDGE -> applyRequest(entry);
 			case ADMIT, RECONFIGURE, CHECK_EPOCH, UPGRADE -> change(entry);
+			case ADVANCE_TIME -> {
+				// Every entry tells the service its time
+			}
 		}
 	}
 

@@ -155,8 +155,7 @@ public final class Upgrade {
 	 * or standbys may be in flight.
 	 */
 	private boolean mayAppend() {
-		return this.state.isPrimary() && !this.state.kind().isWitness() && this.requests.acceptsEntries()
-				&& !this.sequencer.isRunning() && !this.sequencer.awaitsUpgrade() && this.normalCase.hasCapacity()
+		return this.requests.acceptsOwnEntry()
 				&& this.state.participants().membership().checkedEpoch() == this.state.epoch()
 				&& this.applier.lastMembership().standbys().equals(agreedMembership().standbys());
 	}

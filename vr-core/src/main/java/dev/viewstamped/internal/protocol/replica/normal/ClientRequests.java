@@ -146,6 +146,14 @@ public final class ClientRequests {
 	}
 
 	/**
+	 * Return whether this replica can append an entry that no client has requested.
+	 */
+	public boolean acceptsOwnEntry() {
+		return this.state.isPrimary() && !this.state.kind().isWitness() && acceptsEntries()
+				&& !this.sequencer.isRunning() && !this.sequencer.awaitsUpgrade() && this.normalCase.hasCapacity();
+	}
+
+	/**
 	 * Reply to a request or append it to the log.
 	 * @return the reason for refusing the request, or {@code null} if it was answered,
 	 * was already in the log, or was accepted

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.replica.core.InFlightRequests;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.Peer;
@@ -32,6 +33,8 @@ public final class NormalCase {
 
 	private final CommitAnnouncements announcements;
 
+	private final InFlightRequests inFlight;
+
 	private long lastSentNanos;
 
 	private long lastProgressNanos;
@@ -53,6 +56,7 @@ public final class NormalCase {
 	public NormalCase(ReplicaState state, StateTransfer stateTransfer, LogApplier applier) {
 		this.state = state;
 		this.stateTransfer = stateTransfer;
+		this.inFlight = applier.inFlight();
 		this.announcements = new CommitAnnouncements(state, applier);
 	}
 
@@ -181,9 +185,10 @@ public final class NormalCase {
 	 * method.
 	 */
 	public void propose(Operation operation, byte[] payload) {
-		this.state.durability()
-			.append(new Entry(this.state.epoch(), this.state.view(), this.state.log().opNumber() + 1,
-					nextTimestampNanos(), operation, MembershipPayload.PRIMARY, 0, 0, 0, payload));
+		Entry entry = new Entry(this.state.epoch(), this.state.view(), this.state.log().opNumber() + 1,
+				nextTimestampNanos(), operation, MembershipPayload.PRIMARY, 0, 0, 0, payload);
+		this.state.durability().append(entry);
+		this.inFlight.add(entry);
 		appended();
 	}
 

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.ConfirmView;
 import dev.viewstamped.internal.protocol.message.ConfirmViewOk;
 import dev.viewstamped.internal.protocol.message.GetReadIndex;
 import dev.viewstamped.internal.protocol.message.ReadIndex;
+import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.CommitAnnouncements;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
@@ -38,6 +39,9 @@ final class ReadIndexes {
 
 	/** The request from each member that the current round serves. */
 	private final Map<Integer, GetReadIndex> confirming = new TreeMap<>();
+
+	/** The latest request from each member that needs the time to advance. */
+	private final Map<Integer, GetReadIndex> awaitingTime = new TreeMap<>();
 
 	private final Set<Integer> confirmedBy = new HashSet<>();
 
@@ -101,12 +105,30 @@ final class ReadIndexes {
 		if (!isAvailable() || !this.state.isMember(from)) {
 			this.state.network().ignored(request, "this primary's epoch is ending, or the sender has no vote");
 		}
+		else if (request.advanceTime()) {
+			this.awaitingTime.put(from, request);
+		}
 		else if (isQuorum || (request.onLease() && this.lease.isHeld())) {
 			respond(request, current());
 		}
 		else if (!request.equals(this.confirming.get(from))) {
 			this.arrived.put(from, request);
 		}
+	}
+
+	boolean awaitsTime() {
+		return !this.awaitingTime.isEmpty();
+	}
+
+	/**
+	 * Append an entry for the requests that need the time to advance, and make it their
+	 * read index. They need no round, because the quorum that commits it confirms the
+	 * view.
+	 */
+	void advanceTime() {
+		this.normalCase.propose(Operation.ADVANCE_TIME, new byte[0]);
+		this.awaitingTime.values().forEach((request) -> respond(request, this.state.log().opNumber()));
+		this.awaitingTime.clear();
 	}
 
 	private void respond(GetReadIndex request, long opNumber) {
@@ -153,6 +175,7 @@ final class ReadIndexes {
 		this.roundInFlight = false;
 		this.arrived.clear();
 		this.confirming.clear();
+		this.awaitingTime.clear();
 	}
 
 	/**

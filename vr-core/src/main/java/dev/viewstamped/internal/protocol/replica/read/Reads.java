@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * may be this replica itself. One request is in flight at a time, and it covers all reads
  * that arrived since the previous one. An index is valid only for reads that arrived
  * before its request was sent, and for those it never expires.
+ * <p>
+ * A query sees the time of the last applied entry. If something has expired between that
+ * time and the start of a linearizable read, the read asks for the index of a new entry.
  */
 public final class Reads {
 
@@ -32,6 +35,8 @@ public final class Reads {
 	private static final long MAX_FIRST_ROUND = 1L << 48;
 
 	private static final long UNKNOWN = Long.MAX_VALUE;
+
+	private static final long ANY_TIME = Long.MIN_VALUE;
 
 	private final ReplicaState state;
 
@@ -60,6 +65,8 @@ public final class Reads {
 
 	private boolean onLease;
 
+	private boolean advanceTime;
+
 	private long requestedNanos;
 
 	public Reads(ReplicaState state, LogApplier applier, NormalCase normalCase, ReadLease lease, LeaseGrant grant) {
@@ -81,7 +88,8 @@ public final class Reads {
 			case LEASE -> this.lease.isHeld() ? this.indexes.current() : UNKNOWN;
 			case LINEARIZABLE -> UNKNOWN;
 		};
-		if (isApplied(readIndex)) {
+		long timeNanos = requiredTimeNanos(read);
+		if (isApplied(readIndex) && !missesExpiryAt(timeNanos)) {
 			read.answer();
 		}
 		else if (!mayWaitFor(readIndex)) {
@@ -91,7 +99,7 @@ public final class Reads {
 			read.refuse(Reason.BUSY);
 		}
 		else {
-			this.waiting.add(new Waiting(read, this.state.nowNanos(), this.round + 1, readIndex));
+			this.waiting.add(new Waiting(read, this.state.nowNanos(), this.round + 1, readIndex, timeNanos));
 			this.isNextWanted |= readIndex == UNKNOWN;
 		}
 	}
@@ -103,6 +111,36 @@ public final class Reads {
 	 */
 	void park(PendingRead read, ChangeSignal signal, long untilNanos) {
 		this.parked.add(read, signal, untilNanos);
+	}
+
+	/**
+	 * Return the time up to which a read that begins now must see what has expired. If
+	 * the time is unknown, anything may have.
+	 */
+	private long requiredTimeNanos(PendingRead read) {
+		if (read.consistency() == Consistency.STALE || read.consistency() == Consistency.CAUSAL) {
+			return ANY_TIME;
+		}
+		long nowNanos = this.state.clocks().wallClockNanos();
+		return (nowNanos != 0) ? nowNanos : Long.MAX_VALUE - 1;
+	}
+
+	private boolean missesExpiryAt(long timeNanos) {
+		return timeNanos != ANY_TIME && this.applier.missesExpiryAt(timeNanos);
+	}
+
+	/**
+	 * Return whether a read waits for an entry that advances the time.
+	 */
+	public boolean awaitsTime() {
+		return this.indexes.awaitsTime();
+	}
+
+	/**
+	 * Append that entry. The primary must be able to append one.
+	 */
+	public void advanceTime() {
+		this.indexes.advanceTime();
 	}
 
 	private boolean isApplied(long readIndex) {
@@ -233,24 +271,45 @@ public final class Reads {
 	 * applied.
 	 */
 	public void flush() {
+		requestIfWanted();
+		this.indexes.flush();
+		if (!this.waiting.isEmpty()) {
+			this.waiting.forEach(this::checkExpiry);
+			requestIfWanted();
+			take((each) -> isApplied(each.readIndex) && !missesExpiryAt(each.timeNanos)).forEach(PendingRead::answer);
+		}
+		this.parked.flush();
+	}
+
+	/**
+	 * Let a read that would see an expired entry wait for the time to advance. It does so
+	 * only once, because the primary's clock may be behind this replica's.
+	 */
+	private void checkExpiry(Waiting read) {
+		if (isApplied(read.readIndex) && missesExpiryAt(read.timeNanos)) {
+			read.timeNanos = ANY_TIME;
+			read.awaitsTime = true;
+			read.readIndex = UNKNOWN;
+			read.round = this.round + 1;
+			this.isNextWanted = true;
+		}
+	}
+
+	private void requestIfWanted() {
 		if (this.isNextWanted && this.isAnswered) {
 			this.round++;
 			this.isAnswered = false;
 			this.isNextWanted = false;
 			this.onLease = this.waiting.stream()
 				.allMatch((each) -> each.readIndex != UNKNOWN || each.read.consistency() == Consistency.LEASE);
+			this.advanceTime = this.waiting.stream().anyMatch((each) -> each.readIndex == UNKNOWN && each.awaitsTime);
 			requestReadIndex();
 		}
-		this.indexes.flush();
-		if (!this.waiting.isEmpty()) {
-			take((each) -> isApplied(each.readIndex)).forEach(PendingRead::answer);
-		}
-		this.parked.flush();
 	}
 
 	private void requestReadIndex() {
 		this.requestedNanos = this.state.nowNanos();
-		GetReadIndex message = new GetReadIndex(this.state.header(), this.round, this.onLease);
+		GetReadIndex message = new GetReadIndex(this.state.header(), this.round, this.onLease, this.advanceTime);
 		if (this.state.isPrimary()) {
 			this.indexes.on(message);
 		}
@@ -269,11 +328,17 @@ public final class Reads {
 		private final long sinceNanos;
 
 		/** The number of the first read-index request sent after the read arrived. */
-		private final long round;
+		private long round;
 
 		private long readIndex;
 
-		Waiting(PendingRead read, long sinceNanos, long round, long readIndex) {
+		/** The time up to which the read must see what has expired. */
+		private long timeNanos;
+
+		private boolean awaitsTime;
+
+		Waiting(PendingRead read, long sinceNanos, long round, long readIndex, long timeNanos) {
+			this.timeNanos = timeNanos;
 			this.read = read;
 			this.sinceNanos = sinceNanos;
 			this.round = round;
