@@ -63,6 +63,19 @@ class IncompatibleReleaseTests {
 	}
 
 	@Nested
+	@VrTest(properties = "vr.application.level=1", value = LaterForms.class)
+	class WithoutAliasesAndMigrations {
+
+		@Test
+		void reportsWhatWouldBeLost(@Autowired VrBackupCheck check) {
+			Report report = check.inspect(BACKUP);
+			assertThat(first(report, "vr.timers").reason()).contains("Archive does not know the stored properties");
+			assertThat(first(report, "vr.outbox").reason()).contains("Placed does not know the stored properties");
+		}
+
+	}
+
+	@Nested
 	@VrTest(NoHandlers.class)
 	class WithoutTheService {
 
@@ -84,6 +97,26 @@ class IncompatibleReleaseTests {
 	}
 
 	static class NoHandlers {
+
+	}
+
+	static class LaterForms {
+
+		@ReplicatedCommand("orders.archive")
+		void archive(Archive command) {
+		}
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "orders.confirm")
+		void confirm(Placed event) {
+		}
+
+		record Archive(String order) implements Command<Void> {
+
+		}
+
+		record Placed(String order) {
+
+		}
 
 	}
 

@@ -11,6 +11,7 @@ import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.handler.failure.Failure;
 import dev.viewstamped.internal.handler.failure.FailureTranslator;
+import dev.viewstamped.internal.json.JsonType;
 import dev.viewstamped.internal.json.MessageJson;
 import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.json.UnwritableJsonException;
@@ -207,6 +208,30 @@ public final class PayloadMapper {
 		}
 		catch (JacksonException | UnreadableJsonException ex) {
 			return false;
+		}
+	}
+
+	/**
+	 * Describe what a stored command would lose if this release executed it.
+	 * @param payload a command that {@linkplain #canDecode can be decoded}
+	 * @see JsonType#lossIn
+	 */
+	public @Nullable String lossInCommand(byte[] payload, MessageType type) {
+		int start = startOfJson(payload);
+		return (type.message() instanceof JsonType json) ? json.lossIn(payload, start)
+				: readsAll(payload, type) ? null : "The handler has no parameter for a stored property";
+	}
+
+	/**
+	 * Describe what a stored result would lose if a caller of this release received it.
+	 * @see JsonType#lossIn
+	 */
+	public @Nullable String lossInResult(byte[] result, MessageType type) {
+		try {
+			return (result.length > 1) ? type.result().lossIn(result, 1) : null;
+		}
+		catch (JacksonException ex) {
+			return type.result().simpleName() + " cannot be read from JSON" + describePath(ex);
 		}
 	}
 

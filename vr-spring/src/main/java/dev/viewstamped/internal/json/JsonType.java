@@ -2,6 +2,7 @@ package dev.viewstamped.internal.json;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.json.check.Difference;
@@ -16,6 +17,7 @@ import dev.viewstamped.internal.json.mapper.ExactJson;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectReader;
@@ -223,15 +225,42 @@ public final class JsonType implements MessageJson {
 	}
 
 	/**
+	 * Describe what would be lost if JSON that another release has stored were read and
+	 * then discarded. A property whose value is {@code null} does not count, nor one that
+	 * this release writes without reading it.
+	 * @return the problem with its remedy, or {@code null} if nothing would be lost
+	 */
+	public @Nullable String lossIn(byte[] bytes, int start) {
+		if (readDirect(bytes, start, bytes.length) != null) {
+			return null;
+		}
+		Set<String> lost = new TreeSet<>();
+		Object value = collectingUnknown(this.reader, lost, false).readValue(bytes, start, bytes.length - start);
+		if (!lost.isEmpty()) {
+			lost.removeAll(unknownProperties(this.writer.writeValueAsBytes(value), 0));
+		}
+		return lost.isEmpty() ? null
+				: ("%s does not know the stored properties %s. Deploy a release that reads them, for example with "
+						+ "@JsonAlias, or that names them in @JsonIgnoreProperties")
+					.formatted(simpleName(), lost);
+	}
+
+	/**
 	 * Return a reader that adds the names of unknown properties to a set.
 	 */
 	static ObjectReader collectingUnknown(ObjectReader reader, Set<String> names) {
+		return collectingUnknown(reader, names, true);
+	}
+
+	private static ObjectReader collectingUnknown(ObjectReader reader, Set<String> names, boolean withNulls) {
 		return reader.withHandler(new DeserializationProblemHandler() {
 
 			@Override
 			public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
 					ValueDeserializer<?> deserializer, Object object, String name) {
-				names.add(name);
+				if (withNulls || !parser.hasToken(JsonToken.VALUE_NULL)) {
+					names.add(name);
+				}
 				parser.skipChildren();
 				return true;
 			}

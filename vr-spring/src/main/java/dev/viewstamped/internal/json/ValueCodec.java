@@ -102,6 +102,19 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 	}
 
 	/**
+	 * Variant of {@link #decode(byte[])} for JSON that is discarded after it has been
+	 * read, so that its unknown properties would be lost.
+	 * @throws IllegalArgumentException if there are any
+	 * @see JsonType#lossIn
+	 */
+	public V decodeAll(byte[] bytes) {
+		V value = decode(bytes);
+		String loss = this.type.lossIn(bytes, 0);
+		Assert.isTrue(loss == null, () -> String.valueOf(loss));
+		return value;
+	}
+
+	/**
 	 * Decode a value if its JSON has exactly the properties that this release writes.
 	 * @return a new value, or {@code null} if {@link #decode} is required
 	 */

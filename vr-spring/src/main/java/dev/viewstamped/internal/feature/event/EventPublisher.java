@@ -123,12 +123,23 @@ public final class EventPublisher implements Publisher {
 	 * @throws IllegalArgumentException if this release cannot read the event
 	 */
 	Object read(Class<?> type, Event event) {
+		return codecFor(type, event).decode(event.json().getBytes(StandardCharsets.UTF_8));
+	}
+
+	/**
+	 * Variant of {@link #read} for a stored event, which must not lose a property.
+	 */
+	Object readAll(Class<?> type, Event event) {
+		return codecFor(type, event).decodeAll(event.json().getBytes(StandardCharsets.UTF_8));
+	}
+
+	private ValueCodec<Object> codecFor(Class<?> type, Event event) {
 		Class<?> own = classOf(event);
 		Class<?> target = (own != null && type.isAssignableFrom(own)) ? own : type;
 		Assert.isTrue(target == own || (target != Object.class && !Modifier.isAbstract(target.getModifiers())),
 				() -> "This release has no subtype of %s for the event '%s' (%s). Deploy a release that has it"
 					.formatted(type.getName(), event.type(), event.className()));
-		return codec(target).decode(event.json().getBytes(StandardCharsets.UTF_8));
+		return codec(target);
 	}
 
 	/**

@@ -141,10 +141,10 @@ final class OutboxDelivery implements Runnable {
 
 	/**
 	 * Deserialize an event for the listener.
-	 * @throws IllegalArgumentException if this release cannot read the event
+	 * @throws IllegalArgumentException if this release cannot read all of the event
 	 */
 	Object decode(StoredEvent stored) {
-		return this.publisher.read(this.listener.eventClass(), stored.event());
+		return this.publisher.readAll(this.listener.eventClass(), stored.event());
 	}
 
 	/**

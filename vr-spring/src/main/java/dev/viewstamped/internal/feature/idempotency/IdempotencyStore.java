@@ -37,6 +37,8 @@ import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 /**
  * Runs the commands that have an {@link IdempotencyKey}, and remembers their results in a
  * replicated map with a time to live.
@@ -146,6 +148,10 @@ public final class IdempotencyStore implements Deduplicator {
 				.formatted(handler.name()));
 		}
 		context.markReplayed();
+		String loss = this.mapper.lossInResult(first.reply(), handler.type());
+		Assert.state(loss == null,
+				() -> "The command '%s' has already succeeded with this idempotency key, but its result cannot be read: %s"
+					.formatted(handler.name(), loss));
 		this.replays.incrementAndGet();
 		return first.reply();
 	}

@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param scheduled the timer's value in the queue
  * @param stored the encoded form of that value
  * @param handler the handler for the command
+ * @param loss why the handler would not receive all of the command, if it would not
  * @param suspicious whether the command may have caused an earlier primary to fail
  * @param history what the state says about earlier failures
  */
-record DueTimer(UUID position, ScheduledCommand scheduled, byte[] stored, Handler handler, boolean suspicious,
-		FailedTimers.History history) {
+record DueTimer(UUID position, ScheduledCommand scheduled, byte[] stored, Handler handler, @Nullable String loss,
+		boolean suspicious, FailedTimers.History history) {
 
 	@Nullable Partition owner() {
 		return this.scheduled.owner();

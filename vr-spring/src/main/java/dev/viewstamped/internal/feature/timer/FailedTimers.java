@@ -115,9 +115,9 @@ final class FailedTimers {
 		TimerFailure earlier = history.failure();
 		int attempts = (earlier != null) ? earlier.attempts() + 1 : 1;
 		TimerRetries retries = TimerRetries.of(timer.handler());
-		boolean retry = attempts < retries.attempts() && cause != FailureCause.ERROR
+		boolean retry = attempts < retries.attempts() && cause != FailureCause.ERROR && timer.loss() == null
 				&& (earlier == null || !earlier.timedOut());
-		if (isTooLarge(timer) || (!retry && history.parked() >= this.maxParked)) {
+		if (retry ? isTooLarge(timer) : !canPark(timer)) {
 			this.owners.remove(timer.owner(), timer.id(), record);
 			if (history.stored() != null) {
 				record.remove(this.failures.name(), failureKey(timer.id()), history.stored());
@@ -136,6 +136,10 @@ final class FailedTimers {
 				cause == FailureCause.TIMEOUT);
 		record.put(this.failures.name(), failureKey(timer.id()), this.failures.valueCodec().encode(failure),
 				history.stored());
+	}
+
+	boolean canPark(DueTimer timer) {
+		return !isTooLarge(timer) && timer.history().parked() < this.maxParked;
 	}
 
 	private static boolean isTooLarge(DueTimer timer) {

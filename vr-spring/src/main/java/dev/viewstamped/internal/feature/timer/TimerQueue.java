@@ -95,6 +95,8 @@ final class TimerQueue implements AttachedEntries {
 			throw new IllegalArgumentException(
 					"The scheduled command '%s' cannot be read: %s".formatted(name, ex.getMessage()), ex);
 		}
+		String loss = this.mapper.lossInCommand(timer.command(), handler.type());
+		Assert.isTrue(loss == null, () -> "The scheduled command '%s' cannot be read: %s".formatted(name, loss));
 	}
 
 	TypedMap<UUID, ScheduledCommand> pending() {

@@ -158,10 +158,14 @@ final class TimerSelector {
 			}
 			Handler handler = this.registry.command(this.mapper.nameIn(command));
 			if (handler != null && this.mapper.canDecode(command, handler.type())) {
-				if (!invocation.newerElsewhere() || this.mapper.readsAll(command, handler.type())) {
-					return new DueTimer(id, scheduled, cursor.value(), handler,
-							TimerQueue.dueNanos(id) <= this.viewStartNanos,
-							this.failed.historyOf(id, this.service::headTree));
+				DueTimer timer = new DueTimer(id, scheduled, cursor.value(), handler,
+						this.mapper.lossInCommand(command, handler.type()),
+						TimerQueue.dueNanos(id) <= this.viewStartNanos,
+						this.failed.historyOf(id, this.service::headTree));
+				// A timer that would lose a property fails, but is never discarded for
+				// that
+				if (timer.loss() == null || (!invocation.newerElsewhere() && this.failed.canPark(timer))) {
+					return timer;
 				}
 				// Postpone the rescan until all such timers are skipped, because
 				// executable ones may follow them

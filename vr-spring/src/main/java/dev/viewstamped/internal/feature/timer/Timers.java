@@ -20,6 +20,7 @@ import dev.viewstamped.internal.handler.execution.CallContext;
 import dev.viewstamped.internal.handler.execution.CommandOrigin;
 import dev.viewstamped.internal.handler.execution.CommandScheduler;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateArea;
@@ -238,6 +239,10 @@ public final class Timers implements CommandScheduler {
 
 		@Override
 		public void beforeHandler() {
+			String loss = this.timer.loss();
+			if (loss != null) {
+				throw new UnreadableJsonException(loss);
+			}
 			Timers.this.queue.remove(this.timer.id(), this.timer.owner());
 		}
 

@@ -245,6 +245,31 @@ class IdempotencyStoreTests {
 	}
 
 	@Test
+	void rememberedResultNeverLosesAProperty() {
+		ServiceReplica first = new ServiceReplica((state) -> new Object() {
+
+			@ReplicatedCommand("bill")
+			Paid bill(@IdempotencyKey String key) {
+				return new Paid(250);
+			}
+
+		});
+		ServiceReplica renamed = new ServiceReplica((state) -> new Object() {
+
+			@ReplicatedCommand("bill")
+			Receipt bill(@IdempotencyKey String key) {
+				return new Receipt(250);
+			}
+
+		});
+		byte[] call = this.mapper.encode("bill", this.mapper.typeOf(HandlerKind.COMMAND, Bill.class), new Bill("a"));
+		first.commit(1, call);
+		renamed.service().restore(1, first.service().snapshot());
+		assertThat(this.mapper.failureIn(renamed.commit(2, call))).hasMessageContainingAll("has already succeeded",
+				"Receipt does not know the stored properties [cents]");
+	}
+
+	@Test
 	void misuseFailsTheStart() {
 		assertInvalid("a query changes nothing", new Object() {
 			@ReplicatedQuery("find")
@@ -318,6 +343,14 @@ class IdempotencyStoreTests {
 	}
 
 	record Paid(int cents) {
+	}
+
+	record Receipt(int amount) {
+
+	}
+
+	record Bill(String key) implements Command<Void> {
+
 	}
 
 	record Numbered(@IdempotencyKey long key) implements Command<Void> {

@@ -129,7 +129,7 @@ class TimerQueueTests {
 	}
 
 	@Test
-	void deferredCommandRunsOnceNewerReleaseIsGone() {
+	void commandThatWouldLoseAPropertyIsParkedOnceNewerReleaseIsGone(CapturedOutput output) {
 		schedule(0, new Fresh("new"));
 		this.group.restart(1, (state) -> new PartialNotes(state, this.toSchedule::get));
 		this.group.makePrimary(1);
@@ -140,7 +140,30 @@ class TimerQueueTests {
 		assertThat(nextNanos).containsExactly(1_000_002_000L);
 		this.group.replica(1).newerElsewhere = false;
 		this.group.advance(1_000_000);
-		assertThat(runTimers(1)).containsExactly("something at 3");
+		assertThat(runTimers(1)).isEmpty();
+		assertThat(output).contains("is parked", "PoorFresh does not know the stored properties [text]", "@JsonAlias");
+	}
+
+	@Test
+	void commandsThatWouldLoseAPropertyWaitWhenTooManyAreParked() {
+		for (int i = 0; i <= ServiceReplica.MAX_PARKED; i++) {
+			schedule(0, new Fresh("new"));
+		}
+		this.group.restart(1, (state) -> new PartialNotes(state, this.toSchedule::get));
+		this.group.makePrimary(1);
+		assertThat(runTimers(ServiceReplica.MAX_PARKED + 2)).isEmpty();
+		assertThat(this.group.replica(1).timers().discarded()).isZero();
+		this.group.makePrimary(0);
+		assertThat(runTimers(1)).hasSize(1);
+	}
+
+	@Test
+	@SuppressWarnings("NullAway")
+	void commandRunsWithoutAPropertyThatWasNull() {
+		schedule(0, new Fresh(null));
+		this.group.restart(1, (state) -> new PartialNotes(state, this.toSchedule::get));
+		this.group.makePrimary(1);
+		assertThat(runTimers(1)).containsExactly("something at 2");
 	}
 
 	@Test
