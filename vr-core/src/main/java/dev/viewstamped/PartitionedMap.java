@@ -48,4 +48,7 @@ public interface PartitionedMap<K, V> extends ReplicatedMap<K, V> {
 	@Override
 	PartitionedMap<K, V> migrate(String name, int level, BiFunction<? super K, ? super V, ? extends V> function);
 
+	@Override
+	PartitionedMap<K, V> requireMigration(String name, int level);
+
 }

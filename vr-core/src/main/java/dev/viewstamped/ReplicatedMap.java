@@ -306,4 +306,18 @@ public interface ReplicatedMap<K, V> {
 	 */
 	ReplicatedMap<K, V> migrate(String name, int level, BiFunction<? super K, ? super V, ? extends V> function);
 
+	/**
+	 * Declare that this release depends on a migration whose function it no longer has.
+	 * Use this in place of {@link #migrate} in the release that deletes the old form.
+	 * <p>
+	 * If the map has entries that the migration has not rewritten, as after a restore of
+	 * an older backup or if a release was skipped, every use of the map throws an
+	 * {@link IllegalStateException} that names the migration, and the instance is not
+	 * ready. A map without entries, as in a new group, needs no migration.
+	 * @param name the name that the migration had
+	 * @param level the level that it had
+	 * @return this map
+	 */
+	ReplicatedMap<K, V> requireMigration(String name, int level);
+
 }

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.VrNode;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -49,9 +50,16 @@ public final class VrHealthContributorAutoConfiguration {
 			ObjectProvider<ReplicaGroup> groups) {
 		ReplicaGroup group = groups.getIfAvailable();
 		GroupReadyPublisher ready = (group != null) ? group.extension(GroupReadyPublisher.class).orElse(null) : null;
-		return new VrHealthIndicator(node, guards.orderedStream().toList(),
-				() -> (ready != null) ? ready.pendingInitializer() : null, (group != null && group.hasFullReplica())
-						? List.of(new Backlog(group)::warnings, new MapWarnings(group)) : List.of());
+		MapWarnings maps = (group != null && group.hasFullReplica()) ? new MapWarnings(group) : null;
+		return new VrHealthIndicator(node, guards.orderedStream().toList(), () -> obstacle(maps, ready),
+				(group != null && maps != null) ? List.of(new Backlog(group)::warnings, maps) : List.of());
+	}
+
+	private static @Nullable String obstacle(@Nullable MapWarnings maps, @Nullable GroupReadyPublisher ready) {
+		String missing = (maps != null) ? maps.missingMigration() : null;
+		String initializer = (ready != null) ? ready.pendingInitializer() : null;
+		return (missing != null || initializer == null) ? missing
+				: "The GroupInitializer '%s' has not succeeded yet".formatted(initializer);
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -69,6 +69,7 @@ class IncompatibleReleaseTests {
 		@Test
 		void reportsWhatWouldBeLost(@Autowired VrBackupCheck check) {
 			Report report = check.inspect(BACKUP);
+			assertThat(first(report, "orders").reason()).contains("its migration 'to-cents' has not run");
 			assertThat(first(report, "vr.timers").reason()).contains("Archive does not know the stored properties");
 			assertThat(first(report, "vr.outbox").reason()).contains("Placed does not know the stored properties");
 		}
@@ -101,6 +102,10 @@ class IncompatibleReleaseTests {
 	}
 
 	static class LaterForms {
+
+		LaterForms(ReplicatedState state) {
+			state.map("orders", String.class, Placed.class).requireMigration("to-cents", 1);
+		}
 
 		@ReplicatedCommand("orders.archive")
 		void archive(Archive command) {

@@ -6,6 +6,7 @@ const STATES = {
 	waiting: { label: 'Waiting' },
 	running: { label: 'Running', tone: 'info' },
 	failed: { label: 'Failed', tone: 'danger' },
+	missing: { label: 'Missing', tone: 'danger' },
 	completed: { label: 'Completed', tone: 'ok' },
 };
 

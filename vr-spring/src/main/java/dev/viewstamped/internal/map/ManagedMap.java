@@ -243,7 +243,8 @@ final class ManagedMap<V> {
 	 * old form to this map. So may a command that has read it elsewhere.
 	 */
 	private void skipMigrations(Supplier<PendingTrees> trees) {
-		Instant now = Instant.ofEpochSecond(0, this.view.timeNanos());
+		// This release would refuse the map that it is writing
+		this.map.requiredMigrations().forEach((migration) -> skip(migration, trees));
 		for (Migration<?, ?> migration : this.map.allMigrations()) {
 			if (!migration.isComplete(this.view) && this.view.tree(migration.map().name()).size() > 0) {
 				return;
@@ -251,10 +252,17 @@ final class ManagedMap<V> {
 			if (migration.map() == this.map && migration.mayRun(this.view) && migration.status(this.view) == null
 					&& !migration.awaitsTransaction(this.view)
 					&& !this.view.migrationsOfWrites().hasReadOldForm(migration)) {
-				trees.get()
-					.updateStatus(this.map.name(), (status) -> status.withMigration(migration.name(),
-							new MapStatus.MigrationStatus(migration.level(), null, 0, now, now, null)));
+				skip(migration, trees);
 			}
+		}
+	}
+
+	private void skip(Migration<?, ?> migration, Supplier<PendingTrees> trees) {
+		if (!migration.isComplete(this.view)) {
+			Instant now = Instant.ofEpochSecond(0, this.view.timeNanos());
+			trees.get()
+				.updateStatus(this.map.name(), (status) -> status.withMigration(migration.name(),
+						new MapStatus.MigrationStatus(migration.level(), null, 0, now, now, null)));
 		}
 	}
 

@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param map the map whose entries are migrated
  * @param name the name, which is unique within the map
  * @param level the application level from which the migration may run
- * @param function returns the new form of a value
+ * @param function returns the new form of a value, or is {@code null} if this release
+ * only requires that an earlier one has run the migration
  * @param <K> the key type
  * @param <V> the value type
  */
 public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
-		BiFunction<? super K, ? super V, ? extends V> function) {
+		@Nullable BiFunction<? super K, ? super V, ? extends V> function) {
 
 	/**
 	 * Migrate one entry as part of a batch. An expired entry is removed instead.
@@ -45,7 +46,7 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	void rewrite(UnitOfWork work, byte[] key) {
 		V value = work.get(this.map, key);
 		if (value != null) {
-			V migrated = this.function.apply(this.map.keyCodec().decode(key), value);
+			V migrated = Objects.requireNonNull(this.function).apply(this.map.keyCodec().decode(key), value);
 			// The function may have removed the entry, for example to change its key
 			if (work.contains(this.map, key)) {
 				Objects.requireNonNull(migrated, "The migration returned null instead of a value");
@@ -73,6 +74,22 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	public boolean isComplete(StateView view) {
 		MapStatus.MigrationStatus status = status(view);
 		return status != null && status.completedAt() != null;
+	}
+
+	/**
+	 * Return whether the map has entries that this release can neither read nor migrate.
+	 */
+	public boolean isMissing(StateView view) {
+		return this.function == null && !isComplete(view) && view.tree(this.map.name()).size() > 0;
+	}
+
+	/**
+	 * Explain that this migration {@linkplain #isMissing is missing}.
+	 */
+	public String describeMissing() {
+		return ("The map '%s' cannot be used, because its migration '%s' has not run on its entries, and this "
+				+ "release only requires it. Deploy a release that declares it with migrate()")
+			.formatted(this.map.name(), this.name);
 	}
 
 	/**

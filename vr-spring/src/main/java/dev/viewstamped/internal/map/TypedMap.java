@@ -58,6 +58,8 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	private volatile List<Migration<?, ?>> migrations = List.of();
 
+	private volatile List<Migration<?, ?>> requiredMigrations = List.of();
+
 	private volatile @Nullable Duration defaultTimeToLive;
 
 	private volatile DecodedStatus lastStatus = new DecodedStatus(null, MapStatus.NONE);
@@ -116,10 +118,37 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	}
 
 	/**
-	 * Return the migrations of this map, in the order in which they run.
+	 * Return the migrations of this map that have a function, in the order in which they
+	 * run.
 	 */
 	List<Migration<?, ?>> migrations() {
 		return this.migrations;
+	}
+
+	/**
+	 * Return the migrations of this map that have no function in this release.
+	 */
+	List<Migration<?, ?>> requiredMigrations() {
+		return this.requiredMigrations;
+	}
+
+	/**
+	 * Return the first required migration that has not run on the entries, if any.
+	 */
+	public @Nullable Migration<?, ?> missingMigration(StateView view) {
+		for (Migration<?, ?> migration : this.requiredMigrations) {
+			if (migration.isMissing(view)) {
+				return migration;
+			}
+		}
+		return null;
+	}
+
+	final void checkMigrations(StateView view) {
+		Migration<?, ?> missing = missingMigration(view);
+		if (missing != null) {
+			throw new IllegalStateException(missing.describeMissing());
+		}
 	}
 
 	String expiryTreeName() {
@@ -187,11 +216,12 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	}
 
 	/**
-	 * Check that the stored keys have the form that this release declares.
+	 * Check that the stored entries have the form that this release declares.
 	 * @param view the state
 	 * @throws IllegalStateException if they do not
 	 */
 	public final void checkStoredForm(StateView view) {
+		checkMigrations(view);
 		if (this.listed != isPartitioned() && view.tree(this.name).size() > 0
 				&& PartitionedMaps.contains(view.tree(PartitionedMaps.TREE), this.name) != isPartitioned()) {
 			throw new IllegalStateException(
@@ -364,9 +394,16 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 		return add(new Migration<>(this, migrationName, level, function));
 	}
 
+	@Override
+	public ReplicatedMap<K, V> requireMigration(String migrationName, int level) {
+		return add(new Migration<>(this, migrationName, level, null));
+	}
+
 	private ReplicatedMap<K, V> add(Migration<K, V> migration) {
 		this.declarations.addMigration(migration);
-		this.migrations = allMigrations().stream().filter((each) -> each.map() == this).toList();
+		List<Migration<?, ?>> own = allMigrations().stream().filter((each) -> each.map() == this).toList();
+		this.migrations = own.stream().filter((each) -> each.function() != null).toList();
+		this.requiredMigrations = own.stream().filter((each) -> each.function() == null).toList();
 		return this;
 	}
 

@@ -40,7 +40,11 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 
 	@Override
 	StateView viewOf(StateView view, Object key, byte[] encoded) {
-		return checked(view).scope().viewOf(Partition.at(encoded, 0), new Use(key, name()), view);
+		StateView owner = checked(view).scope().viewOf(Partition.at(encoded, 0), new Use(key, name()), view);
+		if (owner != view) {
+			checkMigrations(owner);
+		}
+		return owner;
 	}
 
 	@Override
@@ -157,6 +161,12 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 	public PartitionedMap<K, V> migrate(String migrationName, int level,
 			BiFunction<? super K, ? super V, ? extends V> function) {
 		super.migrate(migrationName, level, function);
+		return this;
+	}
+
+	@Override
+	public PartitionedMap<K, V> requireMigration(String migrationName, int level) {
+		super.requireMigration(migrationName, level);
 		return this;
 	}
 

@@ -51,8 +51,9 @@ public final class MapMeters implements MeterBinder {
 					sum((all) -> all.indexes().stream(), (index) -> index.declared() ? 0 : index.bytes()));
 		meters.gauge("vr.migrations.pending", "Migrations that are waiting, running or have failed", sum(
 				Inventory::declaredMigrations, (migration) -> (migration.state() != MigrationState.COMPLETED) ? 1 : 0));
-		meters.gauge("vr.migrations.failed", "Migrations that a failure has stopped", sum(Inventory::declaredMigrations,
-				(migration) -> (migration.state() == MigrationState.FAILED) ? 1 : 0));
+		meters.gauge("vr.migrations.failed", "Migrations that a failure has stopped",
+				sum(Inventory::declaredMigrations, (migration) -> (migration.state() == MigrationState.FAILED
+						|| migration.state() == MigrationState.MISSING) ? 1 : 0));
 	}
 
 	private void bindMap(Meters meters, String name) {

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.boot.actuate;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.feature.maintenance.Inventory;
 import dev.viewstamped.internal.feature.maintenance.Inventory.IndexSummary;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies the health details about undeclared maps, incomplete indexes, and migrations
- * that are running or have failed. The details contain no keys.
+ * that are running, have failed or were deleted. The details contain no keys.
  */
 public final class MapWarnings implements Supplier<Map<String, String>> {
 
@@ -41,12 +42,21 @@ public final class MapWarnings implements Supplier<Map<String, String>> {
 						.filter((index) -> index.phase() != Phase.COMPLETE)
 						.map(MapWarnings::describe));
 			Backlog.add(details, "migrationWarning",
-					sample.declaredMigrations()
-						.filter((migration) -> migration.state() == MigrationState.RUNNING
-								|| migration.state() == MigrationState.FAILED)
-						.map(MapWarnings::describe));
+					Stream.concat(sample.forgottenMigrations(),
+							sample.declaredMigrations()
+								.filter((migration) -> migration.state() == MigrationState.RUNNING
+										|| migration.state() == MigrationState.FAILED)
+								.map(MapWarnings::describe)));
 		}
 		return details;
+	}
+
+	/**
+	 * Explain the first missing migration, which keeps the instance out of service.
+	 */
+	public @Nullable String missingMigration() {
+		Inventory sample = this.inventory.get();
+		return (sample != null) ? sample.missingMigrations().findFirst().orElse(null) : null;
 	}
 
 	private static String describe(IndexSummary index) {

@@ -28,8 +28,9 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  * requests. A replica must be normal, in contact with a quorum, and able to send commands
  * to the primary. A client-only application must know the primary. A new group is not up
  * until its bootstrap has been recorded, nor an instance until its initializers have
- * succeeded. The status is {@code DOWN} if a fault stopped the replica. Any other problem
- * is considered transient and reported as {@code OUT_OF_SERVICE}.
+ * succeeded, or while a migration is missing. The status is {@code DOWN} if a fault
+ * stopped the replica. Any other problem is considered transient and reported as
+ * {@code OUT_OF_SERVICE}.
  */
 public class VrHealthIndicator extends AbstractHealthIndicator {
 
@@ -37,7 +38,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 
 	private final List<BootstrapGuard> guards;
 
-	private final Supplier<@Nullable String> pendingInitializer;
+	private final Supplier<@Nullable String> obstacle;
 
 	private final List<Supplier<Map<String, String>>> warnings;
 
@@ -45,16 +46,16 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 	 * Create a new health indicator.
 	 * @param node the local replica or client
 	 * @param guards the guards that must record a new group before it accepts traffic
-	 * @param pendingInitializer supplies the name of an initializer that has not
-	 * succeeded
+	 * @param obstacle supplies why the application is not ready although its group is
+	 * available
 	 * @param warnings supply details about work that is unfinished or stuck. They do not
 	 * affect the status, because taking replicas out of service would not help
 	 */
-	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards, Supplier<@Nullable String> pendingInitializer,
+	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards, Supplier<@Nullable String> obstacle,
 			List<Supplier<Map<String, String>>> warnings) {
 		super("Replica health check failed");
 		this.node = node;
-		this.pendingInitializer = pendingInitializer;
+		this.obstacle = obstacle;
 		this.warnings = warnings;
 		this.guards = List.copyOf(guards);
 	}
@@ -64,8 +65,8 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		NodeReport report = this.node.report();
 		ReplicaReport replica = report.replica();
 		boolean admitted = replica == null || this.guards.stream().allMatch((guard) -> guard.admitsTraffic(replica));
-		String initializer = this.pendingInitializer.get();
-		if (report.isAvailable() && admitted && initializer == null) {
+		String reason = report.isAvailable() ? this.obstacle.get() : null;
+		if (report.isAvailable() && admitted && reason == null) {
 			builder.up();
 			this.warnings.forEach((details) -> builder.withDetails(details.get()));
 		}
@@ -86,8 +87,8 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		if (!admitted) {
 			builder.withDetail("reason", "The formation of this group has not been recorded yet");
 		}
-		else if (initializer != null && report.isAvailable()) {
-			builder.withDetail("reason", "The GroupInitializer '%s' has not succeeded yet".formatted(initializer));
+		else if (reason != null) {
+			builder.withDetail("reason", reason);
 		}
 		GroupCondition condition = report.condition();
 		if (condition != null) {

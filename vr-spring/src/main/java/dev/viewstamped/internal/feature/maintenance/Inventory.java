@@ -94,8 +94,11 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 		Migration<?, ?> unfinished = null;
 		for (Migration<?, ?> migration : declared.migrations()) {
 			String map = migration.map().name();
-			MigrationSummary summary = summarize(state, map, migration.name(), migration.level(), true,
-					migration.status(state), obstacle(migration, unfinished, state));
+			MigrationSummary summary = migration.isMissing(state)
+					? new MigrationSummary(map, migration.name(), migration.level(), true, MigrationState.MISSING, null,
+							0, 0, null, null, migration.describeMissing())
+					: summarize(state, map, migration.name(), migration.level(), true, migration.status(state),
+							obstacle(migration, unfinished, state));
 			if (unfinished == null && summary.state() != MigrationState.COMPLETED) {
 				unfinished = migration;
 			}
@@ -159,6 +162,28 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	}
 
 	/**
+	 * Explain each migration that is {@link MigrationState#MISSING}.
+	 */
+	public Stream<String> missingMigrations() {
+		return this.migrations.stream()
+			.filter((migration) -> migration.state() == MigrationState.MISSING)
+			.map((migration) -> String.valueOf(migration.failure()));
+	}
+
+	/**
+	 * Explain each migration of a declared map that has run, but that this release has
+	 * deleted without requiring it.
+	 */
+	public Stream<String> forgottenMigrations() {
+		return this.migrations.stream()
+			.filter((migration) -> !migration.declared() && migration.state() == MigrationState.COMPLETED
+					&& undeclaredMaps().noneMatch((map) -> map.name().equals(migration.map())))
+			.map((migration) -> ("This release has deleted a migration of '%s', and would misread a backup from "
+					+ "before it. Declare requireMigration(\"%s\", %s)")
+				.formatted(migration.map(), migration.name(), migration.level()));
+	}
+
+	/**
 	 * Whom a map belongs to.
 	 */
 	public enum MapKind {
@@ -186,7 +211,13 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 */
 	public enum MigrationState {
 
-		WAITING, RUNNING, FAILED, COMPLETED
+		WAITING, RUNNING, FAILED, COMPLETED,
+
+		/**
+		 * The map is not served, because this release requires the migration, but cannot
+		 * run it.
+		 */
+		MISSING
 
 	}
 

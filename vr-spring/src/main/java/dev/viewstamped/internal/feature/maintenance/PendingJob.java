@@ -31,6 +31,9 @@ public record PendingJob(Job job, long dueNanos, boolean failed) {
 	public static List<PendingJob> in(StateView state, ReplicatedMaps maps) {
 		List<PendingJob> jobs = new ArrayList<>();
 		for (TypedMap<?, ?> map : maps.all()) {
+			if (map.missingMigration(state) != null) {
+				continue;
+			}
 			long expiryNanos = state.expiry(map).firstNanos();
 			if (expiryNanos != ExpiryTimes.NEVER) {
 				jobs.add(new PendingJob(new Job(Job.Kind.EXPIRY, map.name(), ""), expiryNanos, false));
@@ -64,13 +67,12 @@ public record PendingJob(Job job, long dueNanos, boolean failed) {
 	}
 
 	/**
-	 * Return the first migration that is not complete, if the group has agreed on its
-	 * level.
+	 * Return the first migration that is not complete, if it can run.
 	 */
 	static @Nullable Migration<?, ?> nextMigration(StateView state, ReplicatedMaps maps) {
 		for (Migration<?, ?> migration : maps.migrations()) {
 			if (!migration.isComplete(state)) {
-				return migration.mayRun(state) ? migration : null;
+				return (migration.mayRun(state) && !migration.isMissing(state)) ? migration : null;
 			}
 		}
 		return null;

@@ -11,7 +11,8 @@ import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
 
 /**
- * Logs the maps that this release does not declare, once the local replica has caught up.
+ * Logs the maps and migrations that this release does not declare, once the local replica
+ * has caught up.
  */
 public final class UndeclaredMapsReporter implements GroupExtension {
 
@@ -50,9 +51,11 @@ public final class UndeclaredMapsReporter implements GroupExtension {
 		ReplicatedMaps maps = this.group.maps();
 		try {
 			// Unlike a query, a read is never answered by a replica with another release
-			this.group.operations()
-				.read(ReadOptions.linearizable(), () -> Inventory.of(maps.handlers().forReading(MapStatus.MAP), maps))
-				.undeclaredMaps()
+			Inventory inventory = this.group.operations()
+				.read(ReadOptions.linearizable(), () -> Inventory.of(maps.handlers().forReading(MapStatus.MAP), maps));
+			inventory.missingMigrations().forEach(logger::error);
+			inventory.forgottenMigrations().forEach(logger::warn);
+			inventory.undeclaredMaps()
 				.forEach((map) -> logger
 					.warn(("This release does not declare the replicated map %s. It is kept, and counts "
 							+ "towards the state quota. If no release needs it any more, drop it with DELETE /actuator/vr/maps/%s")

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
@@ -20,8 +21,12 @@ import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for {@link ReplicatedMap#migrate}. The group of {@link ServiceReplica} has agreed
@@ -64,6 +69,55 @@ class MigrationTests {
 		assertThat(distinctValues(map)).containsExactly("abc");
 		assertThat(this.service.status("m").migrations()).containsOnlyKeys("first", "second", "third")
 			.allSatisfy((name, status) -> assertThat(status.processed()).isEqualTo(100));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1 })
+	void releaseThatRequiresAMigrationRefusesEntriesThatItHasNotRewritten(int batches) {
+		fill(100);
+		Function<ReplicatedState, ReplicatedMap<Integer, String>> migrating = (state) -> declare(state).migrate("a", 1,
+				(key, value) -> "new");
+		Function<ReplicatedState, ReplicatedMap<Integer, String>> later = (
+				state) -> declare(state).requireMigration("a", 1).migrate("b", 2, (key, value) -> value + "er");
+		this.service.deploy(migrating);
+		IntStream.range(0, batches).forEach((batch) -> this.service.runBatch());
+		ReplicatedMap<Integer, String> refused = this.service.deploy(later);
+		assertThat(this.service.jobs()).isEmpty();
+		assertThatIllegalStateException().isThrownBy(() -> distinctValues(refused))
+			.withMessageContainingAll("The map 'm' cannot be used", "its migration 'a'");
+		assertThatExceptionOfType(CommandFailedException.class)
+			.isThrownBy(() -> this.service.command(() -> refused.put(1, "")))
+			.withMessageContaining("its migration 'a'");
+		assertThat(inventory().missingMigrations()).hasSize(1);
+		this.service.deploy(migrating);
+		this.service.settle();
+		ReplicatedMap<Integer, String> served = this.service.deploy(later);
+		this.service.settle();
+		assertThat(distinctValues(served)).containsExactly("newer");
+		assertThat(inventory().missingMigrations()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 4 })
+	void emptyMapNeedsNoRequiredMigrationEvenBeforeItsLevel(int level) {
+		ReplicatedMap<Integer, String> map = this.service
+			.deploy((state) -> declare(state).requireMigration("a", level));
+		this.service.command(() -> map.put(1, "new"));
+		assertThat(distinctValues(map)).containsExactly("new");
+	}
+
+	@Test
+	void migrationThatIsDeletedWithoutBeingRequiredIsReported() {
+		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> value));
+		this.service.settle();
+		this.service.deploy((state) -> declare(state).requireMigration("a", 1));
+		assertThat(inventory().forgottenMigrations()).isEmpty();
+		this.service.deploy(MigrationTests::declare);
+		assertThat(inventory().forgottenMigrations()).singleElement().asString().contains("requireMigration(\"a\", 1)");
+	}
+
+	private Inventory inventory() {
+		return Inventory.of(this.service.view(), this.service.replica().maps());
 	}
 
 	@Test
