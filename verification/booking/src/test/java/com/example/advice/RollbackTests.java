@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -49,6 +50,7 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -114,16 +116,27 @@ class RollbackTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void transactionOfAnAbortedHandlerRollsBack(boolean throwsChecked) {
+	@ValueSource(strings = { "returns", "checked", "noRollbackFor" })
+	void transactionOfAnAbortedHandlerRollsBack(String ending) {
 		RUNNER.withPropertyValues("vr.limits.command-time=500ms", "vr.handlers.inline=false")
 			.withUserConfiguration(Database.class, Ledger.class)
 			.run((context) -> {
 				Ledger ledger = context.getBean(Ledger.class);
-				assertThatThrownBy(() -> ledger.book(throwsChecked)).hasMessageContaining("was aborted");
+				assertThatThrownBy(() -> ledger.book(ending)).hasMessageContaining("was aborted");
 				ledger.unlockRow();
 				assertThat(context.getBean(Outcomes.class).ends.poll(1, TimeUnit.MINUTES)).isEqualTo("rollback");
 			});
+	}
+
+	@Test
+	void proxyThatCannotBeChangedFailsTheStart() {
+		for (boolean frozen : List.of(true, false)) {
+			ProxyFactory factory = new ProxyFactory(new Fees(null, null));
+			factory.setFrozen(frozen);
+			factory.setOpaque(!frozen);
+			RUNNER.withBean(Fees.class, () -> (Fees) factory.getProxy())
+				.run((context) -> assertThat(context).getFailure().hasMessageContaining("frozen or opaque proxy"));
+		}
 	}
 
 	@Test
@@ -366,12 +379,13 @@ class RollbackTests {
 
 		/** Waits as a JDBC driver does, which ignores interrupts. */
 		@ReplicatedCommand("book")
-		@Transactional
-		public void book(boolean throwsChecked) throws InterruptedException {
+		@Transactional(noRollbackFor = IllegalStateException.class)
+		public void book(String ending) throws InterruptedException {
 			this.row.acquireUninterruptibly();
-			if (Thread.interrupted() && throwsChecked) {
+			if (Thread.interrupted() && ending.equals("checked")) {
 				throw new InterruptedException();
 			}
+			Assert.state(ending.equals("returns"), "The row is overdrawn");
 		}
 
 		public void unlockRow() {

@@ -50,8 +50,7 @@ public final class RollbackScope {
 		}
 		catch (Throwable ex) {
 			if (this.work.isAborted()) {
-				// @Transactional would commit after a checked exception
-				throw (ex instanceof RuntimeException || ex instanceof Error) ? ex : aborted(ex);
+				throw (ex instanceof AbortedException || ex instanceof Error) ? ex : new AbortedException(ex);
 			}
 			if (this.work.writes() != writes || this.work.hasMutableValues()) {
 				discard(first, ex);
@@ -75,7 +74,7 @@ public final class RollbackScope {
 	 */
 	void checkCommittable() {
 		if (this.work.isAborted()) {
-			throw aborted(null);
+			throw new AbortedException(null);
 		}
 		if (this.caught != null) {
 			throw new IllegalStateException("A handler failed and its exception was caught, but what it may have "
@@ -84,8 +83,17 @@ public final class RollbackScope {
 		}
 	}
 
-	private static IllegalStateException aborted(@Nullable Throwable cause) {
-		return new IllegalStateException("The command was aborted, so none of its changes are committed", cause);
+	/**
+	 * Replaces whatever an aborted handler throws. Transactional advice would commit
+	 * after a checked exception, or after one that it lists in {@code noRollbackFor}.
+	 */
+	@SuppressWarnings("serial")
+	private static final class AbortedException extends RuntimeException {
+
+		AbortedException(@Nullable Throwable cause) {
+			super("The command was aborted, so none of its changes are committed", cause);
+		}
+
 	}
 
 }
