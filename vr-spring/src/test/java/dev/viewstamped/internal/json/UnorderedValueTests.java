@@ -31,6 +31,15 @@ class UnorderedValueTests {
 	}
 
 	@Test
+	void setThatHasBeenReadBackAcceptsAnElementAtAnyPosition() {
+		byte[] stored = this.codec.encode(team(player("b", null)));
+		Team team = this.codec.decode(stored);
+		team.players.add(player("a", null));
+		assertThat(this.codec.decode(this.codec.update(stored, team)).getPlayers()).extracting((player) -> player.name)
+			.containsExactly("a", "b");
+	}
+
+	@Test
 	void elementsThatDifferOnlyInNullAndEmptyAreAccepted() {
 		for (int i = 0; i < 100; i++) {
 			Player empty = player("a", null);

@@ -218,7 +218,9 @@ public final class RoundTripCheck {
 		if (elements.size() != copies.size()) {
 			return Difference.ofValue(written, read);
 		}
-		if (traits.ordered()) {
+		// Every Set is read back with an order, which a getter that sorts it may then
+		// change
+		if (traits.ordered() && !(written instanceof Set && traits.isPlain() && this.purpose != Purpose.DIRTY_CHECK)) {
 			return compareInOrder(elements, copies, map);
 		}
 		if (this.purpose == Purpose.DIRTY_CHECK || !others.ordered() || !others.isPlain()) {
