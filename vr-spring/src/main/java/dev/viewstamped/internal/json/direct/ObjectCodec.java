@@ -21,6 +21,7 @@ import dev.viewstamped.internal.json.mapper.InitializedCollection;
 import dev.viewstamped.internal.json.mapper.NotDirectException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.PropertyWriter;
 
 /**
@@ -71,8 +72,9 @@ final class ObjectCodec implements DirectCodec {
 		int index = this.properties.length;
 		this.properties = Arrays.copyOf(this.properties, index + 1);
 		this.properties[index] = new Property(('"' + written.getName() + "\":").getBytes(StandardCharsets.UTF_8), codec,
-				read.getType().isPrimitive(), source, handle(source, false).asType(GETTER),
-				read.isCreatorProperty() ? read.getCreatorIndex() : -1, setter,
+				read.getType().isPrimitive(),
+				written instanceof BeanPropertyWriter writer && writer.willSuppressNulls(), source,
+				handle(source, false).asType(GETTER), read.isCreatorProperty() ? read.getCreatorIndex() : -1, setter,
 				(read instanceof InitializedCollection collection) ? collection : null);
 	}
 
@@ -116,6 +118,7 @@ final class ObjectCodec implements DirectCodec {
 			out.separate();
 			out.writeRaw(property.label);
 			Object part = property.get(value);
+			NotDirectException.require(part != null || !property.omitsNull);
 			values[i] = property.codec.writeNullable(part, out);
 			immutable &= values[i] == part;
 		}
@@ -191,6 +194,7 @@ final class ObjectCodec implements DirectCodec {
 	 * @param label the name with its quotes and colon
 	 * @param codec the codec for its values
 	 * @param primitive whether its type is primitive
+	 * @param omitsNull whether Jackson leaves it out if it is {@code null}
 	 * @param source the field or getter from which it is written
 	 * @param getter reads that member
 	 * @param argument its index among the creator's arguments, or -1
@@ -198,8 +202,9 @@ final class ObjectCodec implements DirectCodec {
 	 * @param collection set if the field's initializer may determine the kind of
 	 * collection
 	 */
-	private record Property(byte[] label, DirectCodec codec, boolean primitive, Member source, MethodHandle getter,
-			int argument, @Nullable MethodHandle setter, @Nullable InitializedCollection collection) {
+	private record Property(byte[] label, DirectCodec codec, boolean primitive, boolean omitsNull, Member source,
+			MethodHandle getter, int argument, @Nullable MethodHandle setter,
+			@Nullable InitializedCollection collection) {
 
 		@Nullable Object get(Object instance) throws Exception {
 			try {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.introspect.PotentialCreator;
 
@@ -63,11 +64,16 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 
 	/**
 	 * Always include every property, because an omitted empty list would be deserialized
-	 * as {@code null}.
+	 * as {@code null}. Only an {@link Optional} of a class is omitted if it is
+	 * {@code null}, because it would otherwise come back empty, which in a patch means
+	 * something else.
 	 */
 	@Override
 	public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated annotated) {
-		return JsonInclude.Value.empty();
+		boolean mayBeAbsent = annotated instanceof AnnotatedMember member && member.getRawType() == Optional.class
+				&& !member.getDeclaringClass().isRecord();
+		return mayBeAbsent ? JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_NULL)
+				: JsonInclude.Value.empty();
 	}
 
 	/**

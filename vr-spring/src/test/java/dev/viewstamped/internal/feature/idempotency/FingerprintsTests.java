@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.idempotency;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.viewstamped.internal.json.JsonArguments;
 import dev.viewstamped.internal.json.JsonType;
+import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,20 @@ class FingerprintsTests {
 				assertThat(matches(new Any(one), new Any(other))).as("%s and %s", one, other).isEqualTo(one == other);
 			}
 		}
+	}
+
+	@Test
+	void patchReachesItsHandlerWithItsAbsentProperties() {
+		ValueCodec<Contact> codec = ValueCodec.of(Contact.class, ExactJson.mapper());
+		Contact withoutMail = new Contact();
+		withoutMail.mail = Optional.empty();
+		Contact withoutPhone = new Contact();
+		withoutPhone.phone = Optional.empty();
+		Contact received = codec.decode(codec.encode(withoutMail));
+		assertThat(received).usingRecursiveComparison().isEqualTo(withoutMail);
+		assertThat(matches(new Any(received), new Any(codec.decode(codec.encode(withoutPhone))))).isFalse();
+		byte[] both = "{\"mail\":\"a\",\"phone\":\"1\",\"fax\":2}".getBytes(StandardCharsets.UTF_8);
+		assertThat(codec.decode(codec.update(both, withoutMail))).usingRecursiveComparison().isEqualTo(withoutMail);
 	}
 
 	@Test
@@ -176,6 +192,14 @@ class FingerprintsTests {
 	}
 
 	record Rules(LinkedHashMap<String, Object> map, LinkedHashSet<Object> set) {
+	}
+
+	static class Contact {
+
+		@Nullable Optional<String> mail;
+
+		@Nullable Optional<String> phone;
+
 	}
 
 	static class Patch {
