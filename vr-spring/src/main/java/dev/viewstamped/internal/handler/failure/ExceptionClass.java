@@ -2,13 +2,18 @@ package dev.viewstamped.internal.handler.failure;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.security.Principal;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.jspecify.annotations.Nullable;
@@ -152,7 +157,30 @@ final class ExceptionClass {
 				omitted.accept("its field '%s' cannot be read (%s)".formatted(value.getKey(), ex.getMessage()));
 			}
 		}
+		try {
+			exception.getMessage();
+		}
+		catch (RuntimeException ex) {
+			fillMissingFields(exception);
+		}
 		return exception;
+	}
+
+	/**
+	 * Give a message that is computed from the fields something to work on.
+	 */
+	private void fillMissingFields(Exception exception) throws IllegalAccessException {
+		for (SentField sent : this.fields.values()) {
+			Class<?> declared = sent.field().getType();
+			if (sent.field().get(exception) == null) {
+				sent.field()
+					.set(exception, declared.isArray() ? Array.newInstance(declared.componentType(), 0) : Stream
+						.of("…", new ArrayList<>(), new LinkedHashSet<>(), new LinkedHashMap<>(), Optional.empty())
+						.filter(declared::isInstance)
+						.findFirst()
+						.orElse(null));
+			}
+		}
 	}
 
 	/**

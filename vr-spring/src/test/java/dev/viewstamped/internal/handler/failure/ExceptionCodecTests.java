@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,16 +50,41 @@ class ExceptionCodecTests {
 		assertThat(copy.key).isEqualTo(1L);
 	}
 
-	private static NotFound send(NotFound exception) throws Exception {
+	@Test
+	void messageThatIsComputedFromAnOmittedValueDoesNotChangeTheType() throws Exception {
+		assertThat(send(new Invalid("x".repeat(9000), Collections.nCopies(9000, "blank")))).isInstanceOf(Invalid.class)
+			.hasMessage("…: ");
+	}
+
+	@SuppressWarnings("unchecked")
+	private static <E extends Exception> E send(E exception) throws Exception {
 		AllowedExceptions allowed = new AllowedExceptions();
-		allowed.add(NotFound.class);
+		allowed.add(exception.getClass());
 		ExceptionCodec codec = new ExceptionCodec(allowed, ExactJson.mapper());
 		byte[] bytes = codec.write(exception, true);
 		assertThat(bytes).isNotNull().hasSizeLessThanOrEqualTo(ExceptionCodec.MAX_BYTES);
-		return (NotFound) Objects.requireNonNull(codec.read(Objects.requireNonNull(bytes), ""));
+		return (E) Objects.requireNonNull(codec.read(Objects.requireNonNull(bytes), ""));
 	}
 
 	record OrderId(long number) implements Serializable {
+	}
+
+	static class Invalid extends RuntimeException {
+
+		private final String input;
+
+		private final List<String> errors;
+
+		Invalid(String input, List<String> errors) {
+			this.input = input;
+			this.errors = errors;
+		}
+
+		@Override
+		public String getMessage() {
+			return this.input.strip() + ": " + String.join(", ", this.errors);
+		}
+
 	}
 
 	static class NotFound extends RuntimeException {
