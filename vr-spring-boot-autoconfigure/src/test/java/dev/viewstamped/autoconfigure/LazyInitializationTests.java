@@ -12,6 +12,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,7 +52,8 @@ class LazyInitializationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { BehindInterface.class, BehindFactoryBean.class, BehindJdkProxy.class })
+	@ValueSource(classes = { BehindInterface.class, BehindFactoryBean.class, BehindJdkProxy.class,
+			BehindSuperclass.class, BehindUntypedFactoryBean.class })
 	void listenerIsFoundBehindItsDeclaredType(Class<?> configuration) {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
 			.withInitializer(
@@ -64,11 +66,19 @@ class LazyInitializationTests {
 	}
 
 	@Test
-	void listenerThatAppearsOnlyAfterTheStartIsRefused() {
+	void listenerIsFoundBehindASupplierThatDeclaresATypeOfTheJdk() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
-			.withUserConfiguration(Prototype.class)
+			.withBean("mailer", Object.class, OutboxMailer::new, (definition) -> definition.setLazyInit(true))
+			.run((context) -> assertThat(context.getBeanFactory().getSingletonNames()).contains("mailer"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Prototype.class, PrototypeFactoryBean.class })
+	void listenerThatAppearsOnlyAfterTheStartIsRefused(Class<?> configuration) {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+			.withUserConfiguration(configuration)
 			.run((context) -> assertThatThrownBy(() -> context.getBean(Mailer.class))
-				.hasMessageContaining("declared type does not show"));
+				.hasStackTraceContaining("declared type does not show"));
 	}
 
 	record Placed(int number) {
@@ -97,12 +107,11 @@ class LazyInitializationTests {
 
 	}
 
-	static class OutboxMailer implements Mailer {
+	static class PlainMailer implements Mailer {
 
 		private final BlockingQueue<Placed> sent = new LinkedBlockingQueue<>();
 
 		@Override
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
 		public void on(Placed event) {
 			this.sent.add(event);
 		}
@@ -110,6 +119,51 @@ class LazyInitializationTests {
 		@Override
 		public BlockingQueue<Placed> sent() {
 			return this.sent;
+		}
+
+	}
+
+	static class OutboxMailer extends PlainMailer {
+
+		@Override
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		public void on(Placed event) {
+			super.on(event);
+		}
+
+	}
+
+	static class BehindSuperclass {
+
+		@Bean
+		PlainMailer mailer() {
+			return new OutboxMailer();
+		}
+
+	}
+
+	static class BehindUntypedFactoryBean implements FactoryBean<Object> {
+
+		private @Nullable Mailer mailer;
+
+		@Override
+		public Object getObject() {
+			this.mailer = new OutboxMailer();
+			return this.mailer;
+		}
+
+		@Override
+		public @Nullable Class<?> getObjectType() {
+			return (this.mailer != null) ? Mailer.class : null;
+		}
+
+	}
+
+	static class PrototypeFactoryBean extends BehindFactoryBean {
+
+		@Override
+		public boolean isSingleton() {
+			return false;
 		}
 
 	}
@@ -175,6 +229,10 @@ class LazyInitializationTests {
 
 	}
 
+	static class Unrelated {
+
+	}
+
 	static class ByField {
 
 		@Autowired
@@ -192,8 +250,8 @@ class LazyInitializationTests {
 		}
 
 		@Bean
-		StringBuilder unrelated() {
-			return new StringBuilder();
+		Unrelated unrelated() {
+			return new Unrelated();
 		}
 
 	}

@@ -14,6 +14,7 @@ import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
@@ -47,8 +48,11 @@ public record CandidateBean(String name, Class<?> type, BooleanSupplier singleto
 	 */
 	public static List<CandidateBean> allIn(ConfigurableListableBeanFactory beanFactory) {
 		List<CandidateBean> beans = new ArrayList<>();
-		for (String name : beanFactory.getBeanNamesForType(Object.class)) {
-			Class<?> type = typeOf(beanFactory, name);
+		for (String listed : beanFactory.getBeanNamesForType(Object.class)) {
+			// A FactoryBean is listed in place of a product whose type it does not know
+			// yet
+			String name = BeanFactoryUtils.transformedBeanName(listed);
+			Class<?> type = name.equals(listed) ? typeOf(beanFactory, name) : Object.class;
 			if (type != null) {
 				beans.add(new CandidateBean(name, type, () -> beanFactory.isSingleton(name),
 						() -> beanFactory.getBean(name)));

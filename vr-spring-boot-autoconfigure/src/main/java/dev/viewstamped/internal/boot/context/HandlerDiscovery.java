@@ -4,7 +4,6 @@ import java.util.List;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.CandidateBean;
-import dev.viewstamped.internal.handler.FrameworkClasses;
 import dev.viewstamped.internal.template.proxy.HandlerAdvisor;
 import dev.viewstamped.internal.template.proxy.RollbackAdvisor;
 import dev.viewstamped.internal.template.proxy.ServiceProxyFactoryBean;
@@ -48,8 +47,7 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 			.filter((bean) -> !ServiceProxyFactoryBean.isProxy(bean))
 			.toList();
 		if (!this.group.settings().isWitness()) {
-			FrameworkClasses frameworks = new FrameworkClasses(packages);
-			beans = beans.stream().map((bean) -> this.hidden.reveal(bean, frameworks)).toList();
+			beans = beans.stream().map((bean) -> this.hidden.reveal(bean, packages)).toList();
 			this.hidden.allowOnly(beans);
 		}
 		this.group.register(beans);
