@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.PartitionKey;
 import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.Query;
@@ -36,6 +37,11 @@ public final class Blobs {
 		this.blobs.merge(command.keys().get(0), "+", String::concat);
 	}
 
+	@ReplicatedCommand
+	public String echo(EchoBlob command) {
+		return "a".repeat(command.length());
+	}
+
 	@ReplicatedQuery
 	public String join(JoinBlobs query) {
 		return query.keys().stream().map(this.blobs::get).collect(Collectors.joining());
@@ -55,6 +61,9 @@ public final class Blobs {
 	 * Writes to the first partition without reading it, and only declares the others.
 	 */
 	record PutBlob(@PartitionKey List<String> keys, String letter, int length) implements Command<Void> {
+	}
+
+	record EchoBlob(@IdempotencyKey String id, @PartitionKey List<String> keys, int length) implements Command<String> {
 	}
 
 	record ExtendBlob(@PartitionKey List<String> keys) implements Command<Void> {

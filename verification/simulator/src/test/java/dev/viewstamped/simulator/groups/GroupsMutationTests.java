@@ -87,6 +87,12 @@ class GroupsMutationTests {
 			new Mutation("lets an old call wait no longer than a new one",
 					NaiveRule.replace("2 * (nowNanos - sinceNanos)", "0"), "oldCallKeepsItsPlaceBehindSlowTransactions",
 					0, "L10-LIVENESS-SERVED"),
+			new Mutation("takes the start of a call from the clock of its coordinator",
+					NaiveRule
+						.replace("Math.max(0, this.claim.nowNanos() - this.claim.sinceNanos()) + ageNanos()",
+								"this.claim.sinceNanos()")
+						.and("invocation.timestampNanos() - lock.ageNanos()", "lock.ageNanos()"),
+					"transactionKeepsItsPlaceWhateverTheClockOfItsCoordinator", 0, "L10-LIVENESS-SERVED"),
 			new Mutation("pauses the moves for a fixed time when a call starves",
 					NaiveRule.replace("Math.min(2 * ageNanos, MAX_HOLD_BACK_NANOS)", "STARVING_NANOS"),
 					"slowCallWithManyPartitionsGetsItsTurnBetweenMoves", 0, "L10-LIVENESS-SERVED"),

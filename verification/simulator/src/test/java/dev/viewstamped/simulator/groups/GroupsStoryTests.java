@@ -298,6 +298,33 @@ class GroupsStoryTests {
 	}
 
 	/**
+	 * The transaction's coordinator is ahead, so by its clock the call is younger than
+	 * all that group 1 will receive in the next seconds.
+	 */
+	@Test
+	void transactionKeepsItsPlaceWhateverTheClockOfItsCoordinator() {
+		tell(SINGLE, 2, (story) -> {
+			story.advanceClocks(0, 5000);
+			Hold commit = story.holdNext(COMMIT);
+			story.await(story.write(X, Y));
+			commit.await();
+			Plan earlier = story.plan(2, V, Y);
+			Future<?> transaction = story.calls().update(story.client(), List.of(V, Y), earlier);
+			story.runFor(20);
+			Plan later = story.plan(1, Y);
+			Future<?> local = story.calls().update(story.client(), List.of(Y), later);
+			story.runFor(20);
+			commit.release();
+			story.await(transaction);
+			story.await(local);
+			story.runFor(20);
+			List<Integer> list = story.committed().list(Y);
+			InvariantViolation.check(list.indexOf(earlier.token()) < list.indexOf(later.token()), "L10-LIVENESS-SERVED",
+					"a younger call has overtaken the transaction");
+		});
+	}
+
+	/**
 	 * Every move takes some of the call's partitions, and locking the other groups takes
 	 * longer than a move.
 	 */

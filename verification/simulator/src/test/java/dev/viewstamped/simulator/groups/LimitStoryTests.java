@@ -11,6 +11,7 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.shard.model.ShardDescription;
 import dev.viewstamped.simulator.check.InvariantViolation;
+import dev.viewstamped.simulator.groups.Blobs.EchoBlob;
 import dev.viewstamped.simulator.groups.Blobs.ExtendBlob;
 import dev.viewstamped.simulator.groups.Blobs.JoinBlobs;
 import dev.viewstamped.simulator.groups.Blobs.ListBlobs;
@@ -111,6 +112,15 @@ class LimitStoryTests {
 		tellWithQuota(SINGLE, 2, 1, QUOTA, (story) -> {
 			story.await(put(story, 10 * BLOB, Y));
 			story.await(story.client().operations().submit(new PutBlob(List.of(Y, X), "b", 10 * BLOB)));
+		});
+	}
+
+	@Test
+	void rememberedCallsTakeTheirShareOfTheQuotaOfTheGroupThatStoresThem() {
+		tellWithQuota(SINGLE, 2, 1, QUOTA, (story) -> {
+			story.await(story.client().operations().submit(new EchoBlob("first", List.of(Y, X), 3 * BLOB)));
+			assertFails(story, story.client().operations().submit(new EchoBlob("second", List.of(Y, X), 1)),
+					"New idempotency keys are refused");
 		});
 	}
 

@@ -120,7 +120,7 @@ public final class IdempotencyStore implements Deduplicator {
 		if (first != null) {
 			return replay(first, handler, message, context);
 		}
-		checkCapacity(view, context);
+		checkCapacity(view, owner, context);
 		// The handler may modify its arguments
 		byte[] fingerprint = this.fingerprints.of(handler.type().message(), message);
 		context.identifyBy(id);
@@ -187,9 +187,9 @@ public final class IdempotencyStore implements Deduplicator {
 		return CallIds.uuid(digest.getLong(), digest.getLong());
 	}
 
-	private void checkCapacity(StateView view, CallContext context) {
+	private void checkCapacity(StateView view, @Nullable Partition owner, CallContext context) {
 		long usedBytes = sizeBytes(view::tree);
-		long limitBytes = this.settings.limitBytes(context.quota().quotaBytes());
+		long limitBytes = this.settings.limitBytes(context.quotaOf(owner).quotaBytes());
 		if (usedBytes < limitBytes) {
 			return;
 		}

@@ -35,6 +35,8 @@ public final class CallContext implements InternalCommandContext {
 
 	private final StateQuota quota;
 
+	private final @Nullable Transaction transaction;
+
 	private final HandlerEnvironment environment;
 
 	private final RollbackScope rollback;
@@ -60,11 +62,12 @@ public final class CallContext implements InternalCommandContext {
 	 * @param quota the quota, with the size of the state before the command
 	 */
 	CallContext(CommandOrigin origin, Invocation invocation, UnitOfWork work, StateQuota quota,
-			HandlerEnvironment environment) {
+			@Nullable Transaction transaction, HandlerEnvironment environment) {
 		this.origin = origin;
 		this.invocation = invocation;
 		this.work = work;
 		this.quota = quota;
+		this.transaction = transaction;
 		this.environment = environment;
 		this.rollback = new RollbackScope(work, () -> {
 			this.published = null;
@@ -189,6 +192,16 @@ public final class CallContext implements InternalCommandContext {
 
 	public StateQuota quota() {
 		return this.quota;
+	}
+
+	/**
+	 * Return the quota of the group that stores a declared partition, or the global
+	 * state.
+	 */
+	public StateQuota quotaOf(@Nullable Partition partition) {
+		StateQuota remote = (partition != null && this.transaction != null)
+				? this.transaction.quotaOf(partition, this.quota.layout()) : null;
+		return (remote != null) ? remote : this.quota;
 	}
 
 	/**

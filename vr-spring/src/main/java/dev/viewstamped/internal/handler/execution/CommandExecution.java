@@ -87,7 +87,7 @@ final class CommandExecution {
 		UnitOfWork work = new UnitOfWork(this.inline ? head::entries : head.snapshot()::map,
 				invocation.timestampNanos(), new Versions(invocation.protocol(), invocation.level()));
 		this.work = work;
-		this.context = new CallContext(origin, invocation, work, quota, environment);
+		this.context = new CallContext(origin, invocation, work, quota, transaction, environment);
 		if (this.handler.type().kind() == HandlerKind.QUERY) {
 			work.makeReadOnly();
 		}

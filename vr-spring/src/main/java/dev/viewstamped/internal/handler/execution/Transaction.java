@@ -2,6 +2,7 @@ package dev.viewstamped.internal.handler.execution;
 
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,12 @@ public interface Transaction {
 	 * @return the unit of work, or {@code null} if the partition is local
 	 */
 	@Nullable UnitOfWork workOf(Partition partition, UnitOfWork local);
+
+	/**
+	 * Return the quota of the group that owns a declared partition.
+	 * @return the quota, or {@code null} if the partition is local
+	 */
+	@Nullable StateQuota quotaOf(Partition partition, StateLayout layout);
 
 	/**
 	 * Return why the handler's outcome does not count, because a fetch has failed or

@@ -27,12 +27,13 @@ public sealed interface ShardMessage<R> {
 	 * @param coordinatorId the ID of that group
 	 * @param command the name of the command, for operators
 	 * @param prefixes the prefixes of the partitions, or of the slots
-	 * @param sinceNanos when the call first asked. Older calls get a lock first
+	 * @param ageNanos how long the call has been trying. Older calls get a lock first. It
+	 * is no point in time, because the clocks of the groups differ
 	 * @param need what an earlier attempt of the call would have added to the group, if
 	 * it was deferred for lack of room
 	 */
-	record Lock(UUID attempt, int coordinator, UUID coordinatorId, String command, List<byte[]> prefixes,
-			long sinceNanos, @Nullable Need need) implements ShardMessage<Grant> {
+	record Lock(UUID attempt, int coordinator, UUID coordinatorId, String command, List<byte[]> prefixes, long ageNanos,
+			@Nullable Need need) implements ShardMessage<Grant> {
 
 		public boolean locksSlots() {
 			return Partition.isSlot(this.prefixes.get(0));

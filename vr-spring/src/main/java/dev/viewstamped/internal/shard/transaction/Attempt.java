@@ -19,6 +19,7 @@ import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.StateGrowth;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.shard.member.ShardContext;
@@ -117,7 +118,8 @@ final class Attempt implements Transaction {
 			return;
 		}
 		Lock lock = new Lock(this.id, this.context.local().number(), this.context.groupId(), this.claim.command(),
-				step.prefixes(), this.claim.sinceNanos(), this.earlierNeeds.get(step.group().number()));
+				step.prefixes(), Math.max(0, this.claim.nowNanos() - this.claim.sinceNanos()) + ageNanos(),
+				this.earlierNeeds.get(step.group().number()));
 		this.context.messenger()
 			.lock(step.group(), lock, this.context.commandTimeout(), (grant) -> granted(step, lock, grant),
 					this::abort);
@@ -231,6 +233,12 @@ final class Attempt implements Transaction {
 	public @Nullable UnitOfWork workOf(Partition partition, UnitOfWork local) {
 		RemotePartitions remote = this.byPartition.get(partition);
 		return (remote != null) ? remote.work(local) : null;
+	}
+
+	@Override
+	public @Nullable StateQuota quotaOf(Partition partition, StateLayout layout) {
+		RemotePartitions remote = this.byPartition.get(partition);
+		return (remote != null) ? remote.quota(layout) : null;
 	}
 
 	@Override

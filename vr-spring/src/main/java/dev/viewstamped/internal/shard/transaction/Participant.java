@@ -49,18 +49,20 @@ public final class Participant {
 
 	public HandlerResult lock(Lock lock, ShardCommand command) {
 		ShardState head = command.head();
+		Invocation invocation = command.invocation();
+		// A move precedes all calls
+		long sinceNanos = lock.locksSlots() ? 0 : invocation.timestampNanos() - lock.ageNanos();
 		Deferral obstacle = obstacleTo(lock, head);
 		if (obstacle != null) {
 			this.queue.leave(lock.attempt());
 			if (obstacle.kind() == Deferral.Kind.MOVED) {
-				this.queue.delayedByMove(lock.prefixes(), lock.sinceNanos(), command.invocation().timestampNanos());
+				this.queue.delayedByMove(lock.prefixes(), sinceNanos, invocation.timestampNanos());
 			}
 			return command.defer(obstacle);
 		}
-		Invocation invocation = command.invocation();
 		Ownership ownership = head.ownership();
-		Admission admission = this.queue.admit(lock.attempt(), lock.prefixes(), lock.sinceNanos(),
-				invocation.timestampNanos(), ownership);
+		Admission admission = this.queue.admit(lock.attempt(), lock.prefixes(), sinceNanos, invocation.timestampNanos(),
+				ownership);
 		if (admission.signal() != null) {
 			return HandlerResult.parked(admission.signal());
 		}

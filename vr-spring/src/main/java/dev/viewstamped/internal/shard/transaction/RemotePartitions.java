@@ -142,12 +142,16 @@ final class RemotePartitions {
 		this.changes.refine((name) -> Objects.requireNonNull(this.trees.get(name)));
 	}
 
+	StateQuota quota(StateLayout layout) {
+		return new StateQuota(this.grant.quotaBytes(), layout, StateSize.of(this.grant.usedBytes()));
+	}
+
 	/**
 	 * Return what the changes add to the participant.
 	 * @throws HandlerRefusal if that exceeds its quota, whatever other transactions do
 	 */
 	StateGrowth checkedGrowth(StateLayout layout) {
-		StateQuota quota = new StateQuota(this.grant.quotaBytes(), layout, StateSize.of(this.grant.usedBytes()));
+		StateQuota quota = quota(layout);
 		StateGrowth growth = this.changes.growth(layout);
 		if (quota.check(growth, false) == null) {
 			return growth;
