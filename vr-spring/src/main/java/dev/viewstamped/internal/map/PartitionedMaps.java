@@ -79,6 +79,14 @@ public final class PartitionedMaps {
 		return false;
 	}
 
+	/**
+	 * Return whether a tree holds what a group knows about its maps, and not their
+	 * entries.
+	 */
+	public static boolean describesMaps(String tree) {
+		return tree.equals(TREE) || tree.equals(MapStatus.MAP);
+	}
+
 	static boolean contains(Tree list, String map) {
 		return list.size() > 0 && list.contains(MapStatus.keyOf(map));
 	}

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.handler.execution;
 
 import java.nio.charset.StandardCharsets;
 
-import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.protocol.state.ChangeObserver;
 import dev.viewstamped.internal.protocol.state.StateSize;
@@ -26,7 +25,7 @@ public final class ChangesSize implements ChangeObserver {
 	 * on what else a group stores.
 	 */
 	public static long of(String tree, byte[] key, byte @Nullable [] after) {
-		if (tree.equals(MapStatus.MAP) || tree.equals(PartitionedMaps.TREE)) {
+		if (PartitionedMaps.describesMaps(tree)) {
 			return 0;
 		}
 		return StateSize.ENTRY_OVERHEAD_BYTES + tree.getBytes(StandardCharsets.UTF_8).length + key.length
