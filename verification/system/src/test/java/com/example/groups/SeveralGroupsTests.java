@@ -11,8 +11,14 @@ import com.example.groups.NoteCache.AllNotes;
 import com.example.groups.Wallets.Booked;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.EventsMissed;
+import dev.viewstamped.PartitionKey;
+import dev.viewstamped.PartitionedMap;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.internal.map.key.Partition;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -20,10 +26,14 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.aop.Advisor;
+import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Role;
 import org.springframework.util.Assert;
 import org.springframework.web.client.RestClient;
 
@@ -87,18 +97,29 @@ class SeveralGroupsTests {
 		cache.notes.put("removed", "");
 		cache.missed(new EventsMissed(1));
 		assertThat(cache.notes.keySet()).containsExactlyInAnyOrderElementsOf(keys);
+		assertThat(vr.queryAllInPages(new AllNotes()).spliterator().trySplit()).as("pages that are read ahead")
+			.isNull();
 		assertThat(vr.queryAllInPages(new AllNotes()).mapToInt(Map::size).max()).hasValue(2);
+	}
+
+	@Test
+	void adviceThatCatchesCommitsTheFailedAttemptInNoGroup() {
+		List<String> keys = List.of(keysIn(0, 1).get(0), keysIn(1, 1).get(0));
+		Counters counters = bean(Counters.class);
+		assertThat(counters.count(keys, true)).isEqualTo(List.of(1L, 1L));
+		assertThat(counters.count(keys, false)).isEqualTo(List.of(2L, 2L));
 	}
 
 	@Test
 	void endpointNamesTheGroupOfAKey() {
 		String owners = get("").get("slotOwners").stringValue();
-		for (String path : List.of("/notes/ann/2026", "/notes/42", "/pages/42")) {
+		for (String path : List.of("/notes/ann/2026", "/notes/42", "/pages/42", "/shelves/TOP")) {
 			assertThat(get(path).get("group").intValue())
 				.isEqualTo(owners.charAt(get(path).get("slot").intValue()) - '0');
 		}
 		assertThat(get("/notes/42").get("slot")).as("the type of a key decides")
 			.isNotEqualTo(get("/pages/42").get("slot"));
+		assertThat(get("/shelves/TOP").get("slot").intValue()).isEqualTo(Partition.of(Shelf.TOP).slot());
 		assertThat(get("/pages/ann").get("message").stringValue()).contains("is not a Long");
 		assertThat(get("/nothing/ann").get("message").stringValue()).contains("no partitioned map");
 		assertThat(get("/notes").get("message").stringValue()).contains("/groups/{map}/{key}");
@@ -125,12 +146,57 @@ class SeveralGroupsTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	@Import({ Notes.class, NoteCache.class, Wallets.class })
+	@Import({ Notes.class, NoteCache.class, Wallets.class, Counters.class })
 	static class Application {
 
 		@Bean
 		Statements statements() {
 			return statements;
+		}
+
+		@Bean
+		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+		static Advisor fallback() {
+			NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor((MethodInterceptor) (call) -> {
+				try {
+					return call.proceed();
+				}
+				catch (IllegalStateException ex) {
+					return call.getMethod().invoke(call.getThis(), call.getArguments()[0], false);
+				}
+			});
+			advisor.setMappedName("count");
+			advisor.setClassFilter(Counters.class::equals);
+			return advisor;
+		}
+
+	}
+
+	static class Counters {
+
+		private final PartitionedMap<String, Long> counts;
+
+		Counters(ReplicatedState state) {
+			this.counts = state.partitionedMap("counts", String.class, Long.class);
+			state.partitionedMap("shelves", Shelf.class, String.class);
+		}
+
+		@ReplicatedCommand("count")
+		public List<Long> count(@PartitionKey List<String> keys, boolean fails) {
+			List<Long> counted = keys.stream().map((key) -> this.counts.merge(key, 1L, Long::sum)).toList();
+			Assert.state(!fails, "The gateway is down");
+			return counted;
+		}
+
+	}
+
+	enum Shelf {
+
+		TOP;
+
+		@Override
+		public String toString() {
+			return "The top shelf";
 		}
 
 	}

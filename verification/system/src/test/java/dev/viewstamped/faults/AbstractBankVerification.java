@@ -56,9 +56,10 @@ abstract class AbstractBankVerification extends AbstractRegisterVerification {
 		startMember(id, group, addressesOf(group));
 	}
 
-	void startMember(int id, int group, String addresses) throws IOException {
+	void startMember(int id, int group, String addresses, String... further) throws IOException {
 		List<String> arguments = new ArrayList<>(
 				List.of("--vr.members=" + addresses, "--vr.storage.mode=" + this.storage));
+		arguments.addAll(List.of(further));
 		if (group > 0) {
 			arguments.addAll(List.of("--vr.groups.number=" + group, "--vr.groups.first=" + addressesOf(0)));
 		}

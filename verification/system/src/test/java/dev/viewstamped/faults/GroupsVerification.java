@@ -176,8 +176,21 @@ class GroupsVerification extends AbstractBankVerification {
 	void stoppedGroupHoldsUpOnlyItsOwnPartitions() throws Exception {
 		this.members = 1;
 		this.storage = "durable";
-		startGroups(3);
+		startGroups(2);
+		writeEntries(30_000);
+		startMember(first(2), 2, addressesOf(2), "--vr.limits.state-size=1MB");
+		await("the endpoint names the stalled move",
+				() -> GroupDriver.describe(0, "/groups")
+					.at("/groups/2")
+					.toString()
+					.contains("its quota has stalled the move"));
+		kill(first(2));
+		startMember(first(2));
+		await("the move has completed", () -> slots(0).equals(dueSlots(3)));
 		List<String> accounts = IntStream.range(0, 3).mapToObj((group) -> accountsOf(group).get(0)).toList();
+		assertThat(accounts)
+			.map((account) -> GroupDriver.describe(first(1), "/groups/accounts/" + account).path("group").asInt(-1))
+			.containsExactly(0, 1, 2);
 		for (int stopped : List.of(2, 0)) {
 			int running = 2 - stopped;
 			kill(first(stopped));

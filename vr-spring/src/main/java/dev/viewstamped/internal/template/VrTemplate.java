@@ -170,6 +170,12 @@ public class VrTemplate implements VrOperations {
 				return true;
 			}
 
+			/** A parallel stream would otherwise read all pages into memory. */
+			@Override
+			public @Nullable Spliterator<R> trySplit() {
+				return null;
+			}
+
 		}, false);
 	}
 

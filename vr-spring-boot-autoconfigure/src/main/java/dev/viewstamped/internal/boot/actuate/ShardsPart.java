@@ -8,13 +8,13 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.group.Partitioning;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -74,7 +74,7 @@ final class ShardsPart implements EndpointPart {
 		}
 		int slot;
 		try {
-			Object key = JsonMapper.shared().convertValue(mapAndKey[1], type);
+			Object key = ExactJson.mapper().convertValue(mapAndKey[1], type);
 			Assert.notNull(key, "The key is null");
 			slot = Partition.of(key).slot();
 		}
