@@ -218,9 +218,10 @@ public final class RoundTripCheck {
 		if (elements.size() != copies.size()) {
 			return Difference.ofValue(written, read);
 		}
-		// Every Set is read back with an order, which a getter that sorts it may then
-		// change
-		if (traits.ordered() && !(written instanceof Set && traits.isPlain() && this.purpose != Purpose.DIRTY_CHECK)) {
+		// A hash set is read back with an order, which a getter that sorts it may change
+		boolean maySort = written instanceof Set && traits.isPlain() && others.isPlain()
+				&& this.purpose != Purpose.DIRTY_CHECK;
+		if (traits.ordered() && !maySort) {
 			return compareInOrder(elements, copies, map);
 		}
 		if (this.purpose == Purpose.DIRTY_CHECK || !others.ordered() || !others.isPlain()) {
