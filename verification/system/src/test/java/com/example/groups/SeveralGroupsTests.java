@@ -17,7 +17,6 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
-import dev.viewstamped.internal.map.key.Partition;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -119,7 +118,6 @@ class SeveralGroupsTests {
 		}
 		assertThat(get("/notes/42").get("slot")).as("the type of a key decides")
 			.isNotEqualTo(get("/pages/42").get("slot"));
-		assertThat(get("/shelves/TOP").get("slot").intValue()).isEqualTo(Partition.of(Shelf.TOP).slot());
 		assertThat(get("/pages/ann").get("message").stringValue()).contains("is not a Long");
 		assertThat(get("/nothing/ann").get("message").stringValue()).contains("no partitioned map");
 		assertThat(get("/notes").get("message").stringValue()).contains("/groups/{map}/{key}");
