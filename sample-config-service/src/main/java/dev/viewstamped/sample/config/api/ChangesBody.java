@@ -85,11 +85,12 @@ record ChangesBody(@Schema(requiredMode = Schema.RequiredMode.REQUIRED) @Nullabl
 			Precondition precondition = (this.ifRevision != null) ? Precondition.atRevision(this.ifRevision)
 					: Precondition.NONE;
 			if (this.value == null) {
-				return new Change(id, deletes ? Change.Type.DELETE : Change.Type.CHECK, null, precondition, false);
+				return new Change(id, deletes ? Change.Type.DELETE : Change.Type.CHECK, null, precondition, false,
+						null);
 			}
 			Content content = Boolean.TRUE.equals(this.secret) ? encryptor.encrypt(id, this.value)
 					: Content.plain(this.value);
-			return new Change(id, Change.Type.PUT, content, precondition, this.secret != null);
+			return new Change(id, Change.Type.PUT, content, precondition, this.secret != null, null);
 		}
 
 	}

@@ -83,7 +83,7 @@ class ConfigController {
 				? this.secrets.encrypting(idempotencyKey,
 						(encryptor) -> apply("put", Change.put(id, encryptor.encrypt(id, value), precondition),
 								body.comment(), idempotencyKey, response))
-				: apply("put", new Change(id, Change.Type.PUT, Content.plain(value), precondition, mayDeclassify),
+				: apply("put", new Change(id, Change.Type.PUT, Content.plain(value), precondition, mayDeclassify, null),
 						body.comment(), idempotencyKey, response);
 		if (!result.conflicts().isEmpty()) {
 			throw EntityTags.preconditionFailed(result.conflicts().get(0).revision());

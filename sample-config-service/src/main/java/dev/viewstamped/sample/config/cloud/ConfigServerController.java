@@ -169,7 +169,7 @@ class ConfigServerController {
 		ownersOfSecrets(listing, applications)
 			.forEach((application) -> this.permissions.require(Role.CLIENT, application));
 		Map<String, String> values = new LinkedHashMap<>();
-		listing.entries().forEach((key, entry) -> values.put(key, this.secrets.reveal(entry.id(), entry.content())));
+		listing.inOrder().forEach((entry) -> values.put(entry.key(), this.secrets.reveal(entry.id(), entry.content())));
 		String suffix = listing.profile().equals(FindSources.ALL_PROFILES) ? "" : "-" + listing.profile();
 		return new PropertySource(listing.application() + suffix, values, secretKeys(listing));
 	}

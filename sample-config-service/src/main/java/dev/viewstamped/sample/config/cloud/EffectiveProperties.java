@@ -3,11 +3,10 @@ package dev.viewstamped.sample.config.cloud;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,7 +20,8 @@ import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.util.PropertyPlaceholderHelper;
 
 /**
- * An application's effective properties, merged from its property sources.
+ * An application's effective properties, merged from its property sources, in the order
+ * in which it binds them.
  */
 final class EffectiveProperties {
 
@@ -31,7 +31,7 @@ final class EffectiveProperties {
 	/** Limits the size and the work, since nested placeholders multiply both. */
 	private static final int MAX_SUBSTITUTED_CHARACTERS = 8 * 1024 * 1024;
 
-	private final SortedMap<String, String> values = new TreeMap<>();
+	private final Map<String, String> values = new LinkedHashMap<>();
 
 	private final Set<String> secretKeys = new HashSet<>();
 
@@ -55,7 +55,7 @@ final class EffectiveProperties {
 		}
 	}
 
-	SortedMap<String, String> unresolved() {
+	Map<String, String> unresolved() {
 		return this.values;
 	}
 
@@ -63,9 +63,9 @@ final class EffectiveProperties {
 	 * Replace each placeholder with the value of its key, or with its default. A
 	 * placeholder that has neither is left unchanged, and so is the text of a secret.
 	 */
-	SortedMap<String, String> resolved() {
+	Map<String, String> resolved() {
 		Resolution resolution = new Resolution();
-		SortedMap<String, String> resolved = new TreeMap<>();
+		Map<String, String> resolved = new LinkedHashMap<>();
 		this.values.forEach(
 				(key, value) -> resolved.put(key, this.secretKeys.contains(key) ? value : resolution.of(key, value)));
 		return resolved;

@@ -5,22 +5,23 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+
+import dev.viewstamped.sample.config.store.ConfigListing;
+import dev.viewstamped.sample.config.web.ApiException;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.http.HttpStatus;
-import dev.viewstamped.sample.config.store.ConfigListing;
-import dev.viewstamped.sample.config.web.ApiException;
 
 /**
  * Writes sources as files that an import reads back identically.
@@ -40,8 +41,8 @@ final class ExportedFiles {
 	 * @throws ApiException if the format cannot express one of its keys
 	 */
 	byte[] file(ConfigListing listing, PropertyFormat format) {
-		SortedMap<String, String> values = new TreeMap<>();
-		listing.entries().forEach((key, entry) -> values.put(key, CipherValues.export(entry.content())));
+		Map<String, String> values = new LinkedHashMap<>();
+		listing.inOrder().forEach((entry) -> values.put(entry.key(), CipherValues.export(entry.content())));
 		String comment = nameOf(listing).toComment();
 		String text = switch (format) {
 			case PROPERTIES -> properties(comment, values);
@@ -55,7 +56,7 @@ final class ExportedFiles {
 	 * Spring Boot reads properties files as ISO-8859-1, and editors as UTF-8. ASCII suits
 	 * both.
 	 */
-	private static String properties(String comment, SortedMap<String, String> values) {
+	private static String properties(String comment, Map<String, String> values) {
 		for (String key : values.keySet()) {
 			if (key.endsWith("[]") || !key.equals(key.trim())) {
 				throw ApiException.of(HttpStatus.UNPROCESSABLE_CONTENT, "Spring Boot would not read the key '" + key
@@ -71,9 +72,9 @@ final class ExportedFiles {
 	 * Nested keys are easier to read, but some keys and values survive only in a flat
 	 * file.
 	 */
-	private String nestedOr(PropertyFormat format, SortedMap<String, String> values, Supplier<String> flat) {
-		String nested = format.write(values);
-		Map<String, String> read = new HashMap<>();
+	private String nestedOr(PropertyFormat format, Map<String, String> values, Supplier<String> flat) {
+		String nested = format.write(values, false);
+		Map<String, String> read = new LinkedHashMap<>();
 		try {
 			new FileParser(new Expansion(this.limits), null, (warning) -> {
 			}).parse(null, format, nested.getBytes(StandardCharsets.UTF_8))
@@ -82,10 +83,10 @@ final class ExportedFiles {
 		catch (ApiException ex) {
 			return flat.get();
 		}
-		return read.equals(values) ? nested : flat.get();
+		return List.copyOf(read.entrySet()).equals(List.copyOf(values.entrySet())) ? nested : flat.get();
 	}
 
-	private static String flatYaml(SortedMap<String, String> values) {
+	private static String flatYaml(Map<String, String> values) {
 		DumperOptions options = new DumperOptions();
 		options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
 		options.setDefaultScalarStyle(DumperOptions.ScalarStyle.DOUBLE_QUOTED);

@@ -1,9 +1,11 @@
 package dev.viewstamped.sample.config.file;
 
 import java.nio.charset.Charset;
+import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Collections;
+import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +15,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 import dev.viewstamped.sample.config.store.FindSources;
 import dev.viewstamped.sample.config.store.Names;
@@ -33,7 +34,8 @@ final class ImportedFiles {
 
 	private static final String ON_PROFILE = "spring.config.activate.onprofile";
 
-	private final SortedMap<SourceName, SortedMap<String, Property>> sources = new TreeMap<>();
+	/** The documents of each source, highest precedence first. */
+	private final SortedMap<SourceName, Deque<Map<String, Property>>> documents = new TreeMap<>();
 
 	/** The values that have a profile because of their document, not their file name. */
 	private final Set<Property> activated = new HashSet<>();
@@ -69,7 +71,7 @@ final class ImportedFiles {
 				files.add(file.path(), file.source(), file.format(), file.content());
 			}
 		}
-		if (files.sources.isEmpty()) {
+		if (files.documents.isEmpty()) {
 			throw ApiException.badRequest("The parameter 'only' matches no application in the archive");
 		}
 		files.warnAboutChangedPrecedence();
@@ -77,13 +79,13 @@ final class ImportedFiles {
 	}
 
 	private void add(@Nullable String file, SourceName source, PropertyFormat format, byte[] content) {
-		SortedMap<String, Property> own = entriesOf(source);
+		Deque<Map<String, Property>> own = documentsOf(source);
 		for (Map<String, Property> document : this.parser.parse(file, format, content)) {
 			Set<String> profiles = removeProfiles(document, source);
 			document.forEach(this::checkReservedKey);
 			if (profiles.isEmpty() || source.hasProfile()) {
 
-				override(own, document);
+				own.push(document);
 				continue;
 			}
 			this.activated.addAll(document.values());
@@ -93,24 +95,31 @@ final class ImportedFiles {
 					document.forEach((key, property) -> this.expansion.add(key.length() + property.value().length(), 0,
 							property.position()));
 				}
-				override(entriesOf(new SourceName(source.application(), profile)), document);
+				documentsOf(new SourceName(source.application(), profile)).push(document);
 			}
 		}
 	}
 
-	private SortedMap<String, Property> entriesOf(SourceName source) {
-		return this.sources.computeIfAbsent(source, (name) -> new TreeMap<>());
+	private Deque<Map<String, Property>> documentsOf(SourceName source) {
+		return this.documents.computeIfAbsent(source, (name) -> new ArrayDeque<>());
 	}
 
 	/**
-	 * As in Spring Boot, a list is overridden as a whole.
+	 * As in Spring Boot, a list is overridden as a whole, and the keys of a document come
+	 * before those of the documents that it overrides.
 	 */
-	private static void override(SortedMap<String, Property> entries, Map<String, Property> document) {
-		for (String name : document.keySet().stream().map(Names::withoutIndex).collect(Collectors.toSet())) {
-			entries.remove(name);
-			entries.subMap(name + "[0", name + "[:").keySet().removeIf((key) -> Names.withoutIndex(key).equals(name));
+	private static Map<String, Property> merge(Deque<Map<String, Property>> documents) {
+		Map<String, Property> entries = new LinkedHashMap<>();
+		Set<String> overridden = new HashSet<>();
+		for (Map<String, Property> document : documents) {
+			document.forEach((key, property) -> {
+				if (!overridden.contains(Names.withoutIndex(key))) {
+					entries.put(key, property);
+				}
+			});
+			document.keySet().forEach((key) -> overridden.add(Names.withoutIndex(key)));
 		}
-		entries.putAll(document);
+		return entries;
 	}
 
 	/**
@@ -171,9 +180,10 @@ final class ImportedFiles {
 	 * even the shared one. This service cannot tell it from the application's own file.
 	 */
 	private void warnAboutChangedPrecedence() {
-		this.sources.forEach((source, entries) -> {
+		Map<SourceName, Map<String, Property>> sources = sources();
+		sources.forEach((source, entries) -> {
 			SourceName shared = new SourceName(FindSources.ALL_APPLICATIONS, source.profile());
-			Map<String, Property> sharedEntries = this.sources.getOrDefault(shared, Collections.emptySortedMap());
+			Map<String, Property> sharedEntries = sources.getOrDefault(shared, Map.of());
 			entries.forEach((key, property) -> {
 				Property other = sharedEntries.get(key);
 				if (other != null && source.hasProfile() && this.activated.contains(property)
@@ -186,8 +196,10 @@ final class ImportedFiles {
 		});
 	}
 
-	SortedMap<SourceName, SortedMap<String, Property>> sources() {
-		return this.sources;
+	SortedMap<SourceName, Map<String, Property>> sources() {
+		SortedMap<SourceName, Map<String, Property>> sources = new TreeMap<>();
+		this.documents.forEach((source, documents) -> sources.put(source, merge(documents)));
+		return sources;
 	}
 
 	Set<Warning> warnings() {

@@ -1,6 +1,8 @@
 package dev.viewstamped.sample.config.file;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,27 +75,26 @@ class Importer {
 
 	ImportReport run(ImportedFiles files, ImportOptions options, @Nullable String idempotencyKey,
 			HttpServletRequest request, HttpServletResponse response) {
-		files.sources().forEach(this::requirePermission);
+		Map<SourceName, Map<String, Property>> sources = files.sources();
+		sources.forEach(this::requirePermission);
 		ConfigSources stored = this.operations.query(
-				new FindSources(files.sources().keySet().stream().map(SourceName::query).toList()),
-				ReadOptions.linearizable(), request, response);
+				new FindSources(sources.keySet().stream().map(SourceName::query).toList()), ReadOptions.linearizable(),
+				request, response);
 		return this.secrets.encrypting(options.isDryRun() ? null : idempotencyKey, (encryptor) -> {
 			List<Warning> warnings = new ArrayList<>(files.warnings());
 			List<SourceContent> contents = new ArrayList<>();
-			files.sources()
-				.forEach((source, properties) -> contents.add(contentOf(source, properties,
-						stored.listings().get(contents.size()).entries(), options, encryptor, warnings)));
+			sources.forEach((source, properties) -> contents.add(contentOf(source, properties,
+					stored.listings().get(contents.size()).entries(), options, encryptor, warnings)));
 			warnAboutUnusedPatterns(options, contents, warnings);
 			ImportSources command = new ImportSources(contents, options.replaces(), options.plannedRevision(),
 					options.comment(), this.permissions.user(), idempotencyKey);
 			List<Difference> differences = command.differencesFrom(stored);
 			this.size.requireFits(command, differences);
 			List<Item> changes = differences.stream().map(Item::of).toList();
-			int keys = files.sources().values().stream().mapToInt(Map::size).sum();
+			warnAboutMoves(differences, warnings);
 			if (options.isDryRun()) {
-				int written = (int) changes.stream().filter((item) -> item.type() != KeyChange.Type.DELETED).count();
-				return new ImportReport(true, ImportOptions.planFor(stored.latestRevision()), 0, keys - written,
-						changes, warnings);
+				return new ImportReport(true, ImportOptions.planFor(stored.latestRevision()), 0,
+						countUnchanged(sources, changes), changes, warnings);
 			}
 			Imported imported = this.operations.execute(command, response);
 			ChangeResult result = imported.changes();
@@ -106,8 +107,15 @@ class Importer {
 				changes = changesOf(result.revision(), contents, warnings);
 			}
 			return new ImportReport(false, ImportOptions.planFor(imported.previousRevision()), result.revision(),
-					keys - result.created() - result.updated(), changes, warnings);
+					countUnchanged(sources, changes), changes, warnings);
 		});
+	}
+
+	private static int countUnchanged(Map<SourceName, Map<String, Property>> sources, List<Item> changes) {
+		Set<EntryId> unchanged = new HashSet<>();
+		sources.forEach((source, properties) -> properties.keySet().forEach((key) -> unchanged.add(source.entry(key))));
+		changes.forEach((item) -> unchanged.remove(new EntryId(item.application(), item.profile(), item.key())));
+		return unchanged.size();
 	}
 
 	/**
@@ -124,32 +132,37 @@ class Importer {
 	private SourceContent contentOf(SourceName source, Map<String, Property> properties,
 			Map<String, ConfigEntry> stored, ImportOptions options, Secrets.Encryptor encryptor,
 			List<Warning> warnings) {
-		Map<String, String> values = new LinkedHashMap<>();
-		Map<String, Content> encrypted = new LinkedHashMap<>();
+		LinkedHashMap<String, String> texts = new LinkedHashMap<>();
+		Map<String, String> encryptionKeys = new HashMap<>();
 		properties.forEach((key, property) -> {
 			EntryId id = source.entry(key);
 			ConfigEntry current = stored.get(key);
+			Content content;
 			if (CipherValues.isExportedSecret(property)) {
-				encrypted.put(key, this.cipherValues.exportedSecret(id, property));
+				content = this.cipherValues.exportedSecret(id, property);
 			}
 			else if (CipherValues.isLegacySecret(property)) {
-				encrypted.put(key, encryptor.encrypt(id, this.cipherValues.legacySecret(id, property)));
+				content = encryptor.encrypt(id, this.cipherValues.legacySecret(id, property));
 			}
 			else if ((current != null && current.content().secret())
 					|| options.secretPatterns().stream().anyMatch((pattern) -> matches(pattern, key))) {
-				encrypted.put(key, encryptor.encrypt(id, CipherValues.plainValue(property)));
+				content = encryptor.encrypt(id, CipherValues.plainValue(property));
 			}
 			else {
-				values.put(key, CipherValues.plainValue(property));
+				content = Content.plain(CipherValues.plainValue(property));
+			}
+			texts.put(key, content.text());
+			if (content.encryptionKey() != null) {
+				encryptionKeys.put(key, content.encryptionKey());
 			}
 			if (!property.written().equals(property.value())) {
-				warnings.add(changedValue(key, property, encrypted.containsKey(key)));
+				warnings.add(changedValue(key, property, content.secret()));
 			}
 		});
 		if (!options.replaces()) {
 			warnAboutLongerLists(source, properties.keySet(), stored.keySet(), warnings);
 		}
-		return new SourceContent(source.application(), source.profile(), values, encrypted);
+		return new SourceContent(source.application(), source.profile(), texts, encryptionKeys);
 	}
 
 	private static boolean matches(String pattern, String key) {
@@ -160,6 +173,15 @@ class Importer {
 		String change = secret ? "The secret is not read as it is written"
 				: "The value %s is read as '%s'".formatted(property.written(), property.value());
 		return new Warning(property.position().file(), key, change + ". Quote it to keep it");
+	}
+
+	private static void warnAboutMoves(List<Difference> differences, List<Warning> warnings) {
+		differences.stream()
+			.filter((difference) -> Objects.equals(difference.previous(), difference.next()))
+			.map(Difference::id)
+			.forEach((id) -> warnings.add(new Warning(null, id.key(),
+					"The key keeps its value, but moves so that '%s/%s' has the order of the file"
+						.formatted(id.application(), id.profile()))));
 	}
 
 	private static void warnAboutLongerLists(SourceName source, Set<String> imported, Set<String> stored,
@@ -179,7 +201,7 @@ class Importer {
 			List<Warning> warnings) {
 		for (String pattern : options.secretPatterns()) {
 			if (contents.stream()
-				.flatMap((source) -> source.secrets().keySet().stream())
+				.flatMap((source) -> source.encryptionKeys().keySet().stream())
 				.noneMatch((key) -> matches(pattern, key))) {
 				warnings.add(new Warning(null, null, "No key matches '" + pattern + "' in the parameter 'secret'"));
 			}
@@ -205,7 +227,10 @@ class Importer {
 					EntryId id = replaced.change().id();
 					SourceContent source = Objects
 						.requireNonNull(sources.get(new SourceName(id.application(), id.profile())));
-					return Item.of(id, replaced.change().type(), replaced.previous(), source.get(id.key()));
+					KeyChange.Type type = replaced.change().type();
+					boolean onlyMoved = type == KeyChange.Type.UPDATED && !source.texts().containsKey(id.key());
+					return Item.of(id, type, replaced.previous(),
+							onlyMoved ? replaced.previous() : source.get(id.key()));
 				}).toList();
 			}
 		}

@@ -3,7 +3,6 @@ package dev.viewstamped.sample.config.file;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.sample.config.web.ApiException;
@@ -54,15 +53,23 @@ public enum PropertyFormat {
 		return this.mediaType;
 	}
 
-	public String write(SortedMap<String, String> properties) {
+	/**
+	 * Write properties in their order, except that YAML and JSON gather the keys with a
+	 * common prefix.
+	 */
+	public String write(Map<String, String> properties) {
+		return write(properties, true);
+	}
+
+	String write(Map<String, String> properties, boolean gather) {
 		return switch (this) {
 			case PROPERTIES -> toProperties(properties);
-			case YAML -> toYaml(PropertyTree.of(properties));
-			case JSON -> JsonMapper.shared().writeValueAsString(PropertyTree.of(properties));
+			case YAML -> toYaml(PropertyTree.of(properties, gather));
+			case JSON -> JsonMapper.shared().writeValueAsString(PropertyTree.of(properties, gather));
 		};
 	}
 
-	private static String toProperties(SortedMap<String, String> properties) {
+	private static String toProperties(Map<String, String> properties) {
 		return properties.entrySet()
 			.stream()
 			.map((property) -> escape(property.getKey()).replaceAll("[ :=]|^[#!]", "\\\\$0") + ": "

@@ -1,10 +1,11 @@
 package dev.viewstamped.sample.config.file;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,14 +23,30 @@ final class PropertyTree {
 	private static final Pattern STEP = Pattern
 		.compile("\\G(?:(?:^|\\.)[^.\\[\\]]+(?:\\[(?!\\d+])[^\\[\\]]*])*|(?<!^)\\[[^\\[\\]]*])");
 
-	private PropertyTree() {
+	private final Set<String> keys;
+
+	private final boolean gather;
+
+	private final Map<String, Object> root = new LinkedHashMap<>();
+
+	/** The name that was last added to each map. */
+	private final Map<Object, String> lastNames = new IdentityHashMap<>();
+
+	private PropertyTree(Set<String> keys, boolean gather) {
+		this.keys = keys;
+		this.gather = gather;
 	}
 
-	static Map<String, Object> of(SortedMap<String, String> properties) {
-		Map<String, Object> root = new LinkedHashMap<>();
-		properties.forEach((key, value) -> put(root, steps(key), value));
-		root.replaceAll((name, node) -> withLists(node));
-		return root;
+	/**
+	 * Nest properties.
+	 * @param gather whether a key joins the earlier ones with its prefix even if other
+	 * keys are between them, which changes the order
+	 */
+	static Map<String, Object> of(Map<String, String> properties, boolean gather) {
+		PropertyTree tree = new PropertyTree(properties.keySet(), gather);
+		properties.forEach(tree::put);
+		tree.root.replaceAll((name, node) -> withLists(node));
+		return tree.root;
 	}
 
 	private static List<String> steps(String key) {
@@ -45,22 +62,30 @@ final class PropertyTree {
 
 	/**
 	 * If a prefix of a key has its own value, the rest of the key is not nested any
-	 * further. The properties are sorted, so the prefix is always added first.
+	 * further.
 	 */
 	@SuppressWarnings("unchecked")
-	private static void put(Map<String, Object> parent, List<String> steps, String value) {
-		if (steps.size() > 1) {
-			Object child = parent.computeIfAbsent(name(steps.get(0)), (name) -> new LinkedHashMap<>());
-			if (child instanceof Map<?, ?> map) {
-				put((Map<String, Object>) map, steps.subList(1, steps.size()), value);
-				return;
+	private void put(String key, String value) {
+		Map<String, Object> parent = this.root;
+		int start = 0;
+		for (String step : steps(key)) {
+			int end = start + step.length();
+			String name = name(key, start, end);
+			if (this.keys.contains(key.substring(0, end))
+					|| (!this.gather && parent.containsKey(name) && !name.equals(this.lastNames.get(parent)))) {
+				break;
 			}
+			this.lastNames.put(parent, name);
+			parent = (Map<String, Object>) parent.computeIfAbsent(name, (absent) -> new LinkedHashMap<>());
+			start = end;
 		}
-		parent.put(name(String.join("", steps)), value);
+		String name = name(key, start, key.length());
+		this.lastNames.put(parent, name);
+		parent.put(name, value);
 	}
 
-	private static String name(String step) {
-		return step.startsWith(".") ? step.substring(1) : step;
+	private static String name(String key, int start, int end) {
+		return key.substring((start > 0 && key.charAt(start) == '.') ? start + 1 : start, end);
 	}
 
 	private static Object withLists(Object node) {

@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param author the writer's user name, if known
  * @param encryptionKey the ID of the key that encrypted a secret, or {@code null} for a
  * plain value
+ * @param position orders the entries of a source
  */
 public record ConfigEntry(String application, String profile, String key, String value, long version, long revision,
-		@Nullable String comment, Instant updatedAt, @Nullable String author, @Nullable String encryptionKey) {
+		@Nullable String comment, Instant updatedAt, @Nullable String author, @Nullable String encryptionKey,
+		long position) {
 
 	public EntryId id() {
 		return new EntryId(this.application, this.profile, this.key);

@@ -1,5 +1,7 @@
 package dev.viewstamped.sample.config.store;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -12,5 +14,12 @@ import java.util.Map;
  * @param entries the entries, in key order
  */
 public record ConfigListing(String application, String profile, long revision, Map<String, ConfigEntry> entries) {
+
+	/**
+	 * Return the entries in the order in which clients receive them.
+	 */
+	public List<ConfigEntry> inOrder() {
+		return this.entries.values().stream().sorted(Comparator.comparingLong(ConfigEntry::position)).toList();
+	}
 
 }

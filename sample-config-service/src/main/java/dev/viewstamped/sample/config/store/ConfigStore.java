@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -13,6 +14,7 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.sample.config.store.ChangeResult.Conflict;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,9 @@ class ConfigStore {
 
 	private final ReplicatedMap<String, Long> revisions;
 
+	/** The highest position that any entry has had. */
+	private final ReplicatedValue<Long> lastPosition;
+
 	private final History history;
 
 	private final AuditLog audit;
@@ -45,6 +50,7 @@ class ConfigStore {
 	ConfigStore(ReplicatedState state, History history, AuditLog audit, CommandContext context) {
 		this.entries = state.map("entries", String.class, ConfigEntry.class);
 		this.revisions = state.map("revisions", String.class, Long.class);
+		this.lastPosition = state.value("last-position", Long.class, 0L);
 		this.history = history;
 		this.audit = audit;
 		this.context = context;
@@ -101,7 +107,7 @@ class ConfigStore {
 		}
 		ConfigEntry entry = new ConfigEntry(id.application(), id.profile(), id.key(), content.text(),
 				(current != null) ? current.version() + 1 : 1, this.context.opNumber(), command.comment(),
-				this.context.time(), command.author(), content.encryptionKey());
+				this.context.time(), command.author(), content.encryptionKey(), position(change, current));
 		Version version = Version.of(entry);
 		this.entries.put(id.path(), entry);
 		this.history.record(id.path(), current, version);
@@ -117,6 +123,16 @@ class ConfigStore {
 				(current != null) ? current.revision() : 0);
 	}
 
+	private long position(Change change, @Nullable ConfigEntry current) {
+		long last = this.lastPosition.get();
+		long position = Objects.requireNonNullElse(change.position(),
+				(current != null) ? current.position() : last + Positions.GAP);
+		if (position > last) {
+			this.lastPosition.set(position);
+		}
+		return position;
+	}
+
 	private KeyChange remove(ConfigEntry current, ApplyChanges command) {
 		String path = current.id().path();
 		this.entries.remove(path);
@@ -125,7 +141,7 @@ class ConfigStore {
 		}
 		else {
 			this.history.record(path, current, new Version(this.context.opNumber(), 0, null, command.comment(),
-					command.author(), this.context.time()));
+					command.author(), this.context.time(), current.position()));
 		}
 		return new KeyChange(current.application(), current.profile(), current.key(), KeyChange.Type.DELETED,
 				current.revision());

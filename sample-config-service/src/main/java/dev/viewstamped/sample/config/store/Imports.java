@@ -1,9 +1,10 @@
 package dev.viewstamped.sample.config.store;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -11,6 +12,7 @@ import dev.viewstamped.Command;
 import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.sample.config.store.ChangeResult.Conflict;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
@@ -38,17 +40,11 @@ public class Imports {
 	@ReplicatedCommand("config.import")
 	Imported apply(ImportSources command) {
 		ConfigSources current = this.store.sources(command.query());
-		Long expected = command.expectedRevision();
-		if (expected != null && expected != current.latestRevision()) {
-			return new Imported(current.latestRevision(), ChangeResult.refused(current.listings()
-				.stream()
-				.filter((listing) -> listing.revision() > expected || listing.revision() == current.latestRevision())
-				.map((listing) -> new ChangeResult.Conflict(listing.application(), listing.profile(), null,
-						listing.revision()))
-				.limit(ChangeResult.MAX_CONFLICTS)
-				.toList()));
+		List<Conflict> conflicts = command.conflictsWith(current);
+		if (!conflicts.isEmpty()) {
+			return new Imported(current.latestRevision(), ChangeResult.refused(conflicts));
 		}
-		List<Change> changes = command.differencesFrom(current).stream().map(Difference::toChange).toList();
+		List<Change> changes = command.differencesFrom(current).stream().map(Difference::change).toList();
 		return new Imported(current.latestRevision(),
 				this.store.apply(new ApplyChanges("import", changes, command.comment(), command.author(), null)));
 	}
@@ -92,6 +88,23 @@ public class Imports {
 		}
 
 		/**
+		 * Return the first sources that contradict the expected revision.
+		 */
+		public List<Conflict> conflictsWith(ConfigSources current) {
+			Long expected = this.expectedRevision;
+			long latest = current.latestRevision();
+			if (expected == null || expected == latest) {
+				return List.of();
+			}
+			return current.listings()
+				.stream()
+				.filter((listing) -> listing.revision() > expected || listing.revision() == latest)
+				.map((listing) -> new Conflict(listing.application(), listing.profile(), null, listing.revision()))
+				.limit(ChangeResult.MAX_CONFLICTS)
+				.toList();
+		}
+
+		/**
 		 * Return what this command would change.
 		 * @param current the stored state of the sources, in the same order
 		 */
@@ -99,19 +112,25 @@ public class Imports {
 			List<Difference> differences = new ArrayList<>();
 			for (int i = 0; i < this.sources.size(); i++) {
 				SourceContent source = this.sources.get(i);
-				Map<String, ConfigEntry> stored = current.listings().get(i).entries();
-				SortedSet<String> keys = new TreeSet<>(source.values().keySet());
-				keys.addAll(source.secrets().keySet());
-				if (this.replace) {
-					keys.addAll(stored.keySet());
-				}
+				ConfigListing stored = current.listings().get(i);
+				Set<String> imported = source.texts().keySet();
+				Map<String, Long> positions = Positions.of(imported,
+						stored.inOrder()
+							.stream()
+							.filter((entry) -> !this.replace || imported.contains(entry.key()))
+							.toList());
+				SortedSet<String> keys = new TreeSet<>(imported);
+				keys.addAll(stored.entries().keySet());
 				for (String key : keys) {
-					ConfigEntry entry = stored.get(key);
+					EntryId id = new EntryId(source.application(), source.profile(), key);
+					ConfigEntry entry = stored.entries().get(key);
 					Content previous = (entry != null) ? entry.content() : null;
-					Content next = source.get(key);
-					if (!Objects.equals(previous, next)) {
-						differences.add(new Difference(new EntryId(source.application(), source.profile(), key),
-								previous, next));
+					Content next = (this.replace || imported.contains(key)) ? source.get(key) : previous;
+					long position = positions.getOrDefault(key, 0L);
+					Precondition unchanged = Precondition.atRevision((entry != null) ? entry.revision() : 0);
+					if (entry == null || !entry.content().equals(next) || entry.position() != position) {
+						differences.add(new Difference(previous, (next != null)
+								? Change.put(id, next, unchanged).at(position) : Change.delete(id, unchanged)));
 					}
 				}
 			}
@@ -125,31 +144,36 @@ public class Imports {
 	 *
 	 * @param application the name of the application
 	 * @param profile the profile
-	 * @param values the plain values by key
-	 * @param secrets the encrypted values by key
+	 * @param texts the plain values and ciphertexts by key, in the order of the file
+	 * @param encryptionKeys the ID of the encryption key of each secret, by key
 	 */
-	public record SourceContent(String application, String profile, Map<String, String> values,
-			Map<String, Content> secrets) {
+	public record SourceContent(String application, String profile, LinkedHashMap<String, String> texts,
+			Map<String, String> encryptionKeys) {
 
 		public @Nullable Content get(String key) {
-			String value = this.values.get(key);
-			return (value != null) ? Content.plain(value) : this.secrets.get(key);
+			String text = this.texts.get(key);
+			return (text != null) ? new Content(text, this.encryptionKeys.get(key)) : null;
 		}
 
 	}
 
 	/**
-	 * An entry that an import changes.
+	 * An entry that an import changes or moves.
 	 *
-	 * @param id the entry
 	 * @param previous the stored value, or {@code null} if the entry is created
-	 * @param next the imported value, or {@code null} if the entry is deleted
+	 * @param change the change, on the condition that the entry is still the same
 	 */
-	public record Difference(EntryId id, @Nullable Content previous, @Nullable Content next) {
+	public record Difference(@Nullable Content previous, Change change) {
 
-		private Change toChange() {
-			return (this.next != null) ? Change.put(this.id, this.next, Precondition.NONE)
-					: Change.delete(this.id, Precondition.NONE);
+		public EntryId id() {
+			return this.change.id();
+		}
+
+		/**
+		 * Return the new value, or {@code null} if the entry is deleted.
+		 */
+		public @Nullable Content next() {
+			return this.change.content();
 		}
 
 	}

@@ -34,8 +34,9 @@ public class Rollbacks {
 	ChangeResult rollBack(RollBackEntry command) {
 		Version version = this.versions.version(new FindVersion(command.id(), command.revision()))
 			.orElseThrow(() -> UnknownRevisionException.ofEntry(command.id(), command.revision()));
-		return apply(List.of(restore(command.id(), version, command.precondition())), command.comment(),
-				command.author());
+		Change change = restore(command.id(), version, command.precondition());
+		boolean deleted = this.store.get(command.id()) == null;
+		return apply(List.of(deleted ? change.at(version.position()) : change), command.comment(), command.author());
 	}
 
 	@ReplicatedCommand("history.undo")
@@ -65,7 +66,7 @@ public class Rollbacks {
 			.orElseThrow(() -> new RefusedChangeException(
 					"The previous version of '%s' is no longer in the history. Roll back the other entries one by one"
 						.formatted(change.id().path())));
-		return restore(change.id(), previous, unchanged);
+		return restore(change.id(), previous, unchanged).at(previous.position());
 	}
 
 	private static Change restore(EntryId id, Version version, Precondition precondition) {
@@ -78,7 +79,8 @@ public class Rollbacks {
 	}
 
 	/**
-	 * Command that gives an entry the value of an earlier version.
+	 * Command that gives an entry the value of an earlier version. An existing entry
+	 * stays in place, and a deleted one returns to the position of that version.
 	 *
 	 * @param id the entry
 	 * @param revision the revision of that version

@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param comment the writer's comment, if any
  * @param author the writer's user name, if known
  * @param time the replicated time of the change
+ * @param position the position that the entry had in its source
  */
 public record Version(long revision, long version, @Nullable Content content, @Nullable String comment,
-		@Nullable String author, Instant time) {
+		@Nullable String author, Instant time, long position) {
 
 	static Version of(ConfigEntry entry) {
 		return new Version(entry.revision(), entry.version(), entry.content(), entry.comment(), entry.author(),
-				entry.updatedAt());
+				entry.updatedAt(), entry.position());
 	}
 
 	long textLength() {

@@ -194,14 +194,14 @@ class ConfigServerControllerTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-			orders-dev.properties                      | all: 0;hosts[0]: a;port: 10
-			orders-dev.yml                             | all: '0';hosts:;- a;port: '10';
-			main/orders-dev.yaml                       | all: '0';hosts:;- a;port: '10';
-			feature(_)x/orders-dev.json                | {"all":"0","hosts":["a"],"port":"10"}
-			orders-dev.json?resolvePlaceholders=false  | {"all":"0","hosts":["a"],"port":"1${all}"}
-			orders-eu-west-1.json                      | {"all":"0","port":"2"}
+			orders-dev.properties                      | port: 10;hosts[0]: a;all: 0
+			orders-dev.yml                             | port: '10';hosts:;- a;all: '0';
+			main/orders-dev.yaml                       | port: '10';hosts:;- a;all: '0';
+			feature(_)x/orders-dev.json                | {"port":"10","hosts":["a"],"all":"0"}
+			orders-dev.json?resolvePlaceholders=false  | {"port":"1${all}","hosts":["a"],"all":"0"}
+			orders-eu-west-1.json                      | {"port":"2","all":"0"}
 			orders-eu-west-2.json                      | {"all":"0"}
-			billing,orders-dev.json                    | {"all":"0","hosts":["a"],"port":"10"}
+			billing,orders-dev.json                    | {"port":"10","hosts":["a"],"all":"0"}
 			""")
 	void fileHasTheMergedProperties(String path, String content) {
 		write("application", "default", "all", "0");

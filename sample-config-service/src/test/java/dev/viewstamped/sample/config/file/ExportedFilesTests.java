@@ -1,20 +1,24 @@
 package dev.viewstamped.sample.config.file;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.nio.charset.StandardCharsets;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import dev.viewstamped.sample.config.web.ApiException;
-import java.time.Instant;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+
 import dev.viewstamped.sample.config.store.ConfigEntry;
 import dev.viewstamped.sample.config.store.ConfigListing;
+import dev.viewstamped.sample.config.web.ApiException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link ExportedFiles}, with random sources made of awkward parts.
@@ -28,10 +32,11 @@ class ExportedFilesTests {
 	private static final List<String> VALUE_PARTS = List.of("", "on", "010", "1.10", "1:30", "~", "null", "0x1F", "1e3",
 			"2026-01-01", " ", "  x", "é", "日本", "😀", "${a:b}", "{cipher}", "{plain}", "{vr:k}", "\n", "\r", "\t",
 			"\f", "\0", "\u007f", "\u0085", "\u00a0", "\u2028", "\uFEFF", "\uFFFF", "\\", "\\u", "#", "#---", "---",
-			": ", "- ", "'", "\"", "[]", "{}", "*a", "&a", "!", "=", "<<", ",");
+			": ", "- ", "'", "\"", "[]", "{}", "*a", "&a", "!", "=", "<<", ",", "yes", "1_000", ".inf", "0o7", "|",
+			"? ", "...", "%", "😀".repeat(700));
 
 	private static final List<String> NAMES = List.of("a", "A", "a-b", "b", "b-dev", "dev", "default", "application",
-			"application-a", "é x", ".a", "..", "a.yml", "-");
+			"application-a", "é x", ".a", "..", "a.yml", "-", ".git", "__MACOSX", "𝒜".repeat(250));
 
 	private final ExportedFiles exported = new ExportedFiles(TestFiles.LIMITS);
 
@@ -46,7 +51,7 @@ class ExportedFilesTests {
 			}
 			byte[] file = this.exported.file(listing(name, values), format);
 			assertThat(valuesOf(ImportedFiles.ofFile(name, format, file, null, TestFiles.LIMITS))).as("seed %s", seed)
-				.isEqualTo(Map.of(name, values));
+				.isEqualTo(Map.of(name, List.copyOf(values.entrySet())));
 		}
 	}
 
@@ -63,18 +68,20 @@ class ExportedFilesTests {
 			}
 			byte[] zip = this.exported.archive(
 					sources.entrySet().stream().map((source) -> listing(source.getKey(), source.getValue())).toList());
+			Map<SourceName, Object> expected = new TreeMap<>();
+			sources.forEach((name, values) -> expected.put(name, List.copyOf(values.entrySet())));
 			assertThat(valuesOf(ImportedFiles.ofArchive(zip, List.of(), (name) -> true, null, TestFiles.LIMITS)))
 				.as("seed %s", seed)
-				.isEqualTo(sources);
+				.isEqualTo(expected);
 		}
 	}
 
 	@Test
-	void ordinaryKeysAreNested() {
-		assertThat(this.exported.file(listing(new SourceName("shop", "prod"), Map.of("a.b", "on", "a.c[0]", "x")),
+	void keysAreNestedWhereThatKeepsTheirOrder() {
+		assertThat(this.exported.file(listing(new SourceName("shop", "prod"), inOrder("a.c[0]", "a.b", "d", "a.a")),
 				PropertyFormat.YAML))
 			.asString(StandardCharsets.UTF_8)
-			.isEqualTo("# source: shop/prod\na:\n  b: 'on'\n  c:\n  - x\n");
+			.isEqualTo("# source: shop/prod\na:\n  c:\n  - 'on'\n  b: 'on'\nd: 'on'\na.a: 'on'\n");
 	}
 
 	@Test
@@ -85,8 +92,14 @@ class ExportedFilesTests {
 			.withMessageContaining("format=yaml");
 	}
 
+	private static Map<String, String> inOrder(String... keys) {
+		Map<String, String> values = new LinkedHashMap<>();
+		List.of(keys).forEach((key) -> values.put(key, "on"));
+		return values;
+	}
+
 	private static Map<String, String> randomValues(Random random) {
-		Map<String, String> values = new TreeMap<>();
+		Map<String, String> values = new LinkedHashMap<>();
 		for (int i = random.nextInt(6); i > 0; i--) {
 			values.put(randomText(random, KEY_PARTS, 4), randomText(random, VALUE_PARTS, 3));
 		}
@@ -102,17 +115,17 @@ class ExportedFilesTests {
 	private static ConfigListing listing(SourceName name, Map<String, String> values) {
 		Map<String, ConfigEntry> entries = new TreeMap<>();
 		values.forEach((key, value) -> entries.put(key, new ConfigEntry(name.application(), name.profile(), key, value,
-				1, 1, null, Instant.EPOCH, null, null)));
+				1, 1, null, Instant.EPOCH, null, null, entries.size())));
 		return new ConfigListing(name.application(), name.profile(), 1, entries);
 	}
 
-	private static Map<SourceName, Map<String, String>> valuesOf(ImportedFiles files) {
-		Map<SourceName, Map<String, String>> sources = new TreeMap<>();
+	private static Map<SourceName, List<Map.Entry<String, String>>> valuesOf(ImportedFiles files) {
+		Map<SourceName, List<Map.Entry<String, String>>> sources = new TreeMap<>();
 		files.sources().forEach((name, properties) -> {
-			Map<String, String> values = new TreeMap<>();
+			List<Map.Entry<String, String>> values = new ArrayList<>();
 			properties.forEach((key, property) -> {
 				assertThat(property.value()).doesNotStartWith("{cipher}").isEqualTo(property.written());
-				values.put(key, CipherValues.plainValue(property));
+				values.add(Map.entry(key, CipherValues.plainValue(property)));
 			});
 			sources.put(name, values);
 		});

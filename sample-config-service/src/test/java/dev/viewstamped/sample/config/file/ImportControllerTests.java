@@ -53,6 +53,8 @@ class ImportControllerTests {
 
 	private static final String SECRET = "hunter2-planted";
 
+	private static final String RULES = "rules: {'[/login]': anon, '[/admin/**]': admin, '[/**]': user}";
+
 	private static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
 	private final String url;
@@ -258,6 +260,62 @@ class ImportControllerTests {
 				post("/i-list/prod?format=properties", "hosts[0]=é", "Content-Type", "text/plain;charset=UTF-8"));
 		assertThat(changes(report)).containsExactly("updated hosts[0] a>é");
 		assertThat(report.at("/warnings/0/message").asString()).contains("replace=true");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "properties", "yaml", "json" })
+	void orderOfTheFileSurvivesEditsAndAnExport(String format) throws Exception {
+		String source = "/i-order-" + format + "/prod";
+		ok(post(source + "?format=yaml", RULES));
+		this.http.put("/api/v1/configs" + source + "/rules%5B%2Flogin%5D", "all");
+		this.http.put("/api/v1/configs" + source + "/b", "1");
+		this.http.put("/api/v1/configs" + source + "/rules.a", "1");
+		String[] keys = { "rules[/login]", "rules[/admin/**]", "rules[/**]", "b", "rules.a" };
+		assertThat(served(source)).containsExactly(keys);
+		assertThat(this.http.get("/config-server/i-order-" + format + "-prod." + format).body())
+			.containsSubsequence("/login", "/admin/**", "[/**]");
+		ok(post(source + "2?format=" + format, this.http.get("/api/v1/export" + source + "?format=" + format).body()));
+		assertThat(served(source + "2")).containsExactly(keys);
+	}
+
+	@Test
+	void importMovesFewKeysAndARollbackMovesThemBack() throws Exception {
+		post("/i-move/prod?format=yaml", "{d: 1, c: 1, gone: 1, b: 1, a: 1}");
+		JsonNode report = ok(post("/i-move/prod?format=yaml&replace=true", "{a: 1, d: 1, new: 1, c: 1, b: 1}"));
+		assertThat(served("/i-move/prod")).containsExactly("a", "d", "new", "c", "b");
+		assertThat(changes(report)).containsExactly("updated a 1>1", "deleted gone 1>", "created new >1");
+		assertThat(report.at("/warnings/0/message").asString()).contains("moves");
+		ok(this.http.send("POST", "/api/v1/changes/" + report.get("revision") + "/rollback", null));
+		assertThat(served("/i-move/prod")).containsExactly("d", "c", "gone", "b", "a");
+	}
+
+	@Test
+	void rollbackOfAnEntryMovesItOnlyIfItWasDeleted() throws Exception {
+		String rollback = "{'revision':%s}"
+			.formatted(ok(post("/i-back/prod?format=yaml", "{c: 1, b: 1, a: 1}")).get("revision"));
+		this.http.delete("/api/v1/configs/i-back/prod/b");
+		this.http.postJson("/api/v1/configs/i-back/prod/b/rollback", rollback);
+		assertThat(served("/i-back/prod")).containsExactly("c", "b", "a");
+		post("/i-back/prod?format=yaml", "{a: 2, c: 1, b: 1}");
+		this.http.postJson("/api/v1/configs/i-back/prod/a/rollback", rollback);
+		assertThat(stored("i-back").values()).extracting(ConfigEntry::value).containsOnly("1");
+		assertThat(served("/i-back/prod")).containsExactly("a", "c", "b");
+	}
+
+	@Test
+	void keysThatTheFileLacksStayInPlace() throws Exception {
+		post("/i-merge/prod?format=yaml", "{z: 1, y: 1, x: 1, any: 1}");
+		JsonNode report = ok(post("/i-merge/prod?format=yaml", "{x: 1, new: 1, z: 1, last: 1}"));
+		assertThat(served("/i-merge/prod")).containsExactly("x", "y", "new", "z", "any", "last");
+		assertThat(report.get("unchanged").asInt()).isBetween(0, 1);
+	}
+
+	/**
+	 * Return the keys of a source in the order in which a Config client receives them.
+	 */
+	private List<String> served(String source) {
+		return List
+			.copyOf(ok(this.http.get("/config-server" + source)).at("/propertySources/0/source").propertyNames());
 	}
 
 	private static void logIn(String... authorities) {

@@ -48,7 +48,7 @@ class ImportedFilesTests {
 		assertThat(entries(file(PropertyFormat.JSON,
 				"{\t\"a\":{\"b\":[1.10,{\"c\":true}],\"[x.y]\":\"\\/\"},\"n\":null,\"e\":[]}")))
 			.containsExactly("shop/default/a.b[0]=1.10", "shop/default/a.b[1].c=true", "shop/default/a[x.y]=/",
-					"shop/default/e=", "shop/default/n=");
+					"shop/default/n=", "shop/default/e=");
 	}
 
 	@Test
@@ -128,8 +128,8 @@ class ImportedFilesTests {
 				"a: yml\nb: yml\nlist: [1, 2]\n" + ON_PROFILE
 						+ "[dev, test]\nc: document\nd: document\ne: document\n---\ne: later",
 				"shop.yaml", "a: yaml\nb: yaml\nc: yaml", "shop-dev.yaml", "c: file"));
-		assertThat(entries(files)).containsExactly("shop/default/a=properties", "shop/default/b=yml",
-				"shop/default/c=yaml", "shop/default/e=later", "shop/default/list[0]=properties", "shop/dev/c=file",
+		assertThat(entries(files)).containsExactly("shop/default/a=properties", "shop/default/list[0]=properties",
+				"shop/default/e=later", "shop/default/b=yml", "shop/default/c=yaml", "shop/dev/c=file",
 				"shop/dev/d=document", "shop/dev/e=document", "shop/qa/a=qa", "shop/test/c=document",
 				"shop/test/d=document", "shop/test/e=document");
 	}

@@ -3,11 +3,14 @@ package dev.viewstamped.sample.comparison;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.StringUtils;
@@ -35,13 +38,7 @@ class Client {
 	 */
 	static Map<String, String> start(Path own, String location, ConfigFiles files, String... arguments)
 			throws IOException {
-		Files.createDirectories(own);
-		Files.writeString(own.resolve("application.properties"), "spring.config.import=" + location);
-		Files.writeString(own.resolve("application-prod.properties"), "greeting=packed");
-		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Client.class)
-			.web(WebApplicationType.NONE)
-			.properties("spring.config.location=" + own.toUri())
-			.run(StringUtils.addStringToArray(arguments, ENABLED))) {
+		try (ConfigurableApplicationContext context = run(own, location, arguments)) {
 			Map<String, String> found = new TreeMap<>();
 			files.sources().values().forEach((properties) -> properties.keySet().forEach((key) -> {
 				String value = context.getEnvironment().getProperty(key);
@@ -51,6 +48,32 @@ class Client {
 			}));
 			return found;
 		}
+	}
+
+	/**
+	 * Start the application, and return the entries of the map {@code rules} in the order
+	 * in which they are bound.
+	 */
+	static List<String> rules(Path own, String location, String... arguments) throws IOException {
+		try (ConfigurableApplicationContext context = run(own, location, arguments)) {
+			return Binder.get(context.getEnvironment())
+				.bind("rules", Bindable.mapOf(String.class, String.class))
+				.get()
+				.entrySet()
+				.stream()
+				.map(String::valueOf)
+				.toList();
+		}
+	}
+
+	private static ConfigurableApplicationContext run(Path own, String location, String... arguments)
+			throws IOException {
+		Files.createDirectories(own);
+		Files.writeString(own.resolve("application.properties"), "spring.config.import=" + location);
+		Files.writeString(own.resolve("application-prod.properties"), "greeting=packed");
+		return new SpringApplicationBuilder(Client.class).web(WebApplicationType.NONE)
+			.properties("spring.config.location=" + own.toUri())
+			.run(StringUtils.addStringToArray(arguments, ENABLED));
 	}
 
 }

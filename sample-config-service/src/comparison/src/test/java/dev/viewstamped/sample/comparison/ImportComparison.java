@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -50,6 +52,8 @@ class ImportComparison {
 				.flatMap((key) -> Stream.of(key, ""))
 				.toArray(String[]::new));
 
+	private static final String RULES = "rules: {'[/login]': anon, '[/admin/**]': admin, '[/**]': user}\n";
+
 	private static final RestClient HTTP = RestClient.create();
 
 	@TempDir
@@ -74,7 +78,9 @@ class ImportComparison {
 			.body(String.class);
 		ByteArrayOutputStream zip = new ByteArrayOutputStream();
 		try (ZipOutputStream output = new ZipOutputStream(zip)) {
-			for (Map.Entry<String, String> file : files(ciphertext).entrySet()) {
+			Map<String, String> contents = new TreeMap<>(files(ciphertext));
+			contents.putAll(filesWithRules());
+			for (Map.Entry<String, String> file : contents.entrySet()) {
 				output.putNextEntry(new ZipEntry("config-main/" + file.getKey()));
 				Files.copy(Files.writeString(files.resolve(file.getKey()), file.getValue()), output);
 			}
@@ -114,6 +120,17 @@ class ImportComparison {
 				"mail-relay.yml", "greeting: mail\n", "README.md", "Not configuration\n");
 	}
 
+	private static Map<String, String> filesWithRules() {
+		return Map.of("gate.yml", RULES, "wall.yml", RULES + """
+				---
+				rules: {'[/shop]': later, '[/admin/**]': later}
+				---
+				spring.config.activate.on-profile: prod
+				rules: {'[/z]': document, '[/y]': document}
+				""", "wall.properties", "rules[/q]=properties\nrules[/p]=properties\n", "wall-prod.yml",
+				"rules: {'[/x]': file, '[/y]': file}\n");
+	}
+
 	private static void startSample() throws IOException {
 		int port;
 		try (ServerSocket socket = new ServerSocket(0)) {
@@ -147,6 +164,34 @@ class ImportComparison {
 	}
 
 	@Test
+	void clientsBindMapsInTheSameOrder() throws IOException {
+		for (String profile : List.of("default", "prod")) {
+			assertThat(rules(sampleUrl + "/config-server", "wall", profile)).as(profile)
+				.isEqualTo(rules(real.url(), "wall", profile));
+		}
+	}
+
+	@Test
+	void orderSurvivesAnEditAnExportAnImportAndARollback() throws IOException {
+		String url = sampleUrl + "/config-server";
+		assertThat(rules(url, "gate", "default")).isEqualTo(rules(real.url(), "gate", "default"))
+			.containsExactly("/login=anon", "/admin/**=admin", "/**=user");
+		HTTP.put()
+			.uri(URI.create(sampleUrl + "/api/v1/configs/gate/default/rules%5B%2Flogin%5D"))
+			.body(Map.of("value", "all"))
+			.retrieve()
+			.toBodilessEntity();
+		List<String> edited = List.of("/login=all", "/admin/**=admin", "/**=user");
+		assertThat(rules(url, "gate", "default")).isEqualTo(edited);
+		importFile("copy", HTTP.get().uri(sampleUrl + "/api/v1/export/gate/default").retrieve().body(String.class));
+		assertThat(rules(url, "copy", "default")).isEqualTo(edited);
+		Object revision = importFile("gate", "rules: {'[/**]': user, '[/new]': anon, '[/login]': all}");
+		assertThat(rules(url, "gate", "default")).containsExactly("/**=user", "/new=anon", "/login=all");
+		HTTP.post().uri(sampleUrl + "/api/v1/changes/" + revision + "/rollback").retrieve().toBodilessEntity();
+		assertThat(rules(url, "gate", "default")).isEqualTo(edited);
+	}
+
+	@Test
 	void configServerServesTheExportExceptForSecrets() throws IOException {
 		Path files = Files.createDirectory(directory.resolve("export"));
 		byte[] zip = Objects.requireNonNull(HTTP.get().uri(sampleUrl + "/api/v1/export").retrieve().body(byte[].class));
@@ -161,7 +206,25 @@ class ImportComparison {
 				expected.remove("password");
 				assertThat(find(second.url(), application, "prod,eu-west")).as(application).isEqualTo(expected);
 			}
+			assertThat(rules(second.url(), "wall", "prod")).isEqualTo(rules(real.url(), "wall", "prod"));
 		}
+	}
+
+	/**
+	 * Replace the defaults of an application, and return the revision.
+	 */
+	private static Object importFile(String application, String yaml) {
+		return HTTP.post()
+			.uri(sampleUrl + "/api/v1/import/" + application + "/default?format=yaml&replace=true")
+			.body(yaml)
+			.retrieve()
+			.body(Map.class)
+			.get("revision");
+	}
+
+	private static List<String> rules(String url, String application, String profile) throws IOException {
+		return Client.rules(directory.resolve("client"), "configserver:" + url,
+				"--spring.application.name=" + application, "--spring.profiles.active=" + profile);
 	}
 
 	private static Map<String, String> find(String url, String application, String profiles) throws IOException {
