@@ -22,8 +22,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+
 import dev.viewstamped.sample.config.store.Names;
 import dev.viewstamped.sample.config.web.ApiException;
+
 import org.springframework.http.HttpStatus;
 import org.springframework.util.StringUtils;
 
@@ -148,7 +150,8 @@ final class Archive {
 						+ "Import each of the Config Server's search paths as an archive of its own"));
 			}
 		}
-		if (paths.isEmpty()) {
+		// The export of an empty service is empty
+		if (paths.isEmpty() && !(this.contents.isEmpty() && this.skipped.isEmpty())) {
 			throw ApiException.badRequest("The archive has no .properties, .yml or .yaml file in its top folder");
 		}
 		FileNames names = new FileNames(paths.stream().map(Archive::stemOf).collect(Collectors.toSet()), applications);

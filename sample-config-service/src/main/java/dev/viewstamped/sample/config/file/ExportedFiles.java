@@ -17,6 +17,7 @@ import java.util.zip.ZipOutputStream;
 
 import dev.viewstamped.sample.config.store.ConfigListing;
 import dev.viewstamped.sample.config.web.ApiException;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,7 +48,7 @@ final class ExportedFiles {
 		String text = switch (format) {
 			case PROPERTIES -> properties(comment, values);
 			case YAML -> comment + nestedOr(format, values, () -> flatYaml(values));
-			case JSON -> nestedOr(format, values, () -> JsonMapper.shared().writeValueAsString(values)) + "\n";
+			case JSON -> json(values);
 		};
 		return text.getBytes(StandardCharsets.UTF_8);
 	}
@@ -66,6 +67,19 @@ final class ExportedFiles {
 		return NOT_ASCII.matcher(comment + PropertyFormat.PROPERTIES.write(values) + "\n")
 			.replaceAll(
 					(match) -> match.group().chars().mapToObj("\\\\u%04x"::formatted).collect(Collectors.joining()));
+	}
+
+	/**
+	 * JSON has no comment that would mark the file as an export.
+	 */
+	private String json(Map<String, String> values) {
+		for (String key : values.keySet()) {
+			if (ImportedFiles.isReserved(key)) {
+				throw ApiException.of(HttpStatus.UNPROCESSABLE_CONTENT,
+						"An import would not read the key '" + key + "' back from a JSON file. Use format=yaml");
+			}
+		}
+		return nestedOr(PropertyFormat.JSON, values, () -> JsonMapper.shared().writeValueAsString(values)) + "\n";
 	}
 
 	/**
@@ -100,6 +114,7 @@ final class ExportedFiles {
 	 * Write a Config Server directory. Sources such as {@code a/b} and
 	 * {@code a-b/default} have the same file name, so all but the first are put into
 	 * folders, which a Config Server does not serve.
+	 * @throws ApiException if the archive would exceed the limits of an import
 	 */
 	byte[] archive(List<ConfigListing> listings) {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -115,7 +130,27 @@ final class ExportedFiles {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		return bytes.toByteArray();
+		byte[] archive = bytes.toByteArray();
+		requireImportable(archive);
+		return archive;
+	}
+
+	private void requireImportable(byte[] archive) {
+		if (archive.length > this.limits.maxSize().toBytes()) {
+			throw notImportable(
+					"It has more than %s bytes (config.import.max-size)".formatted(this.limits.maxSize().toBytes()));
+		}
+		try {
+			ImportedFiles.ofArchive(archive, List.of(), (application) -> true, null, this.limits);
+		}
+		catch (ApiException ex) {
+			throw notImportable(ex.getBody().getDetail());
+		}
+	}
+
+	private static ApiException notImportable(@Nullable String reason) {
+		return ApiException.tooLarge("The archive could not be imported again. Export fewer applications with the "
+				+ "parameter 'only', or raise the limit that an import would report: " + reason);
 	}
 
 	private static SourceName nameOf(ConfigListing listing) {

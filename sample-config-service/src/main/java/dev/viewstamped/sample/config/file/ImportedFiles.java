@@ -34,6 +34,15 @@ final class ImportedFiles {
 
 	private static final String ON_PROFILE = "spring.config.activate.onprofile";
 
+	private static final Map<String, String> REFUSED_KEYS = Map.of("spring.profiles.active",
+			"spring.profiles.active keeps clients from starting. Remove it, and set it in the client",
+			"spring.profiles", "Spring Boot no longer supports spring.profiles. Use spring.config.activate.on-profile",
+			"spring.config.activate.oncloudplatform",
+			"spring.config.activate.on-cloud-platform fits no profile. Move the document to a profile");
+
+	private static final Set<String> UNEVALUATED_KEYS = Set.of("spring.profiles.include", "spring.profiles.default",
+			"spring.config.import", ON_PROFILE);
+
 	/** The documents of each source, highest precedence first. */
 	private final SortedMap<SourceName, Deque<Map<String, Property>>> documents = new TreeMap<>();
 
@@ -45,6 +54,8 @@ final class ImportedFiles {
 	private final Expansion expansion;
 
 	private final FileParser parser;
+
+	private boolean exported = true;
 
 	private ImportedFiles(ImportProperties limits, @Nullable Charset charset) {
 		this.expansion = new Expansion(limits);
@@ -66,12 +77,13 @@ final class ImportedFiles {
 	static ImportedFiles ofArchive(byte[] zip, Collection<String> applications, Predicate<String> included,
 			@Nullable Charset charset, ImportProperties limits) {
 		ImportedFiles files = new ImportedFiles(limits, charset);
-		for (Archive.File file : new Archive(zip, limits).files(applications, files.warnings::add)) {
+		List<Archive.File> found = new Archive(zip, limits).files(applications, files.warnings::add);
+		for (Archive.File file : found) {
 			if (included.test(file.source().application())) {
 				files.add(file.path(), file.source(), file.format(), file.content());
 			}
 		}
-		if (files.documents.isEmpty()) {
+		if (files.documents.isEmpty() && !found.isEmpty()) {
 			throw ApiException.badRequest("The parameter 'only' matches no application in the archive");
 		}
 		files.warnAboutChangedPrecedence();
@@ -80,11 +92,14 @@ final class ImportedFiles {
 
 	private void add(@Nullable String file, SourceName source, PropertyFormat format, byte[] content) {
 		Deque<Map<String, Property>> own = documentsOf(source);
-		for (Map<String, Property> document : this.parser.parse(file, format, content)) {
-			Set<String> profiles = removeProfiles(document, source);
-			document.forEach(this::checkReservedKey);
+		List<Map<String, Property>> parsed = this.parser.parse(file, format, content);
+		// An export has the entries as they were stored, whatever their keys
+		boolean literal = parsed.size() <= 1 && SourceName.ofComment(content).isPresent();
+		this.exported &= literal;
+		for (Map<String, Property> document : parsed) {
+			Set<String> profiles = literal ? Set.of() : removeProfiles(document, source);
+			document.forEach((key, property) -> checkReservedKey(key, property, literal));
 			if (profiles.isEmpty() || source.hasProfile()) {
-
 				own.push(document);
 				continue;
 			}
@@ -155,20 +170,23 @@ final class ImportedFiles {
 		return profiles;
 	}
 
-	private void checkReservedKey(String key, Property property) {
-		switch (canonical(key)) {
-			case "spring.profiles.active" -> throw property.position()
-				.invalid("spring.profiles.active keeps clients from starting. Remove it, and set it in the client");
-			case "spring.profiles" -> throw property.position()
-				.invalid("Spring Boot no longer supports spring.profiles. Use spring.config.activate.on-profile");
-			case "spring.config.activate.oncloudplatform" -> throw property.position()
-				.invalid("spring.config.activate.on-cloud-platform fits no profile. Move the document to a profile");
-			case "spring.profiles.include", "spring.profiles.default", "spring.config.import" ->
-				this.warnings.add(new Warning(property.position().file(), key,
-						"This service passes the key to clients and does not evaluate it, which can keep them from starting. Set it in the client instead"));
-			default -> {
-			}
+	private void checkReservedKey(String key, Property property, boolean literal) {
+		String name = canonical(key);
+		String refusal = REFUSED_KEYS.get(name);
+		if (refusal != null && !literal) {
+			throw property.position().invalid(refusal);
 		}
+		if (refusal != null || UNEVALUATED_KEYS.contains(name)) {
+			this.warnings.add(new Warning(property.position().file(), key,
+					"This service passes the key to clients and does not evaluate it, which can keep them from starting. Set it in the client instead"));
+		}
+	}
+
+	/**
+	 * Return whether a key is refused or evaluated, unless its file names its source.
+	 */
+	static boolean isReserved(String key) {
+		return REFUSED_KEYS.containsKey(canonical(key)) || canonical(key).equals(ON_PROFILE);
 	}
 
 	private static String canonical(String key) {
@@ -200,6 +218,13 @@ final class ImportedFiles {
 		SortedMap<SourceName, Map<String, Property>> sources = new TreeMap<>();
 		this.documents.forEach((source, documents) -> sources.put(source, merge(documents)));
 		return sources;
+	}
+
+	/**
+	 * Return whether all files have the form that this service exports.
+	 */
+	boolean areExported() {
+		return this.exported;
 	}
 
 	Set<Warning> warnings() {

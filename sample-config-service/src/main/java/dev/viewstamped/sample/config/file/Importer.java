@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -18,6 +19,7 @@ import dev.viewstamped.sample.config.file.ImportReport.Item;
 import dev.viewstamped.sample.config.secret.Secrets;
 import dev.viewstamped.sample.config.security.Permissions;
 import dev.viewstamped.sample.config.security.Role;
+import dev.viewstamped.sample.config.store.ApplyChanges;
 import dev.viewstamped.sample.config.store.ChangeResult;
 import dev.viewstamped.sample.config.store.ConfigEntry;
 import dev.viewstamped.sample.config.store.ConfigSources;
@@ -38,12 +40,14 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.util.PatternMatchUtils;
 
 /**
- * Compares imported files with the stored state, and applies them as one revision. A dry
- * run builds the same command and passes the same checks, but does not send it.
+ * Compares imported files with the stored state, and applies them as one revision. Only
+ * an export of this service may take several. A dry run builds the same command and
+ * passes the same checks, but does not send it.
  * <p>
  * The value of a secret is never compared with the stored one. It is encrypted again and
  * always counts as a change, so that an import cannot confirm a guess.
@@ -89,11 +93,16 @@ class Importer {
 			ImportSources command = new ImportSources(contents, options.replaces(), options.plannedRevision(),
 					options.comment(), this.permissions.user(), idempotencyKey);
 			List<Difference> differences = command.differencesFrom(stored);
-			this.size.requireFits(command, differences);
+			Optional<ApiException> tooLarge = this.size.refusalOf(command, differences);
+			if (tooLarge.isPresent() && !files.areExported()) {
+				throw tooLarge.get();
+			}
 			List<Item> changes = differences.stream().map(Item::of).toList();
 			warnAboutMoves(differences, warnings);
-			if (options.isDryRun()) {
-				return new ImportReport(true, ImportOptions.planFor(stored.latestRevision()), 0,
+			if (options.isDryRun() || tooLarge.isPresent()) {
+				long revision = tooLarge.isPresent()
+						? importInParts(command, stored, differences, options.isDryRun(), warnings, response) : 0;
+				return new ImportReport(options.isDryRun(), ImportOptions.planFor(stored.latestRevision()), revision,
 						countUnchanged(sources, changes), changes, warnings);
 			}
 			Imported imported = this.operations.execute(command, response);
@@ -109,6 +118,48 @@ class Importer {
 			return new ImportReport(false, ImportOptions.planFor(imported.previousRevision()), result.revision(),
 					countUnchanged(sources, changes), changes, warnings);
 		});
+	}
+
+	/**
+	 * Apply an export that exceeds one revision. Only the differences are sent, so
+	 * repeating the request continues where it stopped.
+	 * @return the last revision, or 0 if nothing was written
+	 */
+	private long importInParts(ImportSources command, ConfigSources stored, List<Difference> differences,
+			boolean dryRun, List<Warning> warnings, HttpServletResponse response) {
+		List<ApplyChanges> parts = this.size.split(command, differences);
+		if (parts.size() > 1) {
+			warnings.add(new Warning(null, null,
+					"The import is too large to be atomic, and takes %s revisions. Clients can see a part of it"
+						.formatted(parts.size())));
+		}
+		if (dryRun) {
+			return 0;
+		}
+		List<ChangeResult.Conflict> conflicts = command.conflictsWith(stored);
+		if (!conflicts.isEmpty()) {
+			throw ApiException.conflicts(conflicts);
+		}
+		long revision = 0;
+		for (ApplyChanges part : parts) {
+			try {
+				revision = this.operations.apply(part, response).revision();
+			}
+			catch (RuntimeException ex) {
+				throw (revision != 0) ? stoppedAfter(revision, ex) : ex;
+			}
+		}
+		return revision;
+	}
+
+	/**
+	 * The response to the failure itself would say that nothing was changed.
+	 */
+	private static ApiException stoppedAfter(long revision, RuntimeException failure) {
+		return ApiException.of(HttpStatus.INTERNAL_SERVER_ERROR,
+				"Only a part of the import was applied, up to the revision %s. To import the rest, repeat the request without 'plan'. The next part failed with: %s"
+					.formatted(revision, (failure instanceof ApiException refusal) ? refusal.getBody().getDetail()
+							: failure.getMessage()));
 	}
 
 	private static int countUnchanged(Map<SourceName, Map<String, Property>> sources, List<Item> changes) {

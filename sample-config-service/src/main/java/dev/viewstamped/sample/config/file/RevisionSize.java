@@ -1,13 +1,17 @@
 package dev.viewstamped.sample.config.file;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
-
+import dev.viewstamped.sample.config.store.ApplyChanges;
+import dev.viewstamped.sample.config.store.Change;
 import dev.viewstamped.sample.config.store.Imports.Difference;
 import dev.viewstamped.sample.config.store.Imports.ImportSources;
 import dev.viewstamped.sample.config.web.ApiException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -35,25 +39,59 @@ final class RevisionSize {
 	}
 
 	/**
-	 * Check the size of a command and of its changes.
-	 * @throws ApiException if either is too large
+	 * Return the refusal of a command if it or its changes are too large.
 	 */
-	void requireFits(ImportSources command, List<Difference> differences) {
-		long commentBytes = sizeOf(command.comment()) + sizeOf(command.author());
-		require(sizeOf(command.sources()) + commentBytes + ENVELOPE_BYTES, this.maxCommand,
-				"its keys and values (vr.limits.command-size)");
-		require(differences.stream()
-			.mapToLong((difference) -> CHANGE_BYTES + PATHS_PER_CHANGE * sizeOf(difference.id().path())
-					+ sizeOf(difference.previous()) + sizeOf(difference.next()) + 2 * commentBytes)
-			.sum(), MAX_CHANGES, "its changes, each with its history and the comment");
+	Optional<ApiException> refusalOf(ImportSources command, List<Difference> differences) {
+		long commentBytes = commentBytes(command);
+		return refusal(sizeOf(command.sources()) + commentBytes + ENVELOPE_BYTES, this.maxCommand,
+				"its keys and values (vr.limits.command-size)")
+			.or(() -> refusal(
+					differences.stream().mapToLong((difference) -> changeBytes(difference, commentBytes)).sum(),
+					MAX_CHANGES, "its changes, each with its history and the comment"));
 	}
 
-	private static void require(long bytes, DataSize limit, String purpose) {
-		if (bytes > limit.toBytes()) {
-			throw ApiException.tooLarge(("The import needs about %s bytes for %s, but one revision is limited to %s. "
-					+ "Import a few applications at a time with the parameter 'only', or split the file. Nothing was changed")
-				.formatted(bytes, purpose, limit.toBytes()));
+	/**
+	 * Divide the changes of an import into commands that each fit into a revision.
+	 */
+	List<ApplyChanges> split(ImportSources command, List<Difference> differences) {
+		long commentBytes = commentBytes(command);
+		List<List<Change>> parts = new ArrayList<>();
+		long commandRoom = 0;
+		long changeRoom = 0;
+		for (Difference difference : differences) {
+			long commandBytes = sizeOf(difference.change()) + ",".length();
+			long changeBytes = changeBytes(difference, commentBytes);
+			if (commandBytes > commandRoom || changeBytes > changeRoom) {
+				parts.add(new ArrayList<>());
+				commandRoom = this.maxCommand.toBytes() - commentBytes - ENVELOPE_BYTES;
+				changeRoom = MAX_CHANGES.toBytes();
+			}
+			parts.get(parts.size() - 1).add(difference.change());
+			commandRoom -= commandBytes;
+			changeRoom -= changeBytes;
 		}
+		return parts.stream()
+			.map((changes) -> new ApplyChanges("import", changes, command.comment(), command.author(), null))
+			.toList();
+	}
+
+	private static long commentBytes(ImportSources command) {
+		return sizeOf(command.comment()) + sizeOf(command.author());
+	}
+
+	private static long changeBytes(Difference difference, long commentBytes) {
+		return CHANGE_BYTES + PATHS_PER_CHANGE * sizeOf(difference.id().path()) + sizeOf(difference.previous())
+				+ sizeOf(difference.next()) + 2 * commentBytes;
+	}
+
+	private static Optional<ApiException> refusal(long bytes, DataSize limit, String purpose) {
+		if (bytes <= limit.toBytes()) {
+			return Optional.empty();
+		}
+		return Optional
+			.of(ApiException.tooLarge(("The import needs about %s bytes for %s, but one revision is limited to %s. "
+					+ "Import a few applications at a time with the parameter 'only', or split the file. Nothing was changed")
+				.formatted(bytes, purpose, limit.toBytes())));
 	}
 
 	private static long sizeOf(@Nullable Object value) {

@@ -15,7 +15,9 @@ import dev.viewstamped.sample.config.store.ConfigListing;
 import dev.viewstamped.sample.config.web.ApiException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -28,6 +30,10 @@ class ExportedFilesTests {
 	private static final List<String> KEY_PARTS = List.of("a", "a", "b", ".", ".", ".a", ".b", "[0]", "[0]", "[1]",
 			"[3]", "[01]", "[x.y]", "[]", "[", "]", " ", "on", "404", "~", "<<", "#", "!", "=", ":", "\\", "é", "😀",
 			"\n", "\t", "\u0001", "---", "'", "\"", "a.".repeat(30));
+
+	/** An import refuses or evaluates these in other files. */
+	private static final List<String> RESERVED_KEYS = List.of("spring.profiles.active", "spring.profiles[0]",
+			"spring.config.activate.on-cloud-platform", "spring.config.activate.on-profile", "spring.config.import");
 
 	private static final List<String> VALUE_PARTS = List.of("", "on", "010", "1.10", "1:30", "~", "null", "0x1F", "1e3",
 			"2026-01-01", " ", "  x", "é", "日本", "😀", "${a:b}", "{cipher}", "{plain}", "{vr:k}", "\n", "\r", "\t",
@@ -48,6 +54,9 @@ class ExportedFilesTests {
 			Map<String, String> values = randomValues(new Random(seed));
 			if (format == PropertyFormat.PROPERTIES) {
 				values.keySet().removeIf((key) -> key.endsWith("[]") || !key.equals(key.trim()));
+			}
+			if (format == PropertyFormat.JSON) {
+				values.keySet().removeAll(RESERVED_KEYS);
 			}
 			byte[] file = this.exported.file(listing(name, values), format);
 			assertThat(valuesOf(ImportedFiles.ofFile(name, format, file, null, TestFiles.LIMITS))).as("seed %s", seed)
@@ -92,6 +101,25 @@ class ExportedFilesTests {
 			.withMessageContaining("format=yaml");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "spring.profiles.active", "spring.config.activate.on-profile" })
+	void reservedKeyIsRefusedInJson(String key) {
+		assertThatExceptionOfType(ApiException.class)
+			.isThrownBy(() -> this.exported.file(listing(SourceName.defaultsOf("shop"), Map.of(key, "dev")),
+					PropertyFormat.JSON))
+			.withMessageContaining("format=yaml");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "max-files,1", "max-values,3", "max-size,100B", "max-expanded-size,30B" })
+	void archiveBeyondTheLimitsOfAnImportIsRefused(String property, String limit) {
+		List<ConfigListing> listings = List.of(listing(SourceName.defaultsOf("a"), inOrder("a", "b")),
+				listing(SourceName.defaultsOf("b"), inOrder("a", "b")));
+		assertThatExceptionOfType(ApiException.class)
+			.isThrownBy(() -> new ExportedFiles(TestFiles.limits(property, limit)).archive(listings))
+			.withMessageContainingAll("config.import." + property, "'only'");
+	}
+
 	private static Map<String, String> inOrder(String... keys) {
 		Map<String, String> values = new LinkedHashMap<>();
 		List.of(keys).forEach((key) -> values.put(key, "on"));
@@ -101,7 +129,9 @@ class ExportedFilesTests {
 	private static Map<String, String> randomValues(Random random) {
 		Map<String, String> values = new LinkedHashMap<>();
 		for (int i = random.nextInt(6); i > 0; i--) {
-			values.put(randomText(random, KEY_PARTS, 4), randomText(random, VALUE_PARTS, 3));
+			values.put(
+					(random.nextInt(20) == 0) ? randomText(random, RESERVED_KEYS, 1) : randomText(random, KEY_PARTS, 4),
+					randomText(random, VALUE_PARTS, 3));
 		}
 		return values;
 	}

@@ -21,6 +21,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.sample.config.Http;
 import dev.viewstamped.sample.config.ServiceTest;
 import dev.viewstamped.sample.config.secret.Secrets;
+import dev.viewstamped.sample.config.store.ApplyChanges;
 import dev.viewstamped.sample.config.store.ConfigEntry;
 import dev.viewstamped.sample.config.store.Content;
 import dev.viewstamped.sample.config.store.EntryId;
@@ -44,6 +45,8 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.willCallRealMethod;
 
 /**
  * Tests for {@link ImportController} and {@link ExportController}.
@@ -308,6 +311,47 @@ class ImportControllerTests {
 		JsonNode report = ok(post("/i-merge/prod?format=yaml", "{x: 1, new: 1, z: 1, last: 1}"));
 		assertThat(served("/i-merge/prod")).containsExactly("x", "y", "new", "z", "any", "last");
 		assertThat(report.get("unchanged").asInt()).isBetween(0, 1);
+	}
+
+	@Test
+	void emptyExportIsImported() throws Exception {
+		assertThat(changes(ok(post("?replace=true", export("i-nothing"))))).isEmpty();
+	}
+
+	@Test
+	void exportBeyondOneRevisionIsImportedInSeveral() throws Exception {
+		List<String> keys = List.of("c", "b", "a");
+		keys.forEach((key) -> this.http.put("/api/v1/configs/i-large/prod/" + key, key.repeat(400_000)));
+		BodyPublisher zip = export("i-large");
+		keys.forEach((key) -> this.http.delete("/api/v1/configs/i-large/prod/" + key));
+		JsonNode dryRun = ok(post("?dryRun", zip));
+		assertThat(dryRun.at("/warnings/0/message").asString()).contains("2 revisions");
+		this.http.put("/api/v1/configs/i-large/prod/other", "1");
+		assertRefused(post("?plan=" + dryRun.get("plan").asString(), zip), 412, "i-large/prod");
+		willCallRealMethod().willThrow(new IllegalStateException("No quorum"))
+			.willCallRealMethod()
+			.given(this.operations)
+			.executeForResult(any(ApplyChanges.class));
+		assertRefused(post("?replace", zip), 500, "Only a part of the import was applied");
+		assertThat(ok(post("?replace", zip)).get("changes")).hasSize(2);
+		assertThat(served("/i-large/prod")).isEqualTo(keys);
+		assertThat(stored("i-large").values()).allMatch((entry) -> entry.value().equals(entry.key().repeat(400_000)));
+		assertThat(ok(post("?replace", zip)).get("revision").asLong()).isZero();
+	}
+
+	@Test
+	void exportedReservedKeysAreImportedWithAWarning() throws Exception {
+		List<String> keys = List.of("spring.profiles.active", "spring.config.activate.on-profile");
+		keys.forEach((key) -> this.http.put("/api/v1/configs/i-reserved/prod/" + key, "dev"));
+		JsonNode report = ok(post("?replace", export("i-reserved")));
+		assertThat(changes(report)).isEmpty();
+		assertThat(report.get("warnings").findValuesAsString("key")).isEqualTo(keys);
+	}
+
+	private BodyPublisher export(String application) throws Exception {
+		URI uri = URI.create(this.url + "/api/v1/export?only=" + application);
+		return BodyPublishers
+			.ofByteArray(CLIENT.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofByteArray()).body());
 	}
 
 	/**
