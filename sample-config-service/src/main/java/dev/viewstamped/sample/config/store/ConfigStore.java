@@ -15,8 +15,10 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
+import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.sample.config.store.ChangeResult.Conflict;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.stereotype.Component;
@@ -34,6 +36,9 @@ class ConfigStore {
 
 	private static final int ROOM_PER_ENTRY = 4096;
 
+	/** What the largest entry leaves of a command, so that its export can be imported. */
+	private static final int IMPORT_BYTES = 2048;
+
 	private final ReplicatedMap<String, ConfigEntry> entries;
 
 	private final ReplicatedMap<String, Long> revisions;
@@ -47,13 +52,16 @@ class ConfigStore {
 
 	private final CommandContext context;
 
-	ConfigStore(ReplicatedState state, History history, AuditLog audit, CommandContext context) {
+	private final long maxEntryBytes;
+
+	ConfigStore(ReplicatedState state, History history, AuditLog audit, CommandContext context, VrProperties vr) {
 		this.entries = state.map("entries", String.class, ConfigEntry.class);
 		this.revisions = state.map("revisions", String.class, Long.class);
 		this.lastPosition = state.value("last-position", Long.class, 0L);
 		this.history = history;
 		this.audit = audit;
 		this.context = context;
+		this.maxEntryBytes = vr.limits().commandSize().toBytes() - IMPORT_BYTES;
 	}
 
 	@ReplicatedCommand("config.apply")
@@ -104,6 +112,11 @@ class ConfigStore {
 		if (wasSecret && !content.secret() && !change.mayDeclassify()) {
 			throw new RefusedChangeException("The entry '" + id.path() + "' is a secret. Send \"secret\":true to "
 					+ "encrypt the new value, or \"secret\":false to store it as plain text");
+		}
+		if (JsonMapper.shared().writeValueAsBytes(id.path() + content.text()).length > this.maxEntryBytes) {
+			throw new RefusedChangeException(
+					"The entry '%s' has more than %s bytes. Shorten its value, or raise vr.limits.command-size"
+						.formatted(id.path(), this.maxEntryBytes));
 		}
 		ConfigEntry entry = new ConfigEntry(id.application(), id.profile(), id.key(), content.text(),
 				(current != null) ? current.version() + 1 : 1, this.context.opNumber(), command.comment(),

@@ -348,6 +348,12 @@ class ImportControllerTests {
 		assertThat(report.get("warnings").findValuesAsString("key")).isEqualTo(keys);
 	}
 
+	@Test
+	void valueThatLeavesNoRoomForAnImportIsRefused() {
+		assertRefused(this.http.put("/api/v1/configs/i-limit/prod/k", "x".repeat(1024 * 1024 - 1000)), 409,
+				"vr.limits.command-size");
+	}
+
 	private BodyPublisher export(String application) throws Exception {
 		URI uri = URI.create(this.url + "/api/v1/export?only=" + application);
 		return BodyPublishers
