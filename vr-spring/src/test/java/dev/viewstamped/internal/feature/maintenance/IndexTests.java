@@ -192,6 +192,21 @@ class IndexTests {
 	}
 
 	@Test
+	void negativeZeroComesBeforeZeroAndNanComesLast() {
+		List<Double> ordered = List.of(-Double.MIN_VALUE, -0.0, 0.0, Double.POSITIVE_INFINITY, Double.NaN);
+		ReplicatedMap<Double, Double> map = this.service.deploy((state) -> state.map("m", Double.class, Double.class));
+		this.service.command(() -> ordered.forEach((number) -> map.put(number, number)));
+		assertThat(this.service.query(() -> map.keys().toList())).isEqualTo(ordered);
+		ReplicatedIndex<Double, Double, Double> index = this.service.deploy(
+				(state) -> state.map("m", Double.class, Double.class).uniqueIndex("number", Double.class, (n) -> n));
+		this.service.settle();
+		assertThat(this.service.query(() -> index.all().values().toList())).isEqualTo(ordered);
+		assertThat(this.service.query(() -> index.range(0.0, null).values().toList())).isEqualTo(ordered.subList(2, 5));
+		assertThat(this.service.query(() -> index.equalTo(0.0).values().toList())).isEqualTo(List.of(0.0));
+		assertThat(this.service.query(() -> index.get(Double.longBitsToDouble(-1)))).isNaN();
+	}
+
+	@Test
 	void indexedValuesCountTowardsABatchOfExpiredEntries() {
 		Tagged tagged = this.service.deploy((state) -> new Tagged(state, true));
 		List<String> tags = IntStream.range(0, 100).mapToObj((i) -> i + "x".repeat(1000)).toList();
