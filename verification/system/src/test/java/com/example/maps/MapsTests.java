@@ -3,7 +3,9 @@ package com.example.maps;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.CursorPage;
@@ -48,6 +50,30 @@ class MapsTests {
 		assertThat(first.content()).hasSize(20).startsWith("part-20", "part-19");
 		assertThat(articles.newest("ann", first.nextCursor()).map(Articles.Article::slug))
 			.isEqualTo(new CursorPage<>(List.of("part-0"), null));
+	}
+
+	@Test
+	void saveSetsTheIdOnlyOnItsResult(@Autowired Owners owners) {
+		Owner owner = new Owner();
+		assertThat(owners.save(owner).getId()).isNotNull();
+		assertThat(owner.getId()).isNull();
+	}
+
+	@Test
+	void findAndSaveLosesAnUpdate(@Autowired Owners owners) {
+		UUID id = Objects.requireNonNull(owners.save(new Owner()).getId());
+		Owner owner = owners.find(id).orElseThrow();
+		owners.addPet(id, "Leo");
+		owner.getPets().add("Max");
+		owners.save(owner);
+		assertThat(owners.find(id).orElseThrow().getPets()).containsExactly("Max");
+	}
+
+	@Test
+	void oneCommandKeepsConcurrentUpdates(@Autowired Owners owners) {
+		UUID id = Objects.requireNonNull(owners.save(new Owner()).getId());
+		IntStream.range(0, 20).parallel().forEach((i) -> owners.addPet(id, "Pet " + i));
+		assertThat(owners.find(id).orElseThrow().getPets()).hasSize(20);
 	}
 
 	@Test
