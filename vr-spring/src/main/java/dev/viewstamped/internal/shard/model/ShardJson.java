@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.shard.model;
 
+import java.util.Arrays;
+
+import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
@@ -41,17 +44,22 @@ public final class ShardJson {
 	}
 
 	/**
-	 * Writes numbers as binary data. Every poll of a group returns one for each slot, and
-	 * they are many times as expensive to write and read as JSON numbers.
+	 * Writes numbers as binary runs of equal values. Every poll of a group returns one
+	 * for each slot, and neighbouring slots move together.
 	 */
 	private static final class NumbersSerializer extends ValueSerializer<long[]> {
 
 		@Override
 		public void serialize(long[] numbers, JsonGenerator generator, SerializationContext context) {
-			ByteWriter out = new ByteWriter(numbers.length + Long.BYTES * 2);
+			ByteWriter out = new ByteWriter(Long.BYTES * 8);
 			out.writeNumber(numbers.length);
-			for (long number : numbers) {
-				out.writeSignedNumber(number);
+			int start = 0;
+			for (int end = 1; end <= numbers.length; end++) {
+				if (end == numbers.length || numbers[end] != numbers[start]) {
+					out.writeNumber(end - start);
+					out.writeSignedNumber(numbers[start]);
+					start = end;
+				}
 			}
 			generator.writeBinary(out.buffer(), 0, out.position());
 		}
@@ -64,9 +72,12 @@ public final class ShardJson {
 		public long[] deserialize(JsonParser parser, DeserializationContext context) {
 			ByteReader in = new ByteReader(parser.getBinaryValue());
 			try {
-				long[] numbers = new long[in.readNumber(in.remaining())];
-				for (int i = 0; i < numbers.length; i++) {
-					numbers[i] = in.readSignedNumber();
+				long[] numbers = new long[in.readNumber(Partition.SLOTS)];
+				int start = 0;
+				while (start < numbers.length) {
+					int end = start + in.readNumber(numbers.length - start);
+					Arrays.fill(numbers, start, end, in.readSignedNumber());
+					start = end;
 				}
 				return numbers;
 			}
