@@ -42,8 +42,7 @@ public interface PartitionedMap<K, V> extends ReplicatedMap<K, V> {
 	PartitionedMap<K, V> expireAfter(Duration timeToLive);
 
 	/**
-	 * {@inheritDoc} The function can use only the partition of its entry. With several
-	 * groups, the migration starts when all of them have agreed on its level.
+	 * {@inheritDoc} The function can use only the partition of its entry.
 	 */
 	@Override
 	PartitionedMap<K, V> migrate(String name, int level, BiFunction<? super K, ? super V, ? extends V> function);

@@ -93,12 +93,10 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	}
 
 	/**
-	 * Return whether all groups that write the map have agreed on the level that this
-	 * migration needs.
+	 * Return whether all groups have agreed on the level that this migration needs.
 	 */
 	public boolean mayRun(StateView view) {
-		return view.versions().level() >= this.level
-				&& (!this.map.isPartitioned() || PartitionedMaps.commonLevel(view) >= this.level);
+		return PartitionedMaps.commonLevel(view) >= this.level;
 	}
 
 	/**

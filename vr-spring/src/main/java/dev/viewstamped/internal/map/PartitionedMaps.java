@@ -42,11 +42,11 @@ public final class PartitionedMaps {
 	}
 
 	/**
-	 * Return the level that all writers of partitioned maps have reached.
+	 * Return the level that all groups are known to have reached.
 	 */
 	static int commonLevel(StateView view) {
 		byte[] level = view.tree(LEVEL).get(KeyRange.MIN_KEY);
-		return (level != null) ? ByteBuffer.wrap(level).getInt() : Integer.MAX_VALUE;
+		return Math.min(view.versions().level(), (level != null) ? ByteBuffer.wrap(level).getInt() : Integer.MAX_VALUE);
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.json.check.LossyValueException;
 import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
@@ -122,6 +123,18 @@ public final class UnitOfWork extends StateView {
 		remote.readOnly = this.readOnly;
 		this.remotes = Stream.concat(this.remotes.stream(), Stream.of(remote)).toList();
 		return remote;
+	}
+
+	/**
+	 * Return the application level that all groups have reached. A participant may have
+	 * learned of it first, and have started a migration.
+	 */
+	public int level() {
+		int level = PartitionedMaps.commonLevel(this);
+		for (Partition partition : scope().footprint().partitions()) {
+			level = Math.max(level, PartitionedMaps.commonLevel(scope().viewOf(partition, "level", this)));
+		}
+		return level;
 	}
 
 	private UnitOfWork call() {

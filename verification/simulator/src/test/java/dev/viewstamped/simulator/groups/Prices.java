@@ -37,6 +37,12 @@ final class Prices {
 
 	static final Release GLOBAL = Release.of(0, Global::new);
 
+	static final Release GLOBAL_MIGRATING = Release.of(1, (state) -> {
+		Global bean = new Global(state);
+		bean.prices.migrate(MIGRATION, 1, (key, price) -> price + "+");
+		return bean;
+	});
+
 	private Prices() {
 	}
 
@@ -57,6 +63,11 @@ final class Prices {
 		void schedule(SchedulePrice command, CommandContext context) {
 			context.schedule(context.time().plusMillis(command.delayMillis()),
 					new SetPrice(List.of(command.key()), "scheduled"));
+		}
+
+		@ReplicatedCommand
+		int level(AskLevel command, CommandContext context) {
+			return context.level();
 		}
 
 		@ReplicatedQuery
@@ -86,6 +97,9 @@ final class Prices {
 	}
 
 	record SchedulePrice(@PartitionKey String key, int delayMillis) implements Command<Void> {
+	}
+
+	record AskLevel(@PartitionKey List<String> keys) implements Command<Integer> {
 	}
 
 	record GetPrice(@PartitionKey String key) implements Query<String> {

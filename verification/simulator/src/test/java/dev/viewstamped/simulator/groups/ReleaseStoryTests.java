@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
+import dev.viewstamped.CommandResult;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.internal.map.MapStatus;
@@ -16,6 +17,7 @@ import dev.viewstamped.simulator.groups.Calls.Timer;
 import dev.viewstamped.simulator.groups.GroupsStory.Hold;
 import dev.viewstamped.simulator.groups.Ledger.Plan;
 import dev.viewstamped.simulator.groups.Ledger.Update;
+import dev.viewstamped.simulator.groups.Prices.AskLevel;
 import dev.viewstamped.simulator.groups.Prices.GetPrice;
 import dev.viewstamped.simulator.groups.Prices.SchedulePrice;
 import dev.viewstamped.simulator.groups.Prices.SetPrice;
@@ -85,6 +87,47 @@ class ReleaseStoryTests {
 			batches.release();
 			commit.release();
 			checkMigratedOnce(story);
+		});
+	}
+
+	/**
+	 * The new form could reach the other group in a transaction or a move.
+	 */
+	@Test
+	void commandSeesALevelOnlyWhenAllGroupsHaveIt() {
+		tellDurable(SINGLE, 2, (story) -> {
+			story.deploy(1, Prices.PARTITIONED);
+			story.deploy(0, Prices.MIGRATING);
+			story.runFor(100);
+			checkLevel(story, 0, X, Y);
+			checkLevel(story, 0, X);
+			story.deploy(1, Prices.MIGRATING);
+			story.until(() -> hasMigrated(story, 0));
+			checkLevel(story, 1, X);
+		});
+	}
+
+	@Test
+	void transactionSeesTheLevelAtWhichAParticipantHasMigrated() {
+		tellDurable(List.of(1, 1, 1), 3, (story) -> {
+			deployEverywhere(story, Prices.MIGRATING);
+			story.runFor(200);
+			story.hold((packet) -> packet.to() == 10 && GroupsStory.requestOf(packet, "vr.group.store") != null);
+			story.deploy(2, Prices.MIGRATING);
+			story.until(() -> hasMigrated(story, 2));
+			checkLevel(story, 0, Y);
+			checkLevel(story, 1, Y, GroupsStory.M);
+		});
+	}
+
+	@Test
+	void migrationOfTheGlobalStateWaitsForAllGroups() {
+		tellDurable(SINGLE, 2, (story) -> {
+			story.deploy(0, Prices.GLOBAL_MIGRATING);
+			story.runFor(500);
+			InvariantViolation.check(!hasMigrated(story, 0), "S20-LEVEL", "group 1 cannot read what has been migrated");
+			story.deploy(1, Prices.GLOBAL_MIGRATING);
+			story.until(() -> hasMigrated(story, 0));
 		});
 	}
 
@@ -204,6 +247,15 @@ class ReleaseStoryTests {
 
 	private static Future<?> set(GroupsStory story, @Nullable String price, String... keys) {
 		return story.client().operations().submit(new SetPrice(List.of(keys), price));
+	}
+
+	private static void checkLevel(GroupsStory story, int expected, String... keys) {
+		CompletableFuture<CommandResult<Integer>> call = story.client()
+			.operations()
+			.submit(new AskLevel(List.of(keys)));
+		story.await(call);
+		InvariantViolation.check(call.join().value() == expected, "S20-LEVEL", "a command on %s sees level %d",
+				List.of(keys), call.join().value());
 	}
 
 	private static Hold holdBatches(GroupsStory story, int group) {

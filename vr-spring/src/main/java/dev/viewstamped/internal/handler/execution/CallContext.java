@@ -128,7 +128,7 @@ public final class CallContext implements InternalCommandContext {
 
 	@Override
 	public int level() {
-		return this.invocation.level();
+		return this.work.level();
 	}
 
 	@Override
