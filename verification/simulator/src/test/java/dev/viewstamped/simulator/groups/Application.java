@@ -44,8 +44,6 @@ import dev.viewstamped.internal.shard.routing.Topology;
 import dev.viewstamped.internal.template.CallRouter;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.VrTemplate;
-import dev.viewstamped.simulator.groups.Ledger.Scan;
-import dev.viewstamped.simulator.groups.Ledger.Seen;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,11 +166,12 @@ final class Application {
 	/**
 	 * Variant of {@link VrOperations#queryAll} that does not block.
 	 */
-	CompletableFuture<List<Seen>> queryAll(Scan query) {
-		MessageType type = MAPPER.typeOf(HandlerKind.QUERY, Scan.class);
-		return this.router.queryAll(MAPPER.encode(Scan.class.getSimpleName(), type, query), this.timeout)
+	@SuppressWarnings("unchecked")
+	<R> CompletableFuture<List<R>> queryAll(Query<R> query) {
+		MessageType type = MAPPER.typeOf(HandlerKind.QUERY, query.getClass());
+		return this.router.queryAll(MAPPER.encode(query.getClass().getSimpleName(), type, query), this.timeout)
 			.thenApply((results) -> results.stream()
-				.map((result) -> (Seen) Objects.requireNonNull(MAPPER.decodeResult(result, type)))
+				.map((result) -> (R) Objects.requireNonNull(MAPPER.decodeResult(result, type)))
 				.toList());
 	}
 

@@ -101,12 +101,19 @@ final class Deployment {
 	 * Run an action. If it fails, add the run and the preceding events to the failure.
 	 */
 	void checked(Runnable action) {
+		checked("GroupsSimulatorTests", this.options::toString, action);
+	}
+
+	/**
+	 * Variant of {@link #checked(Runnable)} for the runs of another test class.
+	 */
+	void checked(String test, Supplier<String> description, Runnable action) {
 		try {
 			action.run();
 		}
 		catch (AssertionError | RuntimeException ex) {
-			throw new SimulationFailure(this.options.seed(), "-Psimulate -Dtest=GroupsSimulatorTests", this.options,
-					this.log, this.time, ex);
+			throw new SimulationFailure(this.options.seed(), "-Psimulate -Dtest=" + test, description.get(), this.log,
+					this.time, ex);
 		}
 	}
 

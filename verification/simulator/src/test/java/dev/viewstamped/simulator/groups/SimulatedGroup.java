@@ -74,6 +74,13 @@ final class SimulatedGroup {
 	}
 
 	/**
+	 * Set the release of the members that start from now on.
+	 */
+	void setRelease(Release next) {
+		this.release = next;
+	}
+
+	/**
 	 * Set the quota of the members that start from now on.
 	 */
 	void setQuota(long bytes) {
