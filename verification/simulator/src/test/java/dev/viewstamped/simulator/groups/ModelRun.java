@@ -25,6 +25,7 @@ import dev.viewstamped.UniqueIndexViolationException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.MapStatus.MigrationStatus;
+import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.shard.ShardTrees;
 import dev.viewstamped.internal.shard.model.Directory;
@@ -245,6 +246,16 @@ public final class ModelRun {
 		Depot.ScheduleDelivery command = new Depot.ScheduleDelivery(partition,
 				pick(Area.of(partition).flatMap(Area::places).toList()), newParcel(), this.random.nextInt(1, 4));
 		note(command.toString());
+		// Another group would compute the due time from its own clock
+		until("the route to the owner", () -> {
+			boolean known = this.deployment.client().topology().ownerOf(Partition.of(partition).slot()) == committed()
+				.ownerOf(partition)
+				.number();
+			if (!known) {
+				this.deployment.client().topology().refresh();
+			}
+			return known || this.ticks[0] == this.ticks[1];
+		});
 		UUID id = call(() -> operations().submit(command)).value();
 		this.model.deliveries()
 			.add(new Delivery(id, this.model.tickOf(command.place()) + command.ticks(), command.place(),
