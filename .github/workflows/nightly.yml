@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        test: ['', GroupsSimulatorTests]
+        test: ['', GroupsSimulatorTests, ModelTests]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5

@@ -43,9 +43,9 @@ public interface CommandContext extends CallerContext {
 
 	/**
 	 * Return the application level that all replicas support. Each replica declares its
-	 * level with {@code vr.application.level}, and the group agrees on a common one. The
-	 * level is never lower than the one an earlier command saw. Use it only for behaviour
-	 * that must change on all replicas simultaneously.
+	 * level with {@code vr.application.level}, and the group agrees on a common one. With
+	 * one group, the level is never lower than the one an earlier command saw. Use it
+	 * only for behaviour that must change on all replicas simultaneously.
 	 * <p>
 	 * With several groups, it is the level that all of them have reached. They learn of
 	 * it one after the other, so it can be lower than for an earlier command on other

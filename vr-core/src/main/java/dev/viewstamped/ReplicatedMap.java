@@ -311,8 +311,8 @@ public interface ReplicatedMap<K, V> {
 	 * Use this in place of {@link #migrate} in the release that deletes the old form.
 	 * <p>
 	 * If the map has entries that the migration has not rewritten, as after a restore of
-	 * an older backup or if a release was skipped, every use of the map throws an
-	 * {@link IllegalStateException} that names the migration, and the instance is not
+	 * an older backup or if a release was skipped, every use of the map throws a
+	 * {@link CommandRejectedException} that names the migration, and the instance is not
 	 * ready. A map without entries, as in a new group, needs no migration.
 	 * @param name the name that the migration had
 	 * @param level the level that it had

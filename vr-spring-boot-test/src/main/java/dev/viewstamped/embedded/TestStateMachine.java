@@ -139,6 +139,12 @@ final class TestStateMachine implements StateMachine {
 	}
 
 	@Override
+	public long nextExpiryNanos() {
+		// Only the test's clock advances a time that it has moved
+		return this.time.isMoved() ? Long.MAX_VALUE : this.service.nextExpiryNanos();
+	}
+
+	@Override
 	public void started(int memberId) {
 		this.service.started(memberId);
 	}

@@ -237,12 +237,22 @@ public final class JsonType implements MessageJson {
 		Set<String> lost = new TreeSet<>();
 		Object value = collectingUnknown(this.reader, lost, false).readValue(bytes, start, bytes.length - start);
 		if (!lost.isEmpty()) {
-			lost.removeAll(unknownProperties(this.writer.writeValueAsBytes(value), 0));
+			lost.removeAll(writtenButNotRead(value));
 		}
 		return lost.isEmpty() ? null
 				: ("%s does not know the stored properties %s. Deploy a release that reads them, for example with "
 						+ "@JsonAlias, or that names them in @JsonIgnoreProperties")
 					.formatted(simpleName(), lost);
+	}
+
+	private Set<String> writtenButNotRead(Object value) {
+		try {
+			return unknownProperties(this.writer.writeValueAsBytes(value), 0);
+		}
+		catch (RuntimeException | StackOverflowError ex) {
+			// A getter needs a property that is missing, so the loss is real
+			return Set.of();
+		}
 	}
 
 	/**

@@ -10,12 +10,14 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.internal.json.check.LossyValueException;
 import dev.viewstamped.internal.map.EntryScan.PendingEntry;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -243,8 +245,17 @@ final class ManagedMap<V> {
 	 * old form to this map. So may a command that has read it elsewhere.
 	 */
 	private void skipMigrations(Supplier<PendingTrees> trees) {
-		// This release would refuse the map that it is writing
-		this.map.requiredMigrations().forEach((migration) -> skip(migration, trees));
+		for (Migration<?, ?> required : this.map.requiredMigrations()) {
+			if (!required.isComplete(this.view) && !required.mayRun(this.view)) {
+				throw new HandlerRefusal(
+						("The map '%s' cannot be written before the group has reached level %s, because "
+								+ "an earlier release could still write the form that its migration '%s' replaces. "
+								+ "See /actuator/vr/upgrade")
+							.formatted(this.map.name(), required.level(), required.name()),
+						Reason.BUSY);
+			}
+			skip(required, trees);
+		}
 		for (Migration<?, ?> migration : this.map.allMigrations()) {
 			if (!migration.isComplete(this.view) && this.view.tree(migration.map().name()).size() > 0) {
 				return;

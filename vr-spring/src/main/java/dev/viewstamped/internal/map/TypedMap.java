@@ -11,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.EntryRange;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
@@ -19,6 +20,7 @@ import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -147,7 +149,8 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	final void checkMigrations(StateView view) {
 		Migration<?, ?> missing = missingMigration(view);
 		if (missing != null) {
-			throw new IllegalStateException(missing.describeMissing());
+			// Unlike a failure, a refusal lets timers wait for another release
+			throw new HandlerRefusal(missing.describeMissing(), Reason.OTHER);
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.CommandResult;
 import dev.viewstamped.QueryResult;
+import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.simulator.groups.GroupsStory.Hold;
 import dev.viewstamped.simulator.groups.Ledger.Seen;
 import org.junit.jupiter.api.Test;
@@ -135,6 +136,52 @@ class ExpiryStoryTests {
 			story.group(0).start();
 			story.until(() -> story.group(0).members().stream().anyMatch(SimulatedMember::isPrimary));
 			assertThat(briefNotesAt(story, story.group(0).members().get(member).application())).isEmpty();
+		});
+	}
+
+	/**
+	 * The primary gets its view back before it knows the time.
+	 */
+	@Test
+	void linearizableQueryAfterAnOutageWaitsForTheClocks() {
+		tellDurable(List.of(3), 1, (story) -> {
+			story.holdAll(REMOVAL);
+			story.await(story.write(Y));
+			story.group(0).stop();
+			story.runFor(29_000);
+			Hold clocks = story.hold((packet) -> packet.message() instanceof Pong);
+			story.group(0).start();
+			story.until(() -> story.group(0).members().stream().anyMatch(SimulatedMember::isPrimary));
+			CompletableFuture<QueryResult<Seen>> call = story.calls()
+				.look(story.primary(0).application(), List.of(Y), true);
+			story.runFor(30);
+			clocks.release();
+			story.await(call);
+			assertThat(call.join().value().contents().get(0).briefNotes()).isEmpty();
+		});
+	}
+
+	@Test
+	void queryThatWaitsForTheTimeToAdvanceSurvivesAFailover() {
+		tell(List.of(3), 1, (story) -> {
+			story.holdAll(REMOVAL);
+			story.await(story.write(Y));
+			// Longer than its life plus the skew of the clocks
+			story.runFor(400);
+			SimulatedMember primary = story.primary(0);
+			SimulatedMember backup = story.group(0)
+				.members()
+				.stream()
+				.filter((each) -> each != primary)
+				.findFirst()
+				.orElseThrow();
+			Hold entries = story.holdEntries(primary);
+			CompletableFuture<QueryResult<Seen>> call = story.calls().look(backup.application(), List.of(Y), true);
+			entries.await();
+			assertThat(call).isNotDone();
+			story.isolate(primary);
+			story.await(call);
+			assertThat(call.join().value().contents().get(0).briefNotes()).isEmpty();
 		});
 	}
 

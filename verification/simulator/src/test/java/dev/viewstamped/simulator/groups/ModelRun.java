@@ -429,7 +429,7 @@ public final class ModelRun {
 							NAME, "a property is missing in %s", view);
 				}
 			}
-			catch (CommandFailedException ex) {
+			catch (CommandRejectedException ex) {
 				InvariantViolation.check(String.valueOf(ex.getMessage()).contains("because its migration"), NAME, "%s",
 						ex);
 			}

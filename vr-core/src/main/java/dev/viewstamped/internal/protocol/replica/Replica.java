@@ -277,7 +277,7 @@ public final class Replica {
 
 	private boolean canAdvanceTime() {
 		return this.protocols.reads.awaitsTime() && this.protocols.requests.acceptsOwnEntry()
-				&& !this.protocols.checkpoints.isLogFull();
+				&& !this.protocols.checkpoints.isLogFull() && this.state.clocks().wallClockNanos() != 0;
 	}
 
 	/**

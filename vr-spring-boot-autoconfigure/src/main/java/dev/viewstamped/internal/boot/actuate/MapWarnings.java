@@ -12,6 +12,7 @@ import dev.viewstamped.internal.feature.maintenance.Inventory.MigrationSummary;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.TakeInventory;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.MapStatus.Phase;
+import dev.viewstamped.internal.map.ReplicatedMaps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +23,15 @@ public final class MapWarnings implements Supplier<Map<String, String>> {
 
 	private final SampledQuery<Inventory> inventory;
 
+	private final ReplicatedMaps maps;
+
 	/**
 	 * Create the warnings of a group.
 	 * @param group a group that has a local replica
 	 */
 	public MapWarnings(ReplicaGroup group) {
 		this.inventory = new SampledQuery<>(group, new TakeInventory());
+		this.maps = group.maps();
 	}
 
 	@Override
@@ -55,8 +59,14 @@ public final class MapWarnings implements Supplier<Map<String, String>> {
 	 * Explain the first missing migration, which keeps the instance out of service.
 	 */
 	public @Nullable String missingMigration() {
+		if (this.maps.migrations().stream().allMatch((migration) -> migration.function() != null)) {
+			return null;
+		}
 		Inventory sample = this.inventory.get();
-		return (sample != null) ? sample.missingMigrations().findFirst().orElse(null) : null;
+		if (sample == null) {
+			return "The migrations that this release requires have not been checked yet";
+		}
+		return sample.missingMigrations().findFirst().orElse(null);
 	}
 
 	private static String describe(IndexSummary index) {

@@ -246,7 +246,13 @@ public final class DirectoryCommands {
 
 	private static void write(Directory directory, ShardCommand command) {
 		command.set(Directory.TREE, KeyRange.MIN_KEY, ShardJson.write(directory));
-		PartitionedMaps.updateLevel(command.changes(), directory.commonLevel(), command.invocation().opNumber());
+		if (directory.groups().size() > 1) {
+			PartitionedMaps.updateLevel(command.changes(), directory.commonLevel(), command.invocation().opNumber());
+		}
+		else {
+			// A release without partitioned maps would never raise it again
+			command.set(PartitionedMaps.LEVEL, KeyRange.MIN_KEY, null);
+		}
 	}
 
 }

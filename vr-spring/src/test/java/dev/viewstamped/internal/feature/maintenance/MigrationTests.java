@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for {@link ReplicatedMap#migrate}. The group of {@link ServiceReplica} has agreed
@@ -83,9 +82,9 @@ class MigrationTests {
 		IntStream.range(0, batches).forEach((batch) -> this.service.runBatch());
 		ReplicatedMap<Integer, String> refused = this.service.deploy(later);
 		assertThat(this.service.jobs()).isEmpty();
-		assertThatIllegalStateException().isThrownBy(() -> distinctValues(refused))
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> distinctValues(refused))
 			.withMessageContainingAll("The map 'm' cannot be used", "its migration 'a'");
-		assertThatExceptionOfType(CommandFailedException.class)
+		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> this.service.command(() -> refused.put(1, "")))
 			.withMessageContaining("its migration 'a'");
 		assertThat(inventory().missingMigrations()).hasSize(1);
@@ -97,11 +96,21 @@ class MigrationTests {
 		assertThat(inventory().missingMigrations()).isEmpty();
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = { 1, 4 })
-	void emptyMapNeedsNoRequiredMigrationEvenBeforeItsLevel(int level) {
-		ReplicatedMap<Integer, String> map = this.service
-			.deploy((state) -> declare(state).requireMigration("a", level));
+	/**
+	 * An earlier release could still return, and write the old form.
+	 */
+	@Test
+	void emptyMapIsNotWrittenBeforeTheLevelOfARequiredMigration() {
+		ReplicatedMap<Integer, String> map = this.service.deploy((state) -> declare(state).requireMigration("a", 4));
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> this.service.command(() -> map.put(1, "new")))
+			.withMessageContaining("level 4");
+		assertThat(distinctValues(map)).isEmpty();
+	}
+
+	@Test
+	void emptyMapNeedsNoRequiredMigration() {
+		ReplicatedMap<Integer, String> map = this.service.deploy((state) -> declare(state).requireMigration("a", 1));
 		this.service.command(() -> map.put(1, "new"));
 		assertThat(distinctValues(map)).containsExactly("new");
 	}

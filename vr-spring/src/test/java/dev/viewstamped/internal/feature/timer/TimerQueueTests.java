@@ -8,12 +8,14 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
@@ -21,6 +23,7 @@ import dev.viewstamped.ValueType;
 import dev.viewstamped.internal.handler.execution.ServiceGroup;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -145,6 +148,34 @@ class TimerQueueTests {
 	}
 
 	@Test
+	void commandThatCannotBeWrittenWithoutItsPropertyIsParked(CapturedOutput output) {
+		schedule(0, new Fresh("new"));
+		this.group.restart(1, (state) -> new OldNotes(state, this.toSchedule::get) {
+
+			@ReplicatedCommand("fresh")
+			void note(RenamedFresh command) {
+			}
+
+		});
+		this.group.makePrimary(1);
+		assertThat(runTimers(1)).isEmpty();
+		assertThat(output).contains("is parked", "RenamedFresh does not know the stored properties [text]");
+	}
+
+	@Test
+	void timersThatUseAMapWithAMissingMigrationWaitForAReleaseThatHasIt() {
+		ServiceGroup releases = new ServiceGroup((state) -> new Counter(state.map("m", String.class, Integer.class)),
+				(state) -> new Counter(state.map("m", String.class, Integer.class).requireMigration("a", 1)));
+		int timers = ServiceReplica.MAX_PARKED + 1;
+		releases.execute(new Count(timers));
+		releases.makePrimary(1);
+		IntStream.range(0, timers).forEach((i) -> releases.execute(Timers.runCommand()));
+		releases.makePrimary(0);
+		IntStream.range(0, timers).forEach((i) -> releases.execute(Timers.runCommand()));
+		assertThat(releases.execute(new Count(0))).isEqualTo(timers + 2);
+	}
+
+	@Test
 	void commandsThatWouldLoseAPropertyWaitWhenTooManyAreParked() {
 		for (int i = 0; i <= ServiceReplica.MAX_PARKED; i++) {
 			schedule(0, new Fresh("new"));
@@ -265,6 +296,34 @@ class TimerQueueTests {
 	}
 
 	record PoorFresh() implements Command<Void> {
+
+	}
+
+	record Count(int timers) implements Command<Integer> {
+
+	}
+
+	record Counter(ReplicatedMap<String, Integer> counts) {
+
+		@ReplicatedCommand
+		int count(Count command, CommandContext context) {
+			IntStream.range(0, command.timers()).forEach((i) -> context.schedule(context.time(), new Count(0)));
+			return Objects.requireNonNull(this.counts.compute("", (key, count) -> (count != null) ? count + 1 : 1));
+		}
+
+	}
+
+	static final class RenamedFresh implements Command<Void> {
+
+		private @Nullable List<String> lines;
+
+		public List<String> getLines() {
+			return List.copyOf(Objects.requireNonNull(this.lines));
+		}
+
+		public void setLines(List<String> lines) {
+			this.lines = lines;
+		}
 
 	}
 

@@ -221,7 +221,7 @@ class MapInspectionTests {
 	void failedMigrationIsReportedAndRetried() {
 		await(() -> {
 			assertThat(named("migrations", "cents").path("failure").asString("")).contains("key '1'");
-			assertThat(health()).containsEntry("migrationWarning",
+			assertThat(String.valueOf(health().get("migrationWarning"))).contains("requireMigration(\"trim\", 1)",
 					"The migration 'cents' of 'orders' has failed at 0%");
 			assertThat(gauge("vr.migrations.failed")).isOne();
 			assertThat(gauge("vr.migrations.pending")).isEqualTo(2);
