@@ -163,11 +163,13 @@ class ExpiryStoryTests {
 
 	@Test
 	void queryThatWaitsForTheTimeToAdvanceSurvivesAFailover() {
-		tell(List.of(3), 1, (story) -> {
+		tellDurable(List.of(3), 1, (story) -> {
 			story.holdAll(REMOVAL);
 			story.await(story.write(Y));
-			// Longer than its life plus the skew of the clocks
-			story.runFor(400);
+			story.group(0).stop();
+			story.runFor(29_000);
+			story.group(0).start();
+			story.until(() -> story.group(0).members().stream().anyMatch(SimulatedMember::isPrimary));
 			SimulatedMember primary = story.primary(0);
 			SimulatedMember backup = story.group(0)
 				.members()
@@ -178,6 +180,7 @@ class ExpiryStoryTests {
 			Hold entries = story.holdEntries(primary);
 			CompletableFuture<QueryResult<Seen>> call = story.calls().look(backup.application(), List.of(Y), true);
 			entries.await();
+			story.runFor(20);
 			assertThat(call).isNotDone();
 			story.isolate(primary);
 			story.await(call);

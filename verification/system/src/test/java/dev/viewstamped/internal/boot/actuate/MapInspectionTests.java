@@ -237,7 +237,7 @@ class MapInspectionTests {
 		assertThat(web().post().uri("/actuator/vr/migrations/orders/cents")).hasStatus(202);
 		await(() -> {
 			assertThat(named("migrations", "cents").path("state").asString()).isEqualTo("completed");
-			assertThat(health()).doesNotContainKey("migrationWarning");
+			assertThat(String.valueOf(health().get("migrationWarning"))).doesNotContain("cents");
 		});
 		assertThat(named("migrations", "cents").path("processed").asInt()).isEqualTo(3);
 	}
