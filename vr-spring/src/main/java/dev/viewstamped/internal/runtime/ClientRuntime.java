@@ -66,8 +66,8 @@ public final class ClientRuntime implements NodeRuntime {
 		Mailbox mailbox = new Mailbox(transportSettings.maxQueueBytes());
 		this.mailbox = mailbox;
 		CompletionThreads completions = new CompletionThreads(threads, mailbox::wakeIfNotEmpty, time::monotonicNanos);
-		this.transport = new ClientTransport(transportSettings, addresses, mailbox, random, time::monotonicNanos,
-				threads);
+		this.transport = new ClientTransport(transportSettings, addresses, mailbox, mailbox.selector(), random,
+				time::monotonicNanos, threads);
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 		ClientSessions sessions = new ClientSessions(clientOptions, this.transport, loopTime, random);
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), null, -1, null, List.of(),

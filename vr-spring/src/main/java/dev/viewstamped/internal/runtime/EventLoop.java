@@ -8,10 +8,10 @@ import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread that owns a replica or a client session. In each round it handles a batch of
- * events in order, ticks if a tick is due, and flushes the output. If the loop has not
- * run for a long time, it reports a gap before the next event, because queued messages
- * are then too old to be trusted.
+ * The thread that owns a replica or a client session. In each round it reads its sockets,
+ * handles a batch of events in order, ticks if a tick is due, and flushes the output. If
+ * the loop has not run for a long time, it reports a gap before the next event, because
+ * queued messages are then too old to be trusted.
  */
 final class EventLoop {
 
@@ -119,9 +119,7 @@ final class EventLoop {
 			boolean more = this.handler.flush();
 			this.lastTickNanos = this.time.readClock();
 			while (this.running) {
-				if (!more) {
-					this.mailbox.await(TICK_NANOS);
-				}
+				this.mailbox.await(more ? 0 : TICK_NANOS);
 				if (this.running) {
 					more = round();
 				}
@@ -131,7 +129,12 @@ final class EventLoop {
 			this.running = false;
 			failure = ex;
 		}
-		this.handler.onStop(this.mailbox, failure);
+		try {
+			this.handler.onStop(this.mailbox, failure);
+		}
+		finally {
+			this.mailbox.selector().close();
+		}
 	}
 
 	/**

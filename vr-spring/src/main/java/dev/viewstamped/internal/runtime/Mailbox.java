@@ -4,7 +4,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.transport.ClientTransportListener;
+import dev.viewstamped.internal.transport.SocketSelector;
 import dev.viewstamped.internal.transport.TransportListener;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * bytes. Requests get less capacity than messages from members, so that new requests
  * cannot prevent the group from committing earlier ones.
  * <p>
- * The loop is woken only if it is asleep, and only once for all the messages that a
- * reader delivers together.
+ * The loop itself adds most messages, when it reads its sockets in {@link #await}.
  */
 final class Mailbox implements TransportListener, ClientTransportListener {
 
@@ -41,7 +41,9 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 
 	private final long maxBytes;
 
-	private volatile @Nullable Thread sleeper;
+	private final SocketSelector selector = new SocketSelector();
+
+	private final BooleanSupplier hasEvents = () -> !isEmpty();
 
 	/**
 	 * Create an empty mailbox.
@@ -105,9 +107,8 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 		return add(new LoopEvent.FromMember(target, message), MAX_EVENTS, this.maxBytes);
 	}
 
-	@Override
-	public void onReadIdle() {
-		wakeIfNotEmpty();
+	SocketSelector selector() {
+		return this.selector;
 	}
 
 	void wakeIfNotEmpty() {
@@ -133,25 +134,18 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 	}
 
 	/**
-	 * Wake the loop if it is parked.
+	 * Wake the loop if it is asleep.
 	 */
 	void wake() {
-		Thread thread = this.sleeper;
-		if (thread != null) {
-			this.sleeper = null;
-			LockSupport.unpark(thread);
-		}
+		this.selector.wake();
 	}
 
 	/**
-	 * Park until an event arrives, the loop is woken, or the timeout elapses.
+	 * Add the messages that have arrived at the sockets. If there is no event, first
+	 * sleep until one arrives, the loop is woken, or the timeout elapses.
 	 */
 	void await(long nanos) {
-		this.sleeper = Thread.currentThread();
-		if (this.events.isEmpty()) {
-			LockSupport.parkNanos(this, nanos);
-		}
-		this.sleeper = null;
+		this.selector.select(nanos, this.hasEvents);
 	}
 
 	/**

@@ -36,7 +36,6 @@ import dev.viewstamped.internal.status.Timeline;
 import dev.viewstamped.internal.status.TimelineEvent;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.ClientTransport;
-import dev.viewstamped.internal.transport.ClientTransportListener;
 import dev.viewstamped.internal.transport.MemberAddresses;
 import dev.viewstamped.internal.transport.ReplicaTransport;
 import dev.viewstamped.internal.transport.TransportCounters;
@@ -122,8 +121,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		}
 		this.storage = new NodeStorage(storageSettings, memberId, events, threads);
 		// The transport schedules a task, so nothing that can fail may follow it
-		this.transport = new ReplicaTransport(transportSettings, addresses, events, random, time::monotonicNanos,
-				threads);
+		this.transport = new ReplicaTransport(transportSettings, addresses, events, events.selector(), random,
+				time::monotonicNanos, threads);
 		ReplicaReport initial = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
 				: ReplicaReports.notJoined(address(options), ReplicaReports.NOT_STARTED, options);
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), initial, initial.primary(),
@@ -147,12 +146,13 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	/**
 	 * Create the transport that a process uses to locate the group before it has joined.
 	 */
-	private static ClientTransport joinTransport(TransportSettings settings, MemberAddresses seeds,
-			ClientTransportListener listener, RandomGenerator random, Time time, GroupThreads threads) {
+	private static ClientTransport joinTransport(TransportSettings settings, MemberAddresses seeds, Mailbox mailbox,
+			RandomGenerator random, Time time, GroupThreads threads) {
 		TransportSettings client = new TransportSettings(settings.group(), TransportSettings.NO_MEMBER,
 				settings.processId(), seeds.peers().size(), settings.secret(), settings.secret(), settings.sslContext(),
 				settings.maxCommandBytes(), settings.maxQueueBytes(), settings.ioTimeout());
-		return ClientTransport.ofJoiningReplica(client, seeds, listener, random, time::monotonicNanos, threads);
+		return ClientTransport.ofJoiningReplica(client, seeds, mailbox, mailbox.selector(), random,
+				time::monotonicNanos, threads);
 	}
 
 	private static String ownAddress(ReplicaOptions options, MemberAddresses addresses) {

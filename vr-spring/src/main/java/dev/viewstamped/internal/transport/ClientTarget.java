@@ -78,11 +78,9 @@ final class ClientTarget {
 		this.sender = opened;
 		connection.establish((frame) -> connection.deliver(versionedCodec.read(frame),
 				(message) -> this.listener.onMessage(this.target, message)), () -> onClosed(opened));
-		opened.start();
 	}
 
 	private synchronized void onClosed(ConnectionSender<ClientMessage> closedSender) {
-		closedSender.close();
 		if (this.sender == closedSender) {
 			this.sender = null;
 		}

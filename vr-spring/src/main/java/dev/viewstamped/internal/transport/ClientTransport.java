@@ -55,18 +55,20 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	 * addresses
 	 * @param addresses the addresses of any subset of the members, in any order
 	 * @param listener receives incoming messages
+	 * @param selector the selector of the event loop that serves the sockets
 	 * @param random the source of jitter and challenges, which must be thread-safe and,
 	 * if a secret is set, unpredictable
 	 * @param nanoTime a monotonic clock in nanoseconds
 	 * @param threads creates the threads
 	 */
 	public ClientTransport(TransportSettings settings, MemberAddresses addresses, ClientTransportListener listener,
-			RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
-		this(ConnectionRole.CLIENT, settings, addresses, listener, random, nanoTime, threads);
+			SocketSelector selector, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
+		this(ConnectionRole.CLIENT, settings, addresses, listener, selector, random, nanoTime, threads);
 	}
 
 	private ClientTransport(ConnectionRole role, TransportSettings settings, MemberAddresses addresses,
-			ClientTransportListener listener, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
+			ClientTransportListener listener, SocketSelector selector, RandomGenerator random, LongSupplier nanoTime,
+			GroupThreads threads) {
 		if (settings.memberId() != TransportSettings.NO_MEMBER) {
 			throw new IllegalArgumentException(
 					"A client must not have a member ID, but was given " + settings.memberId());
@@ -74,7 +76,7 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 		if (settings.memberCount() < 1) {
 			throw new IllegalArgumentException("A client needs at least one address");
 		}
-		this.context = new TransportContext(settings, addresses, random, nanoTime, listener::onReadIdle, threads);
+		this.context = new TransportContext(settings, addresses, random, nanoTime, selector, threads);
 		this.role = role;
 		this.listener = listener;
 		this.seeds = settings.memberCount();
@@ -89,8 +91,10 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	 * @return a transport that has not been started
 	 */
 	public static ClientTransport ofJoiningReplica(TransportSettings settings, MemberAddresses addresses,
-			ClientTransportListener listener, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
-		return new ClientTransport(ConnectionRole.JOINING, settings, addresses, listener, random, nanoTime, threads);
+			ClientTransportListener listener, SocketSelector selector, RandomGenerator random, LongSupplier nanoTime,
+			GroupThreads threads) {
+		return new ClientTransport(ConnectionRole.JOINING, settings, addresses, listener, selector, random, nanoTime,
+				threads);
 	}
 
 	private ClientTarget target(int target) {

@@ -9,31 +9,25 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
+import java.security.NoSuchAlgorithmException;
 import java.util.Locale;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
 import dev.viewstamped.internal.transport.websocket.ChannelSocket;
-import dev.viewstamped.internal.transport.websocket.StreamSocket;
-import dev.viewstamped.internal.transport.websocket.WebSocketInput;
-import org.apache.commons.logging.Log;
+import dev.viewstamped.internal.transport.websocket.TlsSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single attempt to connect to a replica. Opens the socket, performs the TLS and
- * WebSocket handshakes, and then reads until the connection closes. Each attempt resolves
- * the host name again.
+ * A single attempt to connect to a replica. Opens the socket and performs the TLS and
+ * WebSocket handshakes, all of which block. Each attempt resolves the host name again.
  */
 final class ConnectAttempt {
-
-	private static final Log logger = NonBlockingLog.of(ConnectAttempt.class);
 
 	private static final int DEFAULT_PORT = 80;
 
@@ -47,7 +41,7 @@ final class ConnectAttempt {
 
 	private final boolean secure;
 
-	private final Socket socket;
+	private final ChannelSocket socket;
 
 	ConnectAttempt(TransportContext context, OutboundConnection connection, URI base) throws IOException {
 		this.context = context;
@@ -55,18 +49,19 @@ final class ConnectAttempt {
 		String path = connection.role().isMember() ? "peer" : "client";
 		this.endpoint = URI.create(base + (base.toString().endsWith("/") ? "" : "/") + path);
 		this.secure = "wss".equals(base.getScheme());
-		// A SocketChannel supports neither TLS nor proxies
-		boolean simple = !this.secure && System.getProperty("socksProxyHost") == null;
-		this.socket = simple ? SocketChannel.open().socket() : new Socket();
+		this.socket = new ChannelSocket(SocketChannel.open(), ChannelSocket.EMPTY, () -> {
+		});
 	}
 
 	/**
-	 * Connect and then read until the connection closes. Blocks, and reports any failure
-	 * to the connection.
+	 * Connect, and block until the connection closes. Reports any failure to the
+	 * connection.
 	 */
 	void run(int timeoutMillis) {
 		try {
-			open(timeoutMillis).run();
+			DirectFrameSocket opened = open(timeoutMillis);
+			opened.start();
+			opened.awaitClosed();
 		}
 		catch (ConnectFailedException ex) {
 			this.connection.fail(ex);
@@ -74,60 +69,43 @@ final class ConnectAttempt {
 		catch (IOException | RuntimeException ex) {
 			this.connection.fail(explain(ex));
 		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	private DirectFrameSocket open(int timeoutMillis) throws IOException, ConnectFailedException {
-		ByteSocket socket = connect(timeoutMillis);
-		try {
-			WebSocketInput input = DirectFrameSocket.input(this.context, socket, false);
-			WebSocketUpgrade upgrade = new WebSocketUpgrade(this.endpoint, this.context.random());
-			socket.write(upgrade.request());
-			upgrade.readResponse(input);
-			return new DirectFrameSocket(this.context, this.connection, socket, input, this.context.random(),
-					this.endpoint.toString());
-		}
-		catch (IOException | ConnectFailedException | RuntimeException ex) {
-			socket.close();
-			throw ex;
-		}
-	}
-
-	private ByteSocket connect(int timeoutMillis) throws IOException {
 		HostAndPort address = HostAndPort.of(this.endpoint);
-		String host = address.host();
 		int port = (address.port() != -1) ? address.port() : this.secure ? DEFAULT_TLS_PORT : DEFAULT_PORT;
-		this.socket.setTcpNoDelay(true);
-		this.socket.setKeepAlive(true);
-		this.socket.connect(new InetSocketAddress(host, port), timeoutMillis);
-		SocketChannel channel = this.socket.getChannel();
-		// A peer connection is mostly read from, and a blocking read needs one system
-		// call instead of two
-		if (channel == null || this.connection.role() == ConnectionRole.PEER) {
-			return new StreamSocket(this.socket, this.secure ? secured(host, port) : this.socket);
-		}
-		channel.configureBlocking(false);
-		return new ChannelSocket(channel, ChannelSocket.EMPTY, () -> {
-		});
+		Socket tcp = this.socket.channel().socket();
+		tcp.setTcpNoDelay(true);
+		tcp.setKeepAlive(true);
+		tcp.connect(new InetSocketAddress(address.host(), port), timeoutMillis);
+		ByteSocket connected = this.secure ? secured(address.host(), port) : this.socket;
+		WebSocketUpgrade upgrade = new WebSocketUpgrade(this.endpoint, this.context.random());
+		connected.write(upgrade.request());
+		upgrade.readResponse(connected::read);
+		return new DirectFrameSocket(this.context, this.connection, connected, this.context.random(),
+				this.endpoint.toString());
 	}
 
-	private Socket secured(String host, int port) throws IOException {
-		SSLSocket secured = (SSLSocket) socketFactory().createSocket(this.socket, host, port, true);
-		SSLParameters parameters = secured.getSSLParameters();
+	private TlsSocket secured(String host, int port) throws IOException {
+		SSLEngine engine = sslContext().createSSLEngine(host, port);
+		engine.setUseClientMode(true);
+		SSLParameters parameters = engine.getSSLParameters();
 		parameters.setEndpointIdentificationAlgorithm("HTTPS");
-		secured.setSSLParameters(parameters);
-		secured.startHandshake();
+		engine.setSSLParameters(parameters);
+		TlsSocket secured = new TlsSocket(this.socket, engine);
+		secured.handshake();
 		return secured;
 	}
 
-	private SSLSocketFactory socketFactory() throws SSLException {
-		Supplier<SSLContext> sslContext = this.context.settings().sslContext();
-		if (sslContext == null) {
-			return (SSLSocketFactory) SSLSocketFactory.getDefault();
-		}
+	private SSLContext sslContext() throws SSLException {
+		Supplier<SSLContext> configured = this.context.settings().sslContext();
 		try {
-			return sslContext.get().getSocketFactory();
+			return (configured != null) ? configured.get() : SSLContext.getDefault();
 		}
-		catch (RuntimeException ex) {
+		catch (NoSuchAlgorithmException | RuntimeException ex) {
 			throw new SSLException(ex.getMessage(), ex);
 		}
 	}
@@ -136,12 +114,7 @@ final class ConnectAttempt {
 	 * Abort the attempt, whatever stage it has reached. Does not block.
 	 */
 	void abandon() {
-		try {
-			this.socket.close();
-		}
-		catch (IOException ex) {
-			logger.debug("Failed to close a connection", ex);
-		}
+		this.socket.close();
 	}
 
 	private ConnectFailedException explain(Exception failure) {

@@ -52,7 +52,7 @@ final class ConnectHints {
 		if (problem == null) {
 			return "";
 		}
-		if (problem.contains("unrecognized SSL message")) {
+		if (problem.contains("Unrecognized SSL message")) {
 			return ". That port does not use TLS. Set 'server.ssl.bundle' in that application, or "
 					+ "disable TLS in this one";
 		}

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.transport;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -52,28 +53,23 @@ final class ConnectionHandler implements WebSocketHandler {
 	 * Run a connection directly on its socket, bypassing the web server.
 	 */
 	void open(Connection connection, ByteSocket socket) {
-		DirectFrameSocket frameSocket = new DirectFrameSocket(this.context, connection, socket,
-				DirectFrameSocket.input(this.context, socket, true), null, "an inbound connection");
-		try {
-			this.context.thread("reader-inbound", frameSocket::run).start();
-		}
-		catch (OutOfMemoryError ex) {
-			socket.close();
-			connection.cut(CloseStatus.SERVER_ERROR, "no thread available");
-			throw ex;
-		}
+		// The web server's thread must finish the upgrade before the socket can be closed
+		this.context.after(Duration.ZERO,
+				new DirectFrameSocket(this.context, connection, socket, null, "an inbound connection")::start);
 	}
 
 	@Override
 	public void afterConnectionEstablished(WebSocketSession session) {
-		connection(session).opened(new SessionFrameSocket(session, this.context.settings().ioTimeout()));
+		Connection connection = connection(session);
+		connection.opened(new SessionFrameSocket(session, this.context.settings().ioTimeout(), this.context.writers(),
+				() -> connection.cut(CloseStatus.SERVER_ERROR, "sending failed")));
 	}
 
 	@Override
 	public void handleMessage(WebSocketSession session, WebSocketMessage<?> message) {
 		if (message instanceof BinaryMessage binary) {
 			connection(session).received(binary.getPayload(), binary.isLast());
-			this.context.onReadIdle();
+			this.context.selector().wake();
 		}
 		else if (!(message instanceof PongMessage)) {
 			connection(session).malformed("expected a binary message");

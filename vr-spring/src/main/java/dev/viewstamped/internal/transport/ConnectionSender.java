@@ -1,10 +1,10 @@
 package dev.viewstamped.internal.transport;
 
 import java.io.IOException;
+import java.util.Queue;
 
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.thread.NonBlockingLog;
-import dev.viewstamped.internal.transport.OutgoingQueue.FrameBatch;
 import dev.viewstamped.internal.transport.websocket.FrameSocket;
 import dev.viewstamped.internal.wire.MessageCodec;
 import org.apache.commons.logging.Log;
@@ -12,8 +12,8 @@ import org.apache.commons.logging.Log;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * The sending side of a connection: a queue, and a writer thread for sends that would
- * block the event loop.
+ * The sending side of a connection. Collects the messages of one round of the event loop,
+ * and drops messages while too many bytes wait for the socket. Used only on the loop.
  */
 final class ConnectionSender<M extends Message> {
 
@@ -23,19 +23,17 @@ final class ConnectionSender<M extends Message> {
 
 	private final FrameSocket frameSocket;
 
-	private final OutgoingQueue<M> queue;
+	private final FrameBatch<M> batch;
 
 	private final TransportContext context;
 
 	private final String name;
 
-	private boolean unflushed;
-
 	ConnectionSender(Connection connection, MessageCodec<M> codec, int maxFrameBytes, String name) {
 		this.connection = connection;
 		this.frameSocket = connection.frameSocket();
-		this.queue = new OutgoingQueue<>(codec, maxFrameBytes, connection.context().settings().maxQueueBytes());
 		this.context = connection.context();
+		this.batch = new FrameBatch<>(codec, maxFrameBytes, this.context.settings().maxQueueBytes());
 		this.name = name;
 	}
 
@@ -43,20 +41,17 @@ final class ConnectionSender<M extends Message> {
 		return this.connection;
 	}
 
-	void start() {
-		this.context.thread("writer-" + this.name, this::run).start();
-	}
-
 	/**
-	 * Queue a message. Like {@link #flush()}, this must be called on the event loop.
+	 * Queue a message until the next {@link #flush()}.
+	 * @return {@code false} if it was dropped
 	 */
 	boolean offer(M message) {
-		if (!this.queue.offer(message)) {
+		if (this.connection.isCut() || this.frameSocket.unsentBytes() >= this.context.settings().maxQueueBytes()
+				|| !this.batch.add(message)) {
 			this.context.meter().dropped(1);
 			return false;
 		}
-		if (!this.unflushed) {
-			this.unflushed = true;
+		if (this.batch.messages() == 1) {
 			this.context.flushLater(this);
 		}
 		return true;
@@ -66,77 +61,21 @@ final class ConnectionSender<M extends Message> {
 	 * Send the queued messages. Does not block.
 	 */
 	void flush() {
-		this.unflushed = false;
-		FrameBatch<M> batch = this.queue.flush();
-		if (batch == null) {
-			return;
-		}
 		try {
-			switch ((batch.frames() == 1) ? this.frameSocket.offer(batch.frame(0)) : FrameSocket.Offer.REFUSED) {
-				case SENT -> {
-					this.context.meter().sent(batch.messages());
-					this.queue.sent();
-				}
-				case PARTIAL -> {
-					this.context.meter().sent(batch.messages());
-					batch.clear();
-					this.queue.delegateToWriter();
-				}
-				case REFUSED -> {
-					if (!this.queue.delegateToWriter()) {
-						this.context.meter().dropped(batch.messages());
-					}
-				}
+			for (int i = 0; i < this.batch.frames(); i++) {
+				this.frameSocket.send(this.batch.frame(i));
 			}
+			this.context.meter().sent(this.batch.messages());
 		}
 		catch (IOException | RuntimeException ex) {
-			this.context.meter().dropped(batch.messages());
-			failed(ex);
-		}
-	}
-
-	private void failed(Exception ex) {
-		if (ex instanceof RuntimeException) {
-			logger.warn("Sending to " + this.name
-					+ " failed unexpectedly; closing the connection so that it can be reopened", ex);
-		}
-		this.connection.cut(CloseStatus.SERVER_ERROR, "sending failed");
-	}
-
-	void close() {
-		this.context.meter().dropped(this.queue.close());
-	}
-
-	private void run() {
-		try {
-			FrameBatch<M> batch = this.queue.take();
-			while (batch != null) {
-				send(batch);
-				this.queue.sent();
-				batch = this.queue.take();
+			if (ex instanceof RuntimeException) {
+				logger.warn("Sending to " + this.name
+						+ " failed unexpectedly; closing the connection so that it can be reopened", ex);
 			}
+			this.context.meter().dropped(this.batch.messages());
+			this.connection.cut(CloseStatus.SERVER_ERROR, "sending failed");
 		}
-		catch (IOException | RuntimeException ex) {
-			failed(ex);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			this.connection.cut(CloseStatus.GOING_AWAY, "interrupted");
-		}
-	}
-
-	private void send(FrameBatch<M> batch) throws IOException {
-		try {
-			for (int i = 0; i < batch.frames(); i++) {
-				this.frameSocket.send(batch.frame(i));
-			}
-			this.frameSocket.flush();
-			this.context.meter().sent(batch.messages());
-		}
-		catch (IOException | RuntimeException ex) {
-			this.context.meter().dropped(batch.messages());
-			throw ex;
-		}
+		this.batch.clear();
 	}
 
 }

@@ -17,7 +17,7 @@ import org.springframework.web.socket.CloseStatus;
 
 /**
  * Maintains an outbound connection to one replica on its own thread, reconnecting with
- * exponential backoff.
+ * exponential backoff. The thread sleeps while the event loop uses the connection.
  */
 final class Connector {
 
@@ -83,7 +83,7 @@ final class Connector {
 	}
 
 	void start() {
-		this.context.thread("reader-" + this.memberId, this::run).start();
+		this.context.thread("connector-" + this.memberId, this::run).start();
 	}
 
 	int memberId() {

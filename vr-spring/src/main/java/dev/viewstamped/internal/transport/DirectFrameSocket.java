@@ -3,9 +3,10 @@ package dev.viewstamped.internal.transport;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.CancelledKeyException;
+import java.nio.channels.SelectionKey;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.CountDownLatch;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
@@ -20,9 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * One end of a connection in this library's own low-latency WebSocket implementation.
- * Sends frames and runs the read loop. Each frame is sent immediately and is read by the
- * thread that the kernel wakes for it.
+ * One end of a connection in this library's own low-latency WebSocket implementation. The
+ * event loop reads it, and writes what a full socket did not take at once.
  * <p>
  * General-purpose WebSocket implementations are too slow. Tomcat's client leaves Nagle's
  * algorithm on, so with several requests in flight each one waits up to 40 ms for the
@@ -32,6 +32,17 @@ import org.springframework.web.socket.CloseStatus;
 final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	private static final Log logger = NonBlockingLog.of(DirectFrameSocket.class);
+
+	/**
+	 * How often one round of the loop reads from a member, which may send a whole state.
+	 */
+	private static final int READS_FROM_SERVER = 64;
+
+	/** How often it reads from each client, so that none delays the others. */
+	private static final int READS_FROM_CLIENT = 4;
+
+	/** The limit of what the loop parses for a sender that has not authenticated. */
+	private static final int MAX_HANDSHAKE_BYTES = 4 * HandshakeFrames.MAX_BYTES;
 
 	private final TransportContext context;
 
@@ -43,75 +54,129 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	private final WebSocketOutput output;
 
+	private final int readsPerRound;
+
 	private final String description;
 
-	private final ReentrantLock sendLock = new ReentrantLock();
+	private final CountDownLatch closed = new CountDownLatch(1);
 
-	/** Whether a close frame has been sent. */
-	private volatile boolean closing;
+	private @Nullable SelectionKey key;
 
-	/** Whether the remote end has finished sending. */
-	private volatile boolean endOfInput;
+	/** Whether a close frame has been added to the output. */
+	private boolean closing;
 
-	/**
-	 * Start time of the current send on the context's clock, or 0 if no send is in
-	 * progress.
-	 */
-	private volatile long sendStartNanos;
+	/** Whether the output waits for the socket. */
+	private boolean blocked;
+
+	/** When the socket last took something from a blocked output. */
+	private long progressNanos;
+
+	private long progressBytes;
+
+	private long handshakeBytes;
+
+	private boolean readScheduled;
 
 	/**
 	 * Create one end of an open connection.
 	 * @param keySource the source of masking keys on the client side, or {@code null} on
 	 * the server side
 	 */
-	DirectFrameSocket(TransportContext context, Connection connection, ByteSocket socket, WebSocketInput input,
+	DirectFrameSocket(TransportContext context, Connection connection, ByteSocket socket,
 			@Nullable RandomGenerator keySource, String description) {
 		this.context = context;
 		this.connection = connection;
 		this.socket = socket;
-		this.input = input;
+		this.input = new WebSocketInput(keySource == null);
 		this.output = new WebSocketOutput(socket, keySource);
+		this.readsPerRound = (keySource != null) ? READS_FROM_SERVER : READS_FROM_CLIENT;
 		this.description = description;
 	}
 
 	/**
-	 * Create the input for a connection.
-	 * @param masked whether the remote end is a WebSocket client, which masks its frames
+	 * Start the handshake, and pass the connection to the loop. If the channel is
+	 * blocking, the calling thread first completes the handshake.
 	 */
-	static WebSocketInput input(TransportContext context, ByteSocket socket, boolean masked) {
-		return new WebSocketInput((buffer) -> {
-			context.onReadIdle();
-			return socket.read(buffer);
-		}, masked);
+	void start() {
+		guarded(() -> {
+			this.connection.opened(this);
+			while (this.socket.channel().isBlocking() && !this.connection.isCut()) {
+				if (!this.input.parse(this)) {
+					this.input.readFrom(this.socket::read);
+				}
+			}
+			if (this.closed.getCount() > 0) {
+				this.context.selector().execute(() -> guarded(this::register));
+			}
+		});
+	}
+
+	void awaitClosed() throws InterruptedException {
+		this.closed.await();
+	}
+
+	@Override
+	public void stopBlocking() throws IOException {
+		this.socket.channel().configureBlocking(false);
+	}
+
+	private void register() throws IOException {
+		Operation serve = this::serve;
+		synchronized (this) {
+			this.key = this.context.selector().register(this.socket.channel(), () -> guarded(serve));
+			this.blocked = false;
+		}
+		parse();
+		serve();
+	}
+
+	private void serve() throws IOException {
+		int reads = this.connection.isEstablished() ? this.readsPerRound : 1;
+		do {
+			int read = this.input.readFrom(this.socket::read);
+			this.handshakeBytes += this.connection.isEstablished() ? 0 : read;
+			parse();
+		}
+		while (!this.socket.isDrained() && --reads > 0);
+		if (this.handshakeBytes > MAX_HANDSHAKE_BYTES) {
+			this.connection.malformed("the handshake is too long");
+		}
+		if (!this.socket.isDrained() && !this.readScheduled) {
+			this.readScheduled = true;
+			this.context.selector().execute(() -> {
+				this.readScheduled = false;
+				guarded(this::serve);
+			});
+		}
+		flush();
 	}
 
 	/**
-	 * Start the handshake and read until the connection closes. Blocks.
+	 * Deliver what has arrived. A connection that is cut only waits for the end of the
+	 * stream, because closing it with unread bytes could destroy its last frames.
 	 */
-	void run() {
+	private void parse() throws IOException {
 		try {
-			this.connection.opened(this);
-			read();
-		}
-		finally {
-			this.connection.cut(CloseStatus.SERVER_ERROR, "the receiving thread stopped");
-			this.context.onReadIdle();
-			endOfInput();
-		}
-	}
-
-	private void endOfInput() {
-		this.endOfInput = true;
-		if (this.closing) {
-			abandon();
-		}
-	}
-
-	private void read() {
-		try {
-			while (true) {
-				this.input.readFrame(this);
+			boolean more = true;
+			while (more && !this.connection.isCut()) {
+				more = this.input.parse(this);
 			}
+		}
+		catch (MalformedDataException ex) {
+			this.connection.malformed(ex.getMessage());
+		}
+		if (this.connection.isCut()) {
+			this.input.discard();
+		}
+	}
+
+	/**
+	 * Run an operation whose failure must end this connection, and nothing else.
+	 */
+	private void guarded(Operation operation) {
+		try {
+			operation.run();
+			return;
 		}
 		catch (MalformedDataException ex) {
 			this.connection.malformed(ex.getMessage());
@@ -119,19 +184,20 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 		catch (EOFException ex) {
 			this.connection.cut(CloseStatus.NORMAL, ConnectionHandler.describe(CloseStatus.NO_CLOSE_FRAME));
 		}
-		catch (IOException ex) {
+		catch (IOException | CancelledKeyException ex) {
 			this.connection.cut(CloseStatus.SERVER_ERROR, "connection lost");
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | OutOfMemoryError ex) {
 			logger.warn("Receiving from " + this.description
 					+ " failed unexpectedly; closing the connection so that it can be reopened", ex);
 			this.connection.cut(CloseStatus.SERVER_ERROR, "receiving failed");
 		}
+		abandon();
 	}
 
 	@Override
 	public int maxFrameBytes() {
-		return this.connection.isCut() ? 0 : this.connection.maxWholeFrameBytes();
+		return this.connection.maxWholeFrameBytes();
 	}
 
 	@Override
@@ -145,99 +211,103 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	}
 
 	@Override
-	public void onPing(ByteBuffer content) throws IOException {
-		// An unauthenticated sender must not be able to fill the connection with pongs
-		if (this.connection.isEstablished()) {
-			write(() -> this.output.writePong(content));
+	public synchronized void onPing(ByteBuffer content) throws IOException {
+		// A sender must not be able to fill the connection or the heap with pongs
+		if (this.connection.isEstablished() && !this.closing && unsentBytes() == 0) {
+			this.output.writePong(content);
 		}
 	}
 
 	@Override
 	public void onClose(int code) {
 		this.connection.cut(CloseStatus.NORMAL, ConnectionHandler.describe(new CloseStatus(code)));
-		endOfInput();
+		abandon();
 	}
 
 	@Override
-	public void send(ByteBuffer frame) throws IOException {
-		write(() -> this.output.writeBinary(frame));
-	}
-
-	@Override
-	public Offer offer(ByteBuffer frame) throws IOException {
-		if (!this.sendLock.tryLock()) {
-			return Offer.REFUSED;
+	public synchronized void send(ByteBuffer frame) throws IOException {
+		if (this.closing) {
+			throw new IOException("The connection is closed");
 		}
+		this.output.writeBinary(frame);
+		flush();
+	}
+
+	@Override
+	public long unsentBytes() {
+		return this.output.unsentBytes();
+	}
+
+	/**
+	 * Send what the socket takes, and have the loop continue when it takes more.
+	 */
+	private synchronized void flush() throws IOException {
+		boolean wasBlocked = this.blocked;
+		this.blocked = !this.output.flush();
+		if (this.blocked && (!wasBlocked || this.output.sentBytes() != this.progressBytes)) {
+			this.progressNanos = this.context.nanoTime();
+			this.progressBytes = this.output.sentBytes();
+		}
+		if (this.blocked != wasBlocked && this.key != null) {
+			setInterest(this.key, this.blocked ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
+		}
+		if (this.closing && !this.blocked) {
+			this.socket.channel().shutdownOutput();
+		}
+	}
+
+	private void setInterest(SelectionKey registered, int operations) throws IOException {
 		try {
-			return this.closing ? Offer.REFUSED : this.output.offerBinary(frame);
+			registered.interestOps(operations);
 		}
-		finally {
-			this.sendLock.unlock();
+		catch (CancelledKeyException ex) {
+			throw new IOException("The connection is closed", ex);
 		}
-	}
-
-	@Override
-	public void flush() throws IOException {
-		write(this.output::flush);
-	}
-
-	private void write(Writing writing) throws IOException {
-		this.sendLock.lock();
-		try {
-			if (this.closing) {
-				throw new IOException("The connection is closed");
-			}
-			this.sendStartNanos = this.context.nanoTime() | 1;
-			writing.run();
-			this.sendStartNanos = 0;
-		}
-		finally {
-			this.sendLock.unlock();
-		}
+		this.context.selector().wake();
 	}
 
 	@Override
 	public void abandonIfStuck(Duration timeout) {
-		long since = this.sendStartNanos;
-		if (since != 0 && this.context.nanoTime() - since > timeout.toNanos()) {
+		if (isStuck(timeout)) {
+			this.connection.cut(CloseStatus.SERVER_ERROR, "sending failed");
 			abandon();
 		}
+	}
+
+	private synchronized boolean isStuck(Duration timeout) {
+		return this.blocked && this.context.nanoTime() - this.progressNanos > timeout.toNanos();
 	}
 
 	@Override
 	public void abandon() {
 		this.socket.close();
 		this.context.remove(this.connection);
+		this.closed.countDown();
+		// The selector releases the channel
+		this.context.selector().wake();
 	}
 
 	@Override
 	public void close(CloseStatus status) {
 		try {
-			// A thread that holds the lock this long is stuck
-			if (this.sendLock.tryLock(Connection.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-				try {
-					String reason = (status.getReason() != null) ? status.getReason() : "";
-					write(() -> this.output.writeClose(status.getCode(), reason));
-					this.closing = true;
-				}
-				finally {
-					this.sendLock.unlock();
-				}
-			}
+			sendClose(status);
 		}
 		catch (IOException ex) {
 			logger.debug("Failed to close a connection", ex);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		if (!this.closing || this.endOfInput) {
 			abandon();
 		}
 	}
 
+	private synchronized void sendClose(CloseStatus status) throws IOException {
+		if (!this.closing) {
+			this.closing = true;
+			this.output.writeClose(status.getCode(), (status.getReason() != null) ? status.getReason() : "");
+			flush();
+		}
+	}
+
 	@FunctionalInterface
-	private interface Writing {
+	private interface Operation {
 
 		void run() throws IOException;
 

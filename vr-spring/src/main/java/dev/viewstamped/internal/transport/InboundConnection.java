@@ -129,7 +129,7 @@ final class InboundConnection extends Connection {
 			socket.abandon();
 			context().remove(this);
 		});
-		context().thread("closer", () -> socket.close(reason)).start();
+		socket.close(reason);
 	}
 
 	void accept() throws IOException {

@@ -223,7 +223,6 @@ final class InboundConnections {
 				this.peerCodec.of(connection.version()), this.context.settings().maxFrameBytes(),
 				Integer.toString(memberId));
 		connection.accept();
-		sender.start();
 		Peer peer = new Peer(sender, other.processId(), new Member(memberId, other.address()));
 		Peer previous = this.peers.put(memberId, peer);
 		connection.establish(null, () -> removePeer(memberId, peer));
@@ -238,7 +237,6 @@ final class InboundConnections {
 	}
 
 	private void removePeer(int memberId, Peer peer) {
-		peer.sender().close();
 		if (this.peers.remove(memberId, peer)) {
 			logger.debug("Stopped sending to member " + memberId);
 		}
@@ -261,7 +259,6 @@ final class InboundConnections {
 			connection.deliver(messages, (message) -> this.listener.onClientMessage(id, message));
 		}, () -> removeClient(id, sender));
 		connection.accept();
-		sender.start();
 	}
 
 	/**
@@ -276,7 +273,6 @@ final class InboundConnections {
 	}
 
 	private void removeClient(long id, ConnectionSender<ClientMessage> sender) {
-		sender.close();
 		if (this.clients.remove(id, sender)) {
 			this.listener.onClientClosed(id);
 		}

@@ -65,7 +65,7 @@ final class OutboundConnection extends Connection {
 	}
 
 	/**
-	 * Connect to the remote end and read until the connection closes.
+	 * Connect to the remote end, and block until the connection closes.
 	 * @param timeout the time allowed for connecting and completing the handshake
 	 */
 	void connect(URI base, Duration timeout) {
@@ -189,7 +189,7 @@ final class OutboundConnection extends Connection {
 				this.secret.sign(HandshakeFrames.CONNECT, this.helloFrame, this.challengeFrame, this.payload)));
 	}
 
-	private void onAccepted(Signed<Identity> accepted) {
+	private void onAccepted(Signed<Identity> accepted) throws IOException {
 		if (!isAuthentic(accepted, HandshakeFrames.ACCEPT)) {
 			fail(unauthorized());
 			return;
@@ -202,8 +202,10 @@ final class OutboundConnection extends Connection {
 		}
 		if (refusal != null) {
 			fail(ConnectFailedException.refused(refusal));
+			return;
 		}
-		else if (this.outcome.complete(other)) {
+		frameSocket().stopBlocking();
+		if (this.outcome.complete(other)) {
 			this.onEstablished.accept(this, other);
 		}
 	}

@@ -59,23 +59,24 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * @param settings the settings of this process
 	 * @param addresses the member addresses
 	 * @param listener receives incoming messages
+	 * @param selector the selector of the event loop that serves the sockets
 	 * @param random the source of jitter and challenges, which must be thread-safe and,
 	 * if a secret is set, unpredictable
 	 * @param nanoTime a monotonic clock in nanoseconds
 	 * @param threads creates the threads
 	 */
 	public ReplicaTransport(TransportSettings settings, MemberAddresses addresses, TransportListener listener,
-			RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
-		this(settings, ProtocolRange.SUPPORTED, addresses, listener, random, nanoTime, threads);
+			SocketSelector selector, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
+		this(settings, ProtocolRange.SUPPORTED, addresses, listener, selector, random, nanoTime, threads);
 	}
 
 	/**
 	 * Create a transport that supports the given protocol versions, without starting it.
 	 */
 	ReplicaTransport(TransportSettings settings, ProtocolRange protocols, MemberAddresses addresses,
-			TransportListener listener, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
-		this.context = new TransportContext(settings, protocols, addresses, random, nanoTime, listener::onReadIdle,
-				threads);
+			TransportListener listener, SocketSelector selector, RandomGenerator random, LongSupplier nanoTime,
+			GroupThreads threads) {
+		this.context = new TransportContext(settings, protocols, addresses, random, nanoTime, selector, threads);
 		this.listener = listener;
 		MemberFence fence = new MemberFence(this.context.addressBook(), this::probe, this::onProcess);
 		this.fence = fence;

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -25,7 +27,7 @@ final class TransportContext {
 	/** Exceeds the limits for established connections and pending handshakes combined. */
 	private static final int MAX_CONNECTIONS = 640;
 
-	private static final long POLL_MILLIS = 10;
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
 	private final TransportSettings settings;
 
@@ -37,7 +39,7 @@ final class TransportContext {
 
 	private final LongSupplier nanoTime;
 
-	private final Runnable readIdleListener;
+	private final SocketSelector selector;
 
 	private final TransportMeter meter = new TransportMeter();
 
@@ -53,6 +55,8 @@ final class TransportContext {
 
 	private final GroupThreads threads;
 
+	private final ThreadPoolExecutor writers;
+
 	private final List<Future<?>> periodicTasks = new CopyOnWriteArrayList<>();
 
 	/** The protocol version that the group has agreed on. */
@@ -61,20 +65,22 @@ final class TransportContext {
 	private volatile boolean closed;
 
 	TransportContext(TransportSettings settings, MemberAddresses addresses, RandomGenerator random,
-			LongSupplier nanoTime, Runnable readIdleListener, GroupThreads threads) {
-		this(settings, ProtocolRange.SUPPORTED, addresses, random, nanoTime, readIdleListener, threads);
+			LongSupplier nanoTime, SocketSelector selector, GroupThreads threads) {
+		this(settings, ProtocolRange.SUPPORTED, addresses, random, nanoTime, selector, threads);
 	}
 
 	TransportContext(TransportSettings settings, ProtocolRange protocols, MemberAddresses addresses,
-			RandomGenerator random, LongSupplier nanoTime, Runnable readIdleListener, GroupThreads threads) {
+			RandomGenerator random, LongSupplier nanoTime, SocketSelector selector, GroupThreads threads) {
 		this.settings = settings;
 		this.protocols = protocols;
 		this.addressBook = new AddressBook(settings, addresses);
 		this.random = random;
 		this.nanoTime = nanoTime;
-		this.readIdleListener = readIdleListener;
+		this.selector = selector;
 		this.frameBudget = new Semaphore(settings.maxUnfinishedBytes());
 		this.threads = threads;
+		this.writers = threads.cachedPool("writer");
+		this.writers.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 		every(settings.ioTimeout().dividedBy(2), () -> this.connections.forEach(Connection::closeIfStuck));
 	}
 
@@ -127,11 +133,15 @@ final class TransportContext {
 		return this.nanoTime.getAsLong();
 	}
 
+	SocketSelector selector() {
+		return this.selector;
+	}
+
 	/**
-	 * Report that a reader has delivered all the messages that it has received so far.
+	 * Return the threads that send on the sockets which the web server has kept.
 	 */
-	void onReadIdle() {
-		this.readIdleListener.run();
+	Executor writers() {
+		return this.writers;
 	}
 
 	byte[] nonce() {
@@ -203,9 +213,10 @@ final class TransportContext {
 		this.periodicTasks.forEach((task) -> task.cancel(false));
 		cutAll("closed");
 		try {
-			for (long remainingMillis = Connection.CLOSE_TIMEOUT.toMillis(); remainingMillis > 0
-					&& !this.connections.isEmpty(); remainingMillis -= POLL_MILLIS) {
-				Thread.sleep(POLL_MILLIS);
+			// The injected clock may be paused
+			long deadlineNanos = System.nanoTime() + Connection.CLOSE_TIMEOUT.toNanos();
+			while (!this.connections.isEmpty() && System.nanoTime() - deadlineNanos < 0) {
+				this.selector.pause(POLL_INTERVAL);
 			}
 		}
 		catch (InterruptedException ex) {
@@ -213,6 +224,7 @@ final class TransportContext {
 		}
 		finally {
 			this.connections.forEach((connection) -> connection.abandon("closed"));
+			this.writers.shutdown();
 		}
 	}
 

@@ -6,8 +6,8 @@ import dev.viewstamped.internal.protocol.model.Member;
 
 /**
  * Listener for the messages that a replica receives from peers and clients, and for
- * connection events such as a lost peer. Its methods are called concurrently on transport
- * threads, and must neither block nor throw.
+ * connection events such as a lost peer. Its methods are usually called on the event
+ * loop, but may be called on any thread, and must neither block nor throw.
  */
 public interface TransportListener {
 
@@ -52,12 +52,5 @@ public interface TransportListener {
 	 * @param reason a description of the problem and its remedy
 	 */
 	void onSuperseded(String reason);
-
-	/**
-	 * Called when a reader has delivered all the messages that it has received so far.
-	 * The listener can defer their processing until this call, and so handle them as one
-	 * batch.
-	 */
-	void onReadIdle();
 
 }

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.transport;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -36,7 +37,6 @@ final class WebSocketUpgrade {
 
 	/**
 	 * Prepare a handshake.
-	 * @param offered the protocol versions from which the server may select
 	 */
 	WebSocketUpgrade(URI endpoint, RandomGenerator random) {
 		this.endpoint = endpoint;
@@ -74,8 +74,8 @@ final class WebSocketUpgrade {
 	/**
 	 * Read the server's response.
 	 */
-	void readResponse(WebSocketInput in) throws IOException, ConnectFailedException {
-		String[] status = in.readLine(MAX_LINE_BYTES).split(" ", 3);
+	void readResponse(WebSocketInput.Source in) throws IOException, ConnectFailedException {
+		String[] status = readLine(in).split(" ", 3);
 		if (status.length < 2 || !status[0].startsWith("HTTP/1.")) {
 			throw ConnectFailedException.of("WebSocket upgrade failed: the response is not HTTP");
 		}
@@ -90,10 +90,11 @@ final class WebSocketUpgrade {
 		}
 	}
 
-	private static Map<String, String> readHeaders(WebSocketInput in) throws IOException, ConnectFailedException {
+	private static Map<String, String> readHeaders(WebSocketInput.Source in)
+			throws IOException, ConnectFailedException {
 		Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		for (int i = 0; i < MAX_LINES; i++) {
-			String line = in.readLine(MAX_LINE_BYTES);
+			String line = readLine(in);
 			if (line.isEmpty()) {
 				return headers;
 			}
@@ -101,6 +102,22 @@ final class WebSocketUpgrade {
 			headers.put(line.substring(0, Math.max(0, colon)).trim(), line.substring(colon + 1).trim());
 		}
 		throw ConnectFailedException.of("WebSocket upgrade failed: the response has more than " + MAX_LINES + " lines");
+	}
+
+	/**
+	 * Read byte by byte, so that the frames after the response stay in the source.
+	 */
+	private static String readLine(WebSocketInput.Source in) throws IOException {
+		ByteBuffer line = ByteBuffer.allocate(MAX_LINE_BYTES);
+		while (line.position() == 0 || line.get(line.position() - 1) != '\n') {
+			if (line.position() == MAX_LINE_BYTES) {
+				throw new IOException("a line of the HTTP response exceeds " + MAX_LINE_BYTES + " bytes");
+			}
+			if (in.read(line.limit(line.position() + 1)) < 0) {
+				throw new EOFException();
+			}
+		}
+		return new String(line.array(), 0, line.position(), StandardCharsets.ISO_8859_1).stripTrailing();
 	}
 
 	static String accept(String key) {

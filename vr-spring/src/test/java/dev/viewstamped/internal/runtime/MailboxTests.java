@@ -2,6 +2,7 @@ package dev.viewstamped.internal.runtime;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -105,7 +106,9 @@ class MailboxTests {
 	void putWakesASleepingLoop() {
 		Thread loop = new Thread(() -> this.mailbox.await(TimeUnit.HOURS.toNanos(1)));
 		loop.start();
-		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> loop.getState() == Thread.State.TIMED_WAITING);
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(20))
+			.until(() -> Arrays.toString(loop.getStackTrace()).contains("doSelect"));
 		this.mailbox.put(call(0));
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !loop.isAlive());
 	}
@@ -151,20 +154,6 @@ class MailboxTests {
 		this.mailbox.onPeerGone(1);
 		this.mailbox.onSuperseded("test");
 		assertThat(this.mailbox.size()).isEqualTo(4);
-	}
-
-	@Test
-	@Timeout(20)
-	void loopIsWokenOnlyWhenTheReaderBecomesIdle() {
-		Thread loop = new Thread(() -> this.mailbox.await(TimeUnit.HOURS.toNanos(1)));
-		loop.start();
-		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> loop.getState() == Thread.State.TIMED_WAITING);
-		this.mailbox.onReadIdle();
-		this.mailbox.onPeerMessage(new Forward(HEADER, request(1)));
-		assertThat(loop.getState()).isEqualTo(Thread.State.TIMED_WAITING);
-		this.mailbox.onReadIdle();
-		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !loop.isAlive());
-
 	}
 
 	@Test

@@ -122,12 +122,13 @@ class ClientAuthorizationTests {
 
 	private ClientTransport client(@Nullable String secret, String clientSecret) {
 		return started(new ClientTransport(settings(TransportSettings.NO_MEMBER, secret, clientSecret), this.ports,
-				new Listener(), new SecureRandom(), System::nanoTime, new GroupThreads()));
+				new Listener(), SocketLoop.SELECTOR, new SecureRandom(), System::nanoTime, new GroupThreads()));
 	}
 
 	private ClientTransport newcomer(String secret) {
-		return started(ClientTransport.ofJoiningReplica(settings(TransportSettings.NO_MEMBER, secret, secret),
-				this.ports, new Listener(), new SecureRandom(), System::nanoTime, new GroupThreads()));
+		return started(
+				ClientTransport.ofJoiningReplica(settings(TransportSettings.NO_MEMBER, secret, secret), this.ports,
+						new Listener(), SocketLoop.SELECTOR, new SecureRandom(), System::nanoTime, new GroupThreads()));
 	}
 
 	private ClientTransport started(ClientTransport client) {
@@ -150,11 +151,6 @@ class ClientAuthorizationTests {
 		@Override
 		public boolean onMessage(int target, ClientMessage message) {
 			return true;
-		}
-
-		@Override
-		public void onReadIdle() {
-			// No messages are buffered
 		}
 
 	}

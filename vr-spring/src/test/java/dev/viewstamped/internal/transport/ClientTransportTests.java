@@ -36,9 +36,6 @@ class ClientTransportTests {
 
 	private final Queue<Map.Entry<Integer, ClientMessage>> received = new ConcurrentLinkedQueue<>();
 
-	/** Whether a message was delivered without a subsequent read-idle notification. */
-	private volatile boolean unread;
-
 	@AfterEach
 	void closeAll() throws Exception {
 		for (AutoCloseable resource : this.resources) {
@@ -65,7 +62,6 @@ class ClientTransportTests {
 		replica.transport.reply(connection, response);
 		replica.transport.flush();
 		eventually().until(() -> this.received.contains(Map.entry(1, response)));
-		eventually().until(() -> !this.unread && !replica.unread);
 		QueryRequest large = new QueryRequest(CLIENT, 1, Consistency.STALE, 0, 1000, new byte[1 << 20]);
 		assertThat(client.send(1, large)).isTrue();
 		client.flush();
@@ -187,8 +183,8 @@ class ClientTransportTests {
 
 	private ClientTransport client(String group, int members, @Nullable String secret, Ports ports) {
 		TransportSettings settings = TransportNode.settings(group, TransportSettings.NO_MEMBER, members, secret);
-		ClientTransport client = new ClientTransport(settings, ports, new Recorder(), new SecureRandom(),
-				System::nanoTime, new GroupThreads());
+		ClientTransport client = new ClientTransport(settings, ports, new Recorder(), SocketLoop.SELECTOR,
+				new SecureRandom(), System::nanoTime, new GroupThreads());
 		this.resources.add(client);
 		client.start();
 		return client;
@@ -207,13 +203,7 @@ class ClientTransportTests {
 
 		@Override
 		public boolean onMessage(int target, ClientMessage message) {
-			ClientTransportTests.this.unread = true;
 			return ClientTransportTests.this.received.add(Map.entry(target, message));
-		}
-
-		@Override
-		public void onReadIdle() {
-			ClientTransportTests.this.unread = false;
 		}
 
 	}

@@ -154,8 +154,7 @@ class ConnectionVersionTests {
 		TransportSettings settings = TransportNode.settings("test", role.isMember() ? 1 : TransportSettings.NO_MEMBER,
 				2, "a secret");
 		TransportContext context = new TransportContext(settings, protocols, this.ports, new SecureRandom(),
-				System::nanoTime, () -> {
-				}, new GroupThreads());
+				System::nanoTime, SocketLoop.SELECTOR, new GroupThreads());
 		this.resources.add(context::close);
 		OutboundConnection connection = new OutboundConnection(context, role, 0, "localhost:" + node.port,
 				(self, other) -> self.establish((frame) -> {

@@ -4,7 +4,6 @@ import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.transport.OutgoingQueue.FrameBatch;
 import dev.viewstamped.internal.wire.ClientMessageCodec;
 import dev.viewstamped.internal.wire.MessageCodec;
 import org.junit.jupiter.api.Test;

@@ -262,15 +262,7 @@ class HostileConnectionTests {
 	 * before the web server has registered it.
 	 */
 	private boolean onlyPeerConnectionsRemain() {
-		return this.first.waitingConnections() <= (takesOver() ? 1 : 2) && readers() <= 2;
-	}
-
-	private static long readers() {
-		return Thread.getAllStackTraces()
-			.keySet()
-			.stream()
-			.filter((thread) -> thread.getName().equals("vr-reader-inbound"))
-			.count();
+		return this.first.waitingConnections() <= (takesOver() ? 1 : 2) && SocketLoop.sockets() <= 4;
 	}
 
 	private Socket upgrade(String endpoint, byte[] trailingBytes, String... headers) throws IOException {
@@ -338,8 +330,7 @@ class HostileConnectionTests {
 	private OutboundConnection handshake() throws Exception {
 		TransportSettings settings = TransportNode.settings("test", TransportSettings.NO_MEMBER, 2, "a secret");
 		TransportContext context = new TransportContext(settings, this.ports, new SecureRandom(), System::nanoTime,
-				() -> {
-				}, new GroupThreads());
+				SocketLoop.SELECTOR, new GroupThreads());
 		this.resources.add(context::close);
 		OutboundConnection connection = new OutboundConnection(context, ConnectionRole.CLIENT, 0, "here",
 				(self, other) -> self.establish((frame) -> {

@@ -52,9 +52,6 @@ class TransportNode implements AutoCloseable {
 
 	final Queue<Map.Entry<Long, ClientMessage>> clientMessages = new ConcurrentLinkedQueue<>();
 
-	/** Whether a message was delivered without a subsequent read-idle notification. */
-	volatile boolean unread;
-
 	final Queue<Long> closedClients = new ConcurrentLinkedQueue<>();
 
 	final Queue<Integer> gone = new ConcurrentLinkedQueue<>();
@@ -116,8 +113,8 @@ class TransportNode implements AutoCloseable {
 			RequestUpgradeStrategy upgrades, String... properties) {
 		this.memberId = settings.memberId();
 		this.handshakes = new DefaultHandshakeHandler(upgrades);
-		this.transport = new ReplicaTransport(settings, protocols, addresses, new Recorder(), new SecureRandom(),
-				() -> System.nanoTime() + this.aheadNanos.get(), new GroupThreads());
+		this.transport = new ReplicaTransport(settings, protocols, addresses, new Recorder(), SocketLoop.SELECTOR,
+				new SecureRandom(), () -> System.nanoTime() + this.aheadNanos.get(), new GroupThreads());
 		this.server = new SpringApplicationBuilder(Server.class).web(WebApplicationType.SERVLET)
 			.properties("server.port=0", "spring.main.banner-mode=off", "spring.main.log-startup-info=false",
 					"spring.jmx.enabled=false")
@@ -230,19 +227,12 @@ class TransportNode implements AutoCloseable {
 		@Override
 		public boolean onPeerMessage(PeerMessage message) {
 			TransportNode.this.onPeerMessage.run();
-			TransportNode.this.unread = true;
 			return TransportNode.this.peerMessages.add(message);
 		}
 
 		@Override
 		public boolean onClientMessage(long connection, ClientMessage message) {
-			TransportNode.this.unread = true;
 			return TransportNode.this.clientMessages.add(Map.entry(connection, message));
-		}
-
-		@Override
-		public void onReadIdle() {
-			TransportNode.this.unread = false;
 		}
 
 		@Override

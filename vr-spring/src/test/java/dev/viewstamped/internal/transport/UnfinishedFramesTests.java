@@ -54,11 +54,10 @@ class UnfinishedFramesTests {
 	private final TransportListener listener = mock(TransportListener.class);
 
 	private final ReplicaTransport member = new ReplicaTransport(settings(0), this.ports, this.listener,
-			new SecureRandom(), this.nanoTime::get, new GroupThreads());
+			SocketLoop.SELECTOR, new SecureRandom(), this.nanoTime::get, new GroupThreads());
 
 	private final TransportContext clients = new TransportContext(settings(TransportSettings.NO_MEMBER), this.ports,
-			new SecureRandom(), this.nanoTime::get, () -> {
-			}, new GroupThreads());
+			new SecureRandom(), this.nanoTime::get, SocketLoop.SELECTOR, new GroupThreads());
 
 	private final ConnectionHandler handler = (ConnectionHandler) this.member.clientHandler();
 
@@ -126,7 +125,7 @@ class UnfinishedFramesTests {
 		willAnswer((call) -> this.closed.put(session, call.getArgument(0))).given(session).close(any());
 		this.handler.afterConnectionEstablished(session);
 		client.opened(new MemberSocket(session));
-		assertThat(client.outcome()).isCompleted();
+		assertThat(client.outcome()).succeedsWithin(Duration.ofMinutes(1));
 		return session;
 	}
 

@@ -92,8 +92,7 @@ class VersionDowngradeTests {
 
 	private TransportContext context(int memberId) {
 		TransportContext context = new TransportContext(TransportNode.settings(memberId, 1), NEXT, new Ports(1),
-				new SecureRandom(), System::nanoTime, () -> {
-				}, new GroupThreads());
+				new SecureRandom(), System::nanoTime, SocketLoop.SELECTOR, new GroupThreads());
 		this.contexts.add(context);
 		return context;
 	}
@@ -172,10 +171,6 @@ class VersionDowngradeTests {
 
 		@Override
 		public void onSuperseded(String why) {
-		}
-
-		@Override
-		public void onReadIdle() {
 		}
 
 	}

@@ -44,7 +44,7 @@ class WebSocketUpgradeTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			Unsupported or unrecognized SSL message | That port does not use TLS
+			Unrecognized SSL message, plaintext?    | That port does not use TLS
 			PKIX path building failed: no path      | must trust that certificate
 			""")
 	void tlsFailureIncludesRemedy(String problem, String remedy) {
@@ -55,8 +55,8 @@ class WebSocketUpgradeTests {
 		return new WebSocketUpgrade(URI.create(scheme + "://a:1/shop/vr/peer"), new SplittableRandom(1));
 	}
 
-	private static WebSocketInput input(String response) {
-		return new WebSocketInput(MemorySocket.of(response.getBytes(StandardCharsets.US_ASCII))::read, false);
+	private static WebSocketInput.Source input(String response) {
+		return MemorySocket.of(response.getBytes(StandardCharsets.US_ASCII))::read;
 	}
 
 	@ParameterizedTest

@@ -3,30 +3,45 @@ package dev.viewstamped.internal.transport.websocket;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 
 /**
- * Abstraction of the TCP or TLS socket underneath a WebSocket connection. Supports one
- * reader thread, and one writer at a time.
+ * The TCP or TLS socket underneath a WebSocket connection. It blocks only while its
+ * channel does, which is during an outbound handshake. Supports one reader and one writer
+ * at a time.
  */
 public interface ByteSocket extends Closeable {
 
 	/**
-	 * Read the available bytes, blocking until there is at least one.
-	 * @param buffer the destination buffer, which must have space remaining
-	 * @return the number of bytes read, or -1 at the end of the stream
+	 * Return the channel, whose readiness says when to read or write again.
+	 */
+	SocketChannel channel();
+
+	/**
+	 * Read available bytes, with at most one system call.
+	 * @param buffer the destination, which must have space remaining
+	 * @return the number of bytes read, which may be 0, or -1 at the end of the stream
 	 */
 	int read(ByteBuffer buffer) throws IOException;
 
 	/**
-	 * Write as many bytes as possible without blocking, which may be none. The next write
-	 * must start with the bytes that remain.
+	 * Return whether the last read took all that had arrived. Otherwise there may be
+	 * more, even if the channel is not ready.
 	 */
-	void offer(ByteBuffer bytes) throws IOException;
+	boolean isDrained();
 
 	/**
-	 * Write all bytes, blocking for as long as necessary.
+	 * Write as many bytes as possible, which may be none.
 	 */
 	void write(ByteBuffer bytes) throws IOException;
+
+	/**
+	 * Pass on the bytes that this socket has accepted but not sent.
+	 * @return whether none remain
+	 */
+	default boolean flush() throws IOException {
+		return true;
+	}
 
 	/**
 	 * Close the connection, even if other threads are using it. Does not block.

@@ -1,34 +1,18 @@
 package dev.viewstamped.internal.transport.websocket;
 
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.CancelledKeyException;
-import java.nio.channels.ClosedSelectorException;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Socket with blocking reads and both blocking and non-blocking writes, built on a
- * non-blocking NIO channel. The reader and the writer each wait on their own selector.
- * Reads and writes can therefore proceed concurrently, even on a channel that a web
- * server accepted.
+ * A TCP socket, which this process has connected or a web server has accepted.
  */
 public final class ChannelSocket implements ByteSocket {
 
 	private static final Log logger = NonBlockingLog.of(ChannelSocket.class);
-
-	/**
-	 * The interval at which a waiting thread checks whether another thread has closed the
-	 * channel.
-	 */
-	private static final long POLL_MILLIS = 1000;
 
 	/**
 	 * Limits each write, because the JDK caches an off-heap buffer of the same size for
@@ -45,50 +29,21 @@ public final class ChannelSocket implements ByteSocket {
 
 	private final Runnable onClose;
 
-	private final Selector readable;
-
-	/** Created the first time that a writer has to wait. */
-	private @Nullable Selector writable;
-
-	private boolean closed;
-
-	/** Whether the last read appeared to consume all available bytes. */
-	private boolean drained = true;
+	private boolean drained;
 
 	/**
-	 * Take ownership of a channel. The channel stays open if this fails.
-	 * @param channel a connected, non-blocking channel
+	 * Take ownership of a channel.
 	 * @param prefetched the bytes that were already read from the channel
 	 */
-	public ChannelSocket(SocketChannel channel, ByteBuffer prefetched, Runnable onClose) throws IOException {
+	public ChannelSocket(SocketChannel channel, ByteBuffer prefetched, Runnable onClose) {
 		this.channel = channel;
 		this.prefetched = prefetched;
 		this.onClose = onClose;
-		this.readable = selector(SelectionKey.OP_READ);
 	}
 
-	private Selector selector(int operation) throws IOException {
-		Selector selector = Selector.open();
-		try {
-			this.channel.register(selector, operation);
-		}
-		catch (IOException ex) {
-			selector.close();
-			throw ex;
-		}
-		return selector;
-	}
-
-	private synchronized Selector writable() throws IOException {
-		Selector selector = this.writable;
-		if (this.closed) {
-			throw new EOFException("The connection is closed");
-		}
-		if (selector == null) {
-			selector = selector(SelectionKey.OP_WRITE);
-			this.writable = selector;
-		}
-		return selector;
+	@Override
+	public SocketChannel channel() {
+		return this.channel;
 	}
 
 	@Override
@@ -102,23 +57,24 @@ public final class ChannelSocket implements ByteSocket {
 			}
 			return length;
 		}
-		while (true) {
-			if (this.drained) {
-				await(this.readable);
-			}
-			int read = this.channel.read(buffer);
-			this.drained = buffer.hasRemaining();
-			if (read != 0) {
-				return read;
-			}
-		}
+		int read = this.channel.read(buffer);
+		this.drained = buffer.hasRemaining();
+		return read;
 	}
 
 	@Override
-	public void offer(ByteBuffer bytes) throws IOException {
+	public boolean isDrained() {
+		return this.drained;
+	}
+
+	@Override
+	public void write(ByteBuffer bytes) throws IOException {
 		int end = bytes.limit();
 		try {
-			this.channel.write(bytes.limit(Math.min(end, bytes.position() + WRITE_BYTES)));
+			do {
+				this.channel.write(bytes.limit(Math.min(end, bytes.position() + WRITE_BYTES)));
+			}
+			while (!bytes.hasRemaining() && bytes.position() < end);
 		}
 		finally {
 			bytes.limit(end);
@@ -126,54 +82,18 @@ public final class ChannelSocket implements ByteSocket {
 	}
 
 	@Override
-	public void write(ByteBuffer bytes) throws IOException {
-		while (bytes.hasRemaining()) {
-			int before = bytes.remaining();
-			offer(bytes);
-			if (bytes.remaining() == before) {
-				await(writable());
+	public void close() {
+		try (SocketChannel closed = this.channel) {
+			// A registered channel stays open until its selectors run, and a loop may
+			// hang
+			if (closed.isConnected() && closed.isRegistered()) {
+				closed.shutdownOutput();
 			}
 		}
-	}
-
-	private void await(Selector selector) throws IOException {
-		try {
-			int ready = 0;
-			while (ready == 0) {
-				if (!this.channel.isOpen()) {
-					throw new EOFException("The connection is closed");
-				}
-				if (Thread.currentThread().isInterrupted()) {
-					throw new InterruptedIOException("Interrupted while waiting for the connection");
-				}
-				ready = selector.select((key) -> {
-				}, POLL_MILLIS);
-			}
-		}
-		catch (ClosedSelectorException | CancelledKeyException ex) {
-			throw new IOException("The connection is closed", ex);
-		}
-	}
-
-	@Override
-	public synchronized void close() {
-		this.closed = true;
-		closeQuietly(this.channel);
-		// Wakes any waiting thread and releases the channel
-		closeQuietly(this.readable);
-		if (this.writable != null) {
-			closeQuietly(this.writable);
-		}
-		this.onClose.run();
-	}
-
-	private static void closeQuietly(AutoCloseable resource) {
-		try {
-			resource.close();
-		}
-		catch (Exception ex) {
+		catch (IOException ex) {
 			logger.debug("Failed to close a connection", ex);
 		}
+		this.onClose.run();
 	}
 
 }

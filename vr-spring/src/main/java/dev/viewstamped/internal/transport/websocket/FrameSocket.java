@@ -7,8 +7,8 @@ import java.time.Duration;
 import org.springframework.web.socket.CloseStatus;
 
 /**
- * Abstraction of a WebSocket connection that can send binary frames and be closed. A send
- * may block, but only for a limited time.
+ * A WebSocket connection that can send binary frames and be closed. No method blocks once
+ * the handshake is complete.
  */
 public interface FrameSocket {
 
@@ -16,11 +16,10 @@ public interface FrameSocket {
 	int HEADER_BYTES = 14;
 
 	/**
-	 * Send a frame.
-	 * @param frame the frame, preceded by {@link #HEADER_BYTES} of headroom. It is sent
-	 * in place, so the caller must not use it afterwards
-	 * @throws IOException if the frame could not be sent in time, which makes the
-	 * connection unusable
+	 * Send a frame, and keep a copy of what cannot be sent at once.
+	 * @param frame the frame, preceded by {@link #HEADER_BYTES} of headroom. Both may be
+	 * overwritten, and the caller may reuse the buffer afterwards
+	 * @throws IOException if the connection is unusable
 	 */
 	void send(ByteBuffer frame) throws IOException;
 
@@ -40,58 +39,34 @@ public interface FrameSocket {
 	}
 
 	/**
-	 * Send as much of a frame as possible without blocking. If the frame is accepted but
-	 * not sent completely, the caller must call {@link #flush()} and leave the frame
-	 * unchanged until that call succeeds.
-	 * @param frame the frame, preceded by {@link #HEADER_BYTES} of headroom. The caller
-	 * may use it afterwards only if it is refused
-	 * @return the outcome
+	 * Return the memory that is held by the frames which have not been sent yet.
 	 */
-	default Offer offer(ByteBuffer frame) throws IOException {
-		return Offer.REFUSED;
+	default long unsentBytes() {
+		return 0;
 	}
 
 	/**
-	 * Send any pending data.
-	 * @throws IOException if the data could not be sent in time, which makes the
-	 * connection unusable
+	 * Called when the handshake of an outbound connection is complete.
 	 */
-	default void flush() throws IOException {
+	default void stopBlocking() throws IOException {
 	}
 
 	/**
-	 * Close the connection. May block for as long as a send.
+	 * Close the connection after the frames that have not been sent yet.
 	 */
 	void close(CloseStatus status);
 
 	/**
-	 * Abort the connection, regardless of any I/O in progress. Does not block, and has no
-	 * effect if the connection is already aborted.
+	 * Abort the connection, regardless of any I/O in progress. Has no effect if the
+	 * connection is already aborted.
 	 */
 	default void abandon() {
 	}
 
 	/**
-	 * Abort the connection if a send is stuck.
-	 * @param timeout the maximum duration of a send
+	 * Abort the connection if sending has made no progress for the given time.
 	 */
 	default void abandonIfStuck(Duration timeout) {
-	}
-
-	/**
-	 * The outcome of offering a frame.
-	 */
-	enum Offer {
-
-		/** The frame was sent completely. */
-		SENT,
-
-		/** The frame was accepted, but part of it has yet to be sent. */
-		PARTIAL,
-
-		/** The frame was not accepted and is unchanged. */
-		REFUSED
-
 	}
 
 }

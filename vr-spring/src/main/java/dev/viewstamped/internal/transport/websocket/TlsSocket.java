@@ -2,29 +2,32 @@ package dev.viewstamped.internal.transport.websocket;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.nio.channels.SocketChannel;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Continues a TLS connection whose handshake the web server has completed. Unlike a
- * stream, it can write without blocking, so the event loop needs no other thread to send.
+ * A TLS connection on top of a TCP socket. The web server has completed the handshake of
+ * an inbound connection, and {@link #handshake()} performs that of an outbound one. A
+ * later handshake is refused, because it would compute on the event loop.
  */
 public final class TlsSocket implements ByteSocket {
 
 	/** The number of records that one system call can write. */
-	private static final int MAX_RECORDS = 4;
+	private static final int MAX_RECORDS = 3;
+
+	/** The limit of consecutive records without data, such as key updates. */
+	private static final int MAX_EMPTY_RECORDS = 32;
 
 	private final ByteSocket socket;
 
 	private final SSLEngine engine;
 
-	/** The reader needs the output too, to respond to a key update. */
-	private final Lock writeLock = new ReentrantLock();
+	private final int recordBytes;
 
 	/** Received records that are not decrypted yet. */
 	private final ByteBuffer received;
@@ -32,14 +35,12 @@ public final class TlsSocket implements ByteSocket {
 	/** Decrypted bytes that are not read yet. */
 	private final ByteBuffer decrypted;
 
-	/** Records that are not sent yet. */
+	/** Records that are not sent yet. The reader adds its response to a key update. */
 	private ByteBuffer encrypted = ByteBuffer.allocate(0);
 
-	/**
-	 * The number of the caller's bytes that have been encrypted. They remain in its
-	 * buffer until their records are sent, so that the caller knows to write again.
-	 */
-	private int encryptedBytes;
+	private int emptyRecords;
+
+	private boolean drained;
 
 	/**
 	 * Take ownership of a connection.
@@ -49,138 +50,144 @@ public final class TlsSocket implements ByteSocket {
 	public TlsSocket(ByteSocket socket, SSLEngine engine) {
 		this.socket = socket;
 		this.engine = engine;
-		this.received = ByteBuffer.allocate(2 * engine.getSession().getPacketBufferSize()).flip();
+		this.recordBytes = engine.getSession().getPacketBufferSize();
+		this.received = ByteBuffer.allocate(2 * this.recordBytes).flip();
 		this.decrypted = ByteBuffer.allocate(this.received.capacity()).flip();
+	}
+
+	/**
+	 * Perform the handshake, while the channel is blocking.
+	 */
+	public void handshake() throws IOException {
+		this.engine.beginHandshake();
+		while (this.engine.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) {
+			switch (this.engine.getHandshakeStatus()) {
+				case NEED_TASK -> this.engine.getDelegatedTask().run();
+				case NEED_WRAP -> sendProtocolRecord();
+				default -> {
+					SSLEngineResult.Status status = decrypt();
+					if (status == SSLEngineResult.Status.CLOSED
+							|| (status != SSLEngineResult.Status.OK && !receive())) {
+						throw new SSLHandshakeException("The remote side closed the connection during the handshake");
+					}
+				}
+			}
+		}
+	}
+
+	@Override
+	public SocketChannel channel() {
+		return this.socket.channel();
 	}
 
 	@Override
 	public int read(ByteBuffer buffer) throws IOException {
-		while (!this.decrypted.hasRemaining()) {
-			if (!decrypt()) {
-				return -1;
-			}
+		int start = buffer.position();
+		boolean open = decryptInto(buffer);
+		boolean receives = open && buffer.position() == start;
+		if (receives) {
+			open = receive() && decryptInto(buffer);
 		}
-		int length = Math.min(this.decrypted.remaining(), buffer.remaining());
-		buffer.put(this.decrypted.array(), this.decrypted.position(), length);
-		this.decrypted.position(this.decrypted.position() + length);
-		return length;
+		this.drained = receives && open && buffer.hasRemaining() && this.socket.isDrained();
+		return (open || buffer.position() > start) ? buffer.position() - start : -1;
+	}
+
+	@Override
+	public boolean isDrained() {
+		return this.drained;
 	}
 
 	/**
-	 * Process one record, or wait for more of it.
+	 * Decrypt until the buffer is full, or no complete record is left.
 	 * @return {@code false} at the end of the stream
 	 */
-	private boolean decrypt() throws IOException {
-		SSLEngineResult result = this.engine.unwrap(this.received, this.decrypted.clear());
-		this.decrypted.flip();
-		if (result.getStatus() == SSLEngineResult.Status.CLOSED) {
-			return false;
+	private boolean decryptInto(ByteBuffer buffer) throws IOException {
+		while (true) {
+			int length = Math.min(this.decrypted.remaining(), buffer.remaining());
+			buffer.put(this.decrypted.array(), this.decrypted.position(), length);
+			this.decrypted.position(this.decrypted.position() + length);
+			if (!buffer.hasRemaining() || !this.received.hasRemaining()) {
+				return !this.engine.isInboundDone() || this.decrypted.hasRemaining();
+			}
+			SSLEngineResult.Status status = decrypt();
+			if (status != SSLEngineResult.Status.OK) {
+				return status != SSLEngineResult.Status.CLOSED;
+			}
+			respond();
 		}
-		if (result.getStatus() == SSLEngineResult.Status.BUFFER_OVERFLOW) {
+	}
+
+	private SSLEngineResult.Status decrypt() throws SSLException {
+		SSLEngineResult.Status status = this.engine.unwrap(this.received, this.decrypted.clear()).getStatus();
+		this.decrypted.flip();
+		if (status == SSLEngineResult.Status.BUFFER_OVERFLOW) {
 			throw new SSLException("A TLS record is too large");
 		}
-		respond();
-		if (result.getStatus() == SSLEngineResult.Status.OK) {
-			return true;
-		}
+		return status;
+	}
+
+	private boolean receive() throws IOException {
 		int read = this.received.compact().hasRemaining() ? this.socket.read(this.received) : -1;
 		this.received.flip();
 		return read >= 0;
 	}
 
 	/**
-	 * Do what a message of the TLS protocol itself requires.
+	 * Do what the last record requires, if it belongs to the TLS protocol itself.
 	 */
 	private void respond() throws IOException {
-		HandshakeStatus status = this.engine.getHandshakeStatus();
-		while (status == HandshakeStatus.NEED_TASK || status == HandshakeStatus.NEED_WRAP) {
-			Runnable task = this.engine.getDelegatedTask();
-			if (task != null) {
-				task.run();
-			}
-			else {
-				sendProtocolRecords();
-			}
-			status = this.engine.getHandshakeStatus();
+		this.emptyRecords = this.decrypted.hasRemaining() ? 0 : this.emptyRecords + 1;
+		if (this.emptyRecords > MAX_EMPTY_RECORDS || this.engine.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
+			throw new SSLException("The remote side started another handshake, or sends records without data");
+		}
+		if (this.engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+			sendProtocolRecord();
 		}
 	}
 
-	private void sendProtocolRecords() throws IOException {
-		this.writeLock.lock();
-		try {
-			this.socket.write(this.encrypted);
-			// A writer may have sent them in the meantime
-			if (this.engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
-				encrypt(ByteBuffer.allocate(0));
-				this.socket.write(this.encrypted);
-			}
-		}
-		finally {
-			this.writeLock.unlock();
+	private synchronized void sendProtocolRecord() throws IOException {
+		// A writer may have sent it in the meantime
+		if (this.engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+			encrypt(ByteBuffer.allocate(0));
+			flush();
 		}
 	}
 
 	@Override
-	public void offer(ByteBuffer bytes) throws IOException {
-		if (this.writeLock.tryLock()) {
-			try {
-				send(bytes, false);
-			}
-			finally {
-				this.writeLock.unlock();
-			}
+	public synchronized void write(ByteBuffer bytes) throws IOException {
+		while (flush() && bytes.hasRemaining()) {
+			encrypt(bytes);
 		}
 	}
 
 	@Override
-	public void write(ByteBuffer bytes) throws IOException {
-		this.writeLock.lock();
-		try {
-			while (bytes.hasRemaining()) {
-				send(bytes, true);
-			}
-		}
-		finally {
-			this.writeLock.unlock();
-		}
-	}
-
-	private void send(ByteBuffer bytes, boolean block) throws IOException {
-		if (this.encryptedBytes == 0 && !this.encrypted.hasRemaining()) {
-			encrypt(bytes.duplicate());
-		}
-		if (block) {
+	public synchronized boolean flush() throws IOException {
+		if (this.encrypted.hasRemaining()) {
 			this.socket.write(this.encrypted);
 		}
-		else {
-			this.socket.offer(this.encrypted);
-		}
-		if (!this.encrypted.hasRemaining()) {
-			bytes.position(bytes.position() + this.encryptedBytes);
-			this.encryptedBytes = 0;
-		}
+		return !this.encrypted.hasRemaining();
 	}
 
 	/**
-	 * Encrypt at least one record into the output, which must be empty.
+	 * Add at least one record to the output.
 	 */
 	private void encrypt(ByteBuffer bytes) throws IOException {
-		int recordBytes = this.engine.getSession().getPacketBufferSize();
-		int capacity = recordBytes * Math.min(MAX_RECORDS, 1 + bytes.remaining() / (recordBytes / 2));
-		ByteBuffer records = (this.encrypted.capacity() >= capacity) ? this.encrypted.clear()
-				: ByteBuffer.allocate(capacity);
+		int capacity = this.encrypted.remaining()
+				+ this.recordBytes * Math.min(MAX_RECORDS, 1 + bytes.remaining() / (this.recordBytes / 2));
+		if (capacity > (MAX_RECORDS + 2) * this.recordBytes) {
+			throw new SSLException("The remote side requests key updates, but does not read");
+		}
+		ByteBuffer records = (this.encrypted.capacity() >= capacity) ? this.encrypted.compact()
+				: ByteBuffer.allocate(capacity).put(this.encrypted);
 		this.encrypted = records;
 		try {
 			do {
 				SSLEngineResult result = this.engine.wrap(bytes, records);
 				if (result.getStatus() != SSLEngineResult.Status.OK || result.bytesProduced() == 0) {
-					// The remote end has closed the connection, or started another
-					// handshake
 					throw new SSLException("The TLS connection accepts no further data");
 				}
-				this.encryptedBytes += result.bytesConsumed();
 			}
-			while (bytes.hasRemaining() && records.remaining() >= recordBytes);
+			while (bytes.hasRemaining() && capacity - records.position() >= this.recordBytes);
 		}
 		finally {
 			records.flip();

@@ -5,10 +5,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Parser for WebSocket frames (RFC 6455 §5). Frames from a client are masked, and frames
- * from a server are not.
+ * Incremental parser for WebSocket frames (RFC 6455 §5). Frames from a client are masked,
+ * and frames from a server are not.
  */
 public final class WebSocketInput {
 
@@ -32,86 +33,118 @@ public final class WebSocketInput {
 
 	private static final int PONG = 10;
 
-	private final InputBuffer in;
+	private final InputBuffer in = new InputBuffer();
 
 	private final boolean masked;
 
 	/** Whether the final fragment of a message has yet to arrive. */
 	private boolean unfinished;
 
+	/** The frame whose content is arriving, if its header is complete. */
+	private @Nullable Header header;
+
+	private long remainingBytes;
+
 	/**
 	 * Create an input.
 	 * @param masked whether the remote end is a WebSocket client, which masks its frames
 	 */
-	public WebSocketInput(Source source, boolean masked) {
-		this.in = new InputBuffer(source);
+	public WebSocketInput(boolean masked) {
 		this.masked = masked;
 	}
 
 	/**
-	 * Read a line of the opening handshake.
+	 * Read once from a source, after {@link #parse} has asked for more.
+	 * @return the number of bytes read
+	 * @throws EOFException at the end of the stream
 	 */
-	public String readLine(int maxBytes) throws IOException {
-		StringBuilder line = new StringBuilder();
-		for (int i = 0; i < maxBytes; i++) {
-			char character = (char) this.in.readByte();
-			if (character == '\n') {
-				int length = line.length();
-				return (length > 0 && line.charAt(length - 1) == '\r') ? line.substring(0, length - 1)
-						: line.toString();
-			}
-			line.append(character);
-		}
-		throw new IOException("a line of the HTTP response exceeds " + maxBytes + " bytes");
+	public int readFrom(Source source) throws IOException {
+		return this.in.readFrom(source);
 	}
 
-	public void readFrame(Receiver receiver) throws IOException {
-		int first = this.in.readByte();
-		boolean last = (first & 0x80) != 0;
-		int code = first & 0x0f;
-		if (code < CLOSE) {
+	/**
+	 * Forget the bytes that have been read, because nothing is parsed any more.
+	 */
+	public void discard() {
+		this.in.discard();
+	}
+
+	/**
+	 * Pass the next frame, or the next part of a long one, to a receiver.
+	 * @return {@code false} if more bytes must be read first
+	 */
+	public boolean parse(Receiver receiver) throws IOException {
+		Header current = (this.header != null) ? this.header : parseHeader(receiver);
+		this.header = current;
+		if (current == null) {
+			return false;
+		}
+		int length = (int) Math.min(this.remainingBytes, current.partBytes());
+		if (!this.in.has(length)) {
+			return false;
+		}
+		this.remainingBytes -= length;
+		this.header = (this.remainingBytes > 0) ? current : null;
+		ByteBuffer content = this.in.take(length, current.key());
+		if (current.code() == CLOSE) {
+			receiver.onClose(readCode(content));
+		}
+		else if (current.code() == PING) {
+			receiver.onPing(content);
+		}
+		else if (current.code() != PONG) {
+			receiver.onData(content, !this.unfinished && this.remainingBytes == 0);
+		}
+		return true;
+	}
+
+	private @Nullable Header parseHeader(Receiver receiver) throws MalformedDataException {
+		if (this.in.has(1) && (this.in.peek(0) & 0x0f) < CLOSE) {
 			receiver.onFrameStarted();
 		}
-		int second = this.in.readByte();
+		if (!this.in.has(2)) {
+			return null;
+		}
+		int first = this.in.peek(0);
+		int second = this.in.peek(1);
 		if ((first & 0x70) != 0 || ((second & 0x80) != 0) != this.masked) {
 			throw new MalformedDataException("invalid WebSocket header " + Integer.toHexString(first << 8 | second));
 		}
-		long length = readLength(second & 0x7f);
-		int key = this.masked ? (int) this.in.readNumber(Integer.BYTES) : 0;
-		if (code >= CLOSE) {
-			readControl(code, last, length, key, receiver);
+		int shortLength = second & 0x7f;
+		int lengthBytes = (shortLength < 126) ? 0 : (shortLength == 126) ? Short.BYTES : Long.BYTES;
+		int keyBytes = this.masked ? Integer.BYTES : 0;
+		if (!this.in.has(2 + lengthBytes + keyBytes)) {
+			return null;
 		}
-		else {
-			readData(code, last, length, key, receiver);
-		}
+		this.in.takeNumber(2);
+		long length = (lengthBytes > 0) ? this.in.takeNumber(lengthBytes) : shortLength;
+		int code = first & 0x0f;
+		check(code, (first & 0x80) != 0, length);
+		this.remainingBytes = length;
+		// Deliver a long frame in parts. Their size is a multiple of four, so each starts
+		// at the first byte of the key
+		return new Header(code, (int) this.in.takeNumber(keyBytes),
+				(length <= receiver.maxFrameBytes()) ? length : PART_BYTES);
 	}
 
-	private long readLength(int shortLength) throws IOException {
-		if (shortLength < 126) {
-			return shortLength;
-		}
-		if (shortLength == 126) {
-			return this.in.readNumber(Short.BYTES);
-		}
-		long length = this.in.readNumber(Long.BYTES);
+	private void check(int code, boolean last, long length) throws MalformedDataException {
 		if (length < 0) {
 			throw new MalformedDataException("invalid WebSocket frame length " + length);
 		}
-		return length;
-	}
-
-	private void readControl(int code, boolean last, long length, int key, Receiver receiver) throws IOException {
-		if (!last || length > MAX_CONTROL_BYTES || code > PONG) {
-			throw new MalformedDataException(
-					"invalid WebSocket control frame (opcode " + code + ", " + length + " bytes)");
+		if (code >= CLOSE) {
+			if (!last || length > MAX_CONTROL_BYTES || code > PONG) {
+				throw new MalformedDataException(
+						"invalid WebSocket control frame (opcode " + code + ", " + length + " bytes)");
+			}
+			return;
 		}
-		ByteBuffer content = this.in.readBytes((int) length, key);
-		if (code == CLOSE) {
-			receiver.onClose(readCode(content));
+		if (code == TEXT) {
+			throw new MalformedDataException("expected a binary message");
 		}
-		else if (code == PING) {
-			receiver.onPing(content);
+		if (code != (this.unfinished ? CONTINUATION : BINARY)) {
+			throw new MalformedDataException("unexpected WebSocket opcode " + code);
 		}
+		this.unfinished = !last;
 	}
 
 	private static int readCode(ByteBuffer content) throws MalformedDataException {
@@ -125,24 +158,8 @@ public final class WebSocketInput {
 		return code;
 	}
 
-	private void readData(int code, boolean last, long length, int key, Receiver receiver) throws IOException {
-		if (code == TEXT) {
-			throw new MalformedDataException("expected a binary message");
-		}
-		if (code != (this.unfinished ? CONTINUATION : BINARY)) {
-			throw new MalformedDataException("unexpected WebSocket opcode " + code);
-		}
-		this.unfinished = !last;
-		// Deliver a long frame in chunks. The chunk size is a multiple of four, so each
-		// chunk starts at the first byte of the key
-		long partBytes = (length <= receiver.maxFrameBytes()) ? length : PART_BYTES;
-		long remaining = length;
-		do {
-			int part = (int) Math.min(remaining, partBytes);
-			remaining -= part;
-			receiver.onData(this.in.readBytes(part, key), last && remaining == 0);
-		}
-		while (remaining > 0);
+	private record Header(int code, int key, long partBytes) {
+
 	}
 
 	/**
@@ -187,8 +204,9 @@ public final class WebSocketInput {
 	public interface Source {
 
 		/**
-		 * Read the available bytes, blocking until there is at least one.
-		 * @return the number of bytes read, or -1 at the end of the stream
+		 * Read available bytes.
+		 * @return the number of bytes read, which may be 0, or -1 at the end of the
+		 * stream
 		 */
 		int read(ByteBuffer buffer) throws IOException;
 
@@ -214,8 +232,6 @@ public final class WebSocketInput {
 		 */
 		private static final int READ_BYTES = 1 << 16;
 
-		private final Source source;
-
 		private final BufferSize size = new BufferSize(SMALL_BYTES);
 
 		private byte[] buffer = new byte[SMALL_BYTES];
@@ -226,16 +242,50 @@ public final class WebSocketInput {
 
 		private int limit;
 
-		InputBuffer(Source source) {
-			this.source = source;
+		/** The number of bytes that the parser waits for. */
+		private int wanted;
+
+		/**
+		 * Return whether the given number of bytes has arrived, and prepare to read them
+		 * if not.
+		 */
+		boolean has(int length) {
+			if (this.limit - this.position >= length) {
+				return true;
+			}
+			this.wanted = length;
+			if (this.position == this.limit && this.limit > 0) {
+				moveTo(Math.min(MAX_IDLE_BYTES, this.size.nextSize(this.limit, this.buffer.length)));
+			}
+			else if (this.position > 0 && this.position + length > this.buffer.length) {
+				moveTo(this.buffer.length);
+			}
+			return false;
 		}
 
-		int readByte() throws IOException {
-			return (int) readNumber(Byte.BYTES);
+		int readFrom(Source source) throws IOException {
+			if (this.limit == this.buffer.length) {
+				moveTo((int) Math.min(this.wanted, 2L * this.buffer.length));
+			}
+			int read = source
+				.read(this.bytes.limit(Math.min(this.buffer.length, this.limit + READ_BYTES)).position(this.limit));
+			if (read < 0) {
+				throw new EOFException();
+			}
+			this.limit += read;
+			return read;
 		}
 
-		long readNumber(int length) throws IOException {
-			require(length);
+		void discard() {
+			this.position = this.limit;
+			moveTo(SMALL_BYTES);
+		}
+
+		int peek(int offset) {
+			return this.buffer[this.position + offset] & 0xff;
+		}
+
+		long takeNumber(int length) {
 			long value = 0;
 			for (int i = 0; i < length; i++) {
 				value = value << Byte.SIZE | this.buffer[this.position++] & 0xff;
@@ -244,41 +294,17 @@ public final class WebSocketInput {
 		}
 
 		/**
-		 * Read bytes without copying them.
+		 * Take bytes without copying them.
 		 * @param key the masking key, or 0 if the bytes are not masked
 		 * @return the unmasked bytes, valid until the next call
 		 */
-		ByteBuffer readBytes(int length, int key) throws IOException {
-			require(length);
+		ByteBuffer take(int length, int key) {
 			ByteBuffer content = ByteBuffer.wrap(this.buffer, this.position, length);
 			if (key != 0) {
 				WebSocketOutput.mask(content, key);
 			}
 			this.position += length;
 			return content;
-		}
-
-		private void require(int length) throws IOException {
-			if (this.limit - this.position >= length) {
-				return;
-			}
-			if (this.position == this.limit) {
-				moveTo(Math.min(MAX_IDLE_BYTES, this.size.nextSize(this.limit, this.buffer.length)));
-			}
-			else if (this.position + length > this.buffer.length) {
-				moveTo(this.buffer.length);
-			}
-			while (this.limit - this.position < length) {
-				if (this.limit == this.buffer.length) {
-					moveTo((int) Math.min(length, 2L * this.buffer.length));
-				}
-				int read = this.source
-					.read(this.bytes.limit(Math.min(this.buffer.length, this.limit + READ_BYTES)).position(this.limit));
-				if (read < 0) {
-					throw new EOFException();
-				}
-				this.limit += read;
-			}
 		}
 
 		private void moveTo(int size) {

@@ -3,13 +3,16 @@ package dev.viewstamped.internal.transport.websocket;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes WebSocket frames and sends them in place, without copying. A client's frames
- * are masked with a random key (RFC 6455 §5.3), and a server's are not.
+ * Encodes WebSocket frames and sends them in place. Only what the socket does not take at
+ * once is copied. A client's frames are masked with a random key (RFC 6455 §5.3), and a
+ * server's are not.
  */
 public final class WebSocketOutput {
 
@@ -28,10 +31,7 @@ public final class WebSocketOutput {
 
 	private static final int MAX_REASON_BYTES = 123;
 
-	/** Limits how much data a non-blocking write copies to the kernel. */
-	private static final int MAX_OFFERED_BYTES = (1 << 16) - FrameSocket.HEADER_BYTES;
-
-	private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+	private static final int CHUNK_BYTES = 1 << 16;
 
 	private final ByteSocket socket;
 
@@ -45,8 +45,12 @@ public final class WebSocketOutput {
 
 	private int nextKey = this.keys.length;
 
-	/** The unsent remainder of the last frame. */
-	private ByteBuffer pending = EMPTY;
+	/** The bytes that the socket has not taken yet. */
+	private final Deque<ByteBuffer> unsent = new ArrayDeque<>();
+
+	private volatile long unsentBytes;
+
+	private long sentBytes;
 
 	/**
 	 * Create an output.
@@ -58,46 +62,39 @@ public final class WebSocketOutput {
 	}
 
 	/**
-	 * Accept a message and send as much of it as possible without blocking.
-	 * {@link #flush()} sends the remainder.
-	 * @param message the message, preceded by {@link FrameSocket#HEADER_BYTES} of
-	 * headroom. This output takes ownership of it unless it is refused
-	 * @return the outcome. The message is refused if it is too large or earlier data is
-	 * still pending
+	 * Return the number of bytes that the socket has not taken yet. May be called on any
+	 * thread.
 	 */
-	public FrameSocket.Offer offerBinary(ByteBuffer message) throws IOException {
-		if (!offerPending() || message.remaining() > MAX_OFFERED_BYTES) {
-			return FrameSocket.Offer.REFUSED;
-		}
-		this.pending = frame(BINARY, message);
-		return offerPending() ? FrameSocket.Offer.SENT : FrameSocket.Offer.PARTIAL;
-	}
-
-	private boolean offerPending() throws IOException {
-		if (this.pending.hasRemaining()) {
-			this.socket.offer(this.pending);
-		}
-		if (this.pending.hasRemaining()) {
-			return false;
-		}
-		this.pending = EMPTY;
-		return true;
+	public long unsentBytes() {
+		return this.unsentBytes;
 	}
 
 	/**
-	 * Send any pending data, blocking for as long as necessary.
+	 * Return the number of bytes that the socket has taken.
 	 */
-	public void flush() throws IOException {
-		if (this.pending.hasRemaining()) {
-			this.socket.write(this.pending);
-		}
-		this.pending = EMPTY;
+	public long sentBytes() {
+		return this.sentBytes;
 	}
 
 	/**
-	 * Send a message, blocking for as long as necessary.
+	 * Send as much of the unsent bytes as possible.
+	 * @return whether none remain
+	 */
+	public boolean flush() throws IOException {
+		for (ByteBuffer chunk = this.unsent.peek(); chunk != null; chunk = this.unsent.peek()) {
+			this.unsentBytes -= send(chunk);
+			if (chunk.hasRemaining()) {
+				return false;
+			}
+			this.unsent.remove();
+		}
+		return this.socket.flush();
+	}
+
+	/**
+	 * Send a message, and keep what the socket does not take for {@link #flush()}.
 	 * @param message the message, preceded by {@link FrameSocket#HEADER_BYTES} of
-	 * headroom. This output takes ownership of it
+	 * headroom, both of which are overwritten
 	 */
 	public void writeBinary(ByteBuffer message) throws IOException {
 		write(BINARY, message);
@@ -115,9 +112,28 @@ public final class WebSocketOutput {
 	}
 
 	private void write(int code, ByteBuffer message) throws IOException {
-		flush();
-		this.pending = frame(code, message);
-		flush();
+		ByteBuffer frame = frame(code, message);
+		if (flush()) {
+			send(frame);
+		}
+		while (frame.hasRemaining()) {
+			ByteBuffer last = this.unsent.peekLast();
+			if (last == null || last.limit() == last.capacity()) {
+				last = ByteBuffer.allocate(CHUNK_BYTES).flip();
+				this.unsent.add(last);
+			}
+			int end = last.limit();
+			int length = Math.min(frame.remaining(), last.capacity() - end);
+			frame.get(last.limit(end + length).array(), end, length);
+			this.unsentBytes += length;
+		}
+	}
+
+	private int send(ByteBuffer bytes) throws IOException {
+		int start = bytes.position();
+		this.socket.write(bytes);
+		this.sentBytes += bytes.position() - start;
+		return bytes.position() - start;
 	}
 
 	/**

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.transport.websocket;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 
 /**
  * An in-memory socket that records written bytes and supplies predefined input.
@@ -29,21 +30,24 @@ public final class MemorySocket implements ByteSocket {
 		int length = Math.min(buffer.remaining(), this.toRead.remaining());
 		buffer.put(this.toRead.slice(this.toRead.position(), length));
 		this.toRead.position(this.toRead.position() + length);
-		return (length > 0) ? length : -1;
+		return (length > 0 || this.toRead.hasRemaining()) ? length : -1;
 	}
 
 	@Override
-	public void offer(ByteBuffer bytes) {
-		byte[] part = new byte[Math.min(bytes.remaining(), this.capacity)];
-		bytes.get(part);
-		this.written.writeBytes(part);
+	public boolean isDrained() {
+		return false;
+	}
+
+	@Override
+	public SocketChannel channel() {
+		throw new UnsupportedOperationException();
 	}
 
 	@Override
 	public void write(ByteBuffer bytes) {
-		byte[] all = new byte[bytes.remaining()];
-		bytes.get(all);
-		this.written.writeBytes(all);
+		byte[] part = new byte[Math.min(bytes.remaining(), this.capacity)];
+		bytes.get(part);
+		this.written.writeBytes(part);
 	}
 
 	@Override

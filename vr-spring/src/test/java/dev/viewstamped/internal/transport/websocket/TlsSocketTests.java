@@ -2,10 +2,9 @@ package dev.viewstamped.internal.transport.websocket;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.security.KeyStore;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.Random;
 
 import javax.net.ssl.KeyManagerFactory;
@@ -62,18 +61,27 @@ class TlsSocketTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "TLSv1.2", "TLSv1.3" })
-	void offeredBytesRemainUntilTheirRecordsAreSent(String protocol) throws IOException {
+	void bytesArriveThroughASocketThatTakesFewAtATime(String protocol) throws IOException {
 		handshake(protocol);
 		TlsSocket server = server();
 		ByteBuffer sent = ByteBuffer.wrap(bytes(200_000));
-		server.offer(sent);
-		assertThat(sent.position()).isZero();
-		for (int i = 0; i < 100; i++) {
-			server.offer(sent);
-		}
-		assertThat(sent.position()).isPositive();
 		server.write(sent);
+		assertThat(sent.hasRemaining()).isTrue();
+		assertThat(server.flush()).isFalse();
+		write(server, sent);
 		assertThat(read(client(), 200_000)).isEqualTo(sent.array());
+	}
+
+	@Test
+	void socketIsNotDrainedWhileItHoldsDecryptedBytes() throws IOException {
+		handshake("TLSv1.3");
+		write(client(), ByteBuffer.wrap(bytes(10)));
+		TlsSocket server = server();
+		read(server, 5);
+		assertThat(server.isDrained()).isFalse();
+		assertThat(server.read(ByteBuffer.allocate(100))).isEqualTo(5);
+		assertThat(server.read(ByteBuffer.allocate(100))).isZero();
+		assertThat(server.isDrained()).isTrue();
 	}
 
 	@Test
@@ -81,27 +89,22 @@ class TlsSocketTests {
 		handshake("TLSv1.3");
 		TlsSocket server = server();
 		TlsSocket client = client();
-		ByteBuffer sent = ByteBuffer.wrap(bytes(5000));
-		server.offer(sent);
-		this.clientEngine.beginHandshake();
-		client.write(ByteBuffer.wrap(bytes(10)));
-		assertThat(read(server, 10)).isEqualTo(bytes(10));
+		ByteBuffer sent = ByteBuffer.wrap(bytes(100_000));
 		server.write(sent);
-		server.write(ByteBuffer.wrap(bytes(20)));
-		assertThat(read(client, 5000)).isEqualTo(sent.array());
-		assertThat(read(client, 20)).isEqualTo(bytes(20));
+		this.clientEngine.beginHandshake();
+		write(client, ByteBuffer.wrap(bytes(10)));
+		assertThat(read(server, 10)).isEqualTo(bytes(10));
+		write(server, sent);
+		assertThat(read(client, 100_000)).isEqualTo(sent.array());
 	}
 
 	@Test
-	void writerMayRespondToKeyUpdateBeforeTheReader() throws IOException {
-		handshake("TLSv1.3");
-		TlsSocket server = server();
-		TlsSocket client = client();
+	void secondHandshakeIsRefused() throws IOException {
+		handshake("TLSv1.2");
 		this.clientEngine.beginHandshake();
-		client.write(ByteBuffer.wrap(bytes(10)));
-		this.toClient.beforeWrite.add(() -> server.write(ByteBuffer.wrap(bytes(20))));
-		assertThat(read(server, 10)).isEqualTo(bytes(10));
-		assertThat(read(client, 20)).isEqualTo(bytes(20));
+		this.clientEngine.wrap(ByteBuffer.allocate(0), this.toServer.bytes);
+		assertThatExceptionOfType(SSLException.class).isThrownBy(() -> read(server(), 1))
+			.withMessageContaining("another handshake");
 	}
 
 	@Test
@@ -155,10 +158,17 @@ class TlsSocketTests {
 
 	private static byte[] read(TlsSocket socket, int length) throws IOException {
 		ByteBuffer buffer = ByteBuffer.allocate(length);
-		while (buffer.hasRemaining()) {
-			assertThat(socket.read(buffer)).isPositive();
+		for (int reads = 0; buffer.hasRemaining(); reads++) {
+			assertThat(socket.read(buffer)).isNotNegative();
+			assertThat(reads).isLessThan(10_000);
 		}
 		return buffer.array();
+	}
+
+	private static void write(TlsSocket socket, ByteBuffer bytes) throws IOException {
+		while (bytes.hasRemaining() || !socket.flush()) {
+			socket.write(bytes);
+		}
 	}
 
 	private static byte[] bytes(int length) {
@@ -167,18 +177,9 @@ class TlsSocketTests {
 		return bytes;
 	}
 
-	private interface Write {
-
-		void run() throws IOException;
-
-	}
-
 	private static final class Wire {
 
 		private final ByteBuffer bytes = ByteBuffer.allocate(1 << 19);
-
-		/** Runs within the next write, as another thread could just before it. */
-		private final Queue<Write> beforeWrite = new ArrayDeque<>();
 
 	}
 
@@ -188,11 +189,16 @@ class TlsSocketTests {
 		public int read(ByteBuffer buffer) {
 			int length = transfer(this.in.bytes.flip(), buffer);
 			this.in.bytes.compact();
-			return (length > 0) ? length : -1;
+			return length;
 		}
 
 		@Override
-		public void offer(ByteBuffer bytes) {
+		public boolean isDrained() {
+			return this.in.bytes.position() == 0;
+		}
+
+		@Override
+		public void write(ByteBuffer bytes) {
 			transfer(bytes, this.out.bytes);
 		}
 
@@ -204,11 +210,8 @@ class TlsSocketTests {
 		}
 
 		@Override
-		public void write(ByteBuffer bytes) throws IOException {
-			if (!this.out.beforeWrite.isEmpty()) {
-				this.out.beforeWrite.remove().run();
-			}
-			this.out.bytes.put(bytes);
+		public SocketChannel channel() {
+			throw new UnsupportedOperationException();
 		}
 
 		@Override

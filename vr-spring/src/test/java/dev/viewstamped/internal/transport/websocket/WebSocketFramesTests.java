@@ -82,7 +82,7 @@ class WebSocketFramesTests {
 			}
 		}
 		Received received = new Received();
-		WebSocketInput input = new WebSocketInput(inSmallParts(sent.toByteArray()), false);
+		Reader input = new Reader(inSmallParts(sent.toByteArray()), false);
 		assertThatExceptionOfType(EOFException.class).isThrownBy(() -> {
 			while (true) {
 				input.readFrame(received);
@@ -108,7 +108,7 @@ class WebSocketFramesTests {
 		}
 		output.writeClose(1001, "stopped");
 		Received received = new Received();
-		WebSocketInput input = new WebSocketInput(inSmallParts(socket.written().array()), masked);
+		Reader input = new Reader(inSmallParts(socket.written().array()), masked);
 		assertThatExceptionOfType(EOFException.class).isThrownBy(() -> {
 			while (true) {
 				input.readFrame(received);
@@ -122,28 +122,28 @@ class WebSocketFramesTests {
 	}
 
 	@Test
-	void partiallyWrittenFrameIsCompletedBeforeNextFrame() throws Exception {
+	void framesThatTheSocketDoesNotTakeAreCopiedAndSentInOrder() throws Exception {
 		MemorySocket socket = new MemorySocket();
 		WebSocketOutput output = new WebSocketOutput(socket, null);
-		byte[] first = bytes(1000);
 		socket.capacity = 10;
-		assertThat(output.offerBinary(withHeaderSpace(first))).isEqualTo(FrameSocket.Offer.PARTIAL);
-		assertThat(socket.written().remaining()).isEqualTo(10);
-		byte[] second = bytes(1000);
-		ByteBuffer refused = withHeaderSpace(second);
-		assertThat(output.offerBinary(refused)).isEqualTo(FrameSocket.Offer.REFUSED);
-		output.writeBinary(refused);
+		List<byte[]> messages = List.of(bytes(1000), bytes(200_000), bytes(100));
+		for (byte[] message : messages) {
+			ByteBuffer frame = withHeaderSpace(message);
+			output.writeBinary(frame);
+			Arrays.fill(frame.array(), (byte) 0);
+		}
+		assertThat(output.flush()).isFalse();
+		assertThat(output.sentBytes()).isEqualTo(socket.written().remaining());
+		assertThat(output.unsentBytes()).isGreaterThan(201_000);
 		socket.capacity = Integer.MAX_VALUE;
-		byte[] large = bytes(70_000);
-		assertThat(output.offerBinary(withHeaderSpace(large))).isEqualTo(FrameSocket.Offer.REFUSED);
-		byte[] third = bytes(100);
-		assertThat(output.offerBinary(withHeaderSpace(third))).isEqualTo(FrameSocket.Offer.SENT);
+		assertThat(output.flush()).isTrue();
+		assertThat(output.unsentBytes()).isZero();
 		Received received = new Received();
-		WebSocketInput input = new WebSocketInput(inSmallParts(socket.written().array()), false);
+		Reader input = new Reader(inSmallParts(socket.written().array()), false);
 		for (int i = 0; i < 3; i++) {
 			input.readFrame(received);
 		}
-		assertThat(received.messages).containsExactly(first, second, third);
+		assertThat(received.messages).containsExactlyElementsOf(messages);
 	}
 
 	@Test
@@ -154,7 +154,7 @@ class WebSocketFramesTests {
 			lengths.add(this.random.nextInt((i % 100 == 0) ? MAX_FRAME_BYTES : 3000));
 			frame(sent, 0x82, bytes(lengths.get(i)));
 		}
-		WebSocketInput input = new WebSocketInput(inSmallParts(sent.toByteArray()), false);
+		Reader input = new Reader(inSmallParts(sent.toByteArray()), false);
 		for (int length : lengths) {
 			Received received = new Received();
 			input.readFrame(received);
@@ -177,7 +177,10 @@ class WebSocketFramesTests {
 			}
 
 		};
-		new WebSocketInput(inSmallParts(socket.written().array()), true).readFrame(received);
+		Reader input = new Reader(inSmallParts(socket.written().array()), true);
+		while (received.messages.isEmpty()) {
+			input.readFrame(received);
+		}
 		assertThat(parts).hasSizeGreaterThan(10);
 		assertThat(received.messages).containsExactly(message);
 	}
@@ -188,7 +191,7 @@ class WebSocketFramesTests {
 		frame(sent, 0x82, bytes(MAX_FRAME_BYTES));
 		MemorySocket socket = MemorySocket.of(sent.toByteArray());
 		List<Integer> sizes = new ArrayList<>();
-		WebSocketInput input = new WebSocketInput((buffer) -> {
+		Reader input = new Reader((buffer) -> {
 			sizes.add(buffer.capacity());
 			return socket.read(buffer);
 		}, false);
@@ -207,7 +210,7 @@ class WebSocketFramesTests {
 		frame(sent, 0x88, new byte[] { 3, (byte) 0xe9, 'x' });
 		frame(sent, 0x88, new byte[0]);
 		Received received = new Received();
-		WebSocketInput input = new WebSocketInput(inSmallParts(sent.toByteArray()), false);
+		Reader input = new Reader(inSmallParts(sent.toByteArray()), false);
 		for (int i = 0; i < 5; i++) {
 			input.readFrame(received);
 		}
@@ -218,7 +221,7 @@ class WebSocketFramesTests {
 
 	@Test
 	void unmaskedClientFrameIsMalformed() {
-		WebSocketInput input = new WebSocketInput(MemorySocket.of(new byte[] { (byte) 0x82, 1, 7 })::read, true);
+		Reader input = new Reader(MemorySocket.of(new byte[] { (byte) 0x82, 1, 7 })::read, true);
 		assertThatExceptionOfType(MalformedDataException.class).isThrownBy(() -> input.readFrame(new Received()));
 	}
 
@@ -241,7 +244,7 @@ class WebSocketFramesTests {
 	@Test
 	void randomBytesCauseOnlyExpectedExceptions() throws Exception {
 		for (int i = 0; i < 2000; i++) {
-			WebSocketInput input = new WebSocketInput(inSmallParts(bytes(this.random.nextInt(2000))), i % 2 == 0);
+			Reader input = new Reader(inSmallParts(bytes(this.random.nextInt(2000))), i % 2 == 0);
 			Received received = new Received();
 			try {
 				while (true) {
@@ -263,7 +266,7 @@ class WebSocketFramesTests {
 		for (int i = 0; i < bytes.length; i++) {
 			sent[i] = (byte) bytes[i];
 		}
-		WebSocketInput input = new WebSocketInput(MemorySocket.of(sent)::read, false);
+		Reader input = new Reader(MemorySocket.of(sent)::read, false);
 		assertThatExceptionOfType(MalformedDataException.class).as(Arrays.toString(bytes)).isThrownBy(() -> {
 			while (true) {
 				input.readFrame(new Received());
@@ -279,8 +282,8 @@ class WebSocketFramesTests {
 
 	private WebSocketInput.Source inSmallParts(byte[] bytes) {
 		MemorySocket socket = MemorySocket.of(bytes);
-		return (buffer) -> socket
-			.read(buffer.limit(Math.min(buffer.limit(), buffer.position() + 1 + this.random.nextInt(5000))));
+		return (buffer) -> socket.read(buffer.limit(Math.min(buffer.limit(),
+				buffer.position() + this.random.nextInt(this.random.nextBoolean() ? 4 : 5000))));
 	}
 
 	private static void frame(ByteArrayOutputStream out, int first, byte[] content) {
@@ -321,6 +324,23 @@ class WebSocketFramesTests {
 			content[i] ^= key[i & 3];
 		}
 		return content;
+	}
+
+	/**
+	 * Reads from a source until the input has delivered something.
+	 */
+	private record Reader(WebSocketInput.Source source, WebSocketInput input) {
+
+		Reader(WebSocketInput.Source source, boolean masked) {
+			this(source, new WebSocketInput(masked));
+		}
+
+		void readFrame(Received received) throws IOException {
+			while (!this.input.parse(received)) {
+				this.input.readFrom(this.source);
+			}
+		}
+
 	}
 
 	private static class Received implements WebSocketInput.Receiver {
