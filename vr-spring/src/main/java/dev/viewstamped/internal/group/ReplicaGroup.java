@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -103,8 +102,6 @@ public final class ReplicaGroup implements AutoCloseable {
 	private final Set<Stage> running = ConcurrentHashMap.newKeySet();
 
 	private boolean registered;
-
-	private @Nullable Future<?> commandWatch;
 
 	private volatile boolean killed;
 
@@ -249,11 +246,6 @@ public final class ReplicaGroup implements AutoCloseable {
 		if (stage == Stage.SERVICE) {
 			this.runtime.stop(STOP_TIMEOUT);
 			this.partitioning.stop(STOP_TIMEOUT);
-			// Stop the command watchdog last, because the runtime waits for a running
-			// command
-			if (this.commandWatch != null) {
-				this.commandWatch.cancel(false);
-			}
 		}
 	}
 
@@ -293,9 +285,8 @@ public final class ReplicaGroup implements AutoCloseable {
 		if (replica != null && hasFullReplica()) {
 			long intervalNanos = replica.options().limits().commandTimeoutNanos()
 					/ CommandWatchdog.CHECKS_PER_TIME_LIMIT;
-			this.commandWatch = this.threads.repeat(
-					Duration.ofMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(intervalNanos))),
-					this.service.watchdog()::watch);
+			this.service.watchdog()
+				.start((check) -> this.threads.scheduler().schedule(check, intervalNanos, TimeUnit.NANOSECONDS));
 		}
 	}
 

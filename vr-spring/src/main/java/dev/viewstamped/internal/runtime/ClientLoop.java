@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.runtime;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -23,7 +24,7 @@ final class ClientLoop implements EventLoop.Handler {
 
 	private static final Log logger = NonBlockingLog.of(ClientRuntime.class);
 
-	private static final int TICKS_PER_REPORT = 2;
+	private static final long PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	private final String group;
 
@@ -39,7 +40,10 @@ final class ClientLoop implements EventLoop.Handler {
 
 	private final LongSupplier nanoTime;
 
-	private int ticks;
+	private long publishedNanos;
+
+	/** Whether the last tick has published a report. */
+	private boolean published;
 
 	ClientLoop(String group, ClientSessions sessions, ClientTransport transport, CompletionThreads completions,
 			LongSupplier nanoTime, long graceNanos, Consumer<NodeReport> publisher) {
@@ -74,10 +78,15 @@ final class ClientLoop implements EventLoop.Handler {
 	public void tick() {
 		this.sessions.tick();
 		this.completions.tick();
-		this.ticks++;
-		if (this.ticks % TICKS_PER_REPORT == 0) {
+		this.published = this.nanoTime.getAsLong() - this.publishedNanos >= PUBLISH_NANOS;
+		if (this.published) {
 			publish(null);
 		}
+	}
+
+	@Override
+	public long idleNanos() {
+		return (this.published && this.completions.isIdle()) ? this.sessions.idleNanos() : 0;
 	}
 
 	@Override
@@ -120,7 +129,8 @@ final class ClientLoop implements EventLoop.Handler {
 		NodeReport report = new NodeReport(this.group, null, primary, diagnosis, connections, this.transport.counters(),
 				null);
 		this.publisher.accept(report);
-		this.watch.accept(report, this.nanoTime.getAsLong());
+		this.publishedNanos = this.nanoTime.getAsLong();
+		this.watch.accept(report, this.publishedNanos);
 	}
 
 }

@@ -59,6 +59,10 @@ final class ClientSessions {
 		}
 	}
 
+	long idleNanos() {
+		return Math.min(this.first.idleNanos(), (this.second != null) ? this.second.idleNanos() : Long.MAX_VALUE);
+	}
+
 	/**
 	 * Return the member ID of the primary, or -1 if it is unknown.
 	 */

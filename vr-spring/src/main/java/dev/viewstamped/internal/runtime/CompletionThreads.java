@@ -88,6 +88,13 @@ final class CompletionThreads {
 	}
 
 	/**
+	 * Return whether no completion waits for a thread, so that no tick is needed.
+	 */
+	boolean isIdle() {
+		return this.pending.isEmpty();
+	}
+
+	/**
 	 * Let the threads exit once all completions have run.
 	 */
 	void close() {

@@ -30,6 +30,9 @@ final class EventLoop {
 	 */
 	static final int MAX_BATCH_SIZE = 1024;
 
+	/** A sleep counts towards a gap, so it lasts for at most this fraction of one. */
+	private static final int SLEEPS_PER_GAP = 8;
+
 	private final Mailbox mailbox;
 
 	private final Handler handler;
@@ -43,6 +46,9 @@ final class EventLoop {
 	private volatile boolean running = true;
 
 	private long lastTickNanos;
+
+	/** Whether the last round has ticked after its events. */
+	private boolean ticked;
 
 	/** Whether the last round left work that does not depend on further events. */
 	private boolean unfinished;
@@ -87,7 +93,9 @@ final class EventLoop {
 	 */
 	void requestStop() {
 		this.running = false;
-		this.mailbox.wake();
+		// Unlike a wake-up, this is not lost if the loop is just about to sleep
+		this.mailbox.selector().execute(() -> {
+		});
 	}
 
 	/**
@@ -119,7 +127,7 @@ final class EventLoop {
 			boolean more = this.handler.flush();
 			this.lastTickNanos = this.time.readClock();
 			while (this.running) {
-				this.mailbox.await(more ? 0 : TICK_NANOS);
+				this.mailbox.await(more ? 0 : sleepNanos());
 				if (this.running) {
 					more = round();
 				}
@@ -138,6 +146,15 @@ final class EventLoop {
 	}
 
 	/**
+	 * Return how long the loop may sleep after a round. A tick follows all input soon,
+	 * and only then is the handler asked for its next deadline.
+	 */
+	long sleepNanos() {
+		long idleNanos = this.ticked ? this.handler.idleNanos() : 0;
+		return Math.max(TICK_NANOS, Math.min(idleNanos, this.gapNanos / SLEEPS_PER_GAP));
+	}
+
+	/**
 	 * Dispatch a batch of events, and tick if a tick is due.
 	 * @return whether more work is ready
 	 */
@@ -152,7 +169,8 @@ final class EventLoop {
 			}
 		}
 		readClock();
-		if (this.time.inputNanos() - this.lastTickNanos >= TICK_NANOS) {
+		this.ticked = this.time.inputNanos() - this.lastTickNanos >= TICK_NANOS;
+		if (this.ticked) {
 			this.lastTickNanos = this.time.inputNanos();
 
 			this.handler.tick();
@@ -192,9 +210,16 @@ final class EventLoop {
 		void handle(LoopEvent event);
 
 		/**
-		 * Called every few milliseconds.
+		 * Called every few milliseconds, unless the handler is idle.
 		 */
 		void tick();
+
+		/**
+		 * Return for how long the next tick can wait if no event arrives.
+		 */
+		default long idleNanos() {
+			return 0;
+		}
 
 		/**
 		 * Called after each batch of events.

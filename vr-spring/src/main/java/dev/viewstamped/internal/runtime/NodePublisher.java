@@ -111,6 +111,13 @@ final class NodePublisher {
 	}
 
 	/**
+	 * Return whether the last report has shown that nothing is wrong.
+	 */
+	boolean isHealthy() {
+		return this.healthy;
+	}
+
+	/**
 	 * Record that the replica is starting a new incarnation.
 	 */
 	void newIncarnation() {

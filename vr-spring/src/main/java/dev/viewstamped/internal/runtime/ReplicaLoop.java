@@ -2,6 +2,7 @@ package dev.viewstamped.internal.runtime;
 
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -117,6 +118,11 @@ final class ReplicaLoop implements EventLoop.Handler {
 		current().tick();
 		startNext();
 		this.completions.tick();
+	}
+
+	@Override
+	public long idleNanos() {
+		return this.completions.isIdle() ? current().idleNanos() : 0;
 	}
 
 	@Override
@@ -302,11 +308,12 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 * @param time the clocks
 	 * @param random the source of identities
 	 * @param stopRequest stops the loop
-	 * @param tickListener called at each tick of a running replica
+	 * @param tickListener called at each tick of a running replica, and returns whether
+	 * it needs the next one soon
 	 * @param threads creates the threads
 	 */
 	record Context(ReplicaTransport transport, Mailbox mailbox, NodeStorage storage, NodePublisher publisher, Time time,
-			RandomGenerator random, Runnable stopRequest, Runnable tickListener, GroupThreads threads) {
+			RandomGenerator random, Runnable stopRequest, BooleanSupplier tickListener, GroupThreads threads) {
 	}
 
 }

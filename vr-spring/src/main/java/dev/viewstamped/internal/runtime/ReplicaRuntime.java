@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -75,8 +76,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private final Runnable onFatalError;
 
-	private volatile Runnable tickListener = () -> {
-	};
+	private volatile BooleanSupplier tickListener = () -> false;
 
 	private boolean started;
 
@@ -133,7 +133,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 
 		ReplicaLoop.Context context = new ReplicaLoop.Context(this.transport, events, this.storage, this.publisher,
-				loopTime, random, this::requestStop, () -> this.tickListener.run(), threads);
+				loopTime, random, this::requestStop, () -> this.tickListener.getAsBoolean(), threads);
 		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, completions,
 				address, (join != null)
 						? () -> joinTransport(transportSettings, join.seeds(), events, random, time, threads) : null);
@@ -236,10 +236,12 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * Set the task that the loop runs every few milliseconds, under the same conditions
-	 * as those of {@link #execute}.
+	 * Set the task that the loop runs at each tick, under the same conditions as those of
+	 * {@link #execute}.
+	 * @param listener returns whether it needs the next tick within a few milliseconds,
+	 * even if the replica is idle
 	 */
-	public void onTick(Runnable listener) {
+	public void onTick(BooleanSupplier listener) {
 		this.tickListener = listener;
 	}
 

@@ -51,6 +51,9 @@ final class RunningReplica implements EventLoop.Handler {
 
 	private boolean ended;
 
+	/** Whether the listener of ticks needs the next one soon. */
+	private boolean needsTicks;
+
 	/**
 	 * Create a replica that has not been started.
 	 * @param context the resources that the incarnations share
@@ -213,13 +216,19 @@ final class RunningReplica implements EventLoop.Handler {
 		this.replica.tick();
 		if (!this.awaitingRepair) {
 			this.sessions.tick();
-			this.context.tickListener().run();
+			this.needsTicks = this.context.tickListener().getAsBoolean();
 		}
 		deliver();
 		if (!this.ended
 				&& (this.context.publisher().isDue() || this.replica.differsFrom(this.context.publisher().last()))) {
 			publish();
 		}
+	}
+
+	@Override
+	public long idleNanos() {
+		boolean idle = !this.needsTicks && this.context.publisher().isHealthy();
+		return idle ? Math.min(this.sessions.idleNanos(), this.replica.idleNanos()) : 0;
 	}
 
 	@Override

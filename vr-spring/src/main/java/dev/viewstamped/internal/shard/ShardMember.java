@@ -162,11 +162,13 @@ public final class ShardMember implements Transactions {
 
 	/**
 	 * Enforce the time limits, and continue the background work.
+	 * @return whether this is the primary of one of several groups, which has short
+	 * timers
 	 */
-	public void tick() {
+	public boolean tick() {
 		ShardState applied = applied();
 		if (applied.isAlone()) {
-			return;
+			return false;
 		}
 		if (this.changed) {
 			this.changed = false;
@@ -185,6 +187,7 @@ public final class ShardMember implements Transactions {
 			this.mover.tick(applied);
 			this.sweeper.tick();
 		}
+		return primary;
 	}
 
 	private ShardState applied() {

@@ -41,7 +41,7 @@ public final class SocketSelector {
 	 * Serve the sockets that are ready. If none is, sleep until one is, the loop is woken
 	 * or the timeout elapses. Must be called on the loop.
 	 * @param timeoutNanos the longest sleep, which is rounded up to milliseconds
-	 * @param hasWork whether the loop has other work. Whoever adds some must call
+	 * @param hasWork whether the loop has other work. A thread that adds some must call
 	 * {@link #wake()} afterwards
 	 */
 	public void select(long timeoutNanos, BooleanSupplier hasWork) {
@@ -88,7 +88,7 @@ public final class SocketSelector {
 	/**
 	 * Run a task in the next call of {@link #select}, which then does not sleep.
 	 */
-	void execute(Runnable task) {
+	public void execute(Runnable task) {
 		this.tasks.add(task);
 		wake();
 	}

@@ -66,6 +66,19 @@ class EventLoopTests {
 	}
 
 	@Test
+	void loopSleepsUntilTheDeadlineOnlyAfterATickAndNeverIntoAGap() {
+		this.handler.idleNanos = 10 * MILLI;
+		this.time.nanos += EventLoop.TICK_NANOS;
+		this.loop.round();
+		assertThat(this.loop.sleepNanos()).isEqualTo(10 * MILLI);
+		this.handler.idleNanos = Long.MAX_VALUE;
+		assertThat(this.loop.sleepNanos()).isLessThan(GAP / 2);
+		put("a");
+		this.loop.round();
+		assertThat(this.loop.sleepNanos()).isEqualTo(EventLoop.TICK_NANOS);
+	}
+
+	@Test
 	void roundTicksOnlyWhenTimeHasPassed() {
 		this.loop.round();
 		this.time.nanos += EventLoop.TICK_NANOS;

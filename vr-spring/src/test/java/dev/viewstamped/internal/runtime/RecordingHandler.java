@@ -27,6 +27,8 @@ class RecordingHandler implements EventLoop.Handler {
 
 	boolean more;
 
+	long idleNanos;
+
 	long gapNanos;
 
 	@Override
@@ -44,6 +46,11 @@ class RecordingHandler implements EventLoop.Handler {
 	@Override
 	public void tick() {
 		this.calls.add("tick");
+	}
+
+	@Override
+	public long idleNanos() {
+		return this.idleNanos;
 	}
 
 	@Override

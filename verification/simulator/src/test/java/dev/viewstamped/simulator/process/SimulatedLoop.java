@@ -42,6 +42,9 @@ public final class SimulatedLoop {
 
 	private boolean flushScheduled;
 
+	/** Until when the production loop would sleep. Any input ends that. */
+	private long idleUntilNanos;
+
 	/**
 	 * Create a loop.
 	 * @param afterStep called after each step of the replica
@@ -154,6 +157,24 @@ public final class SimulatedLoop {
 	}
 
 	private void step(Runnable action) {
+		this.idleUntilNanos = 0;
+		process(action);
+	}
+
+	/**
+	 * Tick, unless the replica has said that it needs no tick yet.
+	 */
+	private void tick() {
+		long nowNanos = this.events.nowNanos();
+		if (nowNanos >= this.idleUntilNanos) {
+			Replica replica = this.process.replica();
+			replica.tick();
+			// The replica's clock may be faster than the simulator's
+			this.idleUntilNanos = nowNanos + Math.min(replica.idleNanos() / 2, this.viewChangeTimeoutNanos / 8);
+		}
+	}
+
+	private void process(Runnable action) {
 		action.run();
 		this.afterStep.run();
 		scheduleFlush(this.random.nextLong(MAX_FLUSH_DELAY_NANOS));
@@ -183,7 +204,7 @@ public final class SimulatedLoop {
 				return;
 			}
 			if (!this.paused) {
-				step(this.process.replica()::tick);
+				process(this::tick);
 			}
 			scheduleTick(scheduledIncarnation);
 		});

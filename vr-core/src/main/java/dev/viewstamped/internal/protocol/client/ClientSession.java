@@ -242,6 +242,18 @@ public final class ClientSession {
 	}
 
 	/**
+	 * Return for how long {@link #tick()} need not be called if there is no input. The
+	 * caller must limit that time, because the session still asks for the primary now and
+	 * then.
+	 * @return the time, which is not positive if the session is not idle
+	 */
+	public long idleNanos() {
+		long now = this.time.inputNanos();
+		return (primary() >= 0 && this.commands.size() == 0)
+				? Math.min(this.queries.nanosUntilDue(now), this.operations.nanosUntilDue(now)) : 0;
+	}
+
+	/**
 	 * Return the primary, as far as this client knows. It may be a member that none of
 	 * the targets leads to. A client in a replica's own process does not look up the
 	 * primary.

@@ -62,6 +62,13 @@ abstract class PendingOperation<R> extends RetransmittedMessage {
 		return now - this.deadlineNanos >= 0;
 	}
 
+	/**
+	 * Return the time until this operation is retried or times out.
+	 */
+	long nanosUntilDue(long now) {
+		return Math.min(nanosUntilRetry(now), this.deadlineNanos - now);
+	}
+
 	long remainingMillis(long now) {
 		return Math.max(1, (this.deadlineNanos - now) / NANOS_PER_MILLI);
 	}

@@ -145,6 +145,15 @@ class PendingTable<T extends PendingOperation<?>> {
 	}
 
 	/**
+	 * Return the time until the first operation is retried or times out.
+	 */
+	long nanosUntilDue(long now) {
+		long[] due = { Long.MAX_VALUE };
+		forEach((pending) -> due[0] = Math.min(due[0], pending.nanosUntilDue(now)));
+		return due[0];
+	}
+
+	/**
 	 * Retransmit all entries at the next tick, because the primary has changed.
 	 * @param now the current time
 	 */

@@ -75,6 +75,10 @@ abstract class RetransmittedMessage {
 		return now - this.retryAtNanos >= 0;
 	}
 
+	long nanosUntilRetry(long now) {
+		return this.retryAtNanos - now;
+	}
+
 	void retryAt(long nanos) {
 		this.retryAtNanos = nanos;
 	}

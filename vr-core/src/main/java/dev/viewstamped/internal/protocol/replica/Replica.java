@@ -232,6 +232,23 @@ public final class Replica {
 	}
 
 	/**
+	 * Return for how long {@link #tick()} need not be called if there is no input. That
+	 * is until the next heartbeat, until a silent member counts as failed, or until a
+	 * long poll ends. Other timers of an idle replica are no shorter than a heartbeat,
+	 * and may be late by one.
+	 * @return the time, which is not positive if the replica is not idle
+	 */
+	public long idleNanos() {
+		boolean idle = this.state.isNormal() && this.state.log().opNumber() == this.protocols.applier.appliedNumber()
+				&& !this.protocols.sequencer.mustWait() && !this.protocols.stateTransfer.isActive();
+		if (!idle) {
+			return 0;
+		}
+		return Math.min(this.protocols.clientReads.idleNanos(),
+				Math.min(this.protocols.failureDetector.idleNanos(), this.protocols.normalCase.idleNanos()));
+	}
+
+	/**
 	 * Finish a batch of inputs: send the batched messages (§6.2), flush the log, apply
 	 * committed entries, answer reads, and check the invariants.
 	 * @return whether work remains, so that the loop must call this method again without

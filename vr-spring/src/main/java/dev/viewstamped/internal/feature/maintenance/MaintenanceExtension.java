@@ -32,11 +32,13 @@ public final class MaintenanceExtension implements GroupExtension {
 
 	private static final Log logger = NonBlockingLog.of(MaintenanceExtension.class);
 
-	/**
-	 * The longest pause, which determines how quickly a new primary takes over and how
-	 * quickly a change of the clock is noticed.
-	 */
+	/** The longest pause between two batches. */
 	private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	/**
+	 * The longest sleep, which determines how quickly a change of the clock is noticed.
+	 */
+	private static final long MAX_SLEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final ReplicaGroup group;
 
@@ -106,6 +108,8 @@ public final class MaintenanceExtension implements GroupExtension {
 	public void start() {
 		if (this.group.hasReplica()) {
 			this.worker.startRepeating(this::maintain);
+			// A new primary takes over at once
+			this.group.monitor().addListener((event) -> this.worker.unpark());
 		}
 	}
 
@@ -116,27 +120,28 @@ public final class MaintenanceExtension implements GroupExtension {
 
 	private Duration maintain() {
 		long startNanos = System.nanoTime();
-		if (!tryRunDue()) {
-			LockSupport.parkNanos(Math.min(MAX_PAUSE_NANOS, nextAttemptNanos() - this.group.groupTimeNanos()));
-			startNanos = System.nanoTime();
+		try {
+			if (!runDue()) {
+				LockSupport.parkNanos(Math.min(MAX_SLEEP_NANOS, nextAttemptNanos() - this.group.groupTimeNanos()));
+				startNanos = System.nanoTime();
+			}
+		}
+		catch (VrException ex) {
+			logger.debug("The state cannot be read at the moment", ex);
+			return retryLater();
+		}
+		catch (RuntimeException ex) {
+			logger.error("Failed to maintain the replicated maps. Retrying", ex);
+			return retryLater();
 		}
 		// Also throttles this thread when expiry times change frequently
 		return Duration
 			.ofMillis(1 + TimeUnit.NANOSECONDS.toMillis(Math.min(System.nanoTime() - startNanos, MAX_PAUSE_NANOS)));
 	}
 
-	private boolean tryRunDue() {
-		try {
-			return runDue();
-		}
-		catch (VrException ex) {
-			logger.debug("The state cannot be read at the moment", ex);
-		}
-		catch (RuntimeException ex) {
-			logger.error("Failed to maintain the replicated maps. Retrying", ex);
-		}
+	private Duration retryLater() {
 		this.outdated = true;
-		return false;
+		return Duration.ofNanos(MAX_PAUSE_NANOS);
 	}
 
 	/**

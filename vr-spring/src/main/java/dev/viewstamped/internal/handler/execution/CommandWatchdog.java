@@ -2,6 +2,8 @@ package dev.viewstamped.internal.handler.execution;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 import dev.viewstamped.internal.handler.HandlerFailures;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,11 @@ public final class CommandWatchdog {
 	/** The number of subsequent checks that found the same command. */
 	private int checks;
 
+	private final AtomicBoolean scheduled = new AtomicBoolean();
+
+	private volatile Consumer<Runnable> timer = (check) -> {
+	};
+
 	CommandWatchdog(HandlerFailures failures) {
 		this.failures = failures;
 	}
@@ -46,9 +53,31 @@ public final class CommandWatchdog {
 	 */
 	byte[] runOnLoop(CommandExecution execution) {
 		this.onLoop = execution;
+		schedule();
 		byte[] payload = execution.run();
 		this.onLoop = null;
 		return payload;
+	}
+
+	/**
+	 * Have {@link #watch()} called while commands run on the loop, and not otherwise.
+	 * @param newTimer runs a task once, after the interval between two checks
+	 */
+	public void start(Consumer<Runnable> newTimer) {
+		this.timer = newTimer;
+		this.scheduled.set(false);
+	}
+
+	private void schedule() {
+		if (!this.scheduled.get() && this.scheduled.compareAndSet(false, true)) {
+			this.timer.accept(() -> {
+				this.scheduled.set(false);
+				if (this.onLoop != null) {
+					schedule();
+				}
+				watch();
+			});
+		}
 	}
 
 	/**

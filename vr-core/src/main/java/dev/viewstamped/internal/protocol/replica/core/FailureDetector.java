@@ -213,6 +213,23 @@ public final class FailureDetector {
 	}
 
 	/**
+	 * Return the time until the next ping is due, or a member goes out of contact.
+	 */
+	public long idleNanos() {
+		if (this.lastPingNanos == NEVER || reachable() < this.state.quorums().majority()) {
+			return 0;
+		}
+		long dueNanos = this.lastPingNanos + this.state.timing().heartbeatIntervalNanos() - this.state.nowNanos();
+		for (Member member : this.state.configuration().members()) {
+			if (member.memberId() != this.state.self() && isInContact(member.memberId())) {
+				dueNanos = Math.min(dueNanos, peer(member.memberId()).lastContactNanos
+						+ this.state.timing().viewChangeTimeoutNanos() - this.state.nowNanos());
+			}
+		}
+		return dueNanos;
+	}
+
+	/**
 	 * Return whether another member is participating and has sent a message within the
 	 * view-change timeout.
 	 */

@@ -333,6 +333,17 @@ public final class NormalCase {
 		}
 	}
 
+	/**
+	 * Return the time until the primary's next heartbeat is due, or counts as missing.
+	 */
+	public long idleNanos() {
+		if (!this.state.isPrimary()) {
+			return this.lastPrimaryContactNanos + this.state.timing().viewChangeTimeoutNanos() - this.state.nowNanos();
+		}
+		return this.announcements.hasPending() ? 0
+				: this.lastSentNanos + this.state.timing().heartbeatIntervalNanos() - this.state.nowNanos();
+	}
+
 	public void flush() {
 		if (this.state.isPrimary()) {
 			if (!this.silent) {

@@ -76,6 +76,13 @@ public final class ClientReads {
 		this.slowQueries.tick();
 	}
 
+	/**
+	 * Return the time until a query needs a tick.
+	 */
+	public long idleNanos() {
+		return this.slowQueries.isEmpty() ? this.reads.idleNanos() : 0;
+	}
+
 	private void reply(long origin, QueryRequest request, long epoch, long view, long opNumber, byte[] result) {
 		if (result.length > QueryReply.MAX_RESULT_BYTES) {
 			refuse(origin, request, Reason.TOO_LARGE);

@@ -66,6 +66,19 @@ final class ParkedQueries {
 	}
 
 	/**
+	 * Return the time until the next query times out, or the clients must be notified.
+	 */
+	long idleNanos() {
+		long now = this.state.nowNanos();
+		long keepAliveNanos = this.lastKeepAliveNanos + this.state.timing().heartbeatIntervalNanos() - now;
+		long idleNanos = Long.MAX_VALUE;
+		for (PendingRead read : this.parked.all()) {
+			idleNanos = Math.min(idleNanos, Math.min(keepAliveNanos, this.parked.get(read) - now));
+		}
+		return idleNanos;
+	}
+
+	/**
 	 * Run the queries that are due. A query may be parked again.
 	 */
 	void flush() {

@@ -267,6 +267,13 @@ public final class Reads {
 	}
 
 	/**
+	 * Return the time until a read needs a tick.
+	 */
+	long idleNanos() {
+		return this.waiting.isEmpty() ? this.parked.idleNanos() : 0;
+	}
+
+	/**
 	 * Request a read index for new reads, and serve the reads whose index has been
 	 * applied.
 	 */

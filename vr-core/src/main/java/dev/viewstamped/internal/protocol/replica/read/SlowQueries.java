@@ -130,6 +130,10 @@ final class SlowQueries {
 		}
 	}
 
+	boolean isEmpty() {
+		return this.running.isEmpty() && this.waiting.isEmpty();
+	}
+
 	private void sendKeepAlive(Key key, SlowQuery query) {
 		if (!query.abandoned) {
 			this.routes.reply(query.origin, new QueryInProgress(key.client, key.queryNumber));
