@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,6 +26,8 @@ import dev.viewstamped.simulator.groups.Ledger.Update;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -384,6 +387,30 @@ class GroupsStoryTests {
 			story.runFor(150);
 			assertThat(story.committed().hasTakenEffect(moving.token())).isFalse();
 			assertThat(story.committed().hasTakenEffect(staying.token())).isTrue();
+		});
+	}
+
+	/**
+	 * Each timer needs a trigger to ask for its lock and one to run, a Lock and a Commit.
+	 * @param owners the number of partitions that the timers belong to
+	 */
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 300 })
+	void timersThatContendForAPartitionWaitWithoutRepeatedWorkAndLetACallThrough(int owners) {
+		List<String> keys = GroupsStory.keysOf(0, owners);
+		GroupsStory.tellSlowly(SINGLE, 2, keys, (story) -> {
+			Hold trigger = story.holdAll("vr.timer.run");
+			List<Timer> timers = IntStream.range(0, 300)
+				.mapToObj((i) -> story.schedule(1, keys.get(i % owners), Y))
+				.toList();
+			LongSupplier entries = () -> story.primary(0).report().opNumber() + story.primary(1).report().opNumber();
+			long before = entries.getAsLong();
+			trigger.release();
+			story.until(() -> story.committed().hasTakenEffect(timers.get(20).token()));
+			story.await(story.write(X, Y));
+			assertThat(story.committed().hasTakenEffect(timers.get(50).token())).isFalse();
+			story.until(() -> story.committed().hasTakenEffect(timers.get(299).token()));
+			assertThat(entries.getAsLong() - before).isLessThanOrEqualTo(6L * timers.size());
 		});
 	}
 

@@ -187,8 +187,8 @@ class MutationTests {
 			Mutation.of("keeps a timer that has run", NaiveRule.replace("origin.beforeHandler();", ""), "TIMER-ONCE")
 				.from(6),
 			Mutation.of("runs timers a little early",
-					NaiveRule.replace("if (TimerQueue.dueNanos(id) > nowNanos)",
-							"if (TimerQueue.dueNanos(id) > nowNanos + 100_000_000)"),
+					NaiveRule.replace("|| TimerQueue.dueNanos(id) > nowNanos)",
+							"|| TimerQueue.dueNanos(id) > nowNanos + 100_000_000)"),
 					"TIMER-EARLY")
 				.from(30),
 			Mutation

@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param stored the encoded form of that value
  * @param handler the handler for the command
  * @param loss why the handler would not receive all of the command, if it would not
+ * @param sinceNanos the time by which it is ordered among the requests for a lock
  * @param suspicious whether the command may have caused an earlier primary to fail
  * @param history what the state says about earlier failures
  */
 record DueTimer(UUID position, ScheduledCommand scheduled, byte[] stored, Handler handler, @Nullable String loss,
-		boolean suspicious, FailedTimers.History history) {
+		long sinceNanos, boolean suspicious, FailedTimers.History history) {
 
 	@Nullable Partition owner() {
 		return this.scheduled.owner();

@@ -56,6 +56,9 @@ public final class TimerDispatcher implements LongConsumer {
 	/** Whether the timers have changed since the last batch was sent. */
 	private volatile boolean changed;
 
+	/** Whether no timer was left to run at some point of the last batch. */
+	private volatile boolean exhausted;
+
 	private volatile @Nullable Thread thread;
 
 	private long waitNanos;
@@ -64,7 +67,7 @@ public final class TimerDispatcher implements LongConsumer {
 
 	private int size;
 
-	private long sentNanos;
+	private volatile long sentNanos;
 
 	/**
 	 * The shortest batch duration since the last single-timer batch, as an estimate of
@@ -96,6 +99,7 @@ public final class TimerDispatcher implements LongConsumer {
 		boolean sooner = nextNanos < this.dueNanos;
 		this.dueNanos = nextNanos;
 		this.changed = true;
+		this.exhausted |= nextNanos > this.sentNanos;
 		if (sooner) {
 			wake();
 		}
@@ -152,6 +156,7 @@ public final class TimerDispatcher implements LongConsumer {
 		this.size = (this.size > 0 && this.changed) ? nextSize(Math.max(1, now - this.sentNanos)) : 1;
 		this.sentNanos = now;
 		this.changed = false;
+		this.exhausted = false;
 		this.batch = CompletableFuture
 			.allOf(Stream.generate(this::submit).limit(this.size).toArray(CompletableFuture<?>[]::new));
 		this.batch.whenComplete((done, failure) -> {
@@ -181,6 +186,10 @@ public final class TimerDispatcher implements LongConsumer {
 	 */
 	private int nextSize(long elapsedNanos) {
 		this.commitNanos = (this.size == 1) ? elapsedNanos : Math.min(this.commitNanos, elapsedNanos);
+		if (this.exhausted) {
+			// Each surplus trigger costs a log entry
+			return Math.max(1, this.size / 2);
+		}
 		long allowedNanos = 2 * this.commitNanos + MAX_DELAY_NANOS;
 		return (elapsedNanos < allowedNanos) ? Math.min(2 * this.size, MAX_BATCH_SIZE)
 				: (int) Math.max(1, this.size * allowedNanos / elapsedNanos);

@@ -15,11 +15,13 @@ import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.Admission;
 import dev.viewstamped.internal.handler.execution.ChangeListener;
+import dev.viewstamped.internal.handler.execution.DecodedCall;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.QuotaRefusal;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.Cursor;
@@ -128,53 +130,92 @@ final class TimerSelector {
 		if (nowNanos >= this.rescanNanos && isPassComplete(queue)) {
 			rewind();
 		}
-		Cursor cursor = queue.cursor(this.start, null);
-		for (int skipped = 0; skipped < MAX_SKIPPED && cursor.next(); skipped++) {
-			UUID id = this.timers.keyCodec().decode(cursor.key());
-			if (TimerQueue.dueNanos(id) > nowNanos) {
-				return null;
+		for (int skipped = 0; skipped < MAX_SKIPPED; skipped++) {
+			UUID id = first(queue);
+			if (id == null || TimerQueue.dueNanos(id) > nowNanos) {
+				break;
 			}
-			if (isStillRefused(id, quota)) {
-				skipUntil(cursor.key(), nowNanos);
-				continue;
+			this.waiting.examined(id);
+			DueTimer timer = examine(id, queue, invocation, quota);
+			if (timer != null) {
+				return timer;
 			}
-			Postponement postponement = this.postponements.get(id);
-			if (postponement != null && nowNanos < postponement.untilNanos()) {
-				skipUntil(cursor.key(), postponement.untilNanos());
-				continue;
-			}
-			ScheduledCommand scheduled = this.timers.valueCodec().decode(cursor.value());
-			byte[] command = scheduled.command();
-			Partition owner = scheduled.owner();
-			if (this.waiting.holdsBack(id, owner, nowNanos)) {
-				skipUntil(cursor.key(), nowNanos);
-				continue;
-			}
-			if (owner != null && Ownership.in(this.service::headTree).isForeign(owner)) {
-				// The timer is on its way in, or is a leftover that will be removed
-				this.waiting.add(id, owner, 0);
-				skipUntil(cursor.key(), nowNanos);
-				continue;
-			}
-			Handler handler = this.registry.command(this.mapper.nameIn(command));
-			if (handler != null && this.mapper.canDecode(command, handler.type())) {
-				DueTimer timer = new DueTimer(id, scheduled, cursor.value(), handler,
-						this.mapper.lossInCommand(command, handler.type()),
-						TimerQueue.dueNanos(id) <= this.viewStartNanos,
-						this.failed.historyOf(id, this.service::headTree));
-				// A timer that would lose a property fails, but is never discarded for
-				// that
-				if (timer.loss() == null || (!invocation.newerElsewhere() && this.failed.canPark(timer))) {
-					return timer;
-				}
-				// Postpone the rescan until all such timers are skipped, because
-				// executable ones may follow them
-				this.rescanNanos = nowNanos + RESCAN_NANOS;
-			}
-			this.waiting.remove(id);
-			skip(cursor.key(), this.mapper.nameIn(command));
 		}
 		return null;
+	}
+
+	/**
+	 * Return the position of the first timer that has not been skipped, or no longer
+	 * waits.
+	 */
+	private @Nullable UUID first(Tree queue) {
+		Cursor cursor = queue.cursor(this.start, null);
+		UUID scanned = cursor.next() ? this.timers.keyCodec().decode(cursor.key()) : null;
+		UUID ready = this.waiting.firstReady();
+		return (scanned == null || (ready != null && ready.compareTo(scanned) < 0)) ? ready : scanned;
+	}
+
+	/**
+	 * Return a due timer, or skip it.
+	 */
+	private @Nullable DueTimer examine(UUID id, Tree queue, Invocation invocation, StateQuota quota) {
+		long nowNanos = invocation.timestampNanos();
+		byte[] key = this.timers.keyCodec().encode(id);
+		byte[] stored = queue.get(key);
+		if (stored == null) {
+			this.waiting.remove(id);
+			this.onNextChanged.run();
+			return null;
+		}
+		Postponement postponement = this.postponements.get(id);
+		boolean postponed = postponement != null && nowNanos < postponement.untilNanos();
+		if (postponed || isStillRefused(id, quota) || this.waiting.isPaused(id, nowNanos)) {
+			skipUntil(key, (postponement != null && postponed) ? postponement.untilNanos() : nowNanos);
+			return null;
+		}
+		ScheduledCommand scheduled = this.timers.valueCodec().decode(stored);
+		byte[] command = scheduled.command();
+		Partition owner = scheduled.owner();
+		if (owner != null && Ownership.in(this.service::headTree).isForeign(owner)) {
+			// The timer is on its way in, or is a leftover that will be removed
+			this.waiting.add(id, owner, 0);
+			skipUntil(key, nowNanos);
+			return null;
+		}
+		Handler handler = this.registry.command(this.mapper.nameIn(command));
+		if (handler != null && this.mapper.canDecode(command, handler.type())) {
+			if (this.waiting.queue(id, owner, () -> partitionsOf(handler, command))) {
+				pass(key);
+				this.onNextChanged.run();
+				return null;
+			}
+			DueTimer timer = new DueTimer(id, scheduled, stored, handler,
+					this.mapper.lossInCommand(command, handler.type()), this.waiting.sinceNanos(id, nowNanos),
+					TimerQueue.dueNanos(id) <= this.viewStartNanos, this.failed.historyOf(id, this.service::headTree));
+			// A timer that would lose a property fails, but is never discarded for that
+			if (timer.loss() == null || (!invocation.newerElsewhere() && this.failed.canPark(timer))) {
+				return timer;
+			}
+			// Postpone the rescan until all such timers are skipped, because executable
+			// ones may follow them
+			this.rescanNanos = nowNanos + RESCAN_NANOS;
+		}
+		this.waiting.remove(id);
+		skip(key, this.mapper.nameIn(command));
+		return null;
+	}
+
+	private Set<Partition> partitionsOf(Handler handler, byte[] command) {
+		return new DecodedCall(handler, command, this.mapper).footprint().partitions();
+	}
+
+	/**
+	 * Let the scan resume after a timer, unless it has passed that.
+	 */
+	private void pass(byte[] key) {
+		if (this.start == null || Arrays.compareUnsigned(key, this.start) >= 0) {
+			this.start = KeyRange.successor(key);
+		}
 	}
 
 	/**
@@ -228,7 +269,7 @@ final class TimerSelector {
 	 * and at most once a second.
 	 */
 	private void skipUntil(byte[] key, long untilNanos) {
-		this.start = Arrays.copyOf(key, key.length + 1);
+		pass(key);
 		this.rescanNanos = Math.min(this.rescanNanos, Math.max(untilNanos, this.lastNanos + RESCAN_NANOS));
 		this.onNextChanged.run();
 	}
@@ -256,15 +297,18 @@ final class TimerSelector {
 	 */
 	void await(DueTimer timer, @Nullable ChangeSignal signal) {
 		UUID position = timer.position();
-		this.waiting.add(position, timer.owner(), this.lastNanos + RESCAN_NANOS);
-		skipUntil(this.timers.keyCodec().encode(position), this.lastNanos);
 		if (signal != null) {
+			this.waiting.asked(position, timer.owner(), partitionsOf(timer.handler(), timer.scheduled().command()),
+					this.lastNanos + RESCAN_NANOS);
 			signal.subscribe(() -> {
-				if (this.waiting.wake(position)) {
-					resumeAt(position);
-				}
+				this.waiting.wake(position);
+				this.onNextChanged.run();
 			});
 		}
+		else {
+			this.waiting.add(position, timer.owner(), this.lastNanos + RESCAN_NANOS);
+		}
+		skipUntil(this.timers.keyCodec().encode(position), this.lastNanos);
 	}
 
 	/**
@@ -272,6 +316,9 @@ final class TimerSelector {
 	 */
 	void started(DueTimer timer) {
 		this.waiting.remove(timer.position());
+		if (this.waiting.firstReady() != null) {
+			this.onNextChanged.run();
+		}
 	}
 
 	private void resumeAt(UUID position) {
@@ -283,7 +330,7 @@ final class TimerSelector {
 	}
 
 	private void skip(byte[] key, @Nullable String command) {
-		this.start = Arrays.copyOf(key, key.length + 1);
+		pass(key);
 		if (this.unknown.add(command)) {
 			logger.warn(("The scheduled command '%s' is due, but this release of the application has no handler "
 					+ "that can read it completely. It is delayed until a primary runs a release that can")
@@ -316,10 +363,8 @@ final class TimerSelector {
 	 */
 	void listen(LongConsumer listener) {
 		this.onNextChanged = () -> {
-			Cursor cursor = this.service.appliedTree(this.timers.name()).cursor(this.start, null);
-			long dueNanos = cursor.next() ? TimerQueue.dueNanos(this.timers.keyCodec().decode(cursor.key()))
-					: Long.MAX_VALUE;
-			this.nextNanos = Math.min(dueNanos, this.rescanNanos);
+			UUID first = first(this.service.appliedTree(this.timers.name()));
+			this.nextNanos = Math.min((first != null) ? TimerQueue.dueNanos(first) : Long.MAX_VALUE, this.rescanNanos);
 			listener.accept(this.nextNanos);
 		};
 		this.service.changes().listen(this.timers, new ChangeListener<>() {
@@ -330,7 +375,10 @@ final class TimerSelector {
 					TimerSelector.this.refusals.remove(change.key());
 				}
 				TimerSelector.this.postponements.remove(change.key());
-				if (!change.isRemoval() || TimerSelector.this.waiting.remove(change.key())) {
+				if (change.isRemoval()) {
+					TimerSelector.this.waiting.forget(change.key());
+				}
+				else {
 					resumeAt(change.key());
 				}
 				if (TimerQueue.dueNanos(change.key()) <= TimerSelector.this.nextNanos) {

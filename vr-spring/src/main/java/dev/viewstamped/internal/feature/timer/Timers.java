@@ -198,7 +198,7 @@ public final class Timers implements CommandScheduler {
 
 		@Override
 		public CallRouting.Retry firstRequest() {
-			return new CallRouting.Retry(this.timer.id(), TimerQueue.dueNanos(this.timer.position()));
+			return new CallRouting.Retry(this.timer.id(), this.timer.sinceNanos());
 		}
 
 		@Override

@@ -1,68 +1,232 @@
 package dev.viewstamped.internal.feature.timer;
 
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 import dev.viewstamped.internal.map.key.Partition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The due timers that wait for their partitions in this view. Each one holds back the
- * later timers of the partition that it belongs to, and no others.
+ * The due timers that wait for their partitions in this view, by their positions. Each
+ * one holds back the later timers of the partition that it belongs to. Besides, only a
+ * few timers ask for the same partition at a time, and the others queue here, where
+ * waiting costs no log entry and delays no call.
  */
 final class WaitingTimers {
 
+	/** Enough that the next request is always there when a lock is released. */
+	private static final int MAX_ASKING = 4;
+
 	private final Map<UUID, Waiting> byPosition = new HashMap<>();
 
-	private final Map<Partition, UUID> byOwner = new HashMap<>();
+	private final Map<Partition, NavigableSet<UUID>> byOwner = new HashMap<>();
+
+	private final Map<Partition, Turns> turns = new HashMap<>();
+
+	/** The timers whose obstacle may be gone. */
+	private final NavigableSet<UUID> ready = new TreeSet<>();
+
+	/** The timers that have queued for their turn. */
+	private final Set<UUID> overtaken = new HashSet<>();
+
+	/** When each of those first asked for its partitions. */
+	private final Map<UUID, Long> askedNanos = new HashMap<>();
 
 	/**
-	 * Let a timer wait.
+	 * Return the time by which a timer is ordered among the requests for a lock. That is
+	 * its due time, unless it has queued, because a backlog of timers would then starve
+	 * all calls.
+	 */
+	long sinceNanos(UUID position, long nowNanos) {
+		if (this.overtaken.remove(position)) {
+			this.askedNanos.putIfAbsent(position, nowNanos);
+		}
+		return this.askedNanos.getOrDefault(position, TimerQueue.dueNanos(position));
+	}
+
+	/**
+	 * Variant of {@link #remove} for a timer that has left its position.
+	 */
+	void forget(UUID position) {
+		remove(position);
+		this.overtaken.remove(position);
+		this.askedNanos.remove(position);
+	}
+
+	/**
+	 * Let a timer wait for something else than its turn.
 	 * @param untilNanos when it may ask again
 	 */
 	void add(UUID position, @Nullable Partition owner, long untilNanos) {
-		this.byPosition.put(position, new Waiting(owner, untilNanos));
+		Waiting waiting = waiting(position, owner);
+		waiting.untilNanos = untilNanos;
+		leaveTurns(position, waiting);
+	}
+
+	/**
+	 * Let a timer wait for the partitions that it has asked for.
+	 */
+	void asked(UUID position, @Nullable Partition owner, Set<Partition> partitions, long untilNanos) {
+		Waiting waiting = waiting(position, owner);
+		waiting.untilNanos = untilNanos;
+		partitions.forEach((partition) -> {
+			waiting.partitions.add(partition);
+			this.turns.computeIfAbsent(partition, (key) -> new Turns()).asking.add(position);
+		});
+	}
+
+	private Waiting waiting(UUID position, @Nullable Partition owner) {
 		if (owner != null) {
-			this.byOwner.merge(owner, position, (first, second) -> (first.compareTo(second) < 0) ? first : second);
+			this.byOwner.computeIfAbsent(owner, (key) -> new TreeSet<>()).add(position);
 		}
+		return this.byPosition.computeIfAbsent(position, (key) -> new Waiting(owner));
 	}
 
 	/**
 	 * Let a waiting timer ask again.
-	 * @return whether it was waiting
 	 */
-	boolean wake(UUID position) {
-		return this.byPosition.computeIfPresent(position, (key, waiting) -> new Waiting(waiting.owner(), 0)) != null;
-	}
-
-	boolean holdsBack(UUID position, @Nullable Partition owner, long nowNanos) {
-		if (this.byPosition.isEmpty()) {
-			return false;
-		}
+	void wake(UUID position) {
 		Waiting waiting = this.byPosition.get(position);
-		UUID first = this.byOwner.get(owner);
-		return (waiting != null && nowNanos < waiting.untilNanos()) || (first != null && first.compareTo(position) < 0);
+		if (waiting != null) {
+			waiting.untilNanos = 0;
+			this.ready.add(position);
+		}
 	}
 
 	/**
-	 * Forget a timer.
-	 * @return whether it was waiting
+	 * Return the first timer that should be examined again, if any.
 	 */
-	boolean remove(UUID position) {
-		Waiting waiting = this.byPosition.remove(position);
-		if (waiting != null) {
-			this.byOwner.remove(waiting.owner(), position);
+	@Nullable UUID firstReady() {
+		return this.ready.isEmpty() ? null : this.ready.first();
+	}
+
+	/**
+	 * Record that a timer is being examined.
+	 */
+	void examined(UUID position) {
+		this.ready.remove(position);
+	}
+
+	/**
+	 * Return whether a timer has to wait for some time.
+	 */
+	boolean isPaused(UUID position, long nowNanos) {
+		Waiting waiting = this.byPosition.get(position);
+		return waiting != null && nowNanos < waiting.untilNanos;
+	}
+
+	/**
+	 * Queue a timer if other timers go first. It becomes ready when they are done.
+	 * @param partitions supplies the partitions that it needs
+	 * @return whether it has to wait
+	 */
+	boolean queue(UUID position, @Nullable Partition owner, Supplier<Set<Partition>> partitions) {
+		NavigableSet<UUID> ofOwner = this.byOwner.get(owner);
+		if (ofOwner != null && ofOwner.lower(position) != null) {
+			add(position, owner, 0);
+			return true;
 		}
-		return waiting != null;
+		Waiting known = this.byPosition.get(position);
+		if (known != null && !known.partitions.isEmpty()) {
+			// A timer that has its turn for one partition does not queue for another
+			return Objects.requireNonNull(this.turns.get(known.partitions.iterator().next())).queued.contains(position);
+		}
+		for (Partition partition : this.turns.isEmpty() ? Set.<Partition>of() : partitions.get()) {
+			Turns others = this.turns.get(partition);
+			if (others != null && others.asking.size() >= MAX_ASKING) {
+				this.overtaken.add(position);
+				waiting(position, owner).partitions.add(partition);
+				others.queued.add(position);
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * Forget a timer, and let those that have waited for it go on.
+	 */
+	void remove(UUID position) {
+		Waiting waiting = this.byPosition.remove(position);
+		if (waiting == null) {
+			return;
+		}
+		this.ready.remove(position);
+		leaveTurns(position, waiting);
+		this.byOwner.computeIfPresent(waiting.owner, (owner, positions) -> {
+			positions.remove(position);
+			if (positions.isEmpty()) {
+				return null;
+			}
+			this.ready.add(positions.first());
+			return positions;
+		});
+	}
+
+	private void leaveTurns(UUID position, Waiting waiting) {
+		for (Partition partition : waiting.partitions) {
+			Turns others = Objects.requireNonNull(this.turns.get(partition));
+			others.queued.remove(position);
+			others.asking.remove(position);
+			if (others.asking.size() < MAX_ASKING && !others.queued.isEmpty()) {
+				UUID next = others.queued.iterator().next();
+				others.queued.remove(next);
+				others.asking.add(next);
+				this.ready.add(next);
+			}
+			if (others.asking.isEmpty()) {
+				this.turns.remove(partition);
+			}
+		}
+		waiting.partitions.clear();
 	}
 
 	void clear() {
 		this.byPosition.clear();
 		this.byOwner.clear();
+		this.turns.clear();
+		this.ready.clear();
+		this.overtaken.clear();
+		this.askedNanos.clear();
 	}
 
-	private record Waiting(@Nullable Partition owner, long untilNanos) {
+	private static final class Waiting {
+
+		private final @Nullable Partition owner;
+
+		/** The partitions in whose {@link Turns} the timer is. */
+		private final Set<Partition> partitions = new LinkedHashSet<>(2);
+
+		private long untilNanos;
+
+		Waiting(@Nullable Partition owner) {
+			this.owner = owner;
+		}
+
+	}
+
+	/**
+	 * The timers that need one partition.
+	 */
+	private static final class Turns {
+
+		private final Set<UUID> asking = new HashSet<>();
+
+		/**
+		 * In the order of their arrival, so that timers which fail again starve no
+		 * others.
+		 */
+		private final Set<UUID> queued = new LinkedHashSet<>();
+
 	}
 
 }
