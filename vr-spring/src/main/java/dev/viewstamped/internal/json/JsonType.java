@@ -240,8 +240,8 @@ public final class JsonType implements MessageJson {
 			lost.removeAll(writtenButNotRead(value));
 		}
 		return lost.isEmpty() ? null
-				: ("%s does not know the stored properties %s. Deploy a release that reads them, for example with "
-						+ "@JsonAlias, or that names them in @JsonIgnoreProperties")
+				: ("%s does not know the stored properties %s. They may belong to a nested object. Deploy a release that "
+						+ "reads them, for example with @JsonAlias, or that names them in @JsonIgnoreProperties")
 					.formatted(simpleName(), lost);
 	}
 

@@ -144,7 +144,8 @@ public final class IdempotencyStore implements Deduplicator {
 	private byte[] replay(RememberedCall first, Handler handler, Object message, CallContext context) {
 		if (!this.fingerprints.matches(first.fingerprint(), handler.type().message(), message)) {
 			throw new IdempotencyKeyReusedException(("The idempotency key of the command '%s' was already used with "
-					+ "other arguments. Use a new key for a new request")
+					+ "other arguments, or with names that a release has changed since. That call has succeeded. "
+					+ "Use a new key for a new request")
 				.formatted(handler.name()));
 		}
 		context.markReplayed();
