@@ -128,7 +128,7 @@ class GroupsMutationTests {
 						.and("UUID cut = command.head().cut();", "UUID cut = command.head().pause().cut();"),
 					"pausedStateWithALockOrADecisionIsNotRestored", 0, "S20-CUT"),
 			new Mutation("lets a timer wait from when it first asks",
-					NaiveRule.replace("TimerQueue.dueNanos(this.timer.position())", "this.invocation.timestampNanos()"),
+					NaiveRule.replace("this.timer.sinceNanos()", "this.invocation.timestampNanos()"),
 					"timerGoesBeforeCallsThatArriveAfterItsDueTime", 0, "S20-TIMER"),
 			new Mutation("lets later timers overtake one whose fetch has failed", NaiveRule.replace(
 					"Timers.this.selector.await(this.timer, null);",
@@ -178,8 +178,8 @@ class GroupsMutationTests {
 					NaiveRule.replace("deferral == null || deferral.kind() != Deferral.Kind.NEEDS_GROUP_ZERO", "true"),
 					"timerWhoseHandlerNowUsesTheGlobalStateHoldsUpNoOther", 0, "L10-LIVENESS-SETTLED"),
 			new Mutation("lets an imported timer wait for its handler",
-					NaiveRule.replace("this.waiting.remove(id);", ""), "timerThatMovesWithoutAHandlerHoldsUpNoOther", 0,
-					"L10-LIVENESS-SETTLED"));
+					NaiveRule.replace("this.waiting.remove(id); skip(key,", "skip(key,"),
+					"timerThatMovesWithoutAHandlerHoldsUpNoOther", 0, "L10-LIVENESS-SETTLED"));
 
 	/** The mutations whose stories are in {@link ExpiryStoryTests}. */
 	static final List<Mutation> EXPIRY_MUTATIONS = List.of(
