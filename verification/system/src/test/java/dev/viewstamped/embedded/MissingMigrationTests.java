@@ -60,7 +60,7 @@ class MissingMigrationTests {
 
 		Orders(ReplicatedState state) {
 			this.orders = state.map("orders", String.class, Price.class).requireMigration("to-cents", 1);
-			this.notes = state.map("notes", String.class, String.class).requireMigration("trim", 1);
+			this.notes = state.map("notes", String.class, String.class);
 		}
 
 		@ReplicatedQuery("orders.cents")
