@@ -49,7 +49,7 @@ class EffectivePropertiesTests {
 	void circularPlaceholdersAreRejected() {
 		assertThatExceptionOfType(ApiException.class).isThrownBy(() -> resolve(Map.of("a", "${b}", "b", "${a}")))
 			.satisfies((ex) -> assertThat(ex.getStatusCode()).isEqualTo(HttpStatus.BAD_REQUEST))
-			.withMessageContaining("'a'")
+			.withMessageMatching(".*The placeholders of '[ab]' cannot be resolved.*")
 			.withMessageNotContaining("${")
 			.withNoCause();
 	}
