@@ -170,7 +170,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	public byte[] encodePrefix(@Nullable Object[] components, boolean indexed) {
 		KeyOutput out = new KeyOutput(!indexed);
 		if (this.format instanceof KeyRecord record) {
-			record.writePrefix(this.type.getRecordComponents(), components, out);
+			record.writePrefix(components, out);
 			return out.toByteArray();
 		}
 		if (this.type != String.class || components.length != 1 || !(components[0] instanceof String string)) {

@@ -17,9 +17,11 @@ import org.springframework.util.ClassUtils;
  * first.
  *
  * @param access reads and creates the records
+ * @param declared the components of the record type, which reflection is slow to list
  * @param components the formats of the components
  */
-record KeyRecord(RecordAccess access, List<KeyFormat<Object>> components) implements KeyFormat<Object> {
+record KeyRecord(RecordAccess access, List<RecordComponent> declared,
+		List<KeyFormat<Object>> components) implements KeyFormat<Object> {
 
 	/**
 	 * Return the format for a record type.
@@ -27,13 +29,14 @@ record KeyRecord(RecordAccess access, List<KeyFormat<Object>> components) implem
 	 */
 	@SuppressWarnings("unchecked")
 	static KeyRecord of(Class<?> type, List<RecordComponent> path) {
+		List<RecordComponent> declared = List.of(type.getRecordComponents());
 		List<KeyFormat<Object>> components = new ArrayList<>();
 		try {
-			for (RecordComponent component : type.getRecordComponents()) {
+			for (RecordComponent component : declared) {
 				components.add((KeyFormat<Object>) KeyFormat.of(component.getType(),
 						Stream.concat(path.stream(), Stream.of(component)).toList()));
 			}
-			return new KeyRecord(new RecordAccess(type), components);
+			return new KeyRecord(new RecordAccess(type), declared, components);
 		}
 		catch (ReflectiveOperationException ex) {
 			throw new IllegalArgumentException("%s cannot be used in keys: %s".formatted(type.getName(), ex), ex);
@@ -49,20 +52,20 @@ record KeyRecord(RecordAccess access, List<KeyFormat<Object>> components) implem
 
 	/**
 	 * Write the leading components of a record.
-	 * @param declared the components of the record type
 	 * @throws IllegalArgumentException if the parts do not match the components
 	 */
-	void writePrefix(RecordComponent[] declared, @Nullable Object[] parts, KeyOutput out) {
-		Assert.isTrue(parts.length <= declared.length,
-				() -> "%s has more components than %s".formatted(Arrays.toString(parts), Arrays.toString(declared)));
+	void writePrefix(@Nullable Object[] parts, KeyOutput out) {
+		Assert.isTrue(parts.length <= this.declared.size(),
+				() -> "%s has more components than %s".formatted(Arrays.toString(parts), this.declared));
 		for (int i = 0; i < parts.length; i++) {
-			Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(declared[i].getType());
+			RecordComponent component = this.declared.get(i);
+			Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(component.getType());
 			Object part = (type == Long.class && parts[i] instanceof Integer number) ? (Object) number.longValue()
 					: parts[i];
 			if (part != null && !type.isInstance(part)) {
 				throw new IllegalArgumentException(
 						"'%s' is a %s, but the component '%s' of %s is a %s".formatted(part, part.getClass().getName(),
-								declared[i].getName(), declared[i].getDeclaringRecord().getName(), type.getName()));
+								component.getName(), component.getDeclaringRecord().getName(), type.getName()));
 			}
 			writeComponent(i, part, out);
 		}
