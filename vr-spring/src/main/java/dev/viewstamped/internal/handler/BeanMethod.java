@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.support.StartupException;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
@@ -59,7 +60,7 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	public static List<BeanMethod> find(List<CandidateBean> beans, Class<? extends Annotation> annotation,
 			String role) {
 		return beans.stream()
-			.filter((bean) -> AnnotationUtils.isCandidateClass(bean.type(), annotation))
+
 			.flatMap((bean) -> annotatedMethods(bean.type(), annotation).stream()
 				.sorted(Comparator.comparing(Method::toGenericString))
 				.map((method) -> new BeanMethod(bean, method, role)))
@@ -75,6 +76,9 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 
 	private static Set<Method> search(Class<?> beanType, Class<? extends Annotation> annotation) {
 		try {
+			if (!declares(beanType, annotation)) {
+				return Set.of();
+			}
 			return MethodIntrospector.selectMethods(beanType,
 					(ReflectionUtils.MethodFilter) (method) -> AnnotatedElementUtils.hasAnnotation(method, annotation));
 		}
@@ -83,6 +87,28 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 			logger.debug("Cannot search the methods of " + beanType.getName() + " for " + annotation, ex);
 			return Set.of();
 		}
+	}
+
+	/**
+	 * Return whether a class or one of its supertypes declares a method with an
+	 * annotation that only methods can have. That rules out most beans at a fraction of
+	 * the cost of resolving their overridden and bridge methods.
+	 */
+	private static boolean declares(@Nullable Class<?> type, Class<? extends Annotation> annotation) {
+		if (type == null || !AnnotationUtils.isCandidateClass(type, annotation)) {
+			return false;
+		}
+		for (Method method : ReflectionUtils.getDeclaredMethods(type)) {
+			if (method.isAnnotationPresent(annotation)) {
+				return true;
+			}
+		}
+		for (Class<?> implemented : type.getInterfaces()) {
+			if (declares(implemented, annotation)) {
+				return true;
+			}
+		}
+		return declares(type.getSuperclass(), annotation);
 	}
 
 	/**

@@ -31,7 +31,6 @@ import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.core.io.support.ResourcePatternResolver;
@@ -170,9 +169,7 @@ public final class HiddenMethods implements BeanPostProcessor {
 	}
 
 	private static boolean isAnnotated(Class<?> type) {
-		return ANNOTATIONS.stream()
-			.anyMatch((annotation) -> AnnotationUtils.isCandidateClass(type, annotation)
-					&& !BeanMethod.annotatedMethods(type, annotation).isEmpty());
+		return ANNOTATIONS.stream().anyMatch((annotation) -> !BeanMethod.annotatedMethods(type, annotation).isEmpty());
 	}
 
 }

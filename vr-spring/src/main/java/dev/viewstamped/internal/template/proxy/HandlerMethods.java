@@ -13,7 +13,6 @@ import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.handler.HandlerSignature;
 
 import org.springframework.aop.support.AopUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
 /**
@@ -37,7 +36,7 @@ final class HandlerMethods {
 
 	private static List<Method> find(Class<?> type) {
 		List<Method> methods = Stream.of(ReplicatedCommand.class, ReplicatedQuery.class)
-			.filter((annotation) -> AnnotationUtils.isCandidateClass(type, annotation))
+
 			.flatMap((annotation) -> BeanMethod.annotatedMethods(type, annotation).stream())
 			.sorted(Comparator.comparing(Method::toGenericString))
 			.toList();
