@@ -149,7 +149,9 @@ public final class ReplicaGroupBuilder {
 	 * the caller must close the group.
 	 */
 	public ReplicaGroup build() {
-		ReplicaGroup group = new ReplicaGroup(this.settings, new PayloadMapper(this.jsonCustomizers),
+		PayloadMapper mapper = new PayloadMapper(this.jsonCustomizers);
+		mapper.warmUp();
+		ReplicaGroup group = new ReplicaGroup(this.settings, mapper,
 				(options) -> guarded(options.withAdvice(options.advice().withCommands(this.commands))), this.validator,
 				this.observer, this.departure, this.timeShift, this.onFatalError);
 		try {

@@ -131,8 +131,10 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		PartitionDeclaration partitions = PartitionDeclaration.in(inspected.declarations(), parameters,
 				usesGlobalState());
 		try {
-			return new MessageType(this.kind, new JsonArguments(json, parameters), JsonType.boxing(json, returned), key,
-					partitions);
+			MessageType type = new MessageType(this.kind, new JsonArguments(json, parameters),
+					JsonType.boxing(json, returned), key, partitions);
+			type.prepare();
+			return type;
 		}
 		catch (IllegalArgumentException ex) {
 			throw invalid(String.valueOf(ex.getMessage()), "Change the name in @JsonProperty or @JsonAlias");
@@ -145,8 +147,12 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		KeyDeclaration.checkNoneOn(new MethodParameters(this.bean, this.kind, json).declarations());
 		PartitionDeclaration.checkNoneOn(new MethodParameters(this.bean, this.kind, json).declarations());
 		checkReturnType(type);
-		checkJson(json, json.constructType(messageClass()), "");
-		checkJson(json, type.result().type(), "");
+		// Most applications use few of the library's own handlers
+		if (!name.startsWith(HandlerRegistry.OWN_PREFIX)) {
+			checkJson(json, json.constructType(messageClass()), "");
+			checkJson(json, type.result().type(), "");
+			type.prepare();
+		}
 		return usesGlobalState() ? type.usingGlobalState() : type;
 	}
 

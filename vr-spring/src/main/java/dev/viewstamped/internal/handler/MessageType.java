@@ -41,6 +41,16 @@ public record MessageType(HandlerKind kind, MessageJson message, JsonType result
 				KeyDeclaration.in(kind, messageClass), PartitionDeclaration.in(messageClass));
 	}
 
+	/**
+	 * Inspect the types now, so that the first call need not.
+	 */
+	void prepare() {
+		if (this.message instanceof JsonType object) {
+			object.prepare();
+		}
+		this.result.prepare();
+	}
+
 	MessageType usingGlobalState() {
 		return new MessageType(this.kind, this.message, this.result, this.key,
 				new PartitionDeclaration(this.partitions.sources(), true));

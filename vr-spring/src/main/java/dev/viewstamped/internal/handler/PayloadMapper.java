@@ -58,6 +58,17 @@ public final class PayloadMapper {
 	}
 
 	/**
+	 * Load the classes with which Jackson inspects a record. The library's own types are
+	 * inspected at their first use, which may be on the event loop, and the first of all
+	 * would take many times as long as the others.
+	 */
+	public void warmUp() {
+		record Sample(String text, long number, List<Long> numbers) {
+		}
+		new JsonType(this.mapper, this.mapper.constructType(Sample.class)).prepare();
+	}
+
+	/**
 	 * Return the translator between failures and exceptions.
 	 */
 	public FailureTranslator failures() {

@@ -32,25 +32,23 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * JSON codec for one Java type. Its {@link DirectCodec} does the work. Jackson takes over
  * for what that does not handle: JSON in another form than this release writes, types
- * with custom serialization, and all errors.
+ * with custom serialization, and all errors. The type is inspected at its first use,
+ * unless it is {@link #prepare() prepared}.
  */
 public final class JsonType implements MessageJson {
 
+	private final JsonMapper mapper;
+
 	private final JavaType type;
-
-	private final ObjectWriter writer;
-
-	private final ObjectReader reader;
-
-	private final @Nullable DirectCodec direct;
 
 	private final Supplier<Boolean> untyped;
 
+	/** Threads that race derive equivalent codecs, so that none waits for another. */
+	private volatile @Nullable Codecs codecs;
+
 	public JsonType(JsonMapper mapper, JavaType type) {
+		this.mapper = mapper;
 		this.type = type;
-		this.writer = mapper.writerFor(type);
-		this.reader = mapper.readerFor(type);
-		this.direct = DirectCodecs.find(mapper, type);
 		this.untyped = SingletonSupplier.of(() -> new JsonCheck(mapper).findsObjectIn(type))::obtain;
 	}
 
@@ -61,6 +59,23 @@ public final class JsonType implements MessageJson {
 		Class<?> wrapper = type.hasRawClass(void.class) ? Void.class
 				: ClassUtils.resolvePrimitiveIfNecessary(type.getRawClass());
 		return new JsonType(mapper, type.hasRawClass(wrapper) ? type : mapper.constructType(wrapper));
+	}
+
+	/**
+	 * Inspect the type now, which takes milliseconds for each class that it refers to.
+	 */
+	public void prepare() {
+		codecs();
+	}
+
+	private Codecs codecs() {
+		Codecs known = this.codecs;
+		if (known == null) {
+			known = new Codecs(this.mapper.writerFor(this.type), this.mapper.readerFor(this.type),
+					DirectCodecs.find(this.mapper, this.type));
+			this.codecs = known;
+		}
+		return known;
 	}
 
 	public JavaType type() {
@@ -76,11 +91,11 @@ public final class JsonType implements MessageJson {
 	 * Return the direct codec, or {@code null} if the type requires Jackson.
 	 */
 	public @Nullable DirectCodec direct() {
-		return this.direct;
+		return codecs().direct();
 	}
 
 	ObjectReader reader() {
-		return this.reader;
+		return codecs().reader();
 	}
 
 	@Override
@@ -94,7 +109,7 @@ public final class JsonType implements MessageJson {
 	 * @return those bytes, followed by the JSON
 	 */
 	public byte[] write(byte[] prefix, Object value) {
-		byte[] json = this.writer.writeValueAsBytes(value);
+		byte[] json = codecs().writer().writeValueAsBytes(value);
 		if (prefix.length == 0) {
 			return json;
 		}
@@ -152,12 +167,13 @@ public final class JsonType implements MessageJson {
 	 * the value or explain what is wrong with it
 	 */
 	public byte @Nullable [] writeDirect(byte[] prefix, Object value, Purpose purpose) {
-		if (this.direct == null) {
+		DirectCodec direct = direct();
+		if (direct == null) {
 			return null;
 		}
 		JsonOutput out = new JsonOutput(prefix);
 		try {
-			return (compare(value, this.direct.write(value, out), purpose) == null) ? out.finish() : null;
+			return (compare(value, direct.write(value, out), purpose) == null) ? out.finish() : null;
 		}
 		catch (Exception | StackOverflowError ex) {
 			return null;
@@ -170,12 +186,13 @@ public final class JsonType implements MessageJson {
 	 */
 	byte @Nullable [] normalizeDirect(byte[] json) {
 		Object value = readDirect(json, 0, json.length);
-		if (value == null || this.direct == null) {
+		DirectCodec direct = direct();
+		if (value == null || direct == null) {
 			return null;
 		}
 		JsonOutput out = new JsonOutput(new byte[0]);
 		try {
-			this.direct.write(value, out);
+			direct.write(value, out);
 			return out.finish();
 		}
 		catch (Exception | StackOverflowError ex) {
@@ -194,7 +211,7 @@ public final class JsonType implements MessageJson {
 	}
 
 	public @Nullable Object readWithJackson(byte[] bytes, int start, int end) {
-		return this.reader.readValue(bytes, start, end - start);
+		return reader().readValue(bytes, start, end - start);
 	}
 
 	/**
@@ -203,12 +220,13 @@ public final class JsonType implements MessageJson {
 	 * because it has additional properties
 	 */
 	public @Nullable Object readDirect(byte[] bytes, int start, int end) {
-		if (this.direct == null) {
+		DirectCodec direct = direct();
+		if (direct == null) {
 			return null;
 		}
 		JsonInput in = new JsonInput(bytes, start, end);
 		try {
-			Object value = this.direct.readNullable(in);
+			Object value = direct.readNullable(in);
 			in.expectEnd();
 			return value;
 		}
@@ -220,7 +238,7 @@ public final class JsonType implements MessageJson {
 	@Override
 	public Set<String> unknownProperties(byte[] bytes, int start) {
 		Set<String> names = new HashSet<>();
-		collectingUnknown(this.reader, names).readValue(bytes, start, bytes.length - start);
+		collectingUnknown(reader(), names).readValue(bytes, start, bytes.length - start);
 		return names;
 	}
 
@@ -235,7 +253,7 @@ public final class JsonType implements MessageJson {
 			return null;
 		}
 		Set<String> lost = new TreeSet<>();
-		Object value = collectingUnknown(this.reader, lost, false).readValue(bytes, start, bytes.length - start);
+		Object value = collectingUnknown(reader(), lost, false).readValue(bytes, start, bytes.length - start);
 		if (!lost.isEmpty()) {
 			lost.removeAll(writtenButNotRead(value));
 		}
@@ -247,7 +265,7 @@ public final class JsonType implements MessageJson {
 
 	private Set<String> writtenButNotRead(Object value) {
 		try {
-			return unknownProperties(this.writer.writeValueAsBytes(value), 0);
+			return unknownProperties(codecs().writer().writeValueAsBytes(value), 0);
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			// A getter needs a property that is missing, so the loss is real
@@ -281,6 +299,9 @@ public final class JsonType implements MessageJson {
 	@Override
 	public String toString() {
 		return this.type.toCanonical();
+	}
+
+	private record Codecs(ObjectWriter writer, ObjectReader reader, @Nullable DirectCodec direct) {
 	}
 
 }

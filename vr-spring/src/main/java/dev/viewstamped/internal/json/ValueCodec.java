@@ -50,7 +50,17 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 		JsonCheck check = new JsonCheck(mapper);
 		String problem = javaType.hasRawClass(Object.class) ? null : check.problemWith(javaType);
 		Assert.isTrue(problem == null, () -> problem + ". " + check.remedy());
-		return new ValueCodec<>(mapper, javaType);
+		ValueCodec<V> codec = new ValueCodec<>(mapper, javaType);
+		codec.type.prepare();
+		return codec;
+	}
+
+	/**
+	 * Create the codec for one of the library's own types, which needs no check and is
+	 * not inspected until it is used.
+	 */
+	public static <V> ValueCodec<V> deferred(Type type, JsonMapper mapper) {
+		return new ValueCodec<>(mapper, mapper.constructType(type));
 	}
 
 	public boolean hasTypeOf(ValueCodec<?> other) {

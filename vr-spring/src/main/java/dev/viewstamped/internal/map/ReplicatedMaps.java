@@ -215,6 +215,9 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	private <V> ValueCodec<V> valueCodec(String name, Type valueType) {
 		checkType(name, "valueType", valueType);
+		if (name.startsWith(HandlerRegistry.OWN_PREFIX)) {
+			return ValueCodec.deferred(valueType, this.mapper.json());
+		}
 		return create(name, "valueType", valueType, () -> ValueCodec.of(valueType, this.mapper.json(name)));
 	}
 
