@@ -86,7 +86,8 @@ final class ClientLoop implements EventLoop.Handler {
 
 	@Override
 	public long idleNanos() {
-		return (this.published && this.completions.isIdle()) ? this.sessions.idleNanos() : 0;
+		boolean idle = this.published && this.sessions.primary() >= 0 && this.completions.isIdle();
+		return idle ? this.sessions.idleNanos() : 0;
 	}
 
 	@Override

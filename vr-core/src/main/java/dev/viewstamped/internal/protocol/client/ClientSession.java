@@ -249,7 +249,7 @@ public final class ClientSession {
 	 */
 	public long idleNanos() {
 		long now = this.time.inputNanos();
-		return (primary() >= 0 && this.commands.size() == 0)
+		return (this.commands.size() == 0)
 				? Math.min(this.queries.nanosUntilDue(now), this.operations.nanosUntilDue(now)) : 0;
 	}
 

@@ -56,6 +56,17 @@ class ClientSessionTests {
 	}
 
 	@Test
+	void sessionInTheProcessOfAReplicaIsIdleWithoutKnowingThePrimary() {
+		ClientFixture client = ClientFixture.registered(1);
+		assertThat(client.session.primary()).isNegative();
+		assertThat(client.session.idleNanos()).isPositive();
+		client.submit("a");
+		assertThat(client.session.idleNanos()).isZero();
+		client.replyExecuted(client.network.next());
+		assertThat(client.session.idleNanos()).isPositive();
+	}
+
+	@Test
 	void sessionIsTheOpNumberInAnyView() {
 		ClientFixture client = new ClientFixture(1);
 		client.submit("a");
