@@ -48,7 +48,7 @@ final class OutboxDelivery implements Runnable {
 	 * How soon the primary checks again, in case it could not read the events or take the
 	 * lock.
 	 */
-	private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
 	private static final long INITIAL_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -210,10 +210,8 @@ final class OutboxDelivery implements Runnable {
 		try {
 			while (!this.stopped) {
 				this.woken = false;
-				boolean leading = this.primary.getAsBoolean();
-				if (!leading || !deliverPending()) {
-					this.signal.await(() -> this.woken || this.stopped, leading ? IDLE_NANOS : Long.MAX_VALUE);
-				}
+				long sleepNanos = this.primary.getAsBoolean() ? deliverPending() : Long.MAX_VALUE;
+				this.signal.await(() -> this.woken || this.stopped, sleepNanos);
 			}
 		}
 		catch (InterruptedException ex) {
@@ -223,21 +221,21 @@ final class OutboxDelivery implements Runnable {
 
 	/**
 	 * Deliver the pending events, if there are any and the lock is available.
-	 * @return whether there may be more events
+	 * @return how long to sleep unless woken
 	 */
-	private boolean deliverPending() throws InterruptedException {
+	private long deliverPending() throws InterruptedException {
 		try {
 			if (!hasPending()) {
-				return false;
+				return Long.MAX_VALUE;
 			}
 			try (HeldLock lock = this.locks.tryLock(LOCK_PREFIX + this.listener.id(), LOCK_WAIT)) {
 				this.quotaRejected = false;
-				return lock != null && deliverAndAcknowledge(lock);
+				return (lock != null && deliverAndAcknowledge(lock)) ? 0 : RETRY_NANOS;
 			}
 		}
 		catch (VrException ex) {
 			logFailure(ex);
-			return false;
+			return RETRY_NANOS;
 		}
 	}
 
@@ -307,7 +305,7 @@ final class OutboxDelivery implements Runnable {
 		while (leftNanos > 0 && !isBackoffInterrupted() && mayDeliver(lock)) {
 			this.activity = Activity.BACKING_OFF;
 			acknowledge();
-			this.signal.await(() -> this.stopped || isBackoffInterrupted(), Math.min(leftNanos, IDLE_NANOS));
+			this.signal.await(() -> this.stopped || isBackoffInterrupted(), Math.min(leftNanos, RETRY_NANOS));
 			leftNanos = this.retryNanos - this.nanoTime.getAsLong();
 		}
 		this.activity = Activity.DELIVERING;
@@ -432,7 +430,7 @@ final class OutboxDelivery implements Runnable {
 				if (this.handled == this.first) {
 					return;
 				}
-				this.acknowledgement.get(IDLE_NANOS, TimeUnit.NANOSECONDS);
+				this.acknowledgement.get(RETRY_NANOS, TimeUnit.NANOSECONDS);
 				if (this.lastSent.equals(this.handled)) {
 					return;
 				}

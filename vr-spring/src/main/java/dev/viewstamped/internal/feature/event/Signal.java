@@ -28,12 +28,17 @@ final class Signal {
 	 * Wait for the signal, unless work is already pending. May return spuriously.
 	 * @param due whether work is pending; checked after the thread registers as waiting,
 	 * so that no signal is lost
-	 * @param nanos the maximum time to wait
+	 * @param nanos the maximum time to wait, or {@link Long#MAX_VALUE} for no limit
 	 */
 	void await(BooleanSupplier due, long nanos) {
 		this.waiting = Thread.currentThread();
 		if (!due.getAsBoolean()) {
-			LockSupport.parkNanos(this, nanos);
+			if (nanos == Long.MAX_VALUE) {
+				LockSupport.park(this);
+			}
+			else {
+				LockSupport.parkNanos(this, nanos);
+			}
 		}
 		this.waiting = null;
 	}

@@ -32,6 +32,7 @@ import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.support.StartupException;
 import dev.viewstamped.internal.thread.GroupThreads;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -147,6 +148,22 @@ class EventListenersTests {
 		change(13);
 		change(14);
 		assertThat(quick.received.take()).isEqualTo("14");
+	}
+
+	@Test
+	void emptyOutboxSleepsUntilItIsWoken() throws InterruptedException {
+		BlockingQueue<Thread> readers = new LinkedBlockingQueue<>();
+		given(this.operations.query(any(), any())).willAnswer((call) -> {
+			readers.add(Thread.currentThread());
+			return List.of();
+		});
+		this.primary = true;
+		start(new Mailer());
+		Thread relay = readers.take();
+		Awaitility.await().until(() -> relay.getState() == Thread.State.WAITING);
+		readers.clear();
+		this.listeners.wakeDeliveries();
+		assertThat(readers.take()).isSameAs(relay);
 	}
 
 	@Test
