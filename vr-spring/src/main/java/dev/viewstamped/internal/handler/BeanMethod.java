@@ -60,7 +60,6 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	public static List<BeanMethod> find(List<CandidateBean> beans, Class<? extends Annotation> annotation,
 			String role) {
 		return beans.stream()
-
 			.flatMap((bean) -> annotatedMethods(bean.type(), annotation).stream()
 				.sorted(Comparator.comparing(Method::toGenericString))
 				.map((method) -> new BeanMethod(bean, method, role)))

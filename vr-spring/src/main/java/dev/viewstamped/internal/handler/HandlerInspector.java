@@ -148,7 +148,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		PartitionDeclaration.checkNoneOn(new MethodParameters(this.bean, this.kind, json).declarations());
 		checkReturnType(type);
 		// Most applications use few of the library's own handlers
-		if (!name.startsWith(HandlerRegistry.OWN_PREFIX)) {
+		if (!HandlerRegistry.isOwn(name, messageClass())) {
 			checkJson(json, json.constructType(messageClass()), "");
 			checkJson(json, type.result().type(), "");
 			type.prepare();

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.handler;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -38,6 +39,14 @@ public final class HandlerRegistry {
 	public HandlerRegistry(PayloadMapper mapper, boolean hasReplica) {
 		this.hasReplica = hasReplica;
 		this.mapper = mapper;
+	}
+
+	/**
+	 * Return whether a type belongs to a map or handler of this library. The name alone
+	 * does not show that, because an application may misuse the prefix.
+	 */
+	public static boolean isOwn(String name, Type type) {
+		return name.startsWith(OWN_PREFIX) && type.getTypeName().startsWith("dev.viewstamped.internal.");
 	}
 
 	/**

@@ -215,7 +215,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	private <V> ValueCodec<V> valueCodec(String name, Type valueType) {
 		checkType(name, "valueType", valueType);
-		if (name.startsWith(HandlerRegistry.OWN_PREFIX)) {
+		if (HandlerRegistry.isOwn(name, valueType)) {
 			return ValueCodec.deferred(valueType, this.mapper.json());
 		}
 		return create(name, "valueType", valueType, () -> ValueCodec.of(valueType, this.mapper.json(name)));

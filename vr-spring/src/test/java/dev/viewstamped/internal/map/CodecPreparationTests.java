@@ -9,12 +9,14 @@ import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.json.ValueCodec;
+import dev.viewstamped.internal.support.StartupException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonNaming;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that the startup prepares the codecs of the application, and leaves those of the
@@ -36,6 +38,12 @@ class CodecPreparationTests {
 		assertThat(inspected).isFalse();
 		assertThat(codec.decode(codec.encode(new Note("a")))).isEqualTo(new Note("a"));
 		assertThat(inspected).isTrue();
+	}
+
+	@Test
+	void typeOfTheApplicationIsCheckedEvenUnderAReservedName() {
+		assertThatExceptionOfType(StartupException.class)
+			.isThrownBy(() -> this.maps.map("vr.tasks", String.class, Runnable.class));
 	}
 
 	@Test

@@ -36,7 +36,6 @@ final class HandlerMethods {
 
 	private static List<Method> find(Class<?> type) {
 		List<Method> methods = Stream.of(ReplicatedCommand.class, ReplicatedQuery.class)
-
 			.flatMap((annotation) -> BeanMethod.annotatedMethods(type, annotation).stream())
 			.sorted(Comparator.comparing(Method::toGenericString))
 			.toList();
