@@ -20,8 +20,13 @@ public final class TlsSocket implements ByteSocket {
 	/** The number of records that one system call can write. */
 	private static final int MAX_RECORDS = 3;
 
-	/** The limit of consecutive records without data, such as key updates. */
+	/**
+	 * The limit of records without data per {@link #PERIOD_BYTES} of data. A key update
+	 * is one, and takes as long as decrypting many kilobytes.
+	 */
 	private static final int MAX_EMPTY_RECORDS = 32;
+
+	private static final int PERIOD_BYTES = 1 << 20;
 
 	private final ByteSocket socket;
 
@@ -39,6 +44,8 @@ public final class TlsSocket implements ByteSocket {
 	private ByteBuffer encrypted = ByteBuffer.allocate(0);
 
 	private int emptyRecords;
+
+	private int periodBytes;
 
 	private boolean drained;
 
@@ -136,7 +143,12 @@ public final class TlsSocket implements ByteSocket {
 	 * Do what the last record requires, if it belongs to the TLS protocol itself.
 	 */
 	private void respond() throws IOException {
-		this.emptyRecords = this.decrypted.hasRemaining() ? 0 : this.emptyRecords + 1;
+		this.emptyRecords += this.decrypted.hasRemaining() ? 0 : 1;
+		this.periodBytes += this.decrypted.remaining();
+		if (this.periodBytes >= PERIOD_BYTES) {
+			this.periodBytes = 0;
+			this.emptyRecords = 0;
+		}
 		if (this.emptyRecords > MAX_EMPTY_RECORDS || this.engine.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
 			throw new SSLException("The remote side started another handshake, or sends records without data");
 		}

@@ -99,6 +99,30 @@ class TlsSocketTests {
 	}
 
 	@Test
+	void keyUpdatesWithLittleDataBetweenThemAreRefused() throws IOException {
+		handshake("TLSv1.3");
+		assertThatExceptionOfType(SSLException.class).isThrownBy(() -> updateKeys(40, 1))
+			.withMessageContaining("records without data");
+	}
+
+	@Test
+	void keyUpdatesWithMuchDataBetweenThemAreAccepted() throws IOException {
+		handshake("TLSv1.3");
+		updateKeys(40, 50_000);
+	}
+
+	private void updateKeys(int times, int bytesBetween) throws IOException {
+		TlsSocket server = server();
+		TlsSocket client = client();
+		byte[] bytes = bytes(bytesBetween);
+		for (int i = 0; i < times; i++) {
+			this.clientEngine.beginHandshake();
+			write(client, ByteBuffer.wrap(bytes));
+			assertThat(read(server, bytesBetween)).isEqualTo(bytes);
+		}
+	}
+
+	@Test
 	void secondHandshakeIsRefused() throws IOException {
 		handshake("TLSv1.2");
 		this.clientEngine.beginHandshake();
