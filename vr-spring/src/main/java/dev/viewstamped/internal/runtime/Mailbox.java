@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.transport.Backlog;
 import dev.viewstamped.internal.transport.ClientTransportListener;
 import dev.viewstamped.internal.transport.SocketSelector;
 import dev.viewstamped.internal.transport.TransportListener;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The loop itself adds most messages, when it reads its sockets in {@link #await}.
  */
-final class Mailbox implements TransportListener, ClientTransportListener {
+final class Mailbox implements TransportListener, ClientTransportListener, Backlog {
 
 	private static final int MAX_EVENTS = 1 << 16;
 
@@ -41,9 +42,12 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 
 	private final long maxBytes;
 
-	private final SocketSelector selector = new SocketSelector();
+	private final SocketSelector selector = new SocketSelector(this);
 
 	private final BooleanSupplier hasEvents = () -> !isEmpty();
+
+	/** The number of events that the loop has taken or dropped. */
+	private long removed;
 
 	/**
 	 * Create an empty mailbox.
@@ -161,6 +165,7 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 	}
 
 	private void onRemoved(LoopEvent event) {
+		this.removed++;
 		this.size.decrementAndGet();
 		long weight = event.bytes();
 		if (weight > 0) {
@@ -201,6 +206,16 @@ final class Mailbox implements TransportListener, ClientTransportListener {
 			}
 			consumer.accept(event);
 		}
+	}
+
+	@Override
+	public long latestPosition() {
+		return this.removed + size();
+	}
+
+	@Override
+	public boolean isFarBehind(long position) {
+		return position - this.removed > EventLoop.MAX_BATCH_SIZE;
 	}
 
 	boolean isEmpty() {

@@ -41,7 +41,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	/** How often it reads from each client, so that none delays the others. */
 	private static final int READS_FROM_CLIENT = 4;
 
-	/** The limit of what the loop parses for a sender that has not authenticated. */
+	/** The limit of what the loop reads from a sender that has not authenticated. */
 	private static final int MAX_HANDSHAKE_BYTES = 4 * HandshakeFrames.MAX_BYTES;
 
 	private final TransportContext context;
@@ -54,7 +54,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	private final WebSocketOutput output;
 
-	private final int readsPerRound;
+	private final boolean inbound;
 
 	private final String description;
 
@@ -77,6 +77,12 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	private boolean readScheduled;
 
+	/** The position in the loop's backlog when this connection was last read. */
+	private long readPosition;
+
+	/** The content of the latest ping that has not been answered. */
+	private byte @Nullable [] ping;
+
 	/**
 	 * Create one end of an open connection.
 	 * @param keySource the source of masking keys on the client side, or {@code null} on
@@ -89,7 +95,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 		this.socket = socket;
 		this.input = new WebSocketInput(keySource == null);
 		this.output = new WebSocketOutput(socket, keySource);
-		this.readsPerRound = (keySource != null) ? READS_FROM_SERVER : READS_FROM_CLIENT;
+		this.inbound = keySource == null;
 		this.description = description;
 	}
 
@@ -131,15 +137,11 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	}
 
 	private void serve() throws IOException {
-		int reads = this.connection.isEstablished() ? this.readsPerRound : 1;
-		do {
-			int read = this.input.readFrom(this.socket::read);
-			this.handshakeBytes += this.connection.isEstablished() ? 0 : read;
-			parse();
+		if (!mustWait()) {
+			read();
 		}
-		while (!this.socket.isDrained() && --reads > 0);
 		if (this.handshakeBytes > MAX_HANDSHAKE_BYTES) {
-			this.connection.malformed("the handshake is too long");
+			throw new MalformedDataException("the handshake is too long");
 		}
 		if (!this.socket.isDrained() && !this.readScheduled) {
 			this.readScheduled = true;
@@ -148,14 +150,38 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 				guarded(this::serve);
 			});
 		}
+		answerPing();
 		flush();
+	}
+
+	/**
+	 * Return whether a client is sending faster than the loop handles its messages. The
+	 * rest then stays in its socket, where it neither delays nor displaces the messages
+	 * of others.
+	 */
+	private boolean mustWait() {
+		return this.inbound && this.context.selector().backlog().isFarBehind(this.readPosition);
+	}
+
+	private void read() throws IOException {
+		int maxReads = this.inbound ? READS_FROM_CLIENT : READS_FROM_SERVER;
+		int reads = 0;
+		do {
+			int read = this.input.readFrom(this.socket::read);
+			this.handshakeBytes += this.connection.isEstablished() ? 0 : read;
+			parse();
+		}
+		while (!this.socket.isDrained() && this.connection.isEstablished() && ++reads < maxReads);
+		if (this.connection.isEstablished()) {
+			this.readPosition = this.context.selector().backlog().latestPosition();
+		}
 	}
 
 	/**
 	 * Deliver what has arrived. A connection that is cut only waits for the end of the
 	 * stream, because closing it with unread bytes could destroy its last frames.
 	 */
-	private void parse() throws IOException {
+	private void parse() {
 		try {
 			boolean more = true;
 			while (more && !this.connection.isCut()) {
@@ -211,10 +237,20 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	}
 
 	@Override
-	public synchronized void onPing(ByteBuffer content) throws IOException {
-		// A sender must not be able to fill the connection or the heap with pongs
-		if (this.connection.isEstablished() && !this.closing && unsentBytes() == 0) {
-			this.output.writePong(content);
+	public void onPing(ByteBuffer content) {
+		if (this.connection.isEstablished()) {
+			this.ping = HandshakeFrames.copy(content);
+		}
+	}
+
+	/**
+	 * Answer only the latest ping (RFC 6455 §5.5.3), so that a sender can fill neither
+	 * the loop's time nor the heap with pongs.
+	 */
+	private synchronized void answerPing() throws IOException {
+		if (this.ping != null && !this.closing && unsentBytes() == 0) {
+			this.output.writePong(ByteBuffer.wrap(this.ping));
+			this.ping = null;
 		}
 	}
 

@@ -23,6 +23,8 @@ public final class SocketSelector {
 
 	private static final long NANOS_PER_MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
+	private final Backlog backlog;
+
 	private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
 	private final Consumer<SelectionKey> onReady = (key) -> {
@@ -36,6 +38,14 @@ public final class SocketSelector {
 	private volatile @Nullable Thread loop;
 
 	private volatile boolean sleeping;
+
+	public SocketSelector(Backlog backlog) {
+		this.backlog = backlog;
+	}
+
+	Backlog backlog() {
+		return this.backlog;
+	}
 
 	/**
 	 * Serve the sockets that are ready. If none is, sleep until one is, the loop is woken

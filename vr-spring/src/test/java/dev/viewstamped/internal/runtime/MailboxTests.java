@@ -41,6 +41,19 @@ class MailboxTests {
 	private final Mailbox mailbox = new Mailbox(CONNECTION_BYTES);
 
 	@Test
+	void loopIsFarBehindAnEventUntilOneRoundReachesIt() {
+		for (int i = 0; i <= EventLoop.MAX_BATCH_SIZE; i++) {
+			this.mailbox.onClientMessage(1, new LocatePrimary(ID));
+		}
+		long position = this.mailbox.latestPosition();
+		assertThat(this.mailbox.isFarBehind(position)).isTrue();
+		this.mailbox.poll();
+		assertThat(this.mailbox.latestPosition()).isEqualTo(position);
+		this.mailbox.onClientMessage(2, new LocatePrimary(ID));
+		assertThat(this.mailbox.isFarBehind(position)).isFalse();
+	}
+
+	@Test
 	void peerMessagesAreRefusedBeyondTheLimitOfFourConnections() {
 		assertThat(this.mailbox.onPeerMessage(new Forward(HEADER, request(4 * CONNECTION_BYTES)))).isTrue();
 		assertThat(this.mailbox.onPeerMessage(new Forward(HEADER, request(1)))).isFalse();

@@ -234,7 +234,7 @@ class HostileConnectionTests {
 				socket.getInputStream().transferTo(OutputStream.nullOutputStream());
 			}
 		}
-		eventually().until(this::onlyPeerConnectionsRemain);
+		eventually().untilAsserted(this::assertThatOnlyPeerConnectionsRemain);
 		assertThatMessagesFlow();
 	}
 
@@ -252,17 +252,18 @@ class HostileConnectionTests {
 		}
 		// On a busy machine, the handshake may time out before a frame is read
 		assertThat(this.first.transport.counters().malformed()).isPositive();
-		eventually().until(this::onlyPeerConnectionsRemain);
+		eventually().untilAsserted(this::assertThatOnlyPeerConnectionsRemain);
 		assertThatMessagesFlow();
 	}
 
 	/**
-	 * Return whether only the connections between the two nodes remain. The limits are
-	 * fixed because a baseline taken earlier could be too low: a connection is usable
-	 * before the web server has registered it.
+	 * Assert that only the connections between the two nodes remain. The limits are fixed
+	 * because a baseline taken earlier could be too low: a connection is usable before
+	 * the web server has registered it.
 	 */
-	private boolean onlyPeerConnectionsRemain() {
-		return this.first.waitingConnections() <= (takesOver() ? 1 : 2) && SocketLoop.sockets() <= 4;
+	private void assertThatOnlyPeerConnectionsRemain() {
+		assertThat(this.first.waitingConnections()).as("in the web server").isLessThanOrEqualTo(takesOver() ? 1 : 2);
+		assertThat(SocketLoop.sockets()).as("in the selector").isLessThanOrEqualTo(4);
 	}
 
 	private Socket upgrade(String endpoint, byte[] trailingBytes, String... headers) throws IOException {

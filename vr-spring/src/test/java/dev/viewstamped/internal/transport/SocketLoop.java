@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SocketLoop {
 
-	static final SocketSelector SELECTOR = new SocketSelector();
+	static final SocketSelector SELECTOR = new SocketSelector(new CountedBacklog());
 
 	static {
 		Thread loop = new Thread(() -> {

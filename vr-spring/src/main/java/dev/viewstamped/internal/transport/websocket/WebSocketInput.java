@@ -73,7 +73,7 @@ public final class WebSocketInput {
 	 * Pass the next frame, or the next part of a long one, to a receiver.
 	 * @return {@code false} if more bytes must be read first
 	 */
-	public boolean parse(Receiver receiver) throws IOException {
+	public boolean parse(Receiver receiver) throws MalformedDataException {
 		Header current = (this.header != null) ? this.header : parseHeader(receiver);
 		this.header = current;
 		if (current == null) {
@@ -188,7 +188,7 @@ public final class WebSocketInput {
 		 * Called when a ping frame arrives.
 		 * @param content the payload to return in the pong
 		 */
-		void onPing(ByteBuffer content) throws IOException;
+		void onPing(ByteBuffer content);
 
 		/**
 		 * Called when a close frame arrives.

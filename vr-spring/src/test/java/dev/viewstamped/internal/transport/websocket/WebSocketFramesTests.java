@@ -372,7 +372,7 @@ class WebSocketFramesTests {
 		}
 
 		@Override
-		public void onPing(ByteBuffer content) throws IOException {
+		public void onPing(ByteBuffer content) {
 			this.pings.add(copy(content));
 		}
 
