@@ -49,8 +49,7 @@ final class ConnectAttempt {
 		String path = connection.role().isMember() ? "peer" : "client";
 		this.endpoint = URI.create(base + (base.toString().endsWith("/") ? "" : "/") + path);
 		this.secure = "wss".equals(base.getScheme());
-		this.socket = new ChannelSocket(SocketChannel.open(), ChannelSocket.EMPTY, () -> {
-		});
+		this.socket = new ChannelSocket(SocketChannel.open(), ChannelSocket.EMPTY, Runnable::run);
 	}
 
 	/**

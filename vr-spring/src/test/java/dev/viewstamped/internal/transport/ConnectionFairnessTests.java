@@ -222,8 +222,7 @@ class ConnectionFairnessTests {
 			try (ServerSocketChannel server = ServerSocketChannel.open()) {
 				server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 				this.channel = SocketChannel.open(server.getLocalAddress());
-				this.accepted = new ChannelSocket(server.accept(), ChannelSocket.EMPTY, () -> {
-				});
+				this.accepted = new ChannelSocket(server.accept(), ChannelSocket.EMPTY, Runnable::run);
 			}
 			channel().configureBlocking(false);
 			TransportContext shared = ConnectionFairnessTests.this.context;

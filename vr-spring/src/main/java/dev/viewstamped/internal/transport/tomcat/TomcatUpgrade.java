@@ -86,17 +86,16 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 		// Get the lock now, so that an incompatible Tomcat fails while a fallback is
 		// still possible
 		Lock lock = socketWrapper.getLock();
+		Consumer<Runnable> closer = (closeChannel) -> close(socketWrapper, lock, closeChannel);
 		if (channel instanceof SecureNioChannel secure) {
 			SSLEngine engine = jdkEngineOf(secure);
 			// Reading through Tomcat could leave half of a record in its buffer.
 			// The buffer is empty now, because a client waits for the response
-			return new TlsSocket(
-					new ChannelSocket(channel.getIOChannel(), ChannelSocket.EMPTY, () -> close(socketWrapper, lock)),
-					engine);
+			return new TlsSocket(new ChannelSocket(channel.getIOChannel(), ChannelSocket.EMPTY, closer), engine);
 		}
 		ByteBuffer prefetched = ByteBuffer.allocate(PREFETCH_BYTES);
 		socketWrapper.read(false, prefetched);
-		return new ChannelSocket(channel.getIOChannel(), copy(prefetched.flip()), () -> close(socketWrapper, lock));
+		return new ChannelSocket(channel.getIOChannel(), copy(prefetched.flip()), closer);
 	}
 
 	/**
@@ -117,11 +116,13 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 
 	/**
 	 * Close a connection. Taking the lock ensures that Tomcat has first registered the
-	 * connection where it checks for closed ones.
+	 * connection where it checks for closed ones. That includes closing the channel:
+	 * Tomcat's poller may notice it, and release the connection without the lock.
 	 */
-	private static void close(SocketWrapperBase<?> socketWrapper, Lock lock) {
+	private static void close(SocketWrapperBase<?> socketWrapper, Lock lock, Runnable closeChannel) {
 		lock.lock();
 		try {
+			closeChannel.run();
 			socketWrapper.close();
 		}
 		finally {

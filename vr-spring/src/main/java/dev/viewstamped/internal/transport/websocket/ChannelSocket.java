@@ -3,6 +3,7 @@ package dev.viewstamped.internal.transport.websocket;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.function.Consumer;
 
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
@@ -27,18 +28,20 @@ public final class ChannelSocket implements ByteSocket {
 
 	private ByteBuffer prefetched;
 
-	private final Runnable onClose;
+	private final Consumer<Runnable> closer;
 
 	private boolean drained;
 
 	/**
 	 * Take ownership of a channel.
 	 * @param prefetched the bytes that were already read from the channel
+	 * @param closer runs the task that closes the channel, and releases what belongs to
+	 * it
 	 */
-	public ChannelSocket(SocketChannel channel, ByteBuffer prefetched, Runnable onClose) {
+	public ChannelSocket(SocketChannel channel, ByteBuffer prefetched, Consumer<Runnable> closer) {
 		this.channel = channel;
 		this.prefetched = prefetched;
-		this.onClose = onClose;
+		this.closer = closer;
 	}
 
 	@Override
@@ -83,6 +86,10 @@ public final class ChannelSocket implements ByteSocket {
 
 	@Override
 	public void close() {
+		this.closer.accept(this::closeChannel);
+	}
+
+	private void closeChannel() {
 		try (SocketChannel closed = this.channel) {
 			// A registered channel stays open until its selectors run, and a loop may
 			// hang
@@ -93,7 +100,6 @@ public final class ChannelSocket implements ByteSocket {
 		catch (IOException ex) {
 			logger.debug("Failed to close a connection", ex);
 		}
-		this.onClose.run();
 	}
 
 }
