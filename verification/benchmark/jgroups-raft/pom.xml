@@ -26,6 +26,12 @@
 			<artifactId>jgroups-raft</artifactId>
 			<version>1.1.4.Final</version>
 		</dependency>
+		<dependency>
+			<!-- The version that Spring Boot manages for this library's rows. -->
+			<groupId>tools.jackson.core</groupId>
+			<artifactId>jackson-databind</artifactId>
+			<version>3.1.4</version>
+		</dependency>
 	</dependencies>
 
 </project>

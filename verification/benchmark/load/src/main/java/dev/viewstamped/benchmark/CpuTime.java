@@ -1,5 +1,8 @@
 package dev.viewstamped.benchmark;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -7,6 +10,10 @@ import java.util.List;
  * Measures the CPU time of processes across all their threads, in user and kernel mode.
  */
 public final class CpuTime {
+
+	private static final Path STATISTICS = Path.of("/proc/stat");
+
+	private static final double TICKS_PER_SECOND = 100;
 
 	private CpuTime() {
 	}
@@ -21,6 +28,19 @@ public final class CpuTime {
 
 	static double ownSeconds() {
 		return seconds(ProcessHandle.current());
+	}
+
+	/**
+	 * Return the time that all cores together have been idle or waiting for a disk.
+	 * @return the seconds, or NaN on systems other than Linux
+	 */
+	static double idleSeconds() throws IOException {
+		if (!Files.exists(STATISTICS)) {
+			return Double.NaN;
+		}
+		// cpu user nice system idle iowait ...
+		String[] ticks = Files.readAllLines(STATISTICS).get(0).split(" +");
+		return (Long.parseLong(ticks[4]) + Long.parseLong(ticks[5])) / TICKS_PER_SECOND;
 	}
 
 	private static double seconds(ProcessHandle process) {

@@ -1,5 +1,6 @@
 package dev.viewstamped.benchmark;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -43,12 +44,13 @@ final class Load {
 	 * Run the load.
 	 * @param measuring called when the measurement starts
 	 */
-	LoadResult run(Runnable measuring) throws InterruptedException {
+	LoadResult run(Runnable measuring) throws IOException, InterruptedException {
 		ExecutorService starters = Executors.newCachedThreadPool();
 		this.lanes.forEach((lane) -> starters.execute(lane::run));
 		Thread.sleep(1000L * this.spec.warmupSeconds());
 		double replicaCpu = CpuTime.seconds(this.spec.pids());
 		double loadCpu = CpuTime.ownSeconds();
+		double idle = CpuTime.idleSeconds();
 		Acknowledgements acknowledgements = new Acknowledgements();
 		measuring.run();
 		this.measured = acknowledgements;
@@ -60,13 +62,14 @@ final class Load {
 		acknowledgements.finish();
 		replicaCpu = CpuTime.seconds(this.spec.pids()) - replicaCpu;
 		loadCpu = CpuTime.ownSeconds() - loadCpu;
+		idle = CpuTime.idleSeconds() - idle;
 		this.stopping = true;
 		boolean drained = this.running.await(10, TimeUnit.SECONDS);
 		starters.shutdown();
 		if (this.firstFailure.get() != null) {
 			System.err.println("First failure: " + this.firstFailure.get());
 		}
-		return new LoadResult(acknowledgements.latency(), acknowledgements.elapsedSeconds(), replicaCpu, loadCpu,
+		return new LoadResult(acknowledgements.latency(), acknowledgements.elapsedSeconds(), replicaCpu, loadCpu, idle,
 				this.errors.sum(), this.violations.sum(), drained, acknowledgements.perSecond(),
 				acknowledgements.gap());
 	}

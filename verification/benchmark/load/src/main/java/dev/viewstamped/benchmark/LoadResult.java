@@ -19,6 +19,7 @@ import org.HdrHistogram.Histogram;
  * @param replicaCpuSeconds the CPU time of the replicas during the measurement
  * @param loadCpuSeconds the CPU time of the load generator's process during the
  * measurement
+ * @param idleSeconds the idle time of all cores during the measurement, or NaN if unknown
  * @param errors the number of failed operations
  * @param violations the number of replies with an unexpected version
  * @param drained whether all lanes finished
@@ -27,7 +28,7 @@ import org.HdrHistogram.Histogram;
  * @param gap the longest period without an acknowledgement
  */
 public record LoadResult(Histogram latency, double seconds, double replicaCpuSeconds, double loadCpuSeconds,
-		long errors, long violations, boolean drained, List<Long> perSecond, Gap gap) {
+		double idleSeconds, long errors, long violations, boolean drained, List<Long> perSecond, Gap gap) {
 
 	private static final long MAX_NANOS = 120_000_000_000L;
 
@@ -56,7 +57,27 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 	 * @return milliseconds per 1,000 operations
 	 */
 	public double replicaCpuMillisPerThousand() {
-		return this.replicaCpuSeconds * 1e6 / Math.max(1, this.latency.getTotalCount());
+		return millisPerThousand(this.replicaCpuSeconds);
+	}
+
+	/**
+	 * Return the CPU cost of the load generator, which includes the system's client.
+	 * @return milliseconds per 1,000 operations
+	 */
+	public double loadCpuMillisPerThousand() {
+		return millisPerThousand(this.loadCpuSeconds);
+	}
+
+	private double millisPerThousand(double cpuSeconds) {
+		return cpuSeconds * 1e6 / Math.max(1, this.latency.getTotalCount());
+	}
+
+	/**
+	 * Return how many cores were idle on average.
+	 * @return the number of cores, or NaN if unknown
+	 */
+	public double idleCores() {
+		return this.idleSeconds / this.seconds;
 	}
 
 	/**
@@ -68,10 +89,10 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 		String histogram = Base64.getEncoder().encodeToString(Arrays.copyOf(buffer.array(), length));
 		String counts = this.perSecond.stream().map(String::valueOf).collect(Collectors.joining(","));
 		return String.format(Locale.ROOT,
-				"latency=%s seconds=%f replicaCpu=%f loadCpu=%f errors=%d violations=%d drained=%b perSecond=%s "
-						+ "gapStart=%d gapEnd=%d",
-				histogram, this.seconds, this.replicaCpuSeconds, this.loadCpuSeconds, this.errors, this.violations,
-				this.drained, counts, this.gap.startMicros(), this.gap.endMicros());
+				"latency=%s seconds=%f replicaCpu=%f loadCpu=%f idle=%f errors=%d violations=%d drained=%b "
+						+ "perSecond=%s gapStart=%d gapEnd=%d",
+				histogram, this.seconds, this.replicaCpuSeconds, this.loadCpuSeconds, this.idleSeconds, this.errors,
+				this.violations, this.drained, counts, this.gap.startMicros(), this.gap.endMicros());
 	}
 
 	/**
@@ -83,8 +104,8 @@ public record LoadResult(Histogram latency, double seconds, double replicaCpuSec
 		List<Long> perSecond = Arrays.stream(fields.get("perSecond").split(",")).map(Long::valueOf).toList();
 		return new LoadResult(histogram(fields.get("latency")), Double.parseDouble(fields.get("seconds")),
 				Double.parseDouble(fields.get("replicaCpu")), Double.parseDouble(fields.get("loadCpu")),
-				Long.parseLong(fields.get("errors")), Long.parseLong(fields.get("violations")),
-				Boolean.parseBoolean(fields.get("drained")), perSecond,
+				Double.parseDouble(fields.get("idle")), Long.parseLong(fields.get("errors")),
+				Long.parseLong(fields.get("violations")), Boolean.parseBoolean(fields.get("drained")), perSecond,
 				new Gap(Long.parseLong(fields.get("gapStart")), Long.parseLong(fields.get("gapEnd"))));
 	}
 

@@ -36,17 +36,10 @@ public record Operation(int lane, int index, String key, String value, byte[] ke
 	}
 
 	/**
-	 * Return the combined length of the key and value.
-	 */
-	public int commandBytes() {
-		return this.keyBytes.length + this.valueBytes.length;
-	}
-
-	/**
 	 * Return the concatenated key and value, for systems that replicate bytes.
 	 */
 	public byte[] command() {
-		byte[] command = new byte[commandBytes()];
+		byte[] command = new byte[this.keyBytes.length + this.valueBytes.length];
 		System.arraycopy(this.keyBytes, 0, command, 0, this.keyBytes.length);
 		System.arraycopy(this.valueBytes, 0, command, this.keyBytes.length, this.valueBytes.length);
 		return command;

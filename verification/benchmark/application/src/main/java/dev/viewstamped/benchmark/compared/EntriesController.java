@@ -1,6 +1,7 @@
 package dev.viewstamped.benchmark.compared;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandRejectedException;
@@ -58,7 +59,12 @@ class EntriesController {
 	@PostMapping("/heap")
 	long heap() {
 		System.gc();
-		return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+		// Unlike the current usage, this excludes what a load has allocated since
+		return ManagementFactory.getMemoryPoolMXBeans()
+			.stream()
+			.filter((pool) -> pool.getType() == MemoryType.HEAP)
+			.mapToLong((pool) -> pool.getCollectionUsage().getUsed())
+			.sum();
 	}
 
 	@ExceptionHandler({ CommandRejectedException.class, ReplicaUnavailableException.class,

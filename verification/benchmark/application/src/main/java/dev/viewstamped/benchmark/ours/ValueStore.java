@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
  * The replicated map.
  */
 @Component
-class ValueStore {
+public class ValueStore {
 
 	private final ReplicatedMap<String, StoredValue> values;
 

@@ -25,7 +25,7 @@ import io.netty.handler.flush.FlushConsolidationHandler;
 /**
  * A client of {@link EdgeServer}. Each connection attempt targets the next replica.
  */
-public final class EdgeKv implements Kv {
+public class EdgeKv implements Kv {
 
 	private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 
@@ -77,15 +77,17 @@ public final class EdgeKv implements Kv {
 		CompletableFuture<Long> reply = new CompletableFuture<>();
 		this.pending.put(id, reply);
 		Channel channel = this.channels[operation.lane() % this.channels.length];
-		int length = Long.BYTES + operation.commandBytes();
-		ByteBuf frame = channel.alloc()
-			.buffer(Integer.BYTES + length)
-			.writeInt(length)
-			.writeLong(id)
-			.writeBytes(operation.keyBytes())
-			.writeBytes(operation.valueBytes());
-		channel.writeAndFlush(frame, channel.voidPromise());
+		ByteBuf frame = channel.alloc().buffer().writeInt(0).writeLong(id);
+		writeCommand(operation, frame);
+		channel.writeAndFlush(frame.setInt(0, frame.readableBytes() - Integer.BYTES), channel.voidPromise());
 		return reply;
+	}
+
+	/**
+	 * Append the command for an operation to a request.
+	 */
+	protected void writeCommand(Operation operation, ByteBuf frame) {
+		frame.writeBytes(operation.keyBytes()).writeBytes(operation.valueBytes());
 	}
 
 	@Override

@@ -1,6 +1,8 @@
 package dev.viewstamped.benchmark.jgroups;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import dev.viewstamped.benchmark.Parent;
 import dev.viewstamped.benchmark.Settings;
@@ -21,7 +23,7 @@ public final class RaftReplica {
 
 	/**
 	 * Start a member.
-	 * @param args the member ID
+	 * @param args the member ID, optionally followed by {@code json}
 	 * @throws Exception if it cannot join the cluster
 	 */
 	public static void main(String[] args) throws Exception {
@@ -33,18 +35,20 @@ public final class RaftReplica {
 						Settings.port(FIRST_PEER_PORT + 1), Settings.port(FIRST_PEER_PORT + 2)));
 		System.setProperty("peer.data", Settings.data().toString());
 		JChannel channel = new JChannel("jgroups-raft.xml").name(args[0]);
-		RaftHandle raft = new RaftHandle(channel, new StoreMachine());
+		boolean json = List.of(args).contains("json");
+		RaftHandle raft = new RaftHandle(channel, json ? new JsonMachine() : new StoreMachine());
+		Function<byte[], Long> version = json ? JsonMachine::version : Store::version;
 		raft.raftId(args[0]);
 		channel.connect("benchmark");
-		EdgeServer.start(Settings.port(id), (command) -> set(raft, command));
+		EdgeServer.start(Settings.port(id), (command) -> set(raft, command, version));
 	}
 
-	private static CompletableFuture<Long> set(RaftHandle raft, byte[] command) {
+	private static CompletableFuture<Long> set(RaftHandle raft, byte[] command, Function<byte[], Long> version) {
 		if (!raft.isLeader()) {
 			return CompletableFuture.completedFuture(EdgeServer.CANNOT_SERVE);
 		}
 		try {
-			return raft.setAsync(command, 0, command.length).thenApply(Store::version);
+			return raft.setAsync(command, 0, command.length).thenApply(version);
 		}
 		catch (Exception ex) {
 			return CompletableFuture.failedFuture(ex);

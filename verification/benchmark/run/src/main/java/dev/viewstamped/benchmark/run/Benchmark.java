@@ -93,6 +93,9 @@ public final class Benchmark {
 				attempt(row.name(), () -> measureFault(row, number));
 			}
 		}
+		if (plan.hasIdleCost()) {
+			attempt(IdleCost.NAME, this::measureIdleCost);
+		}
 		if (plan.hasOrderCost()) {
 			attempt(OrderCost.NAME, () -> OrderCost.measure(this.options, this.results));
 		}
@@ -134,28 +137,36 @@ public final class Benchmark {
 		LoadResult result = turn.result();
 		add(series, turn.number(), result,
 				Map.of(Metric.P50, result.micros(50), Metric.P99, result.micros(99), Metric.P999, result.micros(99.9),
-						Metric.REPLICA_CPU, result.replicaCpuMillisPerThousand(), Metric.SLOWEST_SECOND,
-						(double) Collections.min(result.perSecond()), Metric.IDLE_CPU, 100 * turn.idleCores()));
+						Metric.REPLICA_CPU, result.replicaCpuMillisPerThousand(), Metric.GENERATOR_CPU,
+						result.loadCpuMillisPerThousand(), Metric.IDLE_CORES, result.idleCores(), Metric.SLOWEST_SECOND,
+						(double) Collections.min(result.perSecond()), Metric.IDLE_CPU, 100 * turn.waitingCores()));
+	}
+
+	private void measureIdleCost() throws IOException, InterruptedException {
+		Row row = new Rows().get("client");
+		IdleCost cost = IdleCost.measure(row, List.of(this.options)).get(0);
+		Series series = new Series(IdleCost.NAME, row.name(), 0);
+		this.results.add(series, 1, Metric.MILLICORES, cost.millicores());
+		this.results.add(series, 1, Metric.WAKE_UPS, cost.wakeUps());
 	}
 
 	private void measureFault(Row row, int round) throws IOException, InterruptedException {
 		try (Cluster cluster = new Cluster(row, this.options)) {
 			cluster.burnIn(List.of(FAULT_CLIENTS));
 			Child primary = cluster.findPrimary();
-			long[] faultMicros = new long[1];
-			LoadResult result = cluster.load(FAULT_CLIENTS, this.options.warmupSeconds(),
-					Math.max(FAULT_SECONDS, this.options.seconds()), () -> {
-						Thread.sleep(MILLIS_BEFORE_FAULT);
-						faultMicros[0] = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
-						switch (row.fault()) {
-							case KILL -> primary.kill();
-							case FREEZE -> primary.freeze();
-							case TERMINATE -> primary.terminate();
-							case NONE -> throw new IllegalStateException("Row " + row.name() + " has no fault");
-						}
-					});
+			cluster.startLoad(FAULT_CLIENTS, this.options.warmupSeconds(),
+					Math.max(FAULT_SECONDS, this.options.seconds()));
+			Thread.sleep(MILLIS_BEFORE_FAULT);
+			long faultMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
+			switch (row.fault()) {
+				case KILL -> primary.kill();
+				case FREEZE -> primary.freeze();
+				case TERMINATE -> primary.terminate();
+				case NONE -> throw new IllegalStateException("Row " + row.name() + " has no fault");
+			}
+			LoadResult result = cluster.awaitLoad();
 			add(new Series(FAULTS, row.name(), FAULT_CLIENTS), round, result, Map.of(Metric.GAP, result.gap().millis(),
-					Metric.RECOVERY, Math.max(0, result.gap().endMicros() - faultMicros[0]) / MICROS_PER_MILLI));
+					Metric.RECOVERY, Math.max(0, result.gap().endMicros() - faultMicros) / MICROS_PER_MILLI));
 		}
 	}
 

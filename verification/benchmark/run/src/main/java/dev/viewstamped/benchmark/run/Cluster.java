@@ -1,11 +1,14 @@
 package dev.viewstamped.benchmark.run;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.benchmark.CpuTime;
@@ -25,6 +28,9 @@ final class Cluster implements AutoCloseable {
 	private static final int START_SECONDS = 180;
 
 	private static final int MARGIN_SECONDS = 240;
+
+	/** The slowest rate at which the first load may create the keys of a row. */
+	private static final int MIN_KEYS_IN_SECOND = 2000;
 
 	private static final int FEW_CLIENTS = 64;
 
@@ -60,6 +66,8 @@ final class Cluster implements AutoCloseable {
 	private final List<String> flags = new ArrayList<>();
 
 	private int runs;
+
+	private int loadSeconds;
 
 	Cluster(Row row, Options options) throws IOException, InterruptedException {
 		this.row = row;
@@ -108,6 +116,10 @@ final class Cluster implements AutoCloseable {
 		return replica;
 	}
 
+	Endpoint endpoint(int id) {
+		return new Endpoint(this.options.port() + id);
+	}
+
 	Child replica(int id) {
 		return this.replicas.get(id);
 	}
@@ -124,7 +136,8 @@ final class Cluster implements AutoCloseable {
 	 * available, because only the durable rows use fsync.
 	 */
 	private static Path directory(Row row, Options options) throws IOException {
-		return Files.createTempDirectory(row.isOnDisk() ? options.output() : options.data(), "vr-benchmark-");
+		return Files.createTempDirectory(Files.createDirectories(row.isOnDisk() ? options.output() : options.data()),
+				"vr-benchmark-");
 	}
 
 	private List<String> command(List<String> extraFlags) throws IOException {
@@ -166,7 +179,7 @@ final class Cluster implements AutoCloseable {
 			.distinct()
 			.sorted(Comparator.reverseOrder())
 			.toList();
-		Compilers compilers = new Compilers(processes().map(Child::pid).toList());
+		ThreadCounter compilers = ThreadCounter.compilerNanos(processes().map(Child::pid).toList());
 		boolean compiling = true;
 		for (int i = 0; i < least || compiling && i < most; i++) {
 			long wrong = load(numbers.get(i % numbers.size()), 0, seconds).violations();
@@ -174,7 +187,7 @@ final class Cluster implements AutoCloseable {
 				throw new IllegalStateException(
 						"%d wrong results in the burn-in of '%s'".formatted(wrong, this.row.name()));
 			}
-			compiling = compilers.takenSeconds() > COMPILING * seconds;
+			compiling = compilers.increase() > COMPILING * TimeUnit.SECONDS.toNanos(seconds);
 		}
 		awaitIdle();
 	}
@@ -206,25 +219,52 @@ final class Cluster implements AutoCloseable {
 	}
 
 	LoadResult load(int clients, int warmupSeconds, int seconds) throws InterruptedException {
-		return load(clients, warmupSeconds, seconds, () -> {
-		});
+		startLoad(clients, warmupSeconds, seconds);
+		return awaitLoad();
 	}
 
 	/**
-	 * Generate load and measure it.
+	 * Start a load, and return when its measurement begins.
 	 * @param clients the number of closed-loop clients
 	 * @param warmupSeconds the duration of the warm-up
 	 * @param seconds the duration of the measurement
-	 * @param meanwhile an action to run once the measurement has started
 	 */
-	LoadResult load(int clients, int warmupSeconds, int seconds, Meanwhile meanwhile) throws InterruptedException {
-		List<Long> replicaPids = this.replicas.stream().flatMap(Child::pids).toList();
+	void startLoad(int clients, int warmupSeconds, int seconds) throws InterruptedException {
+		this.loadSeconds = seconds;
 		this.generator.tell(new LoadSpec(this.row.kv(), "%08x".formatted(++this.runs), clients, this.row.keys(),
-				warmupSeconds, seconds, replicaPids)
+				warmupSeconds, seconds, replicaPids())
 			.format());
-		this.generator.await("measuring", MARGIN_SECONDS + warmupSeconds, this::checkAlive);
-		meanwhile.run();
-		return LoadResult.parse(this.generator.await("result", MARGIN_SECONDS + seconds));
+		this.generator.await("measuring", MARGIN_SECONDS + this.row.keys() / MIN_KEYS_IN_SECOND + warmupSeconds,
+				this::checkAlive);
+	}
+
+	/**
+	 * Wait for the end of the load that was started last.
+	 */
+	LoadResult awaitLoad() throws InterruptedException {
+		return LoadResult.parse(this.generator.await("result", MARGIN_SECONDS + this.loadSeconds));
+	}
+
+	List<Long> replicaPids() {
+		return this.replicas.stream().flatMap(Child::pids).toList();
+	}
+
+	/**
+	 * Return the size of the largest data directory of a replica of this library.
+	 */
+	long diskBytes() {
+		return IntStream.range(0, Settings.REPLICAS)
+			.mapToLong((id) -> bytes(this.data.resolve("member-" + id).toFile()))
+			.max()
+			.orElseThrow();
+	}
+
+	/**
+	 * Unlike {@link Files#walk}, this tolerates files that are deleted meanwhile.
+	 */
+	private static long bytes(File file) {
+		File[] children = file.listFiles();
+		return (children != null) ? Stream.of(children).mapToLong(Cluster::bytes).sum() : file.length();
 	}
 
 	/**
@@ -254,16 +294,6 @@ final class Cluster implements AutoCloseable {
 				Files.delete(file);
 			}
 		}
-	}
-
-	/**
-	 * An action that runs during a measurement.
-	 */
-	@FunctionalInterface
-	interface Meanwhile {
-
-		void run() throws InterruptedException;
-
 	}
 
 }

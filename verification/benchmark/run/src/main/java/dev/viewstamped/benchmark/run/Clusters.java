@@ -23,6 +23,22 @@ final class Clusters implements AutoCloseable {
 	 * @param clients the numbers of clients that will be measured
 	 */
 	Cluster warm(Row row, Options options, List<Integer> clients) throws IOException, InterruptedException {
+		Running found = find(row, options);
+		if (found.warmRows().add(row)) {
+			found.cluster().use(row);
+			found.cluster().burnIn(clients);
+		}
+		return found.cluster();
+	}
+
+	/**
+	 * Return a cluster for a row without a burn-in, and start it if necessary.
+	 */
+	Cluster start(Row row, Options options) throws IOException, InterruptedException {
+		return find(row, options).cluster();
+	}
+
+	private Running find(Row row, Options options) throws IOException, InterruptedException {
 		Running found = this.running.stream()
 			.filter((candidate) -> candidate.systems().equals(options.systems())
 					&& candidate.setup().equals(row.setup()))
@@ -34,11 +50,7 @@ final class Clusters implements AutoCloseable {
 					new Cluster(row, options.withPortPlus(slot * Cluster.PORTS)), new HashSet<>());
 			this.running.add(found);
 		}
-		if (found.warmRows().add(row)) {
-			found.cluster().use(row);
-			found.cluster().burnIn(clients);
-		}
-		return found.cluster();
+		return found;
 	}
 
 	private int freeSlot() {

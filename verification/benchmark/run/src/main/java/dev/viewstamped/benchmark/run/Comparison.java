@@ -86,11 +86,12 @@ public final class Comparison {
 			builds.put(build, this.options.at(Path.of(System.getProperty("bench." + build.label())),
 					this.options.output().resolve(build.label() + "-" + round)));
 		}
-		trial.measure(builds, (build) -> (figure, value, limit) -> {
-			System.out.printf(Locale.ROOT, "  %s, %s: %.2f%n", build.label(), figure, value);
-			this.figures.computeIfAbsent(name + figure, (key) -> new ComparedFigure(name, figure, limit))
-				.add(build, value);
-		});
+		trial.measure(builds, (build) -> (figure, value, limit) -> add(name, build, figure, value, limit));
+	}
+
+	private synchronized void add(String name, Build build, String figure, double value, Limit limit) {
+		System.out.printf(Locale.ROOT, "  %s, %s: %.2f%n", build.label(), figure, value);
+		this.figures.computeIfAbsent(name + figure, (key) -> new ComparedFigure(name, figure, limit)).add(build, value);
 	}
 
 	private void report(String machine) throws IOException {

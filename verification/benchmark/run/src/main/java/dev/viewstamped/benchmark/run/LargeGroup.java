@@ -17,7 +17,7 @@ import dev.viewstamped.benchmark.Settings;
 /**
  * A group whose state has many entries.
  */
-final class LargeGroup implements AutoCloseable {
+final class LargeGroup {
 
 	private static final int ENTRIES_IN_COMMAND = 300;
 
@@ -37,45 +37,35 @@ final class LargeGroup implements AutoCloseable {
 
 	private final List<Endpoint> endpoints;
 
-	private final long entries;
-
 	private long writes;
 
 	/**
-	 * Start an empty group.
-	 * @param options the build and its location
-	 * @param name the name of its log files
-	 * @param entries the number of entries that it will hold
+	 * Wait until a group is ready.
+	 * @param cluster its processes, which the caller closes
 	 */
-	LargeGroup(Options options, String name, long entries) throws Exception {
-		Row row = Trials.row(name, "");
-		this.entries = entries;
-		this.cluster = new Cluster(row, options);
-		this.endpoints = IntStream.range(0, Settings.REPLICAS)
-			.mapToObj((id) -> new Endpoint(options.port() + id))
-			.toList();
-		try {
-			for (Endpoint endpoint : this.endpoints) {
-				await(endpoint::isReady);
-			}
-		}
-		catch (Exception ex) {
-			close();
-			throw ex;
+	LargeGroup(Cluster cluster) throws Exception {
+		this.cluster = cluster;
+		this.endpoints = IntStream.range(0, Settings.REPLICAS).mapToObj(cluster::endpoint).toList();
+		awaitReady();
+	}
+
+	private void awaitReady() throws Exception {
+		for (Endpoint endpoint : this.endpoints) {
+			await(endpoint::isReady);
 		}
 	}
 
 	/**
-	 * Insert all entries. Each command writes keys that are far apart.
+	 * Insert entries. Each command writes keys that are far apart.
 	 */
-	void fill() throws Exception {
-		int commands = (int) Math.max(1, this.entries / ENTRIES_IN_COMMAND);
+	void fill(long entries) throws Exception {
+		int commands = (int) Math.max(1, entries / ENTRIES_IN_COMMAND);
 		List<Integer> order = new ArrayList<>(IntStream.range(0, commands).boxed().toList());
 		Collections.shuffle(order, new Random(1));
 		ExecutorService writers = Executors.newFixedThreadPool(WRITERS);
 		try {
 			ExecutorCompletionService<Void> puts = new ExecutorCompletionService<>(writers);
-			order.forEach((first) -> puts.submit(() -> put(first, commands)));
+			order.forEach((first) -> puts.submit(() -> put(first, commands, entries)));
 			for (int i = 0; i < commands; i++) {
 				puts.take().get();
 			}
@@ -83,11 +73,11 @@ final class LargeGroup implements AutoCloseable {
 		finally {
 			writers.shutdownNow();
 		}
-		check("entries", this.entries, writer().get("/entries"));
+		check("entries", entries, writer().get("/entries"));
 	}
 
-	private Void put(int first, int step) throws Exception {
-		long count = (this.entries - first + step - 1) / step;
+	private Void put(int first, int step, long entries) throws Exception {
+		long count = (entries - first + step - 1) / step;
 		// Retry if the group is busy
 		await(() -> writer().post("/entries?first=%d&step=%d&count=%d".formatted(first, step, count)) > 0);
 		return null;
@@ -154,6 +144,7 @@ final class LargeGroup implements AutoCloseable {
 	 * @return the time that it took to become ready
 	 */
 	Taken restartBackup() throws Exception {
+		awaitReady();
 		long present = writer().get("/entries");
 		int id = find("backup");
 		Endpoint endpoint = this.endpoints.get(id);
@@ -202,11 +193,6 @@ final class LargeGroup implements AutoCloseable {
 
 	private static double secondsSince(long startNanos) {
 		return (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
-	}
-
-	@Override
-	public void close() throws IOException {
-		this.cluster.close();
 	}
 
 	/**

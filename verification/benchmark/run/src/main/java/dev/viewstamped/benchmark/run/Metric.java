@@ -23,11 +23,23 @@ enum Metric {
 	/** The CPU time of all replicas. */
 	REPLICA_CPU("replica CPU ms/1,000"),
 
+	/** The CPU time of the load generator. */
+	GENERATOR_CPU("generator CPU ms/1,000"),
+
+	/** The cores that nothing used. */
+	IDLE_CORES("idle cores"),
+
 	/** The operations in the slowest second. */
 	SLOWEST_SECOND("slowest second"),
 
 	/** The CPU that the waiting clusters used. */
 	IDLE_CPU("idle clusters % of a core"),
+
+	/** The CPU that one replica uses without load. */
+	MILLICORES("millicores per replica"),
+
+	/** The context switches of one replica without load. */
+	WAKE_UPS("wake-ups/s per replica"),
 
 	/** The time from a fault to the end of the longest gap. */
 	RECOVERY("fault to end of the gap ms"),

@@ -28,6 +28,8 @@ final class Plan {
 
 	private final List<Row> faults = new ArrayList<>();
 
+	private boolean idleCost;
+
 	private boolean orderCost;
 
 	Plan(Options options) {
@@ -40,6 +42,9 @@ final class Plan {
 			}
 			else if (standard.containsKey(name)) {
 				this.lineups.add(standard.get(name));
+			}
+			else if (name.equals(IdleCost.NAME)) {
+				this.idleCost = ThreadCounter.isAvailable();
 			}
 			else if (name.equals(OrderCost.NAME)) {
 				this.orderCost = true;
@@ -54,7 +59,7 @@ final class Plan {
 	}
 
 	private List<String> all() {
-		return Stream.concat(this.rows.names().stream(), Stream.of(OrderCost.NAME)).toList();
+		return Stream.concat(this.rows.names().stream(), Stream.of(IdleCost.NAME, OrderCost.NAME)).toList();
 	}
 
 	private Map<String, Lineup> standardLineups(List<Integer> clients) {
@@ -62,7 +67,7 @@ final class Plan {
 		List<Integer> both = Stream.concat(clients.stream(), listening.stream()).distinct().toList();
 		Map<String, Lineup> standard = new LinkedHashMap<>();
 		Stream
-			.of(lineup(MEMORY, clients, "client", "jgroups-raft", "sofajraft"),
+			.of(lineup(MEMORY, clients, "client", "jgroups-raft", "jgroups-raft-json", "sofajraft"),
 					lineup(FEATURES, both, "client").with(this.rows.get("client-tls"), clients)
 						.with(this.rows.get("client-listeners"), listening),
 					lineup(VALUES, List.of(64), "client", "order-record", "order-class", "client-1m"),
@@ -105,6 +110,10 @@ final class Plan {
 	 */
 	List<Row> faults() {
 		return this.faults;
+	}
+
+	boolean hasIdleCost() {
+		return this.idleCost;
 	}
 
 	boolean hasOrderCost() {

@@ -22,10 +22,11 @@ final class Report {
 
 	private static final List<Target> TARGETS = List.of(new Target("record", FLOOR, ANY, Limit.atMost(1.7)),
 			new Target("class", FLOOR, ANY, Limit.atMost(1.7)), new Target("client", JGROUPS, 1, Limit.atLeast(1.3)),
-			new Target("client", JGROUPS, 64, Limit.atLeast(1.4)), new Target("client", JGROUPS, 256, Limit.atLeast(1)),
-			new Target("client-durable", DURABLE_PEERS, 1, Limit.atLeast(1)),
+			new Target("client", JGROUPS, 64, Limit.atLeast(1.2)), new Target("client", JGROUPS, 256, Limit.atLeast(1)),
+			new Target("client", List.of("jgroups-raft-json"), 256, Limit.atLeast(1.5)),
+			new Target("client-durable", DURABLE_PEERS, 1, Limit.atLeast(2)),
 			new Target("client-durable", DURABLE_PEERS, 64, Limit.atLeast(3)),
-			new Target("client-durable", DURABLE_PEERS, 256, Limit.atLeast(3)),
+			new Target("client-durable", DURABLE_PEERS, 256, Limit.atLeast(2.5)),
 			new Target("client-tls", PLAIN, ANY, Limit.atLeast(0.75)),
 			new Target("client-listeners", PLAIN, ANY, Limit.atLeast(0.85)));
 

@@ -57,7 +57,13 @@ final class Results {
 		Files.write(file, lines);
 	}
 
+	/**
+	 * Add a value, unless it is NaN, which means that this machine cannot measure it.
+	 */
 	void add(Series series, int turn, Metric metric, double value) {
+		if (Double.isNaN(value)) {
+			return;
+		}
 		this.values.computeIfAbsent(series, (key) -> new EnumMap<>(Metric.class))
 			.computeIfAbsent(metric, (key) -> new TreeMap<>())
 			.put(turn, value);

@@ -50,6 +50,9 @@ final class Rows {
 				"SOFAJRaft 1.3.15.bugfix; newest 100,000 entries in memory; its RPC client, one connection");
 		row("jgroups-raft", "jgroups-raft", "jgroups.RaftReplica", "edge.EdgeKv",
 				"jgroups-raft 1.1.4; InMemoryLog, snapshot at 30 MB; no client of its own, so 4 plain TCP connections to the leader");
+		row("jgroups-raft-json", "jgroups-raft", "jgroups.RaftReplica", "jgroups.JsonKv",
+				"jgroups-raft, with the command and the result through Jackson, and a sorted map of records")
+			.arguments("json");
 		row("etcd", "etcd", "etcd.EtcdReplica", "etcd.EtcdKv",
 				"the installed etcd with its defaults, which sync; jetcd 0.8.7, 4 connections to the leader")
 			.needs("etcd", "etcd-server")

@@ -12,7 +12,7 @@ interface Trial {
 	/**
 	 * Measure one round.
 	 * @param builds the location and measurement options of each build
-	 * @param figures the result collector of each build
+	 * @param figures the result collector of each build, which any thread may call
 	 * @throws Exception if the trial fails
 	 */
 	void measure(Map<Build, Options> builds, Function<Build, Figures> figures) throws Exception;

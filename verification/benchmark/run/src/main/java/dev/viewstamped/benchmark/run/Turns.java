@@ -71,9 +71,9 @@ final class Turns {
 		long start = System.nanoTime();
 		cluster.use(entrant.row());
 		LoadResult result = cluster.load(clients, this.options.warmupSeconds(), this.options.seconds());
-		double idleCores = (CpuTime.seconds(others) - cpuSeconds) * NANOS_PER_SECOND / (System.nanoTime() - start);
+		double waitingCores = (CpuTime.seconds(others) - cpuSeconds) * NANOS_PER_SECOND / (System.nanoTime() - start);
 		cluster.checkAlive();
-		entrant.results().accept(new Turn(turn, clients, result, idleCores));
+		entrant.results().accept(new Turn(turn, clients, result, waitingCores));
 		cluster.awaitIdle();
 	}
 
@@ -83,9 +83,9 @@ final class Turns {
 	 * @param number the number of the turn, from 1
 	 * @param clients the number of clients
 	 * @param result the result
-	 * @param idleCores the number of cores that the waiting clusters used meanwhile
+	 * @param waitingCores the number of cores that the waiting clusters used meanwhile
 	 */
-	record Turn(int number, int clients, LoadResult result, double idleCores) {
+	record Turn(int number, int clients, LoadResult result, double waitingCores) {
 
 	}
 

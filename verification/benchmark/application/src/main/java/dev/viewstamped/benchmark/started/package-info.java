@@ -1,0 +1,4 @@
+/**
+ * An application whose start is measured.
+ */
+package dev.viewstamped.benchmark.started;
