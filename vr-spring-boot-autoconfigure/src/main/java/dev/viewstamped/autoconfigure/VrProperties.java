@@ -275,9 +275,9 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	/**
 	 * Checkpoint settings.
 	 *
-	 * @param interval Number of operations between checkpoints. Must be the same on all
-	 * members. The size of the log can also trigger a checkpoint, and a checkpoint is
-	 * deferred if it would follow the previous one too closely.
+	 * @param interval Number of operations after which the log is truncated and a
+	 * checkpoint is due. Must be the same on all members. A state above 1MB gets a
+	 * checkpoint only when one is needed.
 	 */
 	public record Checkpoint(@DefaultValue("1000") int interval) {
 
@@ -287,11 +287,11 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * Log retention limits.
 	 *
 	 * @param maxEntries Maximum number of log entries to retain for lagging members,
-	 * beyond those that the two latest checkpoints require. Up to ten times as many are
+	 * beyond those of the last two checkpoint intervals. Up to ten times as many are
 	 * retained during a state transfer.
 	 * @param maxSize Maximum total size of the log entries to retain for lagging members,
-	 * beyond those that the two latest checkpoints require. The value is capped at 1/32
-	 * of the heap, or at 8MB if the heap is small. More may be retained during a state
+	 * beyond those of the last two checkpoint intervals. The value is capped at 1/32 of
+	 * the heap, or at 8MB if the heap is small. More may be retained during a state
 	 * transfer.
 	 */
 	public record Log(@DefaultValue("100000") int maxEntries, @DefaultValue("32MB") DataSize maxSize) {

@@ -272,7 +272,8 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 		int pageBytes = (int) (stateBytes / 100)
 				+ ((random.nextInt(3) == 0) ? random.nextInt(50, 500) : random.nextInt(500, 20_000));
 		return new CheckpointOptions(random.nextInt(3, 61), intervalBytes, intervalNanos, random.nextInt(0, 51),
-				retainedBytes, maxLogBytes(seed), pageBytes);
+				retainedBytes, maxLogBytes(seed), pageBytes, random.nextBoolean() ? 0 : Long.MAX_VALUE,
+				random.nextBoolean() ? random.nextLong(timeoutNanos, 20 * timeoutNanos) : Long.MAX_VALUE);
 	}
 
 	private static long maxLogBytes(long seed) {

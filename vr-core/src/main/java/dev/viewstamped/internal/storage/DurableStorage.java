@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.DiskStatus;
@@ -71,10 +72,6 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	private long submittedBytes;
 
 	private long bytesAtOffer;
-
-	private @Nullable Checkpoint latest;
-
-	private long bytesAtLatest;
 
 	private boolean commitUnwritten;
 
@@ -207,7 +204,6 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		this.hasState = true;
 		add(new StorageQueue.Replace(checkpoint.opNumber(), checkpoint, suffix, persistentState));
 		this.bytesAtOffer = this.submittedBytes;
-		this.latest = null;
 	}
 
 	@Override
@@ -215,51 +211,56 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
 		add(new StorageQueue.Rewrite(new StorageQueue.Replace(base, checkpoint, suffix, persistentState)));
 		this.bytesAtOffer = this.submittedBytes;
-		this.latest = null;
+	}
+
+	@Override
+	public boolean wantsCheckpoint() {
+		StorageWorker current = this.worker;
+		return current != null && isWorthWriting(current, CHECKPOINT_DIVISOR) && !current.isWriting();
 	}
 
 	@Override
 	public void checkpoint(Checkpoint checkpoint) {
-		this.latest = checkpoint;
-		this.bytesAtLatest = this.submittedBytes;
 		StorageWorker current = this.worker;
-		if (current != null && !isStopped() && this.hasState && isWorthWriting(current, CHECKPOINT_DIVISOR)
-				&& current.beginWriting(0)) {
+		if (current != null && isWorthWriting(current, CHECKPOINT_DIVISOR) && current.beginWriting(0)) {
 			offer(checkpoint);
 		}
 	}
 
 	private boolean isWorthWriting(StorageWorker current, int divisor) {
-		return this.bytesAtLatest - this.bytesAtOffer >= Math.max(this.options.checkpointBytes(),
-				current.latestFileBytes() / divisor);
+		return this.hasState && !isStopped() && this.submittedBytes - this.bytesAtOffer >= Math
+			.max(this.options.checkpointBytes(), current.latestFileBytes() / divisor);
 	}
 
 	private void offer(Checkpoint checkpoint) {
-		this.bytesAtOffer = this.bytesAtLatest;
+		this.bytesAtOffer = this.submittedBytes;
 		this.queue.add(new StorageQueue.Offer(checkpoint));
 		scheduleWrite();
 	}
 
 	/**
-	 * Write the latest checkpoint to speed up the next start, unless there is little log
-	 * to replay after the checkpoint on disk. Call this during a graceful shutdown, after
+	 * Write a last checkpoint to speed up the next start, unless there is little log to
+	 * replay after the checkpoint on disk. Call this during a graceful shutdown, after
 	 * the loop has stopped.
+	 * @param state takes a checkpoint of the applied state
 	 * @param timeout the maximum time to spend. A write that is incomplete by then is
 	 * abandoned, and one that is known to take longer is not started
 	 */
-	public void finish(Duration timeout) {
+	public void finish(Supplier<Checkpoint> state, Duration timeout) {
 		StorageWorker current = this.worker;
-		Checkpoint last = this.latest;
-		if (current == null || last == null || !this.hasState || isStopped() || this.queue.isAbandoned()) {
+		if (current == null || isStopped() || this.queue.isAbandoned()) {
 			return;
 		}
 		long endNanos = this.lanes.nanoTime() + timeout.toNanos();
 		long maxBytes = current.hurry() * timeout.toMillis() / 1000;
 		this.directory.hurry();
-		if (current.beginWriting(timeout.toNanos()) && !isStopped()
-				&& isWorthWriting(current, SHUTDOWN_CHECKPOINT_DIVISOR) && current.latestFileBytes() <= maxBytes) {
-			offer(last);
-			current.beginWriting(endNanos - this.lanes.nanoTime());
+		if (current.beginWriting(timeout.toNanos()) && isWorthWriting(current, SHUTDOWN_CHECKPOINT_DIVISOR)
+				&& current.latestFileBytes() <= maxBytes) {
+			Checkpoint last = state.get();
+			if (last.opNumber() > report().checkpointOpNumber()) {
+				offer(last);
+				current.beginWriting(endNanos - this.lanes.nanoTime());
+			}
 		}
 	}
 

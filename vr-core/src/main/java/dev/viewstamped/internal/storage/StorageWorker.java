@@ -102,6 +102,10 @@ final class StorageWorker {
 		}
 	}
 
+	boolean isWriting() {
+		return this.writing.availablePermits() == 0;
+	}
+
 	private void endWriting() {
 		// A rewrite ends the wait for a checkpoint that may still complete
 		this.writing.drainPermits();

@@ -112,9 +112,8 @@ class FileDirectoryTests {
 			Samples.entries(1, 1, 30).forEach(storage::append);
 			storage.checkpoint(Checkpoint.take(new Viewstamp(0, 1, 30), state));
 			Samples.entries(1, 31, 46).forEach(storage::append);
-			storage.checkpoint(Checkpoint.take(new Viewstamp(0, 1, 46), state));
 			storage.flush();
-			storage.finish(Duration.ofMinutes(1));
+			storage.finish(() -> Checkpoint.take(new Viewstamp(0, 1, 46), state), Duration.ofMinutes(1));
 		}
 		try (FileDirectory directory = FileDirectory.open(path); DurableStorage storage = openSmall(directory)) {
 			StoredState found = Objects.requireNonNull(storage.load());
@@ -135,9 +134,9 @@ class FileDirectoryTests {
 			Samples.entries(1, 1, 30).forEach(storage::append);
 			storage.checkpoint(Checkpoint.take(new Viewstamp(0, 1, 30), state));
 			Samples.entries(1, 31, 46).forEach(storage::append);
-			storage.checkpoint(Checkpoint.take(new Viewstamp(0, 1, 46), state));
 			storage.flush();
-			assertTimeoutPreemptively(Duration.ofSeconds(20), () -> storage.finish(Duration.ofMinutes(1)));
+			assertTimeoutPreemptively(Duration.ofSeconds(20),
+					() -> storage.finish(() -> Checkpoint.take(new Viewstamp(0, 1, 46), state), Duration.ofMinutes(1)));
 			assertThat(failures).singleElement().asString().contains("No space left");
 		}
 	}

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.runtime;
 import java.time.Duration;
 
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.storage.DurableStorage;
@@ -35,6 +36,8 @@ final class NodeStorage implements AutoCloseable {
 	private final GroupThreads threads;
 
 	private volatile @Nullable DurableStorage durable;
+
+	private volatile @Nullable CapturedState finalState;
 
 	/**
 	 * Lock the directory, and verify that it does not belong to another replica. Open the
@@ -177,14 +180,22 @@ final class NodeStorage implements AutoCloseable {
 	}
 
 	/**
+	 * Record the state with which the loop has stopped, if any.
+	 */
+	void onLoopStopped(@Nullable CapturedState state) {
+		this.finalState = state;
+	}
+
+	/**
 	 * Write a final checkpoint, if worthwhile, to speed up the next start. Call this
 	 * after the loop has stopped.
 	 * @param timeout the maximum time to spend
 	 */
 	void finish(Duration timeout) {
 		DurableStorage current = this.durable;
-		if (current != null) {
-			current.finish(timeout);
+		CapturedState state = this.finalState;
+		if (current != null && state != null) {
+			current.finish(state::toCheckpoint, timeout);
 		}
 	}
 

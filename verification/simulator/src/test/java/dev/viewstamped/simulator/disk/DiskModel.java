@@ -377,6 +377,11 @@ public final class DiskModel {
 		}
 
 		@Override
+		public boolean wantsCheckpoint() {
+			return this.storage.wantsCheckpoint();
+		}
+
+		@Override
 		public void checkpoint(Checkpoint checkpoint) {
 			written(checkpoint);
 			this.storage.checkpoint(checkpoint);

@@ -118,7 +118,7 @@ record GroupsOptions(long seed, List<Integer> sizes, List<String> keys, boolean 
 		ReplicaLimits limits = new ReplicaLimits(256, 16, 1 << 20, this.clientWindow, 256, 1 << 24,
 				requestTimeout().toNanos(), MAX_COMMAND_BYTES, commandTimeout().toNanos(), quotaBytes);
 		CheckpointOptions checkpoints = new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 10,
-				Long.MAX_VALUE, Long.MAX_VALUE, 1 << 16);
+				Long.MAX_VALUE, Long.MAX_VALUE, 1 << 16, (this.seed % 2 == 0) ? 0 : Long.MAX_VALUE, Long.MAX_VALUE);
 		return new ReplicaOptions(memberId, processId, configuration, mayBootstrap, timing, limits, checkpoints)
 			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, level), ""), 0));
 	}

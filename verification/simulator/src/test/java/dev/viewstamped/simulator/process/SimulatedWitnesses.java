@@ -121,7 +121,7 @@ public final class SimulatedWitnesses {
 		CheckpointOptions usual = full.checkpoints();
 		CheckpointOptions bounded = new CheckpointOptions(usual.intervalOps(), usual.intervalBytes(),
 				usual.intervalNanos(), usual.retainedEntries(), usual.retainedBytes(), this.options.maxLogBytes(),
-				usual.maxPageBytes());
+				usual.maxPageBytes(), usual.smallStateBytes(), usual.comparisonNanos());
 		return new ReplicaOptions(full.memberId(), full.processId(), full.configuration(), full.mayBootstrap(),
 				full.bootstrapDelayNanos(), full.located(), full.timing(), full.limits(), bounded, full.upgrades(),
 				full.advice(), full.backup(), full.kind(), false)

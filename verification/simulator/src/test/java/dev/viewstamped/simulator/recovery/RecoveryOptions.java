@@ -72,7 +72,8 @@ record RecoveryOptions(long seed, int size, boolean durable, boolean automatic, 
 			.replicaOptions(0, processId, RecoveryOptions::address, false);
 		return new ReplicaOptions((memberId < this.size) ? memberId : 0, processId, new Configuration(0, members),
 				mayBootstrap, new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, this.seed % 2 == 0), usual.limits(),
-				new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 5, 1 << 20, 1 << 20, 2000))
+				new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 5, 1 << 20, 1 << 20, 2000,
+						(this.seed % 2 == 0) ? 0 : Long.MAX_VALUE, Long.MAX_VALUE))
 			.withKind((memberId == this.size - 1) ? this.lastKind : MemberKind.FULL)
 			.withContinuationOnStateLoss(this.automatic);
 	}

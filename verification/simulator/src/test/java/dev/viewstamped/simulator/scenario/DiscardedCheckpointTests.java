@@ -17,9 +17,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * so under load it never catches up.
  * <p>
  * Our rule: a checkpoint is retained for as long as it is being fetched, and so is the
- * log after it, memory permitting. The two latest checkpoints are retained, along with
- * the log after the older one. If the checkpoint is gone nevertheless, the replica
- * switches to the latest one and reuses the pages that it already has.
+ * log after it, memory permitting. The log of the last complete interval is always
+ * retained. If the checkpoint is gone nevertheless, the replica switches to the latest
+ * one and reuses the pages that it already has.
  */
 class DiscardedCheckpointTests {
 
@@ -74,7 +74,7 @@ class DiscardedCheckpointTests {
 	@Test
 	void notOfferingCheckpointForTruncatedLogIsCaught() {
 		NaiveRule.replace(
-				"|| (keepsState && from == 1 && this.checkpoints.latest() != null)) { offerLatest(message.header().from()); return; }",
+				"|| (keepsState && from == 1 && this.checkpoints.latestId() != null)) { offerLatest(message.header().from()); return; }",
 				") { return; }")
 			.isCaughtBy(DiscardedCheckpointTests.class, "replicaCatchesUpAfterLogTruncation", "C catches up");
 	}

@@ -9,12 +9,12 @@ import static dev.viewstamped.simulator.scenario.Members.A;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The log since the older of the two checkpoints cannot be truncated. If checkpoints are
- * slow, fewer are taken, and with large commands that log would exhaust the memory of all
- * members at the same time.
+ * The log after a checkpoint that is in progress cannot be truncated. If checkpoints are
+ * slow, with large commands that log would exhaust the memory of all members at the same
+ * time.
  * <p>
- * Our rule: no checkpoint is skipped while the log is large. Nothing is appended to a
- * full log while a checkpoint that will allow truncation is in progress.
+ * Our rule: nothing is appended to a full log while a checkpoint that will allow
+ * truncation is in progress.
  */
 class FullLogTests {
 
@@ -33,17 +33,6 @@ class FullLogTests {
 	}
 
 	/**
-	 * With a log this small, the limit on pages that are in memory twice also bounds the
-	 * log, so the mutation removes that limit too.
-	 */
-	@Test
-	void skippingCheckpointsWithLargeLogIsCaught() {
-		NaiveRule.replace("rank != CheckpointSchedule.NOT_DUE && logExceeds(2.0 / 3)", "false")
-			.and("state.options().checkpoints().maxLogBytes() / LOG_PER_NEW_PAGES", "Long.MAX_VALUE")
-			.isCaughtBy(getClass(), "logStaysSmallAlthoughCheckpointsTakeLong", "to be less than or equal to");
-	}
-
-	/**
 	 * The log always exceeds its limit.
 	 */
 	@Test
@@ -53,7 +42,7 @@ class FullLogTests {
 
 	@Test
 	void waitingWithoutACheckpointIsCaught() {
-		NaiveRule.replace("this.inProgress && logExceeds(fraction)", "logExceeds(fraction)")
+		NaiveRule.replace("isInProgress() && logExceeds(fraction)", "logExceeds(fraction)")
 			.isCaughtBy(getClass(), "commandsWaitOnlyWhileCheckpointIsInProgress", "should be [OK]");
 	}
 

@@ -116,7 +116,7 @@ class PassingDiskFaultTests {
 
 	@Test
 	void neverWritingTheStateAgainIsCaught() {
-		NaiveRule.replace("if (disk.needsRewrite()) {", "if (false) {")
+		NaiveRule.replace("this.needsRewrite |= disk.needsRewrite();", "")
 			.isCaughtBy(getClass(), "backupThatDroppedItsBacklogWritesItsStateAgain", "STORY");
 	}
 

@@ -191,7 +191,7 @@ public final class Story extends ChangeStory<Story> {
 	 */
 	public static Story bootstrappedWithCheckpoints(int replicas, int intervalOps, int retainedEntries) {
 		CheckpointOptions checkpoints = new CheckpointOptions(intervalOps, Long.MAX_VALUE, 0, retainedEntries, 1 << 20,
-				Long.MAX_VALUE, 200);
+				Long.MAX_VALUE, 200, Long.MAX_VALUE, Long.MAX_VALUE);
 		return new Story(SimulatorOptions.quiet(1, replicas).with(checkpoints)).eventuallyBootstrapped(replicas);
 	}
 
@@ -203,7 +203,8 @@ public final class Story extends ChangeStory<Story> {
 	 */
 	public static Story bootstrappedWithSmallLogs(int replicas, long maxLogBytes) {
 		return new Story(SimulatorOptions.quiet(1, replicas)
-			.with(new CheckpointOptions(1, Long.MAX_VALUE, 0, 0, 0, maxLogBytes, 1 << 16)))
+			.with(new CheckpointOptions(1, Long.MAX_VALUE, 0, 0, 0, maxLogBytes, 1 << 16, Long.MAX_VALUE,
+					Long.MAX_VALUE)))
 			.eventuallyBootstrapped(replicas);
 	}
 
@@ -215,8 +216,22 @@ public final class Story extends ChangeStory<Story> {
 	 */
 	public static Story durableWithCheckpoints(int replicas, int intervalOps, int retainedEntries) {
 		return new Story(SimulatorOptions.quiet(1, replicas)
-			.with(new CheckpointOptions(intervalOps, Long.MAX_VALUE, 0, retainedEntries, 1 << 20, Long.MAX_VALUE, 200))
+			.with(new CheckpointOptions(intervalOps, Long.MAX_VALUE, 0, retainedEntries, 1 << 20, Long.MAX_VALUE, 200,
+					Long.MAX_VALUE, Long.MAX_VALUE))
 			.with(DiskOptions.quiet())).eventuallyBootstrapped(replicas).eventuallyOnDisk(replicas);
+	}
+
+	/**
+	 * Start a story with a bootstrapped group of three whose state counts as large, and
+	 * which retains no entries beyond the last interval of five.
+	 * @param comparisonTimeouts the period of comparisons, in view-change timeouts
+	 */
+	public static Story withLargeState(boolean durable, int comparisonTimeouts) {
+		SimulatorOptions quiet = SimulatorOptions.quiet(1, 3);
+		SimulatorOptions options = quiet.with(new CheckpointOptions(5, Long.MAX_VALUE, 0, 0, 0, Long.MAX_VALUE, 200, 0,
+				comparisonTimeouts * quiet.viewChangeTimeoutNanos()));
+		return durable ? new Story(options.with(DiskOptions.quiet())).eventuallyBootstrapped(3).eventuallyOnDisk(3)
+				: new Story(options).eventuallyBootstrapped(3);
 	}
 
 	/**

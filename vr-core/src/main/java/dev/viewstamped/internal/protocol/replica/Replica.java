@@ -7,6 +7,7 @@ import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -23,7 +24,6 @@ import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Successor;
 import dev.viewstamped.internal.protocol.replica.port.Time;
-import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import org.jspecify.annotations.Nullable;
 
@@ -214,6 +214,7 @@ public final class Replica {
 		this.protocols.viewChange.tick();
 		// The disk comes first, because the pings report on it
 		this.state.durability().tick();
+		this.protocols.checkpoints.tick();
 		this.protocols.failureDetector.obstructedBy(this.protocols.obstacle());
 		this.protocols.failureDetector.tick();
 		this.protocols.primaryLink.tick();
@@ -303,10 +304,9 @@ public final class Replica {
 	private void checkInvariants() {
 		ReplicaState state = this.state;
 		long applied = this.protocols.applier.appliedNumber();
-		Checkpoint checkpoint = this.protocols.checkpoints.latest();
+		CheckpointId checkpoint = this.protocols.checkpoints.latestId();
 		long checkpointed = (checkpoint != null) ? checkpoint.opNumber() : 0;
-		state.check(state.log().base().opNumber() <= (state.kind().keepsState() ? checkpointed : applied),
-				"a checkpoint or a witness's base covers every truncated entry");
+		state.check(state.log().base().opNumber() <= applied, "only applied entries are truncated");
 		state.check(checkpointed <= applied, "a checkpoint covers only applied entries");
 		state.check(applied <= state.commitNumber(), "only committed entries are applied");
 		state.check(state.commitNumber() <= state.log().opNumber(), "the log has every committed entry");

@@ -40,13 +40,11 @@ public final class Checkpoint {
 
 	private final Branch root;
 
-	private final long newBytes;
-
-	private Checkpoint(Viewstamp viewstamp, Snapshot snapshot, Branch root, long newBytes) {
+	private Checkpoint(Viewstamp viewstamp, Snapshot snapshot, Branch root) {
 		this.viewstamp = viewstamp;
 		this.snapshot = snapshot;
 		this.root = root;
-		this.newBytes = newBytes;
+
 	}
 
 	/**
@@ -85,7 +83,7 @@ public final class Checkpoint {
 		}
 		Branch root = new Branch(PageBytes.of(ROOT_HEIGHT, names, Branch.noDigests(width)), null, pages, null);
 		root.seal(digester);
-		return new Checkpoint(viewstamp, snapshot, root, digester.bytes());
+		return new Checkpoint(viewstamp, snapshot, root);
 	}
 
 	private static Leaf header(Viewstamp viewstamp) {
@@ -118,7 +116,7 @@ public final class Checkpoint {
 					new PageTree(root.child(i), root.child(i).entries(), root.child(i).entryBytes()));
 		}
 		return new Checkpoint(new Viewstamp(viewstamp.getLong(), viewstamp.getLong(), viewstamp.getLong()),
-				new Snapshot(trees), root, 0);
+				new Snapshot(trees), root);
 	}
 
 	/**
@@ -147,15 +145,6 @@ public final class Checkpoint {
 	 */
 	public Snapshot snapshot() {
 		return this.snapshot;
-	}
-
-	/**
-	 * Return how much memory this checkpoint uses in addition to earlier ones.
-	 * @return the size of the pages that were encoded for it, or 0 if it was received or
-	 * loaded
-	 */
-	public long newBytes() {
-		return this.newBytes;
 	}
 
 	/**

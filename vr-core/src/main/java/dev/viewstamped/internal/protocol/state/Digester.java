@@ -8,8 +8,7 @@ import java.util.function.IntConsumer;
 import dev.viewstamped.internal.protocol.model.Digest;
 
 /**
- * Computes the SHA-256 digests of checkpoint pages, and counts the bytes hashed. Not
- * thread-safe.
+ * Computes the SHA-256 digests of checkpoint pages. Not thread-safe.
  */
 final class Digester {
 
@@ -19,8 +18,6 @@ final class Digester {
 	private final MessageDigest sha256;
 
 	private final IntConsumer onPage;
-
-	private long bytes;
 
 	Digester() {
 		this((length) -> {
@@ -42,16 +39,9 @@ final class Digester {
 	}
 
 	Digest digest(byte[] bytes) {
-		this.bytes += bytes.length;
+
 		this.onPage.accept(bytes.length);
 		return read(this.sha256.digest(bytes));
-	}
-
-	/**
-	 * Return the number of bytes hashed so far.
-	 */
-	long bytes() {
-		return this.bytes;
 	}
 
 	static Digest read(byte[] bytes) {

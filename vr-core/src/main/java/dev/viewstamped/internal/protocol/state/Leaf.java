@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A leaf page of a B+tree, which holds entries. Entries that were put since the page was
  * encoded are held in a separate {@link LeafBuffer}, so that a put copies very little.
- * {@link #pack} merges them into the page.
+ * {@link #pack} merges them into the page. A leaf that has paid for that copy, and has
+ * not been shared since, overwrites values of the same length in place.
  */
 final class Leaf extends Page {
 
@@ -26,6 +27,9 @@ final class Leaf extends Page {
 	 * holds only the header.
 	 */
 	private final @Nullable ChunkedBytes chunks;
+
+	/** Whether no other page shares the bytes, so that the owner may overwrite them. */
+	private boolean exclusive;
 
 	/**
 	 * Create a leaf.
@@ -65,10 +69,13 @@ final class Leaf extends Page {
 			changed = null;
 		}
 		if (isOrBecomesLarge(key, value.length)) {
-			// A write buffer would retain large arrays until the next checkpoint
+			// A write buffer would retain large arrays
 			LeafBuffer merged = (changed != null) ? changed.copy() : new LeafBuffer(bytes());
 			boolean grownAtEnd = put(merged, key, value, owner);
 			return new Leaf(merged.encode(), null, owner).fit(grownAtEnd, owner);
+		}
+		if (changed == null && this.exclusive && belongsTo(owner) && PageBytes.overwrite(bytes(), key, value)) {
+			return this;
 		}
 		Leaf leaf = belongsTo(owner) ? this : new Leaf(bytes(), null, owner);
 		if (changed == null) {
@@ -79,7 +86,10 @@ final class Leaf extends Page {
 		}
 		leaf.buffer = changed;
 		boolean grownAtEnd = put(changed, key, value, owner);
-		return leaf.isTooLarge() ? new Leaf(changed.encode(), null, owner).fit(grownAtEnd, owner) : leaf;
+		if (leaf.isTooLarge()) {
+			return new Leaf(changed.encode(), null, owner).fit(grownAtEnd, owner);
+		}
+		return leaf.packedIfFull(changed);
 	}
 
 	/**
@@ -101,9 +111,21 @@ final class Leaf extends Page {
 			throw ValueDelta.mismatch();
 		}
 		Leaf leaf = belongsTo(owner) ? this : new Leaf(page, null, owner);
-		leaf.buffer = LeafBuffer.withDelta(page, changed, delta);
+		LeafBuffer withDelta = LeafBuffer.withDelta(page, changed, delta);
+		leaf.buffer = withDelta;
 		owner.added(0, leaf.length() - length);
-		return leaf;
+		return leaf.packedIfFull(withDelta);
+	}
+
+	/**
+	 * Bound the memory of the buffer, because the next checkpoint may be minutes away.
+	 */
+	private Leaf packedIfFull(LeafBuffer changed) {
+		if (changed.isFull()) {
+			pack();
+			this.exclusive = true;
+		}
+		return this;
 	}
 
 	/**

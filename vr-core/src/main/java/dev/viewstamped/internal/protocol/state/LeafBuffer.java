@@ -13,6 +13,11 @@ final class LeafBuffer {
 
 	private static final int INITIAL_CAPACITY = 4;
 
+	private static final int PAGE_PER_BUFFER = 6;
+
+	/** The memory of an array and a reference to it, beyond its contents. */
+	private static final int ARRAY_BYTES = 24;
+
 	private final byte[] page;
 
 	/**
@@ -41,6 +46,9 @@ final class LeafBuffer {
 
 	private int length;
 
+	/** The size of the buffered keys and values. */
+	private int heldBytes;
+
 	LeafBuffer(byte[] page) {
 		this.page = page;
 		this.length = page.length;
@@ -48,8 +56,7 @@ final class LeafBuffer {
 
 	/**
 	 * Return a buffer in which the only value of a page has a further change. The value
-	 * is not assembled until it is needed, which on a backup is usually at the next
-	 * checkpoint.
+	 * is not assembled until it is needed, which on a backup is rarely.
 	 * @param buffer the page's current buffer, which has no changes other than a delta
 	 */
 	static LeafBuffer withDelta(byte[] page, @Nullable LeafBuffer buffer, ValueDelta next) {
@@ -58,7 +65,15 @@ final class LeafBuffer {
 		int start = PageBytes.lastValueStart(changed.page);
 		changed.delta = (earlier != null) ? earlier.andThen(next, changed.page, start) : next;
 		changed.length = start + next.length();
+		changed.heldBytes = changed.delta.middle().length;
 		return changed;
+	}
+
+	/**
+	 * Return whether the buffer wastes so much memory that it is worth copying the page.
+	 */
+	boolean isFull() {
+		return this.heldBytes > Math.max(this.page.length, Page.MAX_LENGTH) / PAGE_PER_BUFFER;
 	}
 
 	boolean hasDelta() {
@@ -74,6 +89,7 @@ final class LeafBuffer {
 		copy.values = this.values.clone();
 		copy.added = this.added;
 		copy.length = this.length;
+		copy.heldBytes = this.heldBytes;
 		return copy;
 	}
 
@@ -130,6 +146,7 @@ final class LeafBuffer {
 		int position = find(key);
 		if (position >= 0) {
 			this.length += value.length - this.values[position].length;
+			this.heldBytes += value.length - this.values[position].length;
 			this.values[position] = value;
 			return false;
 		}
@@ -140,6 +157,7 @@ final class LeafBuffer {
 	private void replace(int index, byte[] value) {
 		byte[] before = replaced(index);
 		this.length += value.length - ((before != null) ? before.length : PageBytes.valueLength(this.page, index));
+		this.heldBytes += value.length + ((before != null) ? -before.length : ARRAY_BYTES);
 		byte[][] current = this.replaced;
 		if (current == null) {
 			current = new byte[PageBytes.width(this.page)][];
@@ -163,6 +181,7 @@ final class LeafBuffer {
 		this.insertionPoints[at] = position;
 		this.values[at] = value;
 		this.added++;
+		this.heldBytes += 2 * ARRAY_BYTES + key.length + value.length;
 		this.length += PageBytes.ENTRY_LENGTH + key.length + value.length;
 	}
 

@@ -8,10 +8,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binary format of a B+tree page. A page is one immutable byte array with keys in
- * ascending order and a value for each key. The format is the same in memory, on the
- * network and on disk, and digests are computed from it. Equal entries produce equal
- * bytes.
+ * Binary format of a B+tree page. A page is one byte array with keys in ascending order
+ * and a value for each key. The format is the same in memory, on the network and on disk,
+ * and digests are computed from it. Equal entries produce equal bytes.
  *
  * <pre>
  * int     height in the tree (8 bits), number n of entries (24 bits)
@@ -221,6 +220,19 @@ final class PageBytes {
 		}
 		writer.copy(page, copied, 2 * width);
 		return writer.page;
+	}
+
+	/**
+	 * Overwrite a value in a page that is not shared.
+	 * @return {@code false} if the page has no value of the same length for the key
+	 */
+	static boolean overwrite(byte[] page, byte[] key, byte[] value) {
+		int index = find(page, key);
+		if (index < 0 || valueLength(page, index) != value.length) {
+			return false;
+		}
+		System.arraycopy(value, 0, page, offset(page, width(page) + index), value.length);
+		return true;
 	}
 
 	/**

@@ -133,6 +133,13 @@ public final class Snapshot {
 	}
 
 	/**
+	 * Return the encoded size of all entries and sections.
+	 */
+	public long encodedBytes() {
+		return this.trees.values().stream().mapToLong(PageTree::entryBytes).sum();
+	}
+
+	/**
 	 * Return all trees, keyed by names whose prefix distinguishes maps from sections.
 	 */
 	SortedMap<String, PageTree> trees() {

@@ -111,7 +111,7 @@ public final class CheckpointedGroup {
 	public CheckpointedGroup(int size, int maxPageBytes, long retainedBytes, long maxLogBytes) {
 		this.size = size;
 		this.checkpoints = new CheckpointOptions(INTERVAL_OPS, Long.MAX_VALUE, 0, RETAINED_ENTRIES, retainedBytes,
-				maxLogBytes, maxPageBytes);
+				maxLogBytes, maxPageBytes, Long.MAX_VALUE, Long.MAX_VALUE);
 		this.processes = new @Nullable Process[size];
 	}
 

@@ -87,7 +87,7 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	 */
 	public static CheckpointOptions options(int intervalOps, long intervalNanos, int retainedEntries) {
 		return new CheckpointOptions(intervalOps, Long.MAX_VALUE, intervalNanos, retainedEntries, Long.MAX_VALUE,
-				Long.MAX_VALUE, 1 << 16);
+				Long.MAX_VALUE, 1 << 16, Long.MAX_VALUE, Long.MAX_VALUE);
 	}
 
 	/**
@@ -126,6 +126,7 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	public void runTo(long opNumber) {
 		while (this.applier.appliedNumber() < opNumber) {
 			this.nanos += 100;
+			this.state.readClock();
 			applyTo(this.applier.appliedNumber() + 1);
 			work();
 		}
@@ -141,7 +142,7 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	}
 
 	public Checkpoint latest() {
-		return Objects.requireNonNull(this.checkpoints.latest());
+		return Objects.requireNonNull(this.checkpoints.find(Objects.requireNonNull(this.checkpoints.latestId())));
 	}
 
 	/**

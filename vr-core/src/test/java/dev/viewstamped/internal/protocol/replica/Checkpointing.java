@@ -19,7 +19,7 @@ public final class Checkpointing {
 	 */
 	public static CheckpointOptions never() {
 		return new CheckpointOptions(Integer.MAX_VALUE, Long.MAX_VALUE, 0, Integer.MAX_VALUE, Long.MAX_VALUE,
-				Long.MAX_VALUE, 1 << 16);
+				Long.MAX_VALUE, 1 << 16, Long.MAX_VALUE, Long.MAX_VALUE);
 	}
 
 	/**

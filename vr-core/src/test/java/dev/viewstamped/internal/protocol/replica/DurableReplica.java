@@ -84,7 +84,8 @@ public final class DurableReplica implements Network, Time, EchoService {
 	 * Restart the last of three members as a witness that keeps only the log.
 	 */
 	public static DurableReplica restartedWitness(long maxLogBytes) {
-		CheckpointOptions checkpoints = new CheckpointOptions(1000, maxLogBytes, 0, 0, 0, maxLogBytes, 1 << 16);
+		CheckpointOptions checkpoints = new CheckpointOptions(1000, maxLogBytes, 0, 0, 0, maxLogBytes, 1 << 16,
+				Long.MAX_VALUE, Long.MAX_VALUE);
 		return new DurableReplica(options(2, 3, checkpoints).withKind(MemberKind.LOG_WITNESS),
 				new ScriptedStorage(new StoredState(persistentState(3, 0, 0, 0), null, List.of())));
 	}

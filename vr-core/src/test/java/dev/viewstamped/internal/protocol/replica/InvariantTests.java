@@ -44,7 +44,7 @@ class InvariantTests {
 	void violationAtTheEndOfABatchStopsOnlyThatReplica() {
 		Viewstamp lost = new Viewstamp(0, 0, 5);
 		this.state.log().reset(new LogBase(lost, 1, new History(lost, List.of())));
-		assertStopsFor(this.backup::flush, "covers every truncated entry");
+		assertStopsFor(this.backup::flush, "only applied entries are truncated");
 		this.group.run(10 * DirectGroup.TIMEOUT_NANOS);
 		assertThat(this.backup.report().status()).isEqualTo(Status.STOPPED);
 		assertThat(this.primary.report().role()).isEqualTo(Role.PRIMARY);

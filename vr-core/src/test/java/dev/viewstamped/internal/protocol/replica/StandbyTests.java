@@ -48,8 +48,8 @@ class StandbyTests {
 
 	@Test
 	void standbyFetchesCheckpointWhenLogIsTruncated() {
-		ChangingGroup checkpointed = new ChangingGroup(3,
-				new CheckpointOptions(20, Long.MAX_VALUE, 0, 0, 0, Long.MAX_VALUE, 1 << 16))
+		ChangingGroup checkpointed = new ChangingGroup(3, new CheckpointOptions(20, Long.MAX_VALUE, 0, 0, 0,
+				Long.MAX_VALUE, 1 << 16, Long.MAX_VALUE, Long.MAX_VALUE))
 			.bootstrapped();
 		checkpointed.write(100);
 		checkpointed.join(3, 1);

@@ -69,17 +69,22 @@ class NodeSettings {
 
 	private static final long MAX_REPLY_BYTES = 64L * 1024 * 1024;
 
-	/**
-	 * Data that changed since the latest checkpoint is held in memory twice, together
-	 * with the pages that contain it.
-	 */
 	private static final long CHECKPOINT_BYTES = 8L * 1024 * 1024;
 
 	private static final Duration CHECKPOINT_PAUSE = Duration.ofMillis(200);
 
+	/** Encoding and digesting this much takes about a millisecond. */
+	private static final long SMALL_STATE_BYTES = 1024 * 1024;
+
+	/**
+	 * Members compare their digests within ten minutes even if one comparison is omitted
+	 * while replicated time runs at half speed.
+	 */
+	private static final Duration COMPARISON_PERIOD = Duration.ofMinutes(2);
+
 	/**
 	 * The maximum log size as a multiple of the retained size. The excess holds the
-	 * entries since the last two checkpoints.
+	 * entries of the last two checkpoint intervals.
 	 */
 	private static final int MAX_LOG_TO_RETAINED_RATIO = 5;
 
@@ -301,7 +306,8 @@ class NodeSettings {
 		long retainedBytes = Math.min(log.maxSize().toBytes(), shareBytes);
 		long maxBytes = kind().keepsState() ? MAX_LOG_TO_RETAINED_RATIO * shareBytes : this.heap.witnessLogBytes();
 		return new CheckpointOptions(this.properties.checkpoint().interval(), CHECKPOINT_BYTES,
-				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), retainedBytes, maxBytes, PAGE_BYTES);
+				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), retainedBytes, maxBytes, PAGE_BYTES, SMALL_STATE_BYTES,
+				COMPARISON_PERIOD.toNanos());
 	}
 
 	/**

@@ -4,29 +4,23 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 
 /**
- * Decides at which log entries a checkpoint is due. The decision depends only on the
- * applied log, so all replicas take their checkpoints at the same op-numbers.
+ * Divides the log into intervals. The division depends only on the applied log, so
+ * replicas that take a checkpoint at the end of an interval can compare it.
  * <p>
  * Op-numbers, command bytes and replicated time are each divided into slots of the
- * configured length. A checkpoint is due when, since the last one, the time has entered a
- * new slot and so has either the op-number or the byte count. Slot boundaries are
- * absolute, so members whose settings differed for a while agree again once their
- * settings match. Replicated time can be slow while it is ahead of the clocks, so a
- * checkpoint is also due after many slots of op-numbers or bytes.
+ * configured length. An interval ends when the time has entered a new slot and so has
+ * either the op-number or the byte count. Slot boundaries are absolute, so members whose
+ * settings differed for a while agree again once their settings match. Replicated time
+ * can be slow while it is ahead of the clocks, so an interval also ends after many slots
+ * of op-numbers or bytes.
  */
 final class CheckpointSchedule {
-
-	/** No checkpoint is due. */
-	static final int NOT_DUE = -1;
-
-	/** A checkpoint is mandatory, because replicated time has stalled. */
-	static final int OVERDUE = Long.SIZE;
 
 	private static final int OVERDUE_SLOTS = 64;
 
 	/**
-	 * Lower than the limit for op-numbers, because all commands since the last checkpoint
-	 * are held in memory.
+	 * Lower than the limit for op-numbers, because all commands of an interval are held
+	 * in memory.
 	 */
 	private static final int OVERDUE_SLOTS_OF_BYTES = 4;
 
@@ -35,6 +29,8 @@ final class CheckpointSchedule {
 	private long payloadBytes;
 
 	private long lastOpNumber;
+
+	private long previousOpNumber;
 
 	private long lastPayloadBytes;
 
@@ -52,48 +48,52 @@ final class CheckpointSchedule {
 	}
 
 	/**
-	 * Account for an applied entry.
-	 * @return {@link #NOT_DUE}, or the rank of the checkpoint that is due. Checkpoints of
-	 * rank {@code n} or higher occur once every 2^n time slots, so a replica that takes
-	 * only a few still takes ones that the others take too
+	 * Return the op-number at which the last interval ended.
 	 */
-	int onApplied(Entry entry) {
-		this.payloadBytes += entry.payload().length;
-		long ops = slot(entry.opNumber(), this.options.intervalOps())
-				- slot(this.lastOpNumber, this.options.intervalOps());
-		long bytes = slot(this.payloadBytes, this.options.intervalBytes())
-				- slot(this.lastPayloadBytes, this.options.intervalBytes());
-		if (ops == 0 && bytes == 0) {
-			return NOT_DUE;
-		}
-		int rank = rank(slot(this.lastTimestampNanos, this.options.intervalNanos()),
-				slot(entry.timestampNanos(), this.options.intervalNanos()));
-		if (ops >= OVERDUE_SLOTS || bytes >= OVERDUE_SLOTS_OF_BYTES) {
-			rank = OVERDUE;
-		}
-		if (rank != NOT_DUE) {
-			restart(entry.opNumber(), entry.timestampNanos(), this.payloadBytes);
-		}
-		return rank;
+	long lastOpNumber() {
+		return this.lastOpNumber;
 	}
 
 	/**
-	 * Resume the schedule from a checkpoint.
+	 * Return the op-number at which the interval before the last one ended.
+	 */
+	long previousOpNumber() {
+		return this.previousOpNumber;
+	}
+
+	/**
+	 * Account for an applied entry.
+	 * @return whether the entry ends an interval
+	 */
+	boolean onApplied(Entry entry) {
+		this.payloadBytes += entry.payload().length;
+		long ops = slotsBetween(this.lastOpNumber, entry.opNumber(), this.options.intervalOps());
+		long bytes = slotsBetween(this.lastPayloadBytes, this.payloadBytes, this.options.intervalBytes());
+		if (ops == 0 && bytes == 0) {
+			return false;
+		}
+		boolean ends = ops >= OVERDUE_SLOTS || bytes >= OVERDUE_SLOTS_OF_BYTES
+				|| slotsBetween(this.lastTimestampNanos, entry.timestampNanos(), this.options.intervalNanos()) != 0;
+		if (ends) {
+			restart(entry.opNumber(), entry.timestampNanos(), this.payloadBytes);
+		}
+		return ends;
+	}
+
+	/**
+	 * Start an interval after the given entry.
 	 */
 	void restart(long opNumber, long timestampNanos, long bytes) {
 		this.payloadBytes = bytes;
+		this.previousOpNumber = this.lastOpNumber;
 		this.lastOpNumber = opNumber;
 		this.lastPayloadBytes = bytes;
 		this.lastTimestampNanos = timestampNanos;
 	}
 
-	/** Return the highest bit in which two time slots differ. */
-	private static int rank(long before, long now) {
-		return Long.SIZE - 1 - Long.numberOfLeadingZeros(before ^ now);
-	}
-
-	private static long slot(long value, long length) {
-		return value / Math.max(1, length);
+	static long slotsBetween(long from, long to, long slotLength) {
+		long length = Math.max(1, slotLength);
+		return to / length - from / length;
 	}
 
 }

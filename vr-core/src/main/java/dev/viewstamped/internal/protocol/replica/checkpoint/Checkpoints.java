@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.checkpoint;
 
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 import dev.viewstamped.internal.protocol.message.CheckpointTaken;
@@ -29,10 +31,11 @@ import org.jspecify.annotations.Nullable;
  * snapshot. The changes are packed and digested in the background, one checkpoint at a
  * time.
  * <p>
- * The replica retains the latest checkpoint, and the log from the previous checkpoint
- * onwards, or from the next entry that a fetching member needs. Other members can always
- * obtain this replica's state from that data, so truncating the rest of the log requires
- * no coordination. A witness that keeps only the log takes no checkpoints, and leaves its
+ * The log in memory is truncated after each interval of the {@link CheckpointSchedule},
+ * with or without a checkpoint and without coordination, because the applied state can
+ * become a checkpoint whenever another member or the disk needs one. A checkpoint is
+ * released once the log has moved past it, since it retains the old version of every page
+ * that changes. A witness that keeps only the log takes no checkpoints, and leaves its
  * log to a {@link WitnessLog}.
  */
 public final class Checkpoints {
@@ -49,14 +52,10 @@ public final class Checkpoints {
 	 */
 	private static final int FETCHER_MEMORY_DIVISOR = 3;
 
-	/**
-	 * The ratio of the log's memory limit to the limit for pages that two consecutive
-	 * checkpoints do not share.
-	 */
-	private static final int LOG_PER_NEW_PAGES = 9;
-
-	/** A log below this size is always retained from the previous checkpoint onwards. */
+	/** A log below this size always retains the last complete interval. */
 	private static final long LARGE_LOG_BYTES = 8L << 20;
+
+	private static final long NONE = Long.MAX_VALUE;
 
 	private final ReplicaState state;
 
@@ -70,20 +69,21 @@ public final class Checkpoints {
 
 	private final CheckpointSchedule schedule;
 
-	private final CheckpointThrottle throttle;
+	private final CheckpointPolicy policy;
 
 	private final DivergenceDetector divergence;
 
 	private final @Nullable WitnessLog witnessLog;
 
+	/** The latest checkpoint, until it is released. */
 	private @Nullable Checkpoint latest;
 
-	/** The op-number of the checkpoint before the latest one, or 0 if there was none. */
-	private long previousOpNumber;
+	private @Nullable CheckpointId latestId;
 
 	private long latestSinceNanos;
 
-	private boolean inProgress;
+	/** The op-number of the checkpoint that is in progress. */
+	private long startedOpNumber = NONE;
 
 	/**
 	 * Incremented whenever a checkpoint is installed, which invalidates any checkpoint in
@@ -103,25 +103,46 @@ public final class Checkpoints {
 		this.applier = applier;
 		this.fetching = fetching;
 		this.schedule = new CheckpointSchedule(state.options().checkpoints());
-		this.throttle = new CheckpointThrottle(state.options().checkpoints().maxLogBytes() / LOG_PER_NEW_PAGES);
+		this.policy = new CheckpointPolicy(state);
 		this.divergence = new DivergenceDetector(state);
 		this.witnessLog = state.kind().keepsState() ? null : new WitnessLog(state, applier);
 	}
 
 	/**
-	 * Take a checkpoint if one is due after the applied entry. None is taken while the
-	 * replica is catching up, because each would force copies of the pages that change
-	 * next.
+	 * Take a checkpoint and truncate the log, if either is due after the applied entry.
+	 * No checkpoint is taken while the replica is catching up, because each would force
+	 * copies of the pages that change next.
 	 */
 	public void onApplied(Entry entry) {
 		if (this.witnessLog != null) {
 			this.witnessLog.onApplied(entry);
 			return;
 		}
-		int rank = this.schedule.onApplied(entry);
-		boolean due = rank >= this.throttle.rank() || rank != CheckpointSchedule.NOT_DUE && logExceeds(2.0 / 3);
-		if (due && !this.inProgress && this.applier.hasCaughtUp()) {
-			take(entry);
+		boolean endsInterval = this.schedule.onApplied(entry);
+		if (this.policy.onApplied(entry, endsInterval) && this.applier.hasCaughtUp()) {
+			take();
+		}
+		if (endsInterval) {
+			truncateLog(this.startedOpNumber);
+		}
+	}
+
+	/**
+	 * Take a checkpoint for a disk that must be written again, and compare the state of
+	 * an idle replica with the others.
+	 */
+	public void tick() {
+		if (this.state.durability().awaitsCheckpoint()) {
+			take();
+		}
+		else if (this.policy.pollIdle() && this.state.isNormal()) {
+			CheckpointId last = this.latestId;
+			if (last != null && last.opNumber() == this.applier.appliedNumber()) {
+				announce(last);
+			}
+			else {
+				take();
+			}
 		}
 	}
 
@@ -149,7 +170,7 @@ public final class Checkpoints {
 	 */
 	public boolean isLogFull(double fraction) {
 		boolean fullyApplied = this.applier.appliedNumber() == this.state.log().opNumber();
-		return this.inProgress && logExceeds(fraction) || !fullyApplied && logExceeds(fraction * 4 / 3);
+		return isInProgress() && logExceeds(fraction) || !fullyApplied && logExceeds(fraction * 4 / 3);
 	}
 
 	private boolean logExceeds(double fraction) {
@@ -157,16 +178,30 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Return the latest completed checkpoint, including its digest.
+	 * Return the ID of the latest completed checkpoint, even if that has been released.
 	 */
-	public @Nullable Checkpoint latest() {
-		return this.latest;
+	public @Nullable CheckpointId latestId() {
+		return this.latestId;
+	}
+
+	/**
+	 * Return a checkpoint for a member that lacks the state, and start a new one unless
+	 * the log continues the retained one.
+	 * @return the checkpoint, or {@code null} if the member must ask again
+	 */
+	@Nullable Checkpoint demand() {
+		this.fetching.onDemand();
+		Checkpoint last = this.latest;
+		if (last == null || last.opNumber() < this.state.log().base().opNumber()) {
+			take();
+		}
+		return last;
 	}
 
 	/**
 	 * Return the retained checkpoint with the given ID, if any.
 	 */
-	@Nullable Checkpoint find(CheckpointId id) {
+	public @Nullable Checkpoint find(CheckpointId id) {
 		Checkpoint last = this.latest;
 		return (last != null && idOf(last).equals(id)) ? last : null;
 	}
@@ -195,6 +230,7 @@ public final class Checkpoints {
 			this.state.commit(checkpoint.opNumber());
 			this.applier.install(checkpoint.opNumber(), section.clientTable(), section.membership());
 			this.schedule.restart(checkpoint.opNumber(), section.timestampNanos(), section.payloadBytes());
+			this.policy.onInstalled(checkpoint, section.timestampNanos());
 		}
 		catch (Throwable ex) {
 			this.state.stop(new Condition.Failed(Activity.INSTALL_CHECKPOINT, checkpoint.opNumber(), ex));
@@ -206,7 +242,7 @@ public final class Checkpoints {
 			return;
 		}
 		this.generation++;
-		this.inProgress = false;
+		this.startedOpNumber = NONE;
 		retain(checkpoint);
 		this.divergence.onCheckpoint(idOf(checkpoint));
 	}
@@ -219,8 +255,7 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Capture the applied state for a backup. The checkpoint that is built from it never
-	 * becomes the latest one, because the members compare those at agreed op-numbers.
+	 * Capture the applied state, from which any thread can build a checkpoint.
 	 */
 	public CapturedState capture() {
 		ProtocolSection section = appliedSection();
@@ -240,7 +275,7 @@ public final class Checkpoints {
 	}
 
 	public CheckpointReport report() {
-		Checkpoint last = this.latest;
+		CheckpointId last = this.latestId;
 		if (last == null) {
 			return new CheckpointReport(0, null, 0, this.taken, this.longestPauseNanos, this.divergence.count());
 		}
@@ -249,32 +284,52 @@ public final class Checkpoints {
 				this.divergence.count());
 	}
 
-	private void take(Entry entry) {
-		long startedNanos = this.state.time().monotonicNanos();
-		Snapshot snapshot;
-		try {
-			snapshot = this.stateMachine.snapshot();
+	/**
+	 * Return the pages of the applied state, which a state transfer need not fetch.
+	 * @return a slow computation that any thread may run
+	 */
+	public Supplier<List<Checkpoint>> localPages() {
+		if (this.applier.appliedNumber() == 0) {
+			return List::of;
 		}
-		catch (Throwable ex) {
-			failed(entry, ex);
+		CapturedState captured = capture();
+		return () -> List.of(captured.toCheckpoint());
+	}
+
+	/**
+	 * Start a checkpoint of the applied state, unless one is in progress.
+	 */
+	private void take() {
+		long opNumber = this.applier.appliedNumber();
+		if (isInProgress() || opNumber == 0 || this.witnessLog != null) {
 			return;
 		}
-		ProtocolSection section = appliedSection();
+		long startedNanos = this.state.time().monotonicNanos();
+		CapturedState captured;
+		try {
+			captured = capture();
+		}
+		catch (Throwable ex) {
+			failed(opNumber, ex);
+			return;
+		}
 		recordPause(startedNanos);
-		this.throttle.started(startedNanos);
-		this.inProgress = true;
+		this.policy.onStarted();
+		this.startedOpNumber = opNumber;
 		long startGeneration = this.generation;
-		this.background.run(
-				() -> Checkpoint.take(entry.viewstamp(), snapshot.with(ProtocolSection.NAME, section.encode())),
-				(checkpoint) -> {
-					if (startGeneration == this.generation && this.state.status() != Status.STOPPED) {
-						completed(checkpoint);
-					}
-				}, (ex) -> {
-					if (startGeneration == this.generation) {
-						failed(entry, ex);
-					}
-				});
+		this.background.run(captured::toCheckpoint, (checkpoint) -> {
+			if (startGeneration == this.generation && this.state.status() != Status.STOPPED) {
+				completed(checkpoint);
+			}
+		}, (ex) -> {
+			if (startGeneration == this.generation) {
+				failed(opNumber, ex);
+			}
+		});
+	}
+
+	private boolean isInProgress() {
+		return this.startedOpNumber != NONE;
 	}
 
 	/**
@@ -296,47 +351,61 @@ public final class Checkpoints {
 	}
 
 	private void completed(Checkpoint checkpoint) {
-		this.inProgress = false;
+		this.startedOpNumber = NONE;
 		long nowNanos = this.state.time().monotonicNanos();
-		this.throttle.completed(nowNanos, checkpoint.newBytes());
+		this.policy.onCompleted(checkpoint);
 		this.taken++;
 		retain(checkpoint);
 		this.state.durability().checkpoint(checkpoint);
-		truncateLog();
+		truncateLog(checkpoint.opNumber());
 		recordPause(nowNanos);
 		if (this.state.status() != Status.RECOVERING) {
-			this.state.participants().broadcastToFollowers(new CheckpointTaken(this.state.header(), idOf(checkpoint)));
+			announce(idOf(checkpoint));
 		}
 		this.divergence.onCheckpoint(idOf(checkpoint));
+	}
+
+	private void announce(CheckpointId id) {
+		this.state.participants().broadcastToFollowers(new CheckpointTaken(this.state.header(), id));
 	}
 
 	/**
 	 * Truncate the log, but retain the entries that fetching members need next, as far as
 	 * memory allows. The limit prevents a member that never receives its responses from
 	 * pinning the log forever.
+	 * @param maxOpNumber the op-number of a new checkpoint, which the log must continue
 	 */
-	private void truncateLog() {
-		if (this.previousOpNumber > 0) {
-			CheckpointOptions options = this.state.options().checkpoints();
-			long entries = options.retainedEntries();
-			long bytes = options.retainedBytes();
-			long through = this.previousOpNumber;
-			if (this.latest != null && logExceeds(0.5) && this.state.log().bytes() > LARGE_LOG_BYTES) {
-				// Retaining two checkpoint intervals would leave no capacity for the next
-				// one
-				through = this.latest.opNumber();
-			}
-			long needed = through + 1 - this.fetching.neededOpNumber();
-			if (needed > 0) {
-				entries = Math.max(entries, Math.min(needed, MAX_FETCHER_RETENTION_FACTOR * entries));
-				bytes = Math.max(bytes, options.maxLogBytes() / FETCHER_MEMORY_DIVISOR);
-			}
-			this.state.log().truncate(through, entries, bytes);
+	private void truncateLog(long maxOpNumber) {
+		long through = Math.min(maxOpNumber, dispensableOpNumber());
+		CheckpointOptions options = this.state.options().checkpoints();
+		long entries = options.retainedEntries();
+		long bytes = options.retainedBytes();
+		long needed = through + 1 - this.fetching.neededOpNumber();
+		if (needed > 0) {
+			entries = Math.max(entries, Math.min(needed, MAX_FETCHER_RETENTION_FACTOR * entries));
+			bytes = Math.max(bytes, options.maxLogBytes() / FETCHER_MEMORY_DIVISOR);
+		}
+		this.state.log().truncate(through, entries, bytes);
+		this.state.durability().onLogTruncated(through);
+		if (this.latest != null && this.latest.opNumber() < through && !this.fetching.wantsCheckpoint()) {
+			this.latest = null;
 		}
 	}
 
-	private void failed(Entry entry, Throwable ex) {
-		this.state.stop(new Condition.Failed(Activity.TAKE_CHECKPOINT, entry.opNumber(), ex));
+	/**
+	 * Return the op-number after which the log is retained in full.
+	 */
+	private long dispensableOpNumber() {
+		if (logExceeds(0.5) && this.state.log().bytes() > LARGE_LOG_BYTES) {
+			// Retaining two intervals would leave no capacity for the next one
+			return this.schedule.lastOpNumber();
+		}
+		Checkpoint wanted = this.fetching.wantsCheckpoint() ? this.latest : null;
+		return Math.min(this.schedule.previousOpNumber(), (wanted != null) ? wanted.opNumber() : NONE);
+	}
+
+	private void failed(long opNumber, Throwable ex) {
+		this.state.stop(new Condition.Failed(Activity.TAKE_CHECKPOINT, opNumber, ex));
 	}
 
 	private void recordPause(long nanos) {
@@ -344,8 +413,8 @@ public final class Checkpoints {
 	}
 
 	private void retain(Checkpoint checkpoint) {
-		this.previousOpNumber = (this.latest != null) ? this.latest.opNumber() : 0;
 		this.latest = checkpoint;
+		this.latestId = idOf(checkpoint);
 		this.latestSinceNanos = this.state.time().monotonicNanos();
 	}
 

@@ -30,8 +30,25 @@ public final class FetchingMembers {
 	/** The members that are fetching entries. */
 	private final Map<Integer, Pin> entries = new HashMap<>();
 
+	/** When a member last needed a checkpoint, unless that is long ago. */
+	private @Nullable Long demandedNanos;
+
 	public FetchingMembers(ReplicaState state) {
 		this.state = state;
+	}
+
+	/**
+	 * Record that a member needs a checkpoint, whichever it is.
+	 */
+	void onDemand() {
+		this.demandedNanos = this.state.nowNanos();
+	}
+
+	/**
+	 * Return whether a member is fetching a checkpoint, or is about to.
+	 */
+	boolean wantsCheckpoint() {
+		return this.demandedNanos != null || !this.pages.isEmpty();
 	}
 
 	/**
@@ -83,13 +100,15 @@ public final class FetchingMembers {
 	}
 
 	void tick() {
-		this.pages.values().removeIf(this::isExpired);
-		this.entries.values().removeIf(this::isExpired);
+		this.pages.values().removeIf((pin) -> isExpired(pin.requestedNanos()));
+		this.entries.values().removeIf((pin) -> isExpired(pin.requestedNanos()));
+		if (this.demandedNanos != null && isExpired(this.demandedNanos)) {
+			this.demandedNanos = null;
+		}
 	}
 
-	private boolean isExpired(Pin pin) {
-		return this.state.nowNanos() - pin.requestedNanos() > LEASE_TIMEOUTS
-				* this.state.timing().viewChangeTimeoutNanos();
+	private boolean isExpired(long requestedNanos) {
+		return this.state.nowNanos() - requestedNanos > LEASE_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
 	}
 
 	/**

@@ -45,8 +45,9 @@ public final class StateServer {
 	 * Handle another member's request for log entries. If they have been truncated, the
 	 * member is directed to the checkpoint that covers them. So is a member with an empty
 	 * log, which then need not replay the whole log, and cannot diverge again by
-	 * replaying it after a repair. A witness that keeps only the log has no checkpoint to
-	 * offer, so the member asks elsewhere.
+	 * replaying it after a repair. While that checkpoint is being taken, there is no
+	 * response, and the member asks again. A witness that keeps only the log has no
+	 * checkpoint to offer, so the member asks elsewhere.
 	 */
 	public void on(GetState message) {
 		Log log = this.state.log();
@@ -55,14 +56,12 @@ public final class StateServer {
 		if (!keepsState && offersBase(message)) {
 			return;
 		}
-		if (from < log.firstOpNumber() || (keepsState && from == 1 && this.checkpoints.latest() != null)) {
+		if (from < log.firstOpNumber() || (keepsState && from == 1 && this.checkpoints.latestId() != null)) {
 			offerLatest(message.header().from());
 			return;
 		}
 		List<Entry> entries = log.slice(from, MAX_ENTRIES, this.state.limits().maxBatchBytes());
-		if (this.checkpoints.latest() != null) {
-			this.fetching.onRequest(message.header().from(), from);
-		}
+		this.fetching.onRequest(message.header().from(), from);
 		long parent = Math.min(from - 1, log.opNumber());
 		this.state.send(message.header().from(),
 				new NewState(headerOfLog(), log.viewstamp(parent), entries, this.state.commitNumber()));
@@ -147,7 +146,7 @@ public final class StateServer {
 	}
 
 	private void offerLatest(int memberId) {
-		Checkpoint latest = this.checkpoints.latest();
+		Checkpoint latest = this.checkpoints.demand();
 		if (latest != null) {
 			this.state.send(memberId, new NewCheckpoint(headerOfLog(), Checkpoints.idOf(latest)));
 		}

@@ -14,8 +14,8 @@ import dev.viewstamped.internal.protocol.replica.log.LogBase;
 
 /**
  * Truncates the log of a witness that keeps only the log (§6.1). A member with state can
- * drop any entry that its checkpoint covers. This witness has no checkpoint, and may have
- * one of the copies that committed an entry. It therefore drops entries only up to the
+ * drop any entry that it has applied. This witness has no state, and may have one of the
+ * copies that committed an entry. It therefore drops entries only up to the
  * {@linkplain Witnesses stable op-number}, in memory and on disk.
  * <p>
  * At its limit, the log <i>overflows</i>: the witness drops the oldest committed entries

@@ -68,8 +68,14 @@ public final class Durability {
 
 	private @Nullable PersistentState written;
 
-	/** The latest checkpoint, after which the log has every entry. */
+	/** The latest checkpoint, as long as the log has every entry after it. */
 	private @Nullable Checkpoint base;
+
+	/** Whether the log may lack entries after the latest checkpoint. */
+	private boolean baseReleased;
+
+	/** Whether the storage has asked for the whole state, and has not received it. */
+	private boolean needsRewrite;
 
 	private @Nullable String loss;
 
@@ -138,17 +144,34 @@ public final class Durability {
 		this.loss = disk.loss();
 		this.watch.observe(Math.max(disk.unansweredNanos(), this.pending.waitedNanos()), isInstallingState(),
 				this.state.nowNanos());
-		if (disk.needsRewrite()) {
+		this.needsRewrite |= disk.needsRewrite();
+		if (this.needsRewrite && !this.baseReleased) {
 			rewrite(Objects.requireNonNull(this.written));
 		}
 	}
 
+	/**
+	 * Return whether the whole state must be written again, but needs a checkpoint first.
+	 */
+	public boolean awaitsCheckpoint() {
+		return this.needsRewrite && this.baseReleased;
+	}
+
+	/**
+	 * Return whether the journal has outgrown the state, so that a checkpoint would be
+	 * written.
+	 */
+	public boolean hasLongJournal() {
+		return this.storage.wantsCheckpoint();
+	}
+
 	private void rewrite(PersistentState last) {
 		List<Entry> suffix = new ArrayList<>();
-		for (long op = ((this.base != null) ? this.base.opNumber() : 0) + 1; op <= this.state.log().opNumber(); op++) {
+		for (long op = baseOpNumber() + 1; op <= this.state.log().opNumber(); op++) {
 			suffix.add(this.state.log().get(op));
 		}
 		this.storage.rewrite(this.base, suffix, last.withCommitNumber(this.state.commitNumber()));
+		this.needsRewrite = false;
 		newLog(false);
 	}
 
@@ -239,7 +262,12 @@ public final class Durability {
 	 */
 	public void checkpoint(Checkpoint checkpoint) {
 		rebase(checkpoint);
-		this.storage.checkpoint(checkpoint);
+		if (this.needsRewrite) {
+			rewrite(Objects.requireNonNull(this.written));
+		}
+		else {
+			this.storage.checkpoint(checkpoint);
+		}
 	}
 
 	/**
@@ -247,6 +275,22 @@ public final class Durability {
 	 */
 	public void rebase(Checkpoint checkpoint) {
 		this.base = checkpoint;
+		this.baseReleased = false;
+	}
+
+	/**
+	 * Release the checkpoint if the log in memory need no longer continue it. The journal
+	 * is not affected.
+	 */
+	public void onLogTruncated(long throughOpNumber) {
+		if (throughOpNumber > baseOpNumber()) {
+			this.base = null;
+			this.baseReleased = true;
+		}
+	}
+
+	private long baseOpNumber() {
+		return (this.base != null) ? this.base.opNumber() : 0;
 	}
 
 	/**

@@ -10,8 +10,7 @@ import dev.viewstamped.internal.protocol.model.History;
 
 /**
  * A replica's in-memory operation log (§4), with entries indexed by consecutive
- * op-numbers. Entries up to the base are covered by a checkpoint (§5.1) and have been
- * truncated.
+ * op-numbers. Entries up to the base have been applied and truncated (§5.1).
  */
 public final class Log {
 
@@ -188,8 +187,8 @@ public final class Log {
 
 	/**
 	 * Drop the entries up to an op-number, which becomes the new base. The entries must
-	 * be covered by a checkpoint that this replica retains. The replica can then still
-	 * serve any replica that lacks them, so it need not coordinate with the others.
+	 * have been applied. The replica can then still serve a checkpoint to any replica
+	 * that lacks them, so it need not coordinate with the others.
 	 * @param throughOpNumber the last op-number to drop; ignored if it is already
 	 * truncated
 	 */

@@ -12,8 +12,8 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 
 /**
- * The applied state of a replica, captured on its event loop for a backup. Later entries
- * do not affect it, and any thread may use it.
+ * The applied state of a replica, captured on its event loop for a checkpoint or a
+ * backup. Later entries do not affect it, and any thread may use it.
  *
  * @param groupId the ID of the group
  * @param viewstamp the viewstamp of the last applied entry
@@ -23,6 +23,13 @@ import dev.viewstamped.internal.protocol.state.Snapshot;
  */
 public record CapturedState(UUID groupId, Viewstamp viewstamp, long timestampNanos, Versions versions,
 		Supplier<Snapshot> snapshot) {
+
+	/**
+	 * Build the checkpoint. This is slow, so do not call it on an event loop.
+	 */
+	public Checkpoint toCheckpoint() {
+		return Checkpoint.take(this.viewstamp, this.snapshot.get());
+	}
 
 	/**
 	 * Build the backup. This is slow, so do not call it on an event loop.

@@ -113,6 +113,13 @@ public interface Storage {
 	}
 
 	/**
+	 * Return whether the journal has grown so much that a checkpoint would be written.
+	 */
+	default boolean wantsCheckpoint() {
+		return false;
+	}
+
+	/**
 	 * Offer a new checkpoint of the current state. The storage decides whether it is
 	 * worth writing. Once it is written, the storage no longer needs the log before the
 	 * previously written checkpoint.

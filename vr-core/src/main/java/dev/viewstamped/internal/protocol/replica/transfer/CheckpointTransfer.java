@@ -61,7 +61,7 @@ public final class CheckpointTransfer {
 		this.state = state;
 		this.checkpoints = checkpoints;
 		this.sources = sources;
-		this.pages = new PageTransfer(state, sources, background, this::localCheckpoints, this::onPagesFetched);
+		this.pages = new PageTransfer(state, sources, background, checkpoints::localPages, this::onPagesFetched);
 		this.transfer = transfer;
 		this.askedPrimaryNanos = state.nowNanos() - state.timing().viewChangeTimeoutNanos();
 	}
@@ -291,11 +291,6 @@ public final class CheckpointTransfer {
 				this.transfer.proceed();
 			}
 		}
-	}
-
-	private List<Checkpoint> localCheckpoints() {
-		Checkpoint latest = this.checkpoints.latest();
-		return (latest != null) ? List.of(latest) : List.of();
 	}
 
 }

@@ -42,7 +42,7 @@ final class PageTransfer {
 
 	private final BackgroundExecutor background;
 
-	private final Supplier<List<Checkpoint>> localCheckpoints;
+	private final Supplier<Supplier<List<Checkpoint>>> localPages;
 
 	private final TransferSources sources;
 
@@ -108,15 +108,16 @@ final class PageTransfer {
 
 	/**
 	 * Create an instance.
-	 * @param localCheckpoints supplies this replica's own checkpoints
+	 * @param localPages captures this replica's own state, whose pages are then encoded
+	 * in the background
 	 * @param onComplete receives the completed checkpoint
 	 */
 	PageTransfer(ReplicaState state, TransferSources sources, BackgroundExecutor background,
-			Supplier<List<Checkpoint>> localCheckpoints, Consumer<Checkpoint> onComplete) {
+			Supplier<Supplier<List<Checkpoint>>> localPages, Consumer<Checkpoint> onComplete) {
 		this.state = state;
 		this.sources = sources;
 		this.background = background;
-		this.localCheckpoints = localCheckpoints;
+		this.localPages = localPages;
 		this.onComplete = onComplete;
 		this.lastProgressNanos = state.nowNanos();
 		this.timeoutNanos = minTimeoutNanos();
@@ -168,9 +169,9 @@ final class PageTransfer {
 		this.fetchedBytes = 0;
 		this.progress = 0;
 		this.id = started;
-		List<Checkpoint> known = this.localCheckpoints.get();
+		Supplier<List<Checkpoint>> known = this.localPages.get();
 		CheckpointAssembly earlier = this.assembly;
-		work(started, () -> new Step(new CheckpointAssembly(started.digest(), known, earlier), 0));
+		work(started, () -> new Step(new CheckpointAssembly(started.digest(), known.get(), earlier), 0));
 	}
 
 	/**

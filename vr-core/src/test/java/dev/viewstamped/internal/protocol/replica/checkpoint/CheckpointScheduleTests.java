@@ -22,25 +22,25 @@ class CheckpointScheduleTests {
 	@Test
 	void dueAfterEntries() {
 		CheckpointSchedule schedule = schedule(10, Long.MAX_VALUE, 0);
-		assertThat(due(schedule, uniformEntries(35, 1, 1), 0)).containsExactly(10L, 20L, 30L);
+		assertThat(due(schedule, uniformEntries(35, 1, 1))).containsExactly(10L, 20L, 30L);
 	}
 
 	@Test
 	void dueAfterBytes() {
 		CheckpointSchedule schedule = schedule(1000, 100, 0);
-		assertThat(due(schedule, uniformEntries(20, 30, 1), 0)).containsExactly(4L, 7L, 10L, 14L, 17L, 20L);
+		assertThat(due(schedule, uniformEntries(20, 30, 1))).containsExactly(4L, 7L, 10L, 14L, 17L, 20L);
 		assertThat(schedule.payloadBytes()).isEqualTo(600);
 	}
 
 	@Test
 	void notDueBeforeTimeHasPassed() {
 		CheckpointSchedule schedule = schedule(10, Long.MAX_VALUE, SECOND);
-		assertThat(due(schedule, uniformEntries(100, 1, SECOND / 25), 0)).containsExactly(25L, 50L, 75L, 100L);
+		assertThat(due(schedule, uniformEntries(100, 1, SECOND / 25))).containsExactly(25L, 50L, 75L, 100L);
 	}
 
 	@Test
 	void elapsedTimeAloneDoesNotMakeCheckpointDue() {
-		assertThat(due(schedule(10, Long.MAX_VALUE, 1), uniformEntries(25, 1, SECOND), 0)).containsExactly(10L, 20L);
+		assertThat(due(schedule(10, Long.MAX_VALUE, 1), uniformEntries(25, 1, SECOND))).containsExactly(10L, 20L);
 	}
 
 	/**
@@ -54,8 +54,7 @@ class CheckpointScheduleTests {
 			entries.add(entry(op, SECOND + op, 1));
 		}
 		CheckpointSchedule schedule = schedule(10, Long.MAX_VALUE, SECOND);
-		assertThat(due(schedule, entries, 0)).containsExactly(10L, 650L, 1290L);
-		assertThat(due(schedule(10, Long.MAX_VALUE, SECOND), entries, 40)).containsExactly(650L, 1290L);
+		assertThat(due(schedule, entries)).containsExactly(10L, 650L, 1290L);
 	}
 
 	/**
@@ -68,7 +67,7 @@ class CheckpointScheduleTests {
 		for (long op = 1; op <= 100; op++) {
 			entries.add(entry(op, SECOND + op, 50));
 		}
-		assertThat(due(schedule(1000, 100, SECOND), entries, 40)).containsExactly(10L, 18L, 26L, 34L, 42L, 50L, 58L,
+		assertThat(due(schedule(1000, 100, SECOND), entries)).containsExactly(2L, 10L, 18L, 26L, 34L, 42L, 50L, 58L,
 				66L, 74L, 82L, 90L, 98L);
 	}
 
@@ -76,7 +75,7 @@ class CheckpointScheduleTests {
 	void scheduleIsUnchangedAfterRestartFromCheckpoint() {
 		for (int seed = 0; seed < 200; seed++) {
 			List<Entry> entries = random(seed);
-			List<Long> expected = due(schedule(10, 300, 50), entries, 0);
+			List<Long> expected = due(schedule(10, 300, 50), entries);
 			long bytes = 0;
 			CheckpointSchedule late = schedule(10, 300, 50);
 			int from = expected.get(seed % expected.size()).intValue();
@@ -84,31 +83,9 @@ class CheckpointScheduleTests {
 				bytes += entry.payload().length;
 			}
 			late.restart(from, entries.get(from - 1).timestampNanos(), bytes);
-			assertThat(due(late, entries.subList(from, entries.size()), 0))
+			assertThat(due(late, entries.subList(from, entries.size())))
 				.isEqualTo(expected.stream().filter((op) -> op > from).toList());
 		}
-	}
-
-	@Test
-	void higherRankSelectsSubsetOfLowerRank() {
-		for (int seed = 0; seed < 200; seed++) {
-			List<Entry> entries = random(seed);
-			List<Long> all = due(schedule(10, 300, 50), entries, 0);
-			for (int rank = 1; rank < 5; rank++) {
-				List<Long> fewer = due(schedule(10, 300, 50), entries, rank);
-				assertThat(all).containsAll(fewer);
-				all = fewer;
-			}
-		}
-	}
-
-	@Test
-	void eachRankHalvesCheckpointCount() {
-		List<Entry> entries = uniformEntries(100_000, 1, SECOND / 100);
-		int all = due(schedule(10, Long.MAX_VALUE, SECOND), entries, 0).size();
-		assertThat(all).isEqualTo(1000);
-		assertThat(due(schedule(10, Long.MAX_VALUE, SECOND), entries, 1)).hasSize(500);
-		assertThat(due(schedule(10, Long.MAX_VALUE, SECOND), entries, 3)).hasSize(125);
 	}
 
 	/**
@@ -121,18 +98,18 @@ class CheckpointScheduleTests {
 		CheckpointSchedule other = schedule(10, Long.MAX_VALUE, SECOND);
 		one.restart(14, 14 * SECOND / 100, 0);
 		other.restart(20, 20 * SECOND / 100, 0);
-		assertThat(due(one, entries.subList(20, 1000), 0)).isEqualTo(due(other, entries.subList(20, 1000), 0));
+		assertThat(due(one, entries.subList(20, 1000))).isEqualTo(due(other, entries.subList(20, 1000)));
 	}
 
 	private static CheckpointSchedule schedule(int ops, long bytes, long nanos) {
-		return new CheckpointSchedule(new CheckpointOptions(ops, bytes, nanos, 0, 0, Long.MAX_VALUE, 0));
+		return new CheckpointSchedule(
+				new CheckpointOptions(ops, bytes, nanos, 0, 0, Long.MAX_VALUE, 0, Long.MAX_VALUE, Long.MAX_VALUE));
 	}
 
-	private static List<Long> due(CheckpointSchedule schedule, List<Entry> entries, int rank) {
+	private static List<Long> due(CheckpointSchedule schedule, List<Entry> entries) {
 		List<Long> due = new ArrayList<>();
 		for (Entry entry : entries) {
-			int found = schedule.onApplied(entry);
-			if (found != CheckpointSchedule.NOT_DUE && found >= rank) {
+			if (schedule.onApplied(entry)) {
 				due.add(entry.opNumber());
 			}
 		}

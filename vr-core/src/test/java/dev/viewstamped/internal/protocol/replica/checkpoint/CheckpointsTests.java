@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.checkpoint;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -31,7 +32,7 @@ class CheckpointsTests {
 	@Test
 	void checkpointIsAvailableWhenBackgroundTaskCompletes() {
 		this.replica.applyTo(10);
-		assertThat(this.replica.checkpoints.latest()).isNull();
+		assertThat(this.replica.checkpoints.latestId()).isNull();
 		assertThat(this.replica.sent).isEmpty();
 		this.replica.work();
 		Checkpoint checkpoint = this.replica.latest();
@@ -72,25 +73,6 @@ class CheckpointsTests {
 		assertThat(this.replica.latest().opNumber()).isEqualTo(40);
 	}
 
-	/**
-	 * Each checkpoint takes the whole interval, so the throttle would otherwise skip more
-	 * and more of them.
-	 */
-	@Test
-	void noCheckpointIsSkippedWhileLogIsLarge() {
-		CheckpointedReplica throttled = new CheckpointedReplica(1, 3, options(10, 1, 0));
-		CheckpointedReplica full = new CheckpointedReplica(1, 3, optionsWithLog(1));
-		for (int op = 10; op <= 640; op += 10) {
-			for (CheckpointedReplica slow : List.of(throttled, full)) {
-				slow.applyTo(op);
-				slow.nanos += 1000;
-				slow.work();
-			}
-		}
-		assertThat(throttled.checkpoints.report().taken()).isLessThan(20);
-		assertThat(full.checkpoints.report().taken()).isEqualTo(64);
-	}
-
 	@Test
 	void logIsFullUntilTheCheckpointIsDone() {
 		CheckpointedReplica full = new CheckpointedReplica(1, 3, optionsWithLog(1));
@@ -119,8 +101,8 @@ class CheckpointsTests {
 	}
 
 	private static long firstOpNumberAfterLargeCommands(long maxLogBytes) {
-		CheckpointedReplica large = new CheckpointedReplica(1, 3,
-				new CheckpointOptions(10, Long.MAX_VALUE, 0, 0, 0, maxLogBytes, 1 << 16));
+		CheckpointedReplica large = new CheckpointedReplica(1, 3, new CheckpointOptions(10, Long.MAX_VALUE, 0, 0, 0,
+				maxLogBytes, 1 << 16, Long.MAX_VALUE, Long.MAX_VALUE));
 		large.runTo(1);
 		for (int op = 2; op <= 20; op++) {
 			large.state.log()
@@ -131,7 +113,8 @@ class CheckpointsTests {
 	}
 
 	private static CheckpointOptions optionsWithLog(long maxLogBytes) {
-		return new CheckpointOptions(10, Long.MAX_VALUE, 1, 0, Long.MAX_VALUE, maxLogBytes, 1 << 16);
+		return new CheckpointOptions(10, Long.MAX_VALUE, 1, 0, Long.MAX_VALUE, maxLogBytes, 1 << 16, Long.MAX_VALUE,
+				Long.MAX_VALUE);
 	}
 
 	@Test
@@ -223,7 +206,7 @@ class CheckpointsTests {
 		other.runTo(10);
 		this.replica.applyTo(10);
 		this.replica.checkpoints.install(other.latest());
-		assertThat(this.replica.checkpoints.latest()).isNull();
+		assertThat(this.replica.checkpoints.latestId()).isNull();
 		assertThat(this.replica.state.log().firstOpNumber()).isEqualTo(1);
 	}
 
@@ -245,7 +228,7 @@ class CheckpointsTests {
 		this.replica.applyTo(10);
 		this.replica.state.stop(new Condition.Superseded(0));
 		this.replica.work();
-		assertThat(this.replica.checkpoints.latest()).isNull();
+		assertThat(this.replica.checkpoints.latestId()).isNull();
 		assertThat(this.replica.sent).isEmpty();
 	}
 
@@ -271,22 +254,92 @@ class CheckpointsTests {
 		assertThat(this.replica.applier.appliedNumber()).isZero();
 	}
 
+	@Test
+	void logOfLargeStateIsTruncatedWithoutCheckpoints() {
+		CheckpointedReplica large = withLargeState(1, Long.MAX_VALUE);
+		large.runTo(10);
+		CheckpointId first = id(large.latest());
+		large.runTo(100);
+		assertThat(large.checkpoints.latestId()).isEqualTo(first);
+		assertThat(large.checkpoints.find(first)).as("the outdated checkpoint").isNull();
+		assertThat(large.state.log().firstOpNumber()).isEqualTo(91);
+	}
+
+	@Test
+	void memberThatLacksTheStateGetsACheckpointThatTheLogContinues() {
+		CheckpointedReplica large = withLargeState(1, Long.MAX_VALUE);
+		large.runTo(104);
+		assertThat(large.checkpoints.demand()).isNull();
+		large.applyTo(150);
+		large.work();
+		large.runTo(200);
+		assertThat(large.checkpoints.demand()).extracting(Checkpoint::opNumber).isEqualTo(104L);
+		assertThat(large.state.log().firstOpNumber()).isEqualTo(105);
+		assertThat(large.work).isEmpty();
+	}
+
+	@Test
+	void idleMembersMakeUpForAnOmittedCheckpoint() {
+		CheckpointedReplica large = withLargeState(1, Long.MAX_VALUE);
+		large.runTo(25);
+		idle(large, 900);
+		assertThat(announced(large)).containsExactly(10L);
+		idle(large, 200);
+		assertThat(announced(large)).containsExactly(25L);
+		idle(large, 100_000);
+		assertThat(announced(large)).isEmpty();
+	}
+
+	@Test
+	void idleMemberAnnouncesItsDigestInEachPeriodAndComputesItOnce() {
+		CheckpointedReplica large = withLargeState(1, 5000);
+		large.runTo(3);
+		idle(large, 16_000);
+		assertThat(announced(large)).containsExactly(3L, 3L, 3L);
+		assertThat(large.checkpoints.report().taken()).isOne();
+	}
+
 	/**
-	 * Ops 10 to 40 each fall into their own time slot, and each checkpoint takes a whole
-	 * slot.
+	 * The timestamp of each entry is its op-number.
 	 */
 	@Test
-	void slowReplicaTakesSubsetOfScheduledCheckpoints() {
-		CheckpointedReplica slow = new CheckpointedReplica(1, 3, options(10, 10, 0));
-		for (int op = 1; op <= 400; op++) {
-			slow.applyTo(op);
-			slow.nanos += 1;
-			if (slow.nanos % 5 == 0) {
-				slow.work();
-			}
+	void busyMembersTakeTheSameCheckpointInEachPeriod() {
+		CheckpointedReplica large = withLargeState(1, 33);
+		CheckpointedReplica late = withLargeState(2, 33);
+		large.runTo(55);
+		large.checkpoints.demand();
+		large.work();
+		late.checkpoints.install(large.latest());
+		large.runTo(100);
+		late.runTo(100);
+		assertThat(announced(large)).endsWith(33L, 55L, 66L, 99L);
+		assertThat(announced(late)).containsExactly(66L, 99L);
+		assertThat(late.checkpoints.latestId()).isEqualTo(large.checkpoints.latestId());
+	}
+
+	private static CheckpointedReplica withLargeState(int memberId, long comparisonNanos) {
+		return new CheckpointedReplica(memberId, 3,
+				new CheckpointOptions(10, Long.MAX_VALUE, 0, 0, 0, Long.MAX_VALUE, 1 << 16, 0, comparisonNanos));
+	}
+
+	private static void idle(CheckpointedReplica replica, long nanos) {
+		for (long end = replica.nanos + nanos; replica.nanos < end; replica.nanos += 10) {
+			replica.state.readClock();
+			replica.checkpoints.tick();
+			replica.work();
 		}
-		assertThat(slow.checkpoints.report().taken()).isBetween(3L, 20L);
-		assertThat(slow.latest().opNumber() % 10).isZero();
+	}
+
+	/**
+	 * Return the op-numbers of the checkpoints that were announced since the last call.
+	 */
+	private static List<Long> announced(CheckpointedReplica replica) {
+		List<Long> opNumbers = new ArrayList<>();
+		for (int i = 0; i < replica.sent.size(); i += 2) {
+			opNumbers.add(((CheckpointTaken) replica.sent.get(i)).checkpoint().opNumber());
+		}
+		replica.sent.clear();
+		return opNumbers;
 	}
 
 	private static CheckpointedReplica replica(int memberId) {

@@ -40,7 +40,7 @@ class EpochsTests {
 	private static final long SETTLE_NANOS = 20 * ChangingGroup.TIMEOUT_NANOS;
 
 	private static final CheckpointOptions FREQUENT_CHECKPOINTS = new CheckpointOptions(20, Long.MAX_VALUE, 0, 0, 0,
-			Long.MAX_VALUE, 1 << 16);
+			Long.MAX_VALUE, 1 << 16, Long.MAX_VALUE, Long.MAX_VALUE);
 
 	@Test
 	void groupGrowsAndShrinksWithoutDataLoss() {

@@ -1,0 +1,120 @@
+package dev.viewstamped.simulator.scenario;
+
+import dev.viewstamped.internal.protocol.message.CheckpointTaken;
+import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.Disks;
+import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Test;
+
+import static dev.viewstamped.simulator.scenario.Members.A;
+import static dev.viewstamped.simulator.scenario.Members.B;
+import static dev.viewstamped.simulator.scenario.Members.C;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * §5.1 takes a checkpoint after each interval, which costs a large state more than its
+ * commands do. Without those checkpoints, a member that lacks the state finds none, a
+ * disk cannot be written again, the journal grows forever, and no digests are compared.
+ * <p>
+ * Our rule: the log in memory is truncated anyway, and each of these needs causes a
+ * checkpoint.
+ */
+class CheckpointOnDemandTests {
+
+	private static final int NEVER = 1_000_000;
+
+	@Test
+	void laggingMemberCatchesUpWhileCommandsContinue() {
+		Story story = Story.withLargeState(false, NEVER)
+			.writes(10)
+			.isolate(C)
+			.writes(60)
+			.inspect(A, (report) -> assertThat(report.statistics().checkpoints().opNumber()).isEqualTo(5))
+			.inspect(A, (report) -> assertThat(report.statistics().firstOpNumber()).isGreaterThan(60))
+			.heal();
+		for (int i = 0; i < 20; i++) {
+			story.writes(15).later(0.1);
+		}
+		story.now("C has caught up", (cluster) -> cluster.replica(C).report().appliedNumber() > 350).converges();
+	}
+
+	@Test
+	void neverTakingACheckpointForAMemberIsCaught() {
+		NaiveRule.replace("last == null || last.opNumber() < this.state.log().base().opNumber()", "false")
+			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "C has caught up");
+	}
+
+	@Test
+	void releasingTheCheckpointBeforeTheMemberAsksAgainIsCaught() {
+		NaiveRule.replace("return this.demandedNanos != null || !this.pages.isEmpty();", "return false;")
+			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "C has caught up");
+	}
+
+	@Test
+	void deletedFilesAreWrittenAgainAlthoughTheCheckpointWasReleased() {
+		Story.withLargeState(true, NEVER)
+			.writes(30)
+			.inspect(A,
+					(report) -> assertThat(report.statistics().firstOpNumber() - 1)
+						.isGreaterThan(report.statistics().checkpoints().opNumber()))
+			.happens(Disks.deleteFiles(A, B, C))
+			.later(6)
+			.now("all members have written their state again",
+					(cluster) -> cluster.members().stream().allMatch((member) -> member.memberState().isOnDisk()))
+			.crash(A, B, C)
+			.restart(A, B, C)
+			.write()
+			.succeeds()
+			.converges();
+	}
+
+	@Test
+	void neverTakingACheckpointForTheDiskIsCaught() {
+		NaiveRule.replace("this.state.durability().awaitsCheckpoint()", "false")
+			.isCaughtBy(getClass(), "deletedFilesAreWrittenAgainAlthoughTheCheckpointWasReleased",
+					"written their state");
+	}
+
+	@Test
+	void checkpointIsTakenWhenTheJournalHasOutgrownTheState() {
+		Story.withLargeState(true, NEVER)
+			.writes(200)
+			.inspect(A,
+					(report) -> assertThat(report.statistics().checkpoints().taken()).as("checkpoints")
+						.isBetween(3L, 15L))
+			.crash(A, B, C)
+			.restart(A, B, C)
+			.write()
+			.succeeds()
+			.converges();
+	}
+
+	@Test
+	void lettingTheJournalGrowIsCaught() {
+		NaiveRule.replace("this.state.durability().hasLongJournal()", "false")
+			.isCaughtBy(getClass(), "checkpointIsTakenWhenTheJournalHasOutgrownTheState", "checkpoints");
+	}
+
+	/**
+	 * Too few commands for an interval, and the first announcements are lost.
+	 */
+	@Test
+	void idleMembersCompareTheirStates() {
+		Story.withLargeState(false, 4)
+			.writes(2)
+			.drop(-1, -1, CheckpointTaken.class)
+			.later(12)
+			.inspect(B,
+					(report) -> assertThat(report.statistics().checkpoints().opNumber())
+						.isEqualTo(report.appliedNumber()))
+			.pass()
+			.hold(A, B, CheckpointTaken.class)
+			.eventuallyHeld(A, B, CheckpointTaken.class);
+	}
+
+	@Test
+	void announcingADigestOnlyOnceIsCaught() {
+		NaiveRule.replace("announce(last);", "").isCaughtBy(getClass(), "idleMembersCompareTheirStates", "LIVENESS");
+	}
+
+}
