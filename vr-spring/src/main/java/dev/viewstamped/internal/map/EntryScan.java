@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 import dev.viewstamped.internal.map.key.KeyCodec;
+import dev.viewstamped.internal.protocol.state.MergedCursor;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.MergedCursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 

@@ -162,7 +162,7 @@ final class ManagedMap<V> {
 			V value = entry.value();
 			touched.put(key, (value != null) ? new PendingEntry<>(key, value) : null);
 		});
-		return new EntryScan<>(this.view, this.map, new MergedCursor<>(range, this.stored, touched), false);
+		return new EntryScan<>(this.view, this.map, range.cursor(this.stored, touched), false);
 	}
 
 	/**
@@ -175,8 +175,7 @@ final class ManagedMap<V> {
 			this.values.forEach(created::accessed);
 			return created;
 		});
-		return new EntryScan<>(this.view, this.map, new MergedCursor<>(range, positions, overlay.snapshot(range)),
-				true);
+		return new EntryScan<>(this.view, this.map, range.cursor(positions, overlay.snapshot(range)), true);
 	}
 
 	/**

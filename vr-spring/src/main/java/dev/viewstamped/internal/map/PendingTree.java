@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.TreeMap;
 
 import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.MergedCursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +64,7 @@ public final class PendingTree {
 	}
 
 	MergedCursor<byte[]> cursor(KeyRange range) {
-		return new MergedCursor<>(range, this.stored, this.changes);
+		return range.cursor(this.stored, this.changes);
 	}
 
 	void addTo(WriteSetWriter record) {

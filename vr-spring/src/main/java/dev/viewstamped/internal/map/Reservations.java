@@ -3,7 +3,7 @@ package dev.viewstamped.internal.map;
 import java.nio.ByteBuffer;
 
 import dev.viewstamped.internal.map.key.KeyRange;
-import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.protocol.state.SpeculativeState;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ public final class Reservations {
 	/**
 	 * Return the size of a state together with the room that it has promised.
 	 */
-	public static StateSize addedTo(StateMaps state) {
+	public static StateSize addedTo(SpeculativeState state) {
 		Tree tree = state.entries(TREE);
 		return (tree.size() == 0) ? state.size() : state.size().plus(total(tree));
 	}

@@ -9,6 +9,7 @@ import dev.viewstamped.CallerContext;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.MergedCursor;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.Tree;
@@ -178,16 +179,15 @@ public class StateView {
 	 * Start a scan over a snapshot of a range of keys.
 	 */
 	<V> EntryScan<V> scan(TypedMap<?, V> map, KeyRange range) {
-		return new EntryScan<>(this, map, new MergedCursor<>(range, tree(map.name()), Collections.emptyNavigableMap()),
-				false);
+		return new EntryScan<>(this, map, range.cursor(tree(map.name()), Collections.emptyNavigableMap()), false);
 	}
 
 	/**
 	 * Start a scan over a snapshot of a range of positions in a complete index.
 	 */
 	<V> EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
-		return new EntryScan<>(this, index.map(),
-				new MergedCursor<>(range, tree(index.treeName()), Collections.emptyNavigableMap()), true);
+		return new EntryScan<>(this, index.map(), range.cursor(tree(index.treeName()), Collections.emptyNavigableMap()),
+				true);
 	}
 
 	/**

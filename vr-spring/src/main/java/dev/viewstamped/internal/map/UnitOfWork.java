@@ -14,6 +14,7 @@ import dev.viewstamped.internal.json.check.LossyValueException;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.MergedCursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import org.jspecify.annotations.Nullable;

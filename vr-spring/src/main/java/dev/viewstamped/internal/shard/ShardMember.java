@@ -23,7 +23,7 @@ import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
-import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.protocol.state.SpeculativeState;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.shard.directory.DirectoryCommands;
@@ -219,7 +219,7 @@ public final class ShardMember implements Transactions {
 	}
 
 	@Override
-	public Admission admit(Claim claim, StateMaps head) {
+	public Admission admit(Claim claim, SpeculativeState head) {
 		Deferral misdirected = checkRouting(claim.footprint(), claim.groupId());
 		if (misdirected != null || claim.footprint().partitions().isEmpty()) {
 			return (misdirected != null) ? Admission.of(misdirected) : Admission.LOCAL;
@@ -244,7 +244,7 @@ public final class ShardMember implements Transactions {
 	}
 
 	@Override
-	public void reserve(Claim claim, StateMaps head) {
+	public void reserve(Claim claim, SpeculativeState head) {
 		this.queue.leave(claim.key());
 		this.queue.admit(claim.key(), claim.footprint().partitions().stream().map(Partition::prefix).toList(),
 				claim.sinceNanos(), claim.nowNanos(), Ownership.in(head::entries));
@@ -276,7 +276,8 @@ public final class ShardMember implements Transactions {
 	}
 
 	@Override
-	public HandlerResult execute(String name, byte[] payload, Invocation invocation, StateMaps head, StateQuota quota) {
+	public HandlerResult execute(String name, byte[] payload, Invocation invocation, SpeculativeState head,
+			StateQuota quota) {
 		ShardCommand command = new ShardCommand(name, invocation, stateOf(head::entries), quota);
 		try {
 			Addressed addressed = this.codec.decode(name, payload);

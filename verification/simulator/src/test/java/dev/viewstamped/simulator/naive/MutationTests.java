@@ -96,10 +96,9 @@ class MutationTests {
 					"HEAD", "SAME-STATE", "EXACTLY-ONCE", "RESULT", "does not follow"),
 			Mutation.of("keeps the speculative state across a view change",
 					NaiveRule.replace("this.stateMachine.forgetAppended();", ""), "HEAD"),
-			Mutation.of("serves queries and takes checkpoints from the speculative state",
-					NaiveRule.replace(
-							"current = new StateMaps(this.applied.layout()); current.restore(this.applied.snapshot());",
-							"current = this.applied;"),
+			Mutation.of("serves queries and takes checkpoints from the speculative state", NaiveRule.replace(
+					"List<Runnable> removals = new ArrayList<>(1);",
+					"List<Runnable> removals = new ArrayList<>(1); WriteSet.decode(payload).applyTo(this.applied);"),
 					"SAME-STATE", "READ-VALUE", "SAME-CHECKPOINT", "RESTORED-STATE", "HEAD", "STATE-SIZE"),
 			Mutation.of("takes a backup of the head",
 					NaiveRule.replace("Snapshot applied = this.stateMachine.snapshot();",

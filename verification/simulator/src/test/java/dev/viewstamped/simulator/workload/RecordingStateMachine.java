@@ -27,6 +27,7 @@ import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.StateSize;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.simulator.SimulatorOptions;
 import dev.viewstamped.simulator.check.Applied;
@@ -217,9 +218,9 @@ public final class RecordingStateMachine implements StateMachine {
 	public HandlerResult execute(Invocation invocation, byte[] command) {
 		checkSpeculativeState();
 		this.levels.accept(invocation.level());
-		Snapshot state = this.speculativeState.maps().snapshot();
+		Function<String, Tree> state = this.speculativeState.snapshot();
 		SimulatedHandler handler = new SimulatedHandler(state, invocation, this.writes, this.tokens.nextLong(1L << 40),
-				this.speculativeState.maps().size());
+				this.speculativeState.size());
 		String text = text(command);
 		if (!this.detachesCommands || this.detachable++ % OFF_LOOP_INTERVAL != 0) {
 			return HandlerResult.of(handler.execute(text));
@@ -256,7 +257,7 @@ public final class RecordingStateMachine implements StateMachine {
 		expected.restore(this.maps.snapshot());
 		this.unapplied.get().forEach((entry) -> WriteSet.decode(entry.payload()).applyTo(expected));
 		for (String map : List.of(SimulatedHandler.VALUES, SimulatedHandler.HISTORY)) {
-			Cursor actual = this.speculativeState.maps().map(map).entries().cursor(null, null);
+			Cursor actual = this.speculativeState.entries(map).cursor(null, null);
 			Cursor wanted = expected.map(map).entries().cursor(null, null);
 			boolean more = true;
 			while (more) {

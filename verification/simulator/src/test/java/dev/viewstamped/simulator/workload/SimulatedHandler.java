@@ -5,12 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import dev.viewstamped.internal.protocol.state.Invocation;
-import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.StateSize;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.simulator.history.Value;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param token the token of this execution
  * @param used the size of the state
  */
-public record SimulatedHandler(Snapshot state, Invocation invocation, Ballast writes, long token, StateSize used) {
+public record SimulatedHandler(Function<String, Tree> state, Invocation invocation, Ballast writes, long token,
+		StateSize used) {
 
 	static final String VALUES = "values";
 
@@ -53,7 +55,7 @@ public record SimulatedHandler(Snapshot state, Invocation invocation, Ballast wr
 	 */
 	byte[] execute(String command) {
 		byte[] key = bytes(command.split(" ")[1]);
-		byte[] written = this.state.map(VALUES).get(key);
+		byte[] written = this.state.apply(VALUES).get(key);
 		Value before = (written != null) ? Value.decode(written) : null;
 		Value after = Value.after(before, command);
 		Consumer<WriteSetWriter> changes = (record) -> {
@@ -63,7 +65,7 @@ public record SimulatedHandler(Snapshot state, Invocation invocation, Ballast wr
 			Map<String, String> ballast = new TreeMap<>();
 			this.writes.write(this.invocation.opNumber(), this.invocation.timestampNanos(), ballast::put);
 			ballast.forEach((name, text) -> record.put(BALLAST, bytes(name), bytes(text),
-					this.state.map(BALLAST).get(bytes(name))));
+					this.state.apply(BALLAST).get(bytes(name))));
 		};
 		WriteSetWriter trial = new WriteSetWriter(command, key);
 		changes.accept(trial);
@@ -97,7 +99,7 @@ public record SimulatedHandler(Snapshot state, Invocation invocation, Ballast wr
 		WriteSetWriter record = new WriteSetWriter(command, bytes(reply));
 		changes.accept(record);
 		StateDigest digest = new StateDigest();
-		byte[] known = this.state.map(HISTORY).get(DIGEST);
+		byte[] known = this.state.apply(HISTORY).get(DIGEST);
 		if (known != null) {
 			digest.setHistory(number(known));
 		}

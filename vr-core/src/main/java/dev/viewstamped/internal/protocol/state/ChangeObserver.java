@@ -14,7 +14,9 @@ public interface ChangeObserver {
 	 * @param map the name of the map
 	 * @return {@code false} if {@link #onChange} need not be called
 	 */
-	boolean observes(String map);
+	default boolean observes(String map) {
+		return true;
+	}
 
 	/**
 	 * Called when a value is set or removed. The arrays must not be modified.

@@ -1,23 +1,22 @@
 package dev.viewstamped.internal.protocol.state;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * The primary's speculative state, against which it executes commands. It is the result
  * of the primary's whole log, including uncommitted entries. Everything else reads the
- * applied state, which contains only committed entries. The two states share pages, and
- * both change only through the same entries in the same order.
+ * applied state, which contains only committed entries. This state is the applied state,
+ * overlaid with the changes of the entries that are not applied yet.
  */
 public final class SpeculativeState {
-
-	/**
-	 * Pages that both states have changed exist twice, so the speculative state is
-	 * rebuilt after this many bytes.
-	 */
-	private static final long MAX_DIVERGED_BYTES = 4 * 1024 * 1024;
 
 	private final StateMaps applied;
 
@@ -25,9 +24,7 @@ public final class SpeculativeState {
 
 	private final Deque<Appended> pending = new ArrayDeque<>();
 
-	private @Nullable StateMaps maps;
-
-	private long divergedBytes;
+	private final Map<String, OverlayTree> overlays = new HashMap<>();
 
 	/**
 	 * Create the speculative state of a log that has no unapplied entries.
@@ -44,24 +41,38 @@ public final class SpeculativeState {
 	public SpeculativeState(StateMaps applied, @Nullable ChangeObserver observer) {
 		this.applied = applied;
 		this.observer = observer;
+
 	}
 
 	/**
-	 * Return the maps that the next command sees. Only {@link #appended} changes them.
-	 * @return the maps, which are valid until another method of this class is called
+	 * Return the entries of a map as the next command sees them.
+	 * @return the entries, which are valid until an entry is appended or applied
 	 */
-	public StateMaps maps() {
-		StateMaps current = this.maps;
-		if (current == null) {
-			current = new StateMaps(this.applied.layout());
-			current.restore(this.applied.snapshot());
-			for (Appended entry : this.pending) {
-				entry.writeSet.applyTo(current);
-			}
-			this.maps = current;
-			this.divergedBytes = 0;
+	public Tree entries(String name) {
+		OverlayTree overlay = this.overlays.get(name);
+		return (overlay != null && overlay.hasChanges()) ? overlay : this.applied.entries(name);
+	}
+
+	public StateSize size() {
+		long[] bytes = this.applied.sizeByArea();
+		for (OverlayTree overlay : this.overlays.values()) {
+			overlay.addSizeTo(bytes);
 		}
-		return current;
+		return new StateSize(bytes);
+	}
+
+	/**
+	 * Return the maps by name, for one other thread. Later entries do not affect them.
+	 */
+	public Function<String, Tree> snapshot() {
+		Snapshot shared = this.applied.snapshot();
+		Map<String, Tree> changed = new HashMap<>();
+		this.overlays.forEach((name, overlay) -> {
+			if (overlay.hasChanges()) {
+				changed.put(name, overlay.copy(shared.map(name)));
+			}
+		});
+		return (name) -> changed.getOrDefault(name, shared.map(name));
 	}
 
 	/**
@@ -71,11 +82,19 @@ public final class SpeculativeState {
 	 */
 	public void appended(long opNumber, byte[] payload) {
 		WriteSet writeSet = WriteSet.decode(payload);
-		if (this.maps != null) {
-			writeSet.applyTo(this.maps);
-			this.divergedBytes += payload.length;
+		List<Runnable> removals = new ArrayList<>(1);
+		writeSet.forEachChange(this::entries,
+				(map, key, before, after) -> removals.add(overlay(map).change(key, before, after)));
+		this.pending.addLast(new Appended(opNumber, writeSet, removals));
+	}
+
+	private OverlayTree overlay(String name) {
+		OverlayTree overlay = this.overlays.get(name);
+		if (overlay == null) {
+			overlay = new OverlayTree(this.applied.map(name)::entries, this.applied.layout().areaOf(name));
+			this.overlays.put(name, overlay);
 		}
-		this.pending.addLast(new Appended(opNumber, writeSet));
+		return overlay;
 	}
 
 	/**
@@ -91,8 +110,8 @@ public final class SpeculativeState {
 		}
 		WriteSet writeSet = (next != null) ? next.writeSet : WriteSet.decode(payload);
 		writeSet.applyTo(this.applied, this.observer);
-		if (this.divergedBytes > MAX_DIVERGED_BYTES) {
-			this.maps = null;
+		if (next != null) {
+			next.removals.forEach(Runnable::run);
 		}
 		return writeSet;
 	}
@@ -102,10 +121,10 @@ public final class SpeculativeState {
 	 */
 	public void forget() {
 		this.pending.clear();
-		this.maps = null;
+		this.overlays.clear();
 	}
 
-	private record Appended(long opNumber, WriteSet writeSet) {
+	private record Appended(long opNumber, WriteSet writeSet, List<Runnable> removals) {
 
 	}
 

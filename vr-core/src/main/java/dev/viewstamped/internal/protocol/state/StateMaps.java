@@ -67,11 +67,15 @@ public final class StateMaps {
 	 * Return the current size of the state. The cost is constant for each map.
 	 */
 	public StateSize size() {
+		return new StateSize(sizeByArea());
+	}
+
+	long[] sizeByArea() {
 		long[] bytes = new long[this.layout.areas().size()];
 		for (CountedMap each : this.counted) {
 			bytes[each.area.index()] += each.map.sizeBytes();
 		}
-		return new StateSize(bytes);
+		return bytes;
 	}
 
 	/**

@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
@@ -98,14 +100,27 @@ public final class WriteSet {
 			return;
 		}
 		try {
-			this.changes = readAndApply(maps, observer);
+			this.changes = read(maps::entries, (change) -> change.applyTo(maps, observer));
 		}
 		catch (MalformedDataException ex) {
 			throw malformed(ex);
 		}
 	}
 
-	private List<Change> readAndApply(StateMaps maps, @Nullable ChangeObserver observer) throws MalformedDataException {
+	/**
+	 * Report the changes without applying them.
+	 * @param maps the state after all preceding entries, and after each reported change
+	 */
+	void forEachChange(Function<String, Tree> maps, ChangeObserver observer) {
+		try {
+			this.changes = read(maps, (change) -> change.report(maps.apply(change.map), observer));
+		}
+		catch (MalformedDataException ex) {
+			throw malformed(ex);
+		}
+	}
+
+	private List<Change> read(Function<String, Tree> maps, Consumer<Change> consumer) throws MalformedDataException {
 		ByteReader in = new ByteReader(this.payload, this.payload.length - this.changesLength, this.changesLength);
 		List<Change> read = new ArrayList<>(1);
 		String map = null;
@@ -118,13 +133,13 @@ public final class WriteSet {
 				throw new MalformedDataException("A change does not name its map");
 			}
 			Change change = readChange(in, map, maps);
-			change.applyTo(maps, observer);
+			consumer.accept(change);
 			read.add(change);
 		}
 		return read;
 	}
 
-	private Change readChange(ByteReader in, String map, StateMaps maps) throws MalformedDataException {
+	private Change readChange(ByteReader in, String map, Function<String, Tree> maps) throws MalformedDataException {
 		byte[] key = in.readBytes();
 		return switch (in.readNumber(Integer.MAX_VALUE)) {
 			case WriteSetWriter.REMOVED -> new Change(map, key, null, null);
@@ -134,7 +149,7 @@ public final class WriteSet {
 				// A small value is assembled once, for both the speculative and the
 				// applied state
 				yield (delta.length() > Page.MAX_LENGTH) ? new Change(map, key, null, delta)
-						: new Change(map, key, delta.applyTo(maps.entries(map).get(key)), null);
+						: new Change(map, key, delta.applyTo(maps.apply(map).get(key)), null);
 			}
 			default -> throw new MalformedDataException("A change has an unknown type");
 		};
@@ -157,12 +172,16 @@ public final class WriteSet {
 	 */
 	private record Change(String map, byte[] key, byte @Nullable [] value, @Nullable ValueDelta delta) {
 
+		private void report(Tree entries, ChangeObserver observer) {
+			byte[] before = entries.get(this.key);
+			observer.onChange(this.map, this.key, before,
+					(this.delta != null) ? this.delta.applyTo(before) : this.value);
+		}
+
 		private void applyTo(StateMaps maps, @Nullable ChangeObserver observer) {
 			StateMap changed = maps.map(this.map);
 			if (observer != null && observer.observes(this.map)) {
-				byte[] before = changed.entries().get(this.key);
-				observer.onChange(this.map, this.key, before,
-						(this.delta != null) ? this.delta.applyTo(before) : this.value);
+				report(changed.entries(), observer);
 			}
 			if (this.delta != null) {
 				changed.put(this.key, this.delta);

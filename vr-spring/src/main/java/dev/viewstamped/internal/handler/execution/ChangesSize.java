@@ -33,11 +33,6 @@ public final class ChangesSize implements ChangeObserver {
 	}
 
 	@Override
-	public boolean observes(String map) {
-		return true;
-	}
-
-	@Override
 	public void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
 		this.bytes += of(map, key, after);
 	}

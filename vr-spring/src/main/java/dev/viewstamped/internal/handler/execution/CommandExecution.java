@@ -19,7 +19,6 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.SpeculativeState;
-import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.support.HandlerRefusal;
@@ -75,7 +74,7 @@ final class CommandExecution {
 	 * @param quota the quota, with the size of that state
 	 */
 	CommandExecution(CommandOrigin origin, DecodedCall call, Invocation invocation, @Nullable Transaction transaction,
-			StateMaps head, StateQuota quota, HandlerEnvironment environment) {
+			SpeculativeState head, StateQuota quota, HandlerEnvironment environment) {
 		this.origin = origin;
 		this.handler = origin.handler();
 		this.call = call;
@@ -84,8 +83,8 @@ final class CommandExecution {
 		this.failures = environment.failures();
 		this.inline = environment.mayRunInline(this.handler) && !origin.isSuspicious()
 				&& (transaction == null || !transaction.mayFetch());
-		UnitOfWork work = new UnitOfWork(this.inline ? head::entries : head.snapshot()::map,
-				invocation.timestampNanos(), new Versions(invocation.protocol(), invocation.level()));
+		UnitOfWork work = new UnitOfWork(this.inline ? head::entries : head.snapshot(), invocation.timestampNanos(),
+				new Versions(invocation.protocol(), invocation.level()));
 		this.work = work;
 		this.context = new CallContext(origin, invocation, work, quota, transaction, environment);
 		if (this.handler.type().kind() == HandlerKind.QUERY) {
@@ -301,7 +300,7 @@ final class CommandExecution {
 		this.origin.appended(opNumber, entry, logged);
 		Transactions.Claim reservation = this.aborted ? null : this.context.reservation();
 		if (reservation != null) {
-			this.environment.plugins().transactions().reserve(reservation, head.maps());
+			this.environment.plugins().transactions().reserve(reservation, head);
 		}
 		return logged;
 	}

@@ -194,7 +194,7 @@ public final class ServiceStateMachine implements StateMachine {
 	 * the next command sees.
 	 */
 	public Tree headTree(String name) {
-		return this.speculative.maps().entries(name);
+		return this.speculative.entries(name);
 	}
 
 	/**
@@ -317,7 +317,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.execution = null;
 		String name = this.mapper.nameIn(command);
 		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), layout(),
-				Reservations.addedTo(this.speculative.maps()));
+				Reservations.addedTo(this.speculative));
 		Handler handler = handlerOf(name, command);
 		if (handler != null) {
 			CallEnvelope envelope = CallEnvelope.in(command);
@@ -332,7 +332,7 @@ public final class ServiceStateMachine implements StateMachine {
 			CommandOrigin due = this.plugins.scheduler().next(invocation, quota);
 			return (due != null) ? execute(due, invocation, quota) : withoutChanges(name, this.mapper.encodeVoid());
 		}
-		return this.plugins.transactions().execute(name, command, invocation, this.speculative.maps(), quota);
+		return this.plugins.transactions().execute(name, command, invocation, this.speculative, quota);
 	}
 
 	private HandlerResult execute(CommandOrigin origin, Invocation invocation, StateQuota quota) {
@@ -343,7 +343,7 @@ public final class ServiceStateMachine implements StateMachine {
 		}
 		origin.admitted();
 		CommandExecution started = new CommandExecution(origin, call, invocation, admission.transaction(),
-				this.speculative.maps(), quota, this.environment);
+				this.speculative, quota, this.environment);
 		this.execution = started;
 		return started.isInline() ? HandlerResult.of(this.watchdog.runOnLoop(started))
 				: HandlerResult.deferred(started::run);
@@ -358,7 +358,7 @@ public final class ServiceStateMachine implements StateMachine {
 		}
 		Transactions.Claim claim = new Transactions.Claim(origin.claimKey(), origin.handler().name(), footprint,
 				origin.envelope().routing().groupId(), origin.firstRequest().sinceNanos(), invocation.timestampNanos());
-		return this.plugins.transactions().admit(claim, this.speculative.maps());
+		return this.plugins.transactions().admit(claim, this.speculative);
 	}
 
 	/**

@@ -8,7 +8,7 @@ import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
-import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.protocol.state.SpeculativeState;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ public interface Transactions {
 	 * @param quota the quota of that state
 	 * @return the payload of the entry, or the signal to wait for
 	 */
-	default HandlerResult execute(String name, byte[] command, Invocation invocation, StateMaps head,
+	default HandlerResult execute(String name, byte[] command, Invocation invocation, SpeculativeState head,
 			StateQuota quota) {
 		throw new IllegalStateException("No handler for the command '%s'".formatted(name));
 	}
@@ -85,7 +85,7 @@ public interface Transactions {
 	 * @param head the state that the whole log produces
 	 * @return the decision
 	 */
-	default Admission admit(Claim claim, StateMaps head) {
+	default Admission admit(Claim claim, SpeculativeState head) {
 		return Admission.LOCAL;
 	}
 
@@ -110,7 +110,7 @@ public interface Transactions {
 	 * @param claim the job
 	 * @param head the state that the whole log produces
 	 */
-	default void reserve(Claim claim, StateMaps head) {
+	default void reserve(Claim claim, SpeculativeState head) {
 	}
 
 	/**

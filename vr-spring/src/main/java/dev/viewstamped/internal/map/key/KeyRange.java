@@ -2,10 +2,12 @@ package dev.viewstamped.internal.map.key;
 
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.NavigableMap;
 
 import dev.viewstamped.InvalidCursorException;
 import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.MergedCursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
@@ -107,6 +109,16 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 
 	public Cursor cursor(Tree tree) {
 		return tree.cursor((this.from.length > 0) ? this.from : null, this.to, this.descending);
+	}
+
+	/**
+	 * Iterate over this range of a tree and of the changes to it, which must not be
+	 * modified meanwhile.
+	 */
+	public <T> MergedCursor<T> cursor(Tree tree, NavigableMap<byte[], @Nullable T> changes) {
+		return new MergedCursor<>(cursor(tree),
+				changes.isEmpty() ? Collections.emptyIterator() : select(changes).entrySet().iterator(),
+				this.descending);
 	}
 
 	/**

@@ -29,11 +29,6 @@ final class ParticipantChanges implements ChangeObserver {
 	private final List<Change> changes = new ArrayList<>();
 
 	@Override
-	public boolean observes(String map) {
-		return true;
-	}
-
-	@Override
 	public void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
 		this.changes.add(new Change(map, key, before, after));
 	}

@@ -1,23 +1,17 @@
-package dev.viewstamped.internal.map;
+package dev.viewstamped.internal.protocol.state;
 
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
-import java.util.NavigableMap;
 
-import dev.viewstamped.internal.map.key.KeyRange;
-import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.RangeDecoder;
-import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over stored entries and a command's pending changes to them, in key order.
+ * Iterates over stored entries and pending changes to them, in key order.
  *
  * @param <T> the type of the pending values
  */
-final class MergedCursor<T> {
+public final class MergedCursor<T> {
 
 	private final Cursor stored;
 
@@ -34,24 +28,23 @@ final class MergedCursor<T> {
 	private boolean consumed = true;
 
 	/** The key of the current entry, or {@code null} if it has not been extracted. */
-	private byte @Nullable [] key = KeyRange.MIN_KEY;
+	private byte @Nullable [] key = new byte[0];
 
 	private @Nullable T pending;
 
 	/**
 	 * Create a cursor that is positioned before the first entry of a range.
-	 * @param changes the pending values, which override the stored ones, with
-	 * {@code null} for removed entries. The map must not be modified while the cursor is
-	 * in use
+	 * @param changes the pending values of the same range in the same direction, which
+	 * override the stored ones, with {@code null} for removed entries
 	 */
-	MergedCursor(KeyRange range, Tree stored, NavigableMap<byte[], @Nullable T> changes) {
-		this.stored = range.cursor(stored);
-		this.changes = changes.isEmpty() ? Collections.emptyIterator() : range.select(changes).entrySet().iterator();
-		this.direction = range.descending() ? -1 : 1;
+	public MergedCursor(Cursor stored, Iterator<Map.Entry<byte[], @Nullable T>> changes, boolean descending) {
+		this.stored = stored;
+		this.changes = changes;
+		this.direction = descending ? -1 : 1;
 		this.nextChange = this.changes.hasNext() ? this.changes.next() : null;
 	}
 
-	boolean next() {
+	public boolean next() {
 		while (true) {
 			if (this.consumed) {
 				this.hasStored = this.stored.next();
@@ -74,7 +67,7 @@ final class MergedCursor<T> {
 		}
 	}
 
-	byte[] key() {
+	public byte[] key() {
 		byte[] known = this.key;
 		if (known == null) {
 			known = this.stored.key();
@@ -83,7 +76,7 @@ final class MergedCursor<T> {
 		return known;
 	}
 
-	<K> K key(RangeDecoder<K> decoder) {
+	public <K> K key(RangeDecoder<K> decoder) {
 		byte[] known = this.key;
 		return (known != null) ? decoder.decode(known, 0, known.length) : this.stored.key(decoder);
 	}
@@ -92,15 +85,15 @@ final class MergedCursor<T> {
 	 * Return the pending value of the current entry, or {@code null} if the stored value
 	 * applies.
 	 */
-	@Nullable T pending() {
+	public @Nullable T pending() {
 		return this.pending;
 	}
 
-	<V> V stored(RangeDecoder<V> decoder) {
+	public <V> V stored(RangeDecoder<V> decoder) {
 		return this.stored.value(decoder);
 	}
 
-	byte[] stored() {
+	public byte[] stored() {
 		return this.stored.value();
 	}
 
