@@ -172,6 +172,19 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	}
 
 	/**
+	 * Return whether all indexes are stored as complete, and no migration is due. Neither
+	 * a write nor a job then changes the {@link #status}.
+	 */
+	public boolean hasFinalStatus(StateView view) {
+		MapStatus status = status(view);
+		return !status.hasUnfinishedJob()
+				&& this.indexes.stream().allMatch((index) -> status.indexes().containsKey(index.treeName()))
+				&& this.requiredMigrations.stream().allMatch((migration) -> migration.isComplete(view))
+				&& this.migrations.stream()
+					.allMatch((migration) -> migration.isComplete(view) || !migration.mayRun(view));
+	}
+
+	/**
 	 * Return the partition that an entry belongs to.
 	 * @param key the encoded key
 	 * @return the partition, or {@code null} if this map is not partitioned

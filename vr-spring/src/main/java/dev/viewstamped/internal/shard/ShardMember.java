@@ -162,8 +162,8 @@ public final class ShardMember implements Transactions {
 
 	/**
 	 * Enforce the time limits, and continue the background work.
-	 * @return whether this is the primary of one of several groups, which has short
-	 * timers
+	 * @return whether this is a primary with work in progress, which has short timers.
+	 * All other work follows an input, or can wait for the loop's longest sleep
 	 */
 	public boolean tick() {
 		ShardState applied = applied();
@@ -180,6 +180,7 @@ public final class ShardMember implements Transactions {
 		boolean primary = this.context.local().isPrimary();
 		this.queue.tick();
 		this.coordinator.tick();
+		this.participant.tick();
 		this.registrar.tick(applied, primary);
 		this.resolver.tick(applied, primary && applied.isListed());
 		if (primary && applied.isListed()) {
@@ -187,7 +188,12 @@ public final class ShardMember implements Transactions {
 			this.mover.tick(applied);
 			this.sweeper.tick();
 		}
-		return primary;
+		return primary && !isIdle(applied);
+	}
+
+	private boolean isIdle(ShardState applied) {
+		return this.queue.isIdle() && this.coordinator.isIdle() && this.mover.isIdle()
+				&& applied.tree(ShardState.LOCKS).size() == 0 && applied.tree(ShardState.DECISIONS).size() == 0;
 	}
 
 	private ShardState applied() {
@@ -305,7 +311,7 @@ public final class ShardMember implements Transactions {
 			return this.participant.commit(commit, command);
 		}
 		if (message instanceof Release release) {
-			return this.participant.release(release.attempt(), command);
+			return this.participant.release(release, command);
 		}
 		if (message instanceof Resolve resolve) {
 			return command.reply(mayRelease(resolve, command.head()));
@@ -328,8 +334,7 @@ public final class ShardMember implements Transactions {
 	 */
 	private boolean mayRelease(Resolve resolve, ShardState head) {
 		return !this.coordinator.isAlive(resolve.attempt()) && !this.mover.isAlive(resolve.attempt())
-				&& !head.tree(ShardState.DECISIONS)
-					.contains(ShardState.decisionKey(resolve.attempt(), resolve.participant()));
+				&& !head.hasDecision(resolve.attempt(), resolve.participant());
 	}
 
 	@Override
@@ -393,6 +398,7 @@ public final class ShardMember implements Transactions {
 		this.context.messenger().reset();
 		this.queue.reset();
 		this.coordinator.reset();
+		this.participant.reset();
 		this.commits.reset();
 		this.resolver.reset();
 		this.sweeper.reset();

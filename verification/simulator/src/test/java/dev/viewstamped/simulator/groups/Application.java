@@ -159,6 +159,13 @@ final class Application {
 		return this.links;
 	}
 
+	/**
+	 * Tick a member, and return whether it needs the next tick soon.
+	 */
+	boolean needsTicks() {
+		return Objects.requireNonNull(this.memberWork).groupMember.tick();
+	}
+
 	ShardAdmin admin() {
 		return new ShardAdmin(this.topology, this.links, MAC);
 	}

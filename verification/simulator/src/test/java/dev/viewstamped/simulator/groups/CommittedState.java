@@ -115,6 +115,9 @@ final class CommittedState {
 		if (now.differsIn(Ownership.LOCKED, before)) {
 			checkReleasedSlots(before, now);
 		}
+		else if (now.differsIn(ShardTrees.LOCKS, before)) {
+			this.deployment.count(Situation.SHARED_LOCK);
+		}
 		if (now.differsIn(Ledger.LISTS, before) || now.differsIn(Ledger.GLOBAL, before)) {
 			for (String key : names()) {
 				if (!Arrays.equals(before.storedList(key), now.storedList(key)) && ownerOf(key) == now) {

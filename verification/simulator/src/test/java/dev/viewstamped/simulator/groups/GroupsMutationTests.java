@@ -24,7 +24,8 @@ class GroupsMutationTests {
 					NaiveRule.replace("this.context.messenger().reset();", "").and("this.coordinator.reset();", ""),
 					"attemptEndsWithItsView", 0, "S20-ATOMIC"),
 			new Mutation("aborts its attempts when it steps down", NaiveRule.replace("this.undecided.clear();",
-					"this.undecided.clear(); this.appended.forEach((attempt) -> attempt.abort(Deferral.busy(\"\")));"),
+					"this.undecided.clear(); this.appended.forEach((turn) -> turn.attempt().remoteLocks().forEach((held) -> this.context.messenger().release(held.step().group(), "
+							+ "new dev.viewstamped.internal.shard.model.ShardMessage.Release(turn.attempt().id(), 0))));"),
 					"primaryThatStepsDownReleasesNothing", 0, "S20-ATOMIC"),
 			new Mutation("answers Resolve from the applied state",
 					NaiveRule.replace("mayRelease(resolve, command.head())", "mayRelease(resolve, applied())"),
@@ -33,7 +34,7 @@ class GroupsMutationTests {
 					"record.put(ShardState.DECISIONS, decision.key(), ShardJson.write(decision), null);",
 					"""
 							record.put(ShardState.DECISIONS, decision.key(), ShardJson.write(decision), null);
-							this.participants.stream().filter((group) -> group.number() == decision.participant())
+							this.attempt.remoteLocks().stream().map((held) -> held.step().group()).filter((group) -> group.number() == decision.participant())
 							.forEach((group) -> this.context.messenger().send(group, decision.commit(), (done) -> {}, (failure) -> {}));"""),
 					"commitLeavesOnlyAfterTheDecisionIsCommitted", 2, "S20-ATOMIC"),
 			new Mutation("grants a lock before its entry is committed",
@@ -52,7 +53,7 @@ class GroupsMutationTests {
 					"repeatedCommitDoesNotMatchALateLock", 0, "S20-ATOMIC"),
 			new Mutation("releases what it has only read when the handler returns", NaiveRule.replace(
 					"if (this.changes.isEmpty()) { return null; }",
-					"if (this.changes.isEmpty()) { this.context.messenger().release(this.group, this.lock.attempt()); return null; }"),
+					"if (this.changes.isEmpty()) { this.held.release(this.context.messenger()); return null; }"),
 					"partitionThatIsOnlyReadStaysLockedUntilTheCommit", 0, "S20-SERIALIZABLE"),
 			new Mutation("lets queries read through locks",
 					NaiveRule.replace("holder != null && holder.opNumber() <= sinceOpNumber", "false"),
@@ -60,16 +61,17 @@ class GroupsMutationTests {
 			new Mutation("lets a query on several partitions ignore later locks",
 					NaiveRule.replace("holder != null && !single && sinceOpNumber > 0", "false"),
 					"queryOnSeveralPartitionsRespectsLaterLocks", 0, "S20-SERIALIZABLE"),
-			new Mutation("never locks its own partitions",
-					NaiveRule.replace(
-							"isLocal(this.steps.getLast().group()) ? this.steps.removeLast().prefixes() : List.of();",
-							"""
-									steps.stream().filter((step) -> isLocal(step.group())).flatMap((step) -> step.prefixes().stream()).toList();
-									this.steps.removeIf((step) -> isLocal(step.group()));"""),
+			new Mutation("never locks its own partitions", NaiveRule.replace(
+					"(locks.get(locks.size() - 1).group().number() == own) ? locks.remove(locks.size() - 1).prefixes() : List.of();",
+					"""
+							locks.stream().filter((step) -> step.group().number() == own).flatMap((step) -> step.prefixes().stream()).toList();
+							locks.removeIf((step) -> step.group().number() == own);"""),
 					"coordinatorsInOppositeDirectionsDoNotDeadlock", 0, "L10-LIVENESS-NO-DEADLOCK"),
-			new Mutation("checks its ownership only at the start", NaiveRule.replace(
-					"!attempt.unlocked().stream().allMatch((prefix) -> ownership.owns(Partition.slotOf(prefix)))",
-					"false"), "ownershipIsCheckedAgainWhenTheHandlerRuns", 0, "S20-ATOMIC", "S20-SERIALIZABLE"),
+			new Mutation("checks its ownership only at the start",
+					NaiveRule.replace(
+							"!turn.unlocked().stream().allMatch((prefix) -> ownership.owns(Partition.slotOf(prefix)))",
+							"false"),
+					"ownershipIsCheckedAgainWhenTheHandlerRuns", 0, "S20-ATOMIC", "S20-SERIALIZABLE"),
 			new Mutation("imports whatever is due to it", NaiveRule.replace(
 					"!owned.get(slot) && directory.homeOf(slot) == own",
 					"(!owned.get(slot) || this.context.topology().ownerOf(slot) != own) && directory.homeOf(slot) == own")
@@ -136,7 +138,7 @@ class GroupsMutationTests {
 							+ "dev.viewstamped.CommandRejectedException.Reason.BUSY));"),
 					"timerWhoseFetchFailsIsNotOvertakenWithinItsPartition", 0, "S20-TIMER"),
 			new Mutation("retains the locks of a command that does not ask again",
-					NaiveRule.replace("this.context.nowNanos() - this.lockedNanos > MAX_UNUSED_NANOS", "false"),
+					NaiveRule.replace("now - this.unusedSinceNanos > MAX_UNUSED_NANOS", "false"),
 					"timerThatIsCancelledWhileItLocksReleasesItsLocks", 0, "L10-LIVENESS-SETTLED"));
 
 	/** The mutations whose stories are in {@link ReleaseStoryTests}. */
@@ -200,7 +202,7 @@ class GroupsMutationTests {
 	/** The mutations whose stories are in {@link LimitStoryTests}. */
 	static final List<Mutation> LIMIT_MUTATIONS = List.of(
 			new Mutation("checks only the quota that a participant had at the lock",
-					NaiveRule.replace("reserved &= remote.hasRoomFor(growth);", ""),
+					NaiveRule.replace("reserved &= remote.takeRoom(growth);", ""),
 					"concurrentTransactionsFillAParticipantAsFarAsOneAtATime", 0, "S20-QUOTA"),
 			new Mutation("gives reserved room to its own commands",
 					NaiveRule.replace("Reservations.addedTo(this.speculative)", "this.speculative.size()"),
@@ -208,6 +210,33 @@ class GroupsMutationTests {
 					"Expecting code to raise a throwable"),
 			new Mutation("keeps any number of decisions", NaiveRule.replace("&& this.followsDecisions", "&& false"),
 					"decisionsNeitherOverfillTheirCoordinatorNorMakeItRefuseCalls", 0, "S20-QUOTA"));
+
+	/** The mutations whose stories are in {@link ContentionStoryTests}. */
+	static final List<Mutation> CONTENTION_MUTATIONS = List.of(
+			new Mutation("hides the changes of earlier commands under a lock",
+					NaiveRule.replace("this.changes = decided.addedTo(this.changes);", ""),
+					"callsThatWaitForTheSamePartitionShareItsLock", 1, "S20-"),
+			new Mutation("lets a request give up while its queue advances",
+					NaiveRule.replace("advances ? MAX_WAIT_NANOS", "false ? MAX_WAIT_NANOS"),
+					"requestKeepsWaitingWhileItsQueueAdvances", 0, "L10-LIVENESS-SERVED"),
+			new Mutation("applies Commits in any order", NaiveRule.replace("commit.sequence() != applied", "false"),
+					"commitsOfASharedLockAreAppliedInTheirOrder", 0, "S20-ATOMIC"),
+			new Mutation("lets Release overtake a Commit",
+					NaiveRule.replace("command.head().commits(release.attempt()) < release.commits()", "false"),
+					"sharedLockIsReleasedOnlyAfterItsCommits", 0, "S20-ATOMIC"),
+			new Mutation("answers Resolve from the first decision alone",
+					NaiveRule.replace("decisionKey(attempt, participant + 1, 0)",
+							"decisionKey(attempt, participant, 1)"),
+					"sharedLockOutlastsItsCoordinatorsPrimaryUntilTheLastCommit", 0, "S20-ATOMIC"),
+			new Mutation("shares a lock whatever the status of a map",
+					NaiveRule.replace("shareable &= remote.decided();", "remote.decided();"),
+					"commandThatFollowsTheFirstEntryOfAMapFindsItsIndex", 0, "L10-LIVENESS-SERVED"),
+			new Mutation("shares a lock for any time",
+					NaiveRule.replace("now - this.firstTurnNanos > MAX_SHARED_NANOS", "false"),
+					"lockIsSharedOnlyForAShortTime", 0, "L10-LIVENESS-SERVED"),
+			new Mutation("gives each command all the room of a lock",
+					NaiveRule.replace("this.room = this.room.minus(growth);", ""), "commandsThatShareALockShareItsRoom",
+					0, "S20-QUOTA"));
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
@@ -234,6 +263,12 @@ class GroupsMutationTests {
 	}
 
 	@ParameterizedTest
+	@FieldSource("CONTENTION_MUTATIONS")
+	void mutationIsCaughtByItsContentionStory(Mutation mutation) {
+		mutation.rule().isCaughtBy(ContentionStoryTests.class, mutation.story(), mutation.checks());
+	}
+
+	@ParameterizedTest
 	@MethodSource("reachedByRandomRuns")
 	@EnabledIfSystemProperty(named = "seeds", matches = ".+")
 	void mutationIsFoundByRandomRuns(Mutation mutation) {
@@ -242,7 +277,8 @@ class GroupsMutationTests {
 	}
 
 	static Stream<Mutation> reachedByRandomRuns() {
-		return Stream.concat(MUTATIONS.stream(), EXPIRY_MUTATIONS.stream())
+		return Stream.of(MUTATIONS, EXPIRY_MUTATIONS, CONTENTION_MUTATIONS)
+			.flatMap(List::stream)
 			.filter((mutation) -> mutation.firstSeed() > 0);
 	}
 

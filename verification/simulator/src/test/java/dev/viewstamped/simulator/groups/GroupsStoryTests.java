@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,8 +26,6 @@ import dev.viewstamped.simulator.groups.Ledger.Update;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -390,27 +388,23 @@ class GroupsStoryTests {
 		});
 	}
 
-	/**
-	 * Each timer needs a trigger to ask for its lock and one to run, a Lock and a Commit.
-	 * @param owners the number of partitions that the timers belong to
-	 */
-	@ParameterizedTest
-	@ValueSource(ints = { 1, 300 })
-	void timersThatContendForAPartitionWaitWithoutRepeatedWorkAndLetACallThrough(int owners) {
-		List<String> keys = GroupsStory.keysOf(0, owners);
-		GroupsStory.tellSlowly(SINGLE, 2, keys, (story) -> {
-			Hold trigger = story.holdAll("vr.timer.run");
-			List<Timer> timers = IntStream.range(0, 300)
-				.mapToObj((i) -> story.schedule(1, keys.get(i % owners), Y))
+	@Test
+	void primaryNeedsFrequentTicksOnlyDuringATransaction() {
+		tell(SINGLE, 2, (story) -> {
+			Supplier<List<Boolean>> needs = () -> Stream.of(0, 1)
+				.map((group) -> story.primary(group).application().needsTicks())
 				.toList();
-			LongSupplier entries = () -> story.primary(0).report().opNumber() + story.primary(1).report().opNumber();
-			long before = entries.getAsLong();
-			trigger.release();
-			story.until(() -> story.committed().hasTakenEffect(timers.get(20).token()));
-			story.await(story.write(X, Y));
-			assertThat(story.committed().hasTakenEffect(timers.get(50).token())).isFalse();
-			story.until(() -> story.committed().hasTakenEffect(timers.get(299).token()));
-			assertThat(entries.getAsLong() - before).isLessThanOrEqualTo(6L * timers.size());
+			Hold lock = story.holdAll(LOCK);
+			Hold commit = story.holdAll(COMMIT);
+			story.write(X, Y);
+			lock.await();
+			assertThat(needs.get()).containsExactly(true, false);
+			lock.release();
+			commit.await();
+			assertThat(needs.get()).containsExactly(true, true);
+			commit.release();
+			story.runFor(200);
+			assertThat(needs.get()).containsExactly(false, false);
 		});
 	}
 

@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.groups;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -101,6 +102,7 @@ final class GroupsWorkload {
 			case 13, 14 -> schedule(caller, keys);
 			case 15 -> cancel(caller, keys);
 			case 16 -> this.calls.update(caller, keys, failingPlan(keys));
+			case 17 -> contend(caller, keys);
 			default -> updateAndLook(caller, keys);
 		};
 	}
@@ -122,6 +124,16 @@ final class GroupsWorkload {
 			}
 		}));
 		return update;
+	}
+
+	/**
+	 * Make several calls for the same partitions at once, so that they share their locks.
+	 */
+	private Future<?> contend(Application caller, List<String> keys) {
+		CompletableFuture<?>[] all = new CompletableFuture<?>[this.random.nextInt(3, 6)];
+		Arrays.setAll(all, (i) -> this.calls.update(caller, keys,
+				(this.random.nextInt(8) == 0) ? failingPlan(keys) : plan(keys, Access.NONE)));
+		return CompletableFuture.allOf(all);
 	}
 
 	private Future<?> updateOnce(Application caller, List<String> keys) {

@@ -66,8 +66,8 @@ public final class Messenger {
 	/**
 	 * Send {@link Release}. If that fails, the participant asks with {@link Resolve}.
 	 */
-	public void release(ShardEntry group, UUID attempt) {
-		send(group, new Release(attempt), (released) -> {
+	public void release(ShardEntry group, Release release) {
+		send(group, release, (released) -> {
 		}, (failure) -> {
 		});
 	}

@@ -26,14 +26,15 @@ public sealed interface ShardMessage<R> {
 	 * @param coordinator the number of the coordinator's group
 	 * @param coordinatorId the ID of that group
 	 * @param command the name of the command, for operators
+	 * @param turns the number of commands that share the lock
 	 * @param prefixes the prefixes of the partitions, or of the slots
 	 * @param ageNanos how long the call has been trying. Older calls get a lock first. It
 	 * is no point in time, because the clocks of the groups differ
 	 * @param need what an earlier attempt of the call would have added to the group, if
 	 * it was deferred for lack of room
 	 */
-	record Lock(UUID attempt, int coordinator, UUID coordinatorId, String command, List<byte[]> prefixes, long ageNanos,
-			@Nullable Need need) implements ShardMessage<Grant> {
+	record Lock(UUID attempt, int coordinator, UUID coordinatorId, String command, int turns, List<byte[]> prefixes,
+			long ageNanos, @Nullable Need need) implements ShardMessage<Grant> {
 
 		public boolean locksSlots() {
 			return Partition.isSlot(this.prefixes.get(0));
@@ -68,7 +69,7 @@ public sealed interface ShardMessage<R> {
 	 * @param excerpt what the coordinator can read without a fetch
 	 * @param quotaBytes the participant's quota
 	 * @param usedBytes how much of it each area uses, apart from transactions in progress
-	 * @param roomBytes how much the transaction may add to each area
+	 * @param roomBytes how much all commands under the lock may add to each area
 	 * @param slotVersion the highest version among the slots
 	 */
 	record Grant(long opNumber, long timeNanos, Excerpt excerpt, long quotaBytes, long[] usedBytes, long[] roomBytes,
@@ -76,23 +77,26 @@ public sealed interface ShardMessage<R> {
 	}
 
 	/**
-	 * Applies the changes of a committed transaction, and releases its lock.
+	 * Applies the changes of a committed transaction.
 	 *
 	 * @param attempt the ID of the attempt
 	 * @param opNumber the op-number of the lock
+	 * @param sequence the number of Commits that precede it under this lock
+	 * @param last whether it also releases the lock
 	 * @param changes the {@link RawEntries}
 	 * @param indexes for each map with changes, the indexes that they maintain
 	 */
-	record Commit(UUID attempt, long opNumber, byte[] changes,
+	record Commit(UUID attempt, long opNumber, int sequence, boolean last, byte[] changes,
 			Map<String, List<String>> indexes) implements ShardMessage<Boolean> {
 	}
 
 	/**
-	 * Releases the lock of an attempt that will never change anything at this group.
+	 * Releases the lock of an attempt that will decide nothing more for this group.
 	 *
 	 * @param attempt the ID of the attempt
+	 * @param commits the number of Commits that must precede it
 	 */
-	record Release(UUID attempt) implements ShardMessage<Boolean> {
+	record Release(UUID attempt, int commits) implements ShardMessage<Boolean> {
 	}
 
 	/**

@@ -208,12 +208,19 @@ public final class ShardState {
 
 	public @Nullable Lock lock(UUID attempt) {
 		byte[] stored = tree(LOCKS).get(keyOf(attempt));
-		return (stored != null) ? ShardJson.read(stored, Holder.BYTES, Lock.class) : null;
+		return (stored != null) ? ShardJson.read(stored, Holder.BYTES + Integer.BYTES, Lock.class) : null;
 	}
 
 	public @Nullable Holder holder(UUID attempt) {
 		byte[] stored = tree(LOCKS).get(keyOf(attempt));
 		return (stored != null) ? Holder.decode(stored) : null;
+	}
+
+	/**
+	 * Return how many Commits have been applied under a lock that is held.
+	 */
+	public int commits(UUID attempt) {
+		return ByteBuffer.wrap(Objects.requireNonNull(tree(LOCKS).get(keyOf(attempt)))).getInt(Holder.BYTES);
 	}
 
 	public List<Holder> lockHolders() {
@@ -224,8 +231,13 @@ public final class ShardState {
 		return holders;
 	}
 
-	public static byte[] encodeLock(Holder holder, Lock lock) {
-		return KeyRange.concat(holder.encode(), ShardJson.write(lock));
+	public static byte[] encodeLock(Holder holder, int commits, Lock lock) {
+		byte[] json = ShardJson.write(lock);
+		return ByteBuffer.allocate(Holder.BYTES + Integer.BYTES + json.length)
+			.put(holder.encode())
+			.putInt(commits)
+			.put(json)
+			.array();
 	}
 
 	public static byte[] keyOf(UUID attempt) {
@@ -235,8 +247,17 @@ public final class ShardState {
 			.array();
 	}
 
-	public static byte[] decisionKey(UUID attempt, int participant) {
-		return KeyRange.concat(keyOf(attempt), new byte[] { (byte) participant });
+	/**
+	 * Return whether any decision of an attempt has yet to be acknowledged by a
+	 * participant.
+	 */
+	public boolean hasDecision(UUID attempt, int participant) {
+		return tree(DECISIONS).cursor(decisionKey(attempt, participant, 0), decisionKey(attempt, participant + 1, 0))
+			.next();
+	}
+
+	public static byte[] decisionKey(UUID attempt, int participant, int sequence) {
+		return KeyRange.concat(keyOf(attempt), new byte[] { (byte) participant, (byte) sequence });
 	}
 
 	/**
@@ -254,7 +275,7 @@ public final class ShardState {
 		}
 
 		public byte[] key() {
-			return decisionKey(this.commit.attempt(), this.participant);
+			return decisionKey(this.commit.attempt(), this.participant, this.commit.sequence());
 		}
 
 	}

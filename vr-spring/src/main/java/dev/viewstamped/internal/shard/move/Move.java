@@ -37,6 +37,7 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Fetch;
 import dev.viewstamped.internal.shard.model.ShardMessage.Grant;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
 import dev.viewstamped.internal.shard.model.ShardMessage.Measure;
+import dev.viewstamped.internal.shard.model.ShardMessage.Release;
 import dev.viewstamped.internal.shard.model.ShardState;
 import dev.viewstamped.internal.shard.model.ShardState.Decision;
 import org.jspecify.annotations.Nullable;
@@ -143,7 +144,7 @@ final class Move {
 
 	private void lock() {
 		this.lockedSinceNanos = this.context.nowNanos();
-		Lock lock = new Lock(this.id, this.context.local().number(), this.context.groupId(), COMMAND,
+		Lock lock = new Lock(this.id, this.context.local().number(), this.context.groupId(), COMMAND, 1,
 				this.slots.stream().mapToObj(Partition::slotPrefix).toList(), 0, null);
 		this.context.messenger().lock(this.source, lock, this.context.commandTimeout(), (granted) -> {
 			this.grant = granted;
@@ -227,7 +228,7 @@ final class Move {
 			released.add(Ownership.SLOTS, slot, Ownership.encodeVersion(granted.slotVersion() + 1, false));
 		});
 		Decision decision = new Decision(this.source,
-				new Commit(this.id, granted.opNumber(), released.toByteArray(), Map.of()));
+				new Commit(this.id, granted.opNumber(), 0, true, released.toByteArray(), Map.of()));
 		command.set(ShardState.DECISIONS, decision.key(), ShardJson.write(decision));
 		command.set(ShardState.STALL, KeyRange.MIN_KEY, null);
 		this.decided = true;
@@ -286,7 +287,7 @@ final class Move {
 
 	private void abort(Deferral reason) {
 		if (this.grant != null && !this.decided) {
-			this.context.messenger().release(this.source, this.id);
+			this.context.messenger().release(this.source, new Release(this.id, 0));
 		}
 		this.onEnd.accept(reason);
 	}

@@ -150,6 +150,10 @@ public final class Mover {
 				: command.defer(Deferral.busy("the move has been aborted"));
 	}
 
+	public boolean isIdle() {
+		return !this.due;
+	}
+
 	public void reset() {
 		this.move = null;
 		this.due = true;

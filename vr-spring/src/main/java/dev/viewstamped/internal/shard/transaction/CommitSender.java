@@ -54,14 +54,13 @@ public final class CommitSender {
 	}
 
 	/**
-	 * Send a decision, if the applied state has it.
-	 * @return whether it has
+	 * Send a decision of the applied state, unless it is on its way.
 	 */
-	boolean send(byte[] key, ShardState applied) {
-		byte[] stored = applied.tree(ShardState.DECISIONS).get(key);
-		if (stored == null || !this.sent.add(ByteBuffer.wrap(key))) {
-			return stored != null;
+	void send(byte[] key, ShardState applied) {
+		if (!this.sent.add(ByteBuffer.wrap(key))) {
+			return;
 		}
+		byte[] stored = Objects.requireNonNull(applied.tree(ShardState.DECISIONS).get(key));
 		Decision decision = ShardJson.read(stored, Decision.class);
 		Directory directory = applied.listing();
 		if (directory.lists(decision.participant(), decision.participantId())) {
@@ -73,7 +72,6 @@ public final class CommitSender {
 			// A group retires only without slots, so it has applied all of its decisions
 			this.acknowledged.add(key);
 		}
-		return true;
 	}
 
 	private void retry(byte[] key) {
@@ -84,9 +82,7 @@ public final class CommitSender {
 	public void tick(ShardState applied) {
 		if (this.context.nowNanos() - this.failedNanos >= RETRY_NANOS) {
 			for (Cursor cursor = applied.tree(ShardState.DECISIONS).cursor(null, null); cursor.next();) {
-				if (!this.sent.contains(ByteBuffer.wrap(cursor.key()))) {
-					send(cursor.key(), applied);
-				}
+				send(cursor.key(), applied);
 			}
 		}
 		if (!this.forgetting && !this.acknowledged.isEmpty() && (this.acknowledged.size() >= MAX_FORGOTTEN

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,12 +31,16 @@ import org.jspecify.annotations.Nullable;
  * two-phase commit of Oki and Liskov (1988). The commit of the command's own entry is the
  * commit point.
  * <p>
+ * A lock is held for a commit in each group, which would limit the rate of commands on
+ * one partition. So while one attempt is locking, the commands that need the same locks
+ * gather in the next one, and share it.
+ * <p>
  * Attempts end with the view, and nothing is sent then, because an appended entry may yet
  * be committed. An attempt that is neither alive nor decided is presumed to be aborted.
  */
 public final class Coordinator {
 
-	private static final int MAX_ATTEMPTS = 4096;
+	private static final int MAX_PENDING = 4096;
 
 	private final ShardContext context;
 
@@ -43,16 +48,19 @@ public final class Coordinator {
 
 	private final CommitSender commits;
 
-	/** The attempts whose handler has not started, by the key of their request. */
-	private final Map<Object, Attempt> pending = new LinkedHashMap<>();
+	/** The commands whose handler has not started, by the key of their request. */
+	private final Map<Object, Turn> pending = new HashMap<>();
 
-	/** The attempts whose entry is not in the log, by ID. */
-	private final Map<UUID, Attempt> undecided = new HashMap<>();
+	/** The attempts that were alive at the last tick or are newer, by ID. */
+	private final Map<UUID, Attempt> undecided = new LinkedHashMap<>();
+
+	/** The latest attempt that may be shared, by its locks. */
+	private final Map<List<Step>, Attempt> latest = new HashMap<>();
 
 	/**
-	 * The attempts whose entry is in the log but not applied, in the order of the log.
+	 * The commands whose entry is in the log but not applied, in the order of the log.
 	 */
-	private final Deque<Attempt> appended = new ArrayDeque<>();
+	private final Deque<Turn> appended = new ArrayDeque<>();
 
 	/**
 	 * The room that calls need at their next attempt. It is only a hint, so the oldest
@@ -67,10 +75,11 @@ public final class Coordinator {
 	}
 
 	public Admission admit(Claim claim, ShardState head) {
-		Attempt attempt = this.pending.get(claim.key());
-		if (attempt != null) {
-			return resume(attempt, claim, head);
+		Turn turn = this.pending.get(claim.key());
+		if (turn != null && !turn.attempt().hasDismissed(turn)) {
+			return resume(turn, claim, head);
 		}
+		this.pending.remove(claim.key());
 		Deferral obstacle = head.obstacle();
 		Ownership ownership = head.ownership();
 		Set<Partition> partitions = claim.footprint().partitions();
@@ -79,11 +88,16 @@ public final class Coordinator {
 		}
 		this.queue.leave(claim.key());
 		obstacle = head.obstacleToTransactions();
-		return (obstacle != null) ? Admission.of(obstacle) : begin(claim, head);
+		return (obstacle != null) ? Admission.of(obstacle) : begin(claim, head, turn != null);
 	}
 
-	private Admission begin(Claim claim, ShardState head) {
-		if (this.pending.size() >= MAX_ATTEMPTS) {
+	/**
+	 * Let a command wait for its locks.
+	 * @param dismissed whether a shared attempt has ended before its turn. That cannot
+	 * happen to it again, because it gets one of its own
+	 */
+	private Admission begin(Claim claim, ShardState head, boolean dismissed) {
+		if (this.pending.size() >= MAX_PENDING) {
 			return Admission.of(Deferral.busy("too many transactions are waiting for their locks"));
 		}
 		int own = this.context.local().number();
@@ -100,96 +114,110 @@ public final class Coordinator {
 			if (foreign && !this.context.links().to(owner).hasPrimary()) {
 				return Admission.of(Attempt.withoutPrimary(owner));
 			}
-			steps.computeIfAbsent(owner.number(), (number) -> new Step(owner, new ArrayList<>()))
+			steps.computeIfAbsent(owner.number(), (number) -> new Step(owner, new LinkedHashSet<>()))
 				.partitions()
 				.add(partition);
 		}
-		Attempt attempt = new Attempt(this.context, claim, List.copyOf(steps.values()),
-				this.needs.getOrDefault(CallKey.of(claim), Map.of()), this::appended);
-		this.pending.put(claim.key(), attempt);
-		this.undecided.put(attempt.id(), attempt);
-		attempt.lockNext();
-		return Admission.after(attempt.signal());
+		List<Step> locks = new ArrayList<>(steps.values());
+		List<byte[]> unlocked = (locks.get(locks.size() - 1).group().number() == own)
+				? locks.remove(locks.size() - 1).prefixes() : List.of();
+		return Admission.after(join(claim, locks, unlocked, dismissed).signal());
 	}
 
-	private Admission resume(Attempt attempt, Claim claim, ShardState head) {
-		if (attempt.failure() == null && attempt.isLocking()) {
+	private Attempt join(Claim claim, List<Step> locks, List<byte[]> unlocked, boolean dismissed) {
+		Map<Integer, Need> earlierNeeds = this.needs.getOrDefault(CallKey.of(claim), Map.of());
+		boolean shares = !dismissed && earlierNeeds.isEmpty();
+		Attempt previous = shares ? this.latest.get(locks) : null;
+		Attempt attempt = (previous != null && previous.isJoinable()) ? previous
+				: new Attempt(this.context, locks, earlierNeeds);
+		Turn turn = new Turn(this.context, attempt, claim, unlocked, this::appended);
+		attempt.join(turn);
+		this.pending.put(claim.key(), turn);
+		if (attempt != previous) {
+			this.undecided.put(attempt.id(), attempt);
+			if (shares) {
+				this.latest.put(locks, attempt);
+			}
+			if (previous != null) {
+				previous.signal().subscribe(attempt::start);
+			}
+			else {
+				attempt.start();
+			}
+		}
+		return attempt;
+	}
+
+	private Admission resume(Turn turn, Claim claim, ShardState head) {
+		Attempt attempt = turn.attempt();
+		if (attempt.isLocking()) {
 			return Admission.after(attempt.signal());
 		}
-		Admission admission = admitLocked(attempt, claim, head);
+		Admission admission = admitLocked(turn, claim, head);
 		if (admission.signal() != null) {
 			return admission;
 		}
 		this.pending.remove(claim.key());
 		if (admission.deferral() == null) {
-			attempt.admitted(head);
-			return Admission.of(attempt);
+			turn.admitted(head);
+			return Admission.of(turn);
 		}
 		if (admission.deferral().kind() == Deferral.Kind.MOVED) {
 			this.queue.delayedByMove(prefixesOf(claim), claim.sinceNanos(), claim.nowNanos());
 		}
 		this.queue.leave(claim.key());
-		this.undecided.remove(attempt.id());
-		attempt.abort(admission.deferral());
+		attempt.abort(turn, admission.deferral());
 		return admission;
 	}
 
 	/**
 	 * Check again what may have changed while the other groups were locked.
 	 */
-	private Admission admitLocked(Attempt attempt, Claim claim, ShardState head) {
-		Deferral obstacle = (attempt.failure() != null) ? attempt.failure() : head.obstacleToTransactions();
+	private Admission admitLocked(Turn turn, Claim claim, ShardState head) {
+		Deferral failure = turn.attempt().failure();
+		Deferral obstacle = (failure != null) ? failure : head.obstacleToTransactions();
 		if (obstacle != null) {
 			return Admission.of(obstacle);
 		}
 		Ownership ownership = head.ownership();
-		if (!attempt.unlocked().stream().allMatch((prefix) -> ownership.owns(Partition.slotOf(prefix)))) {
+		if (!turn.unlocked().stream().allMatch((prefix) -> ownership.owns(Partition.slotOf(prefix)))) {
 			return Admission.of(Deferral.moved("a partition has moved while others were being locked"));
 		}
-		return this.queue.admit(claim.key(), attempt.unlocked(), claim.sinceNanos(), claim.nowNanos(), ownership);
+		return this.queue.admit(claim.key(), turn.unlocked(), claim.sinceNanos(), claim.nowNanos(), ownership);
 	}
 
 	private static List<byte[]> prefixesOf(Claim claim) {
 		return claim.footprint().partitions().stream().map(Partition::prefix).toList();
 	}
 
-	private void appended(Attempt attempt) {
-		this.undecided.remove(attempt.id());
-		this.appended.add(attempt);
-		CallKey call = CallKey.of(attempt.claim());
+	private void appended(Turn turn) {
+		this.appended.add(turn);
+		CallKey call = CallKey.of(turn.claim());
 		this.needs.remove(call);
-		if (!attempt.unmetNeeds().isEmpty()) {
-			this.needs.put(call, attempt.unmetNeeds());
-			if (this.needs.size() > MAX_ATTEMPTS) {
+		if (!turn.unmetNeeds().isEmpty()) {
+			this.needs.put(call, turn.unmetNeeds());
+			if (this.needs.size() > MAX_PENDING) {
 				this.needs.remove(this.needs.keySet().iterator().next());
 			}
 		}
 	}
 
 	/**
-	 * Return whether the entry of an attempt has been applied.
+	 * Return whether the entry of a command has been applied.
 	 */
 	public boolean hasApplied(long opNumber) {
 		return !this.appended.isEmpty() && this.appended.peek().opNumber() <= opNumber;
 	}
 
 	/**
-	 * Tell the participants the outcome of the attempt whose entry has been applied.
-	 * Those that it has only read are released now and no earlier, because a later
-	 * command could otherwise overwrite what it has read and complete before it.
+	 * Tell the participants the outcome of the command whose entry has been applied.
 	 */
 	public void settleNext(ShardState applied) {
-		Attempt attempt = this.appended.remove();
-		boolean changed = false;
-		for (ShardEntry participant : attempt.participants()) {
-			if (this.commits.send(ShardState.decisionKey(attempt.id(), participant.number()), applied)) {
-				changed = true;
-			}
-			else {
-				this.context.messenger().release(participant, attempt.id());
-			}
-		}
-		(changed ? this.context.statistics().committed : this.context.statistics().unchanged).incrementAndGet();
+		Turn turn = this.appended.remove();
+		turn.decisions().forEach((key) -> this.commits.send(key, applied));
+		turn.attempt().settled();
+		(turn.decisions().isEmpty() ? this.context.statistics().unchanged : this.context.statistics().committed)
+			.incrementAndGet();
 	}
 
 	/**
@@ -197,21 +225,26 @@ public final class Coordinator {
 	 */
 	public boolean isAlive(UUID id) {
 		Attempt attempt = this.undecided.get(id);
-		return attempt != null && attempt.failure() == null;
+		return attempt != null && attempt.isAlive();
 	}
 
 	public void tick() {
-		this.pending.values().forEach(Attempt::tick);
-		// An aborted attempt is retained until its request has had time to learn of that
+		this.undecided.values().forEach(Attempt::tick);
+		this.undecided.values().removeIf((attempt) -> !attempt.isAlive());
+		this.latest.values().removeIf((attempt) -> !attempt.isLocking());
+		// An aborted command is retained until its request has had time to learn of that
 		long retainedNanos = 2 * this.context.commandTimeout().toNanos();
-		this.pending.values()
-			.removeIf((attempt) -> attempt.ageNanos() > retainedNanos && attempt.failure() != null
-					&& this.undecided.remove(attempt.id(), attempt));
+		this.pending.values().removeIf((turn) -> turn.ageNanos() > retainedNanos && !turn.attempt().isAlive());
+	}
+
+	public boolean isIdle() {
+		return this.undecided.isEmpty();
 	}
 
 	public void reset() {
 		this.pending.clear();
 		this.undecided.clear();
+		this.latest.clear();
 		this.appended.clear();
 		this.needs.clear();
 	}

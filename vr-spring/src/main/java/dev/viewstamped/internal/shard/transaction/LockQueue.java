@@ -34,7 +34,7 @@ public final class LockQueue {
 	 * A request waits twice as long as its call has been trying, within these bounds. It
 	 * holds up the window of its client meanwhile. But a call that needs many partitions
 	 * would starve if it lost its place whenever locks last longer than a fixed short
-	 * time.
+	 * time. While its queue advances, it waits up to the upper bound.
 	 */
 	private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -61,6 +61,9 @@ public final class LockQueue {
 
 	/** The waiters for each partition or slot, by its prefix. */
 	private final NavigableMap<byte[], TreeSet<Waiter>> queues = new TreeMap<>(Arrays::compareUnsigned);
+
+	/** When a waiter last got each partition or slot, if that was a moment ago. */
+	private final Map<byte[], Long> advancedNanos = new TreeMap<>(Arrays::compareUnsigned);
 
 	private long sequence;
 
@@ -117,6 +120,9 @@ public final class LockQueue {
 			}
 		}
 		if (lockedSinceNanos == Long.MAX_VALUE && !overtakes) {
+			if (known != null) {
+				prefixes.forEach((prefix) -> this.advancedNanos.put(prefix, this.context.nowNanos()));
+			}
 			leave(key);
 			return Admission.LOCAL;
 		}
@@ -185,12 +191,14 @@ public final class LockQueue {
 
 	public void tick() {
 		long now = this.context.nowNanos();
+		this.advancedNanos.values().removeIf((nanos) -> now - nanos >= MIN_WAIT_NANOS);
 		for (Iterator<Waiter> all = this.waiters.values().iterator(); all.hasNext();) {
 			Waiter waiter = all.next();
 			if (now - waiter.arrivedNanos < MIN_WAIT_NANOS) {
 				return;
 			}
-			if (!waiter.expired && now - waiter.arrivedNanos >= waiter.maxWaitNanos) {
+			boolean advances = waiter.prefixes.stream().anyMatch(this.advancedNanos::containsKey);
+			if (!waiter.expired && now - waiter.arrivedNanos >= (advances ? MAX_WAIT_NANOS : waiter.maxWaitNanos)) {
 				dequeue(waiter);
 			}
 			else if (now - waiter.arrivedNanos > REMEMBERED_NANOS) {
@@ -199,9 +207,14 @@ public final class LockQueue {
 		}
 	}
 
+	public boolean isIdle() {
+		return this.queues.isEmpty();
+	}
+
 	public void reset() {
 		this.waiters.clear();
 		this.queues.clear();
+		this.advancedNanos.clear();
 	}
 
 	private static final class Waiter {

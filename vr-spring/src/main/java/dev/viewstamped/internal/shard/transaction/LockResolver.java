@@ -68,7 +68,8 @@ public final class LockResolver {
 
 	private void release(Lock lock, Watch watch) {
 		this.context.messenger()
-			.sendToOwnGroup(new Release(lock.attempt()), (released) -> askLater(watch), (failure) -> askLater(watch));
+			.sendToOwnGroup(new Release(lock.attempt(), 0), (released) -> askLater(watch),
+					(failure) -> askLater(watch));
 	}
 
 	private void askLater(Watch watch) {

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.shard.transaction;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 
 import dev.viewstamped.internal.handler.execution.Admission;
 import dev.viewstamped.internal.handler.execution.Deferral;
@@ -26,6 +25,7 @@ import dev.viewstamped.internal.shard.model.RawEntries;
 import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
 import dev.viewstamped.internal.shard.model.ShardMessage.Grant;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
+import dev.viewstamped.internal.shard.model.ShardMessage.Release;
 import dev.viewstamped.internal.shard.model.ShardState;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +42,12 @@ public final class Participant {
 
 	private final LockQueue queue;
 
+	private final CommitOrder order;
+
 	public Participant(ShardContext context, LockQueue queue) {
 		this.context = context;
 		this.queue = queue;
+		this.order = new CommitOrder(context);
 	}
 
 	public HandlerResult lock(Lock lock, ShardCommand command) {
@@ -78,11 +81,11 @@ public final class Participant {
 			return command.defer(Deferral.NO_ROOM);
 		}
 		boolean own = lock.coordinator() == this.context.local().number();
-		StateSize room = (own || lock.locksSlots()) ? StateSize.ZERO
-				: Room.of(quota, need.size(), areasOfPartitions(quota.layout()), head.tree(ShardState.LOCKS).size());
+		StateSize room = (own || lock.locksSlots()) ? StateSize.ZERO : Room.of(quota, need.size(), lock.turns(),
+				areasOfPartitions(quota.layout()), head.tree(ShardState.LOCKS).size());
 		Reservations.set(command.changes(), ShardState.keyOf(lock.attempt()), room);
 		Holder holder = new Holder(lock.attempt(), invocation.opNumber(), invocation.timestampNanos());
-		command.set(ShardState.LOCKS, ShardState.keyOf(lock.attempt()), ShardState.encodeLock(holder, lock));
+		command.set(ShardState.LOCKS, ShardState.keyOf(lock.attempt()), ShardState.encodeLock(holder, 0, lock));
 		long slotVersion = 0;
 		for (byte[] prefix : lock.prefixes()) {
 			command.set(Ownership.LOCKED, prefix, holder.encode());
@@ -130,29 +133,59 @@ public final class Participant {
 	}
 
 	/**
-	 * Apply a decision, unless that has been done. The quota does not apply, because the
-	 * changes fit into the room that the lock has reserved.
+	 * Apply a decision, if it is the next one under its lock. The quota does not apply,
+	 * because the changes fit into the room that the lock has reserved.
 	 */
 	public HandlerResult commit(Commit commit, ShardCommand command) {
 		Holder holder = command.head().holder(commit.attempt());
 		if (holder == null || holder.opNumber() != commit.opNumber()) {
 			return command.reply(false);
 		}
+		int applied = command.head().commits(commit.attempt());
+		if (commit.sequence() != applied) {
+			return (commit.sequence() < applied) ? command.reply(false)
+					: this.order.await(commit.attempt(), commit.sequence(), command);
+		}
 		RawEntries.decode(commit.changes())
 			.forEach((change) -> command.set(change.tree(), change.key(), change.value()));
 		commit.indexes().forEach(command.changes()::acceptForeignChanges);
-		return release(commit.attempt(), command);
+		Lock lock = Objects.requireNonNull(command.head().lock(commit.attempt()));
+		if (commit.last()) {
+			unlock(lock, command);
+		}
+		else {
+			command.set(ShardState.LOCKS, ShardState.keyOf(lock.attempt()),
+					ShardState.encodeLock(holder, applied + 1, lock));
+			this.order.reached(lock.attempt(), applied + 1);
+		}
+		return command.reply(true);
 	}
 
-	public HandlerResult release(UUID attempt, ShardCommand command) {
-		Lock lock = command.head().lock(attempt);
-		if (lock != null) {
-			command.set(ShardState.LOCKS, ShardState.keyOf(attempt), null);
-			Reservations.set(command.changes(), ShardState.keyOf(attempt), StateSize.ZERO);
-			lock.prefixes().forEach((prefix) -> command.set(Ownership.LOCKED, prefix, null));
-			this.queue.wakeNext(lock.prefixes());
+	public HandlerResult release(Release release, ShardCommand command) {
+		Lock lock = command.head().lock(release.attempt());
+		if (lock == null) {
+			return command.reply(false);
 		}
-		return command.reply(lock != null);
+		if (command.head().commits(release.attempt()) < release.commits()) {
+			return this.order.await(release.attempt(), release.commits(), command);
+		}
+		unlock(lock, command);
+		return command.reply(true);
+	}
+
+	private void unlock(Lock lock, ShardCommand command) {
+		command.set(ShardState.LOCKS, ShardState.keyOf(lock.attempt()), null);
+		Reservations.set(command.changes(), ShardState.keyOf(lock.attempt()), StateSize.ZERO);
+		lock.prefixes().forEach((prefix) -> command.set(Ownership.LOCKED, prefix, null));
+		this.queue.wakeNext(lock.prefixes());
+	}
+
+	public void tick() {
+		this.order.tick();
+	}
+
+	public void reset() {
+		this.order.reset();
 	}
 
 }

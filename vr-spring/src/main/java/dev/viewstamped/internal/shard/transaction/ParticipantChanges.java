@@ -3,7 +3,11 @@ package dev.viewstamped.internal.shard.transaction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -14,6 +18,7 @@ import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.shard.model.RawEntries;
+import dev.viewstamped.internal.shard.model.ShardMessage.Fetch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +76,19 @@ final class ParticipantChanges implements ChangeObserver {
 
 	Stream<String> trees() {
 		return this.changes.stream().map(Change::tree).distinct();
+	}
+
+	/**
+	 * Return these changes on top of earlier ones, which stay as they are.
+	 */
+	Map<String, NavigableMap<byte[], byte @Nullable []>> addedTo(
+			Map<String, NavigableMap<byte[], byte @Nullable []>> earlier) {
+		Map<String, NavigableMap<byte[], byte @Nullable []>> all = new HashMap<>();
+		earlier.forEach((tree, entries) -> all.put(tree, new TreeMap<>(entries)));
+		this.changes
+			.forEach((change) -> all.computeIfAbsent(change.tree(), (tree) -> new TreeMap<>(Arrays::compareUnsigned))
+				.put(change.key(), change.after()));
+		return all;
 	}
 
 	byte[] encode() {

@@ -3,15 +3,18 @@ package dev.viewstamped.internal.shard.transaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.execution.AttachedEntries;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.QuotaRefusal;
+import dev.viewstamped.internal.map.ChangedTree;
 import dev.viewstamped.internal.map.MapIndex;
 import dev.viewstamped.internal.map.PartitionTree;
 import dev.viewstamped.internal.map.TypedMap;
@@ -34,6 +37,7 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
 import dev.viewstamped.internal.shard.model.ShardMessage.Fetch;
 import dev.viewstamped.internal.shard.model.ShardMessage.Grant;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
+import dev.viewstamped.internal.shard.model.ShardState;
 import dev.viewstamped.internal.shard.model.ShardState.Decision;
 import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
@@ -48,11 +52,23 @@ final class RemotePartitions {
 
 	private final ShardContext context;
 
+	private final HeldLock held;
+
 	private final ShardEntry group;
 
 	private final Lock lock;
 
 	private final Grant grant;
+
+	/** What the commands that have had their turn at the lock have changed. */
+	private final Map<String, NavigableMap<byte[], byte @Nullable []>> earlier;
+
+	/** The number of their decisions. */
+	private final int sequence;
+
+	private final StateSize room;
+
+	private final boolean last;
 
 	private final Map<String, Tree> trees = new HashMap<>();
 
@@ -62,11 +78,24 @@ final class RemotePartitions {
 
 	private volatile @Nullable Deferral failedFetch;
 
-	RemotePartitions(ShardContext context, ShardEntry group, Lock lock, Grant grant) {
+	private StateSize growth = StateSize.ZERO;
+
+	private boolean shareable;
+
+	/**
+	 * Create an instance, on the loop.
+	 * @param last whether no other command follows under this lock
+	 */
+	RemotePartitions(ShardContext context, HeldLock held, boolean last) {
 		this.context = context;
-		this.group = group;
-		this.lock = lock;
-		this.grant = grant;
+		this.held = held;
+		this.group = held.step().group();
+		this.lock = held.lock();
+		this.grant = held.grant();
+		this.earlier = held.changes();
+		this.sequence = held.decisions();
+		this.room = held.room();
+		this.last = last;
 	}
 
 	boolean mayFetch() {
@@ -81,6 +110,8 @@ final class RemotePartitions {
 		if (this.work == null) {
 			Snapshot excerpt = RawEntries.toTrees(this.grant.excerpt().entries());
 			this.grant.excerpt().trees().forEach((part) -> addTree(part, excerpt));
+			this.earlier.forEach((name, entries) -> this.trees.put(name,
+					new ChangedTree(this.trees.getOrDefault(name, excerpt.map(name)), entries)));
 			this.work = local.remote((name) -> this.trees.computeIfAbsent(name, excerpt::map), this.grant.timeNanos());
 		}
 		return this.work;
@@ -169,12 +200,12 @@ final class RemotePartitions {
 	}
 
 	/**
-	 * Return whether the lock has reserved enough room. The participant cannot refuse a
-	 * decision.
+	 * Take room that the lock has reserved. The participant cannot refuse a decision.
+	 * @return whether enough is left
 	 */
-	boolean hasRoomFor(StateGrowth growth) {
-		return LongStream.of(StateSize.of(this.grant.roomBytes()).minus(growth.size()).toArray())
-			.allMatch((left) -> left >= 0);
+	boolean takeRoom(StateGrowth needed) {
+		this.growth = needed.size();
+		return LongStream.of(this.room.minus(this.growth).toArray()).allMatch((left) -> left >= 0);
 	}
 
 	int groupNumber() {
@@ -189,19 +220,40 @@ final class RemotePartitions {
 		if (this.changes.isEmpty()) {
 			return null;
 		}
-		return new Decision(this.group,
-				new Commit(this.lock.attempt(), this.grant.opNumber(), this.changes.encode(), indexes()));
+		this.shareable = this.last
+				|| changedMaps().allMatch((map) -> map.hasFinalStatus(Objects.requireNonNull(this.work)));
+		return new Decision(this.group, new Commit(this.lock.attempt(), this.grant.opNumber(), this.sequence, this.last,
+				this.changes.encode(), indexes()));
+	}
+
+	byte[] decisionKey() {
+		return ShardState.decisionKey(this.lock.attempt(), this.group.number(), this.sequence);
+	}
+
+	/**
+	 * Called on the loop if the {@link #decision()} is in the log.
+	 * @return whether another command may follow under this lock. It would see the new
+	 * entries, but the old status of their indexes and migrations
+	 */
+	boolean decided() {
+		this.held.decided(this.changes, this.growth, this.last);
+		return this.shareable;
 	}
 
 	private Map<String, List<String>> indexes() {
 		Map<String, List<String>> indexes = new TreeMap<>();
-		this.changes.trees().forEach((tree) -> {
+		changedMaps()
+			.forEach((map) -> indexes.put(map.name(), map.indexes().stream().map(MapIndex::treeName).toList()));
+		return indexes;
+	}
+
+	private Stream<TypedMap<?, ?>> changedMaps() {
+		return this.changes.trees().<TypedMap<?, ?>>mapMulti((tree, maps) -> {
 			TypedMap<?, ?> map = this.context.service().maps().find(tree);
 			if (map != null && map.isPartitioned()) {
-				indexes.put(tree, map.indexes().stream().map(MapIndex::treeName).toList());
+				maps.accept(map);
 			}
 		});
-		return indexes;
 	}
 
 }

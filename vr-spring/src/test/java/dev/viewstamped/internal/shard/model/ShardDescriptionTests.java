@@ -38,8 +38,9 @@ class ShardDescriptionTests {
 
 	private void grant(long opNumber, String command, List<byte[]> prefixes) {
 		Holder holder = new Holder(new UUID(0, -opNumber), opNumber, opNumber);
-		Lock lock = new Lock(holder.attempt(), 1, new UUID(1, 1), command, prefixes, 0, null);
-		this.trees.map(ShardState.LOCKS).put(ShardState.keyOf(holder.attempt()), ShardState.encodeLock(holder, lock));
+		Lock lock = new Lock(holder.attempt(), 1, new UUID(1, 1), command, 1, prefixes, 0, null);
+		this.trees.map(ShardState.LOCKS)
+			.put(ShardState.keyOf(holder.attempt()), ShardState.encodeLock(holder, 0, lock));
 		prefixes.forEach((prefix) -> this.trees.map(Ownership.LOCKED).put(prefix, holder.encode()));
 	}
 

@@ -1,0 +1,91 @@
+package dev.viewstamped.internal.map;
+
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.MergedCursor;
+import dev.viewstamped.internal.protocol.state.RangeDecoder;
+import dev.viewstamped.internal.protocol.state.StateSize;
+import dev.viewstamped.internal.protocol.state.Tree;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A tree with changes on top, which it may or may not have received by now. Its size is
+ * therefore an upper bound.
+ *
+ * @param stored the tree
+ * @param changes the new values, with {@code null} for removed entries
+ */
+public record ChangedTree(Tree stored, NavigableMap<byte[], byte @Nullable []> changes) implements Tree {
+
+	@Override
+	public byte @Nullable [] get(byte[] key) {
+		return this.changes.containsKey(key) ? this.changes.get(key) : this.stored.get(key);
+	}
+
+	@Override
+	public byte @Nullable [] peek(byte[] key) {
+		return this.changes.containsKey(key) ? this.changes.get(key) : this.stored.peek(key);
+	}
+
+	@Override
+	public boolean contains(byte[] key) {
+		return get(key) != null;
+	}
+
+	@Override
+	public long size() {
+		return this.stored.size() + this.changes.size();
+	}
+
+	@Override
+	public long sizeBytes() {
+		long bytes = this.stored.sizeBytes();
+		for (Map.Entry<byte[], byte @Nullable []> change : this.changes.entrySet()) {
+			byte[] value = change.getValue();
+			bytes += (value != null) ? StateSize.ENTRY_OVERHEAD_BYTES + change.getKey().length + value.length : 0;
+		}
+		return bytes;
+	}
+
+	@Override
+	public Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {
+		KeyRange range = new KeyRange(Objects.requireNonNullElse(fromInclusive, KeyRange.MIN_KEY), toExclusive,
+				descending);
+		return new ChangedCursor(range.cursor(this.stored, this.changes));
+	}
+
+	private record ChangedCursor(MergedCursor<byte[]> merged) implements Cursor {
+
+		@Override
+		public boolean next() {
+			return this.merged.next();
+		}
+
+		@Override
+		public byte[] key() {
+			return this.merged.key();
+		}
+
+		@Override
+		public byte[] value() {
+			return Objects.requireNonNullElseGet(this.merged.pending(), this.merged::stored);
+		}
+
+		@Override
+		public <T> T key(RangeDecoder<T> decoder) {
+			return this.merged.key(decoder);
+		}
+
+		@Override
+		public <T> T value(RangeDecoder<T> decoder) {
+			byte[] changed = this.merged.pending();
+			return (changed != null) ? decoder.decode(changed, 0, changed.length) : this.merged.stored(decoder);
+		}
+
+	}
+
+}

@@ -1,0 +1,96 @@
+package dev.viewstamped.internal.shard.transaction;
+
+import java.util.Map;
+import java.util.NavigableMap;
+
+import dev.viewstamped.internal.protocol.state.StateSize;
+import dev.viewstamped.internal.shard.member.Messenger;
+import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
+import dev.viewstamped.internal.shard.model.ShardMessage.Grant;
+import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
+import dev.viewstamped.internal.shard.model.ShardMessage.Release;
+import dev.viewstamped.internal.shard.transaction.Attempt.Step;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lock of an {@link Attempt} in one group, and what its commands have decided for
+ * that group so far. Confined to the replica's loop.
+ */
+final class HeldLock {
+
+	private final Step step;
+
+	private final Lock lock;
+
+	private final Grant grant;
+
+	private int decisions;
+
+	/** By tree. The maps are replaced, because handlers read them on other threads. */
+	private Map<String, NavigableMap<byte[], byte @Nullable []>> changes = Map.of();
+
+	private StateSize room;
+
+	private boolean released;
+
+	HeldLock(Step step, Lock lock, Grant grant) {
+		this.step = step;
+		this.lock = lock;
+		this.grant = grant;
+		this.room = StateSize.of(grant.roomBytes());
+	}
+
+	Step step() {
+		return this.step;
+	}
+
+	Lock lock() {
+		return this.lock;
+	}
+
+	Grant grant() {
+		return this.grant;
+	}
+
+	int decisions() {
+		return this.decisions;
+	}
+
+	/**
+	 * Return the changes of all decisions, with {@code null} for removed entries.
+	 */
+	Map<String, NavigableMap<byte[], byte @Nullable []>> changes() {
+		return this.changes;
+	}
+
+	/**
+	 * Return what the decisions have left of the room that the lock has reserved.
+	 */
+	StateSize room() {
+		return this.room;
+	}
+
+	/**
+	 * Record a decision that is in the log.
+	 * @param last whether its Commit releases the lock
+	 */
+	void decided(ParticipantChanges decided, StateSize growth, boolean last) {
+		this.decisions++;
+		this.released = last;
+		if (!last) {
+			this.changes = decided.addedTo(this.changes);
+			this.room = this.room.minus(growth);
+		}
+	}
+
+	/**
+	 * Release the lock, unless a Commit does.
+	 */
+	void release(Messenger messenger) {
+		if (!this.released) {
+			this.released = true;
+			messenger.release(this.step.group(), new Release(this.lock.attempt(), this.decisions));
+		}
+	}
+
+}
