@@ -26,6 +26,7 @@
 
 	<properties>
 		<bench.calls.skip>true</bench.calls.skip>
+		<bench.contention.skip>true</bench.contention.skip>
 		<bench.callers>16</bench.callers>
 		<bench.keys>100000</bench.keys>
 	</properties>
@@ -63,6 +64,18 @@
 							<skip>${bench.calls.skip}</skip>
 							<executable>${java.home}/bin/java</executable>
 							<commandlineArgs>-Xms3g -Xmx3g -XX:+AlwaysPreTouch -Dbench.keys=${bench.keys} -Dbench.callers=${bench.callers} -classpath %classpath dev.viewstamped.benchmark.calls.CallCosts</commandlineArgs>
+						</configuration>
+					</execution>
+					<execution>
+						<id>contention</id>
+						<phase>verify</phase>
+						<goals>
+							<goal>exec</goal>
+						</goals>
+						<configuration>
+							<skip>${bench.contention.skip}</skip>
+							<executable>${java.home}/bin/java</executable>
+							<commandlineArgs>-Xms1g -Xmx1g -classpath %classpath dev.viewstamped.benchmark.contention.ContentionCosts</commandlineArgs>
 						</configuration>
 					</execution>
 				</executions>
