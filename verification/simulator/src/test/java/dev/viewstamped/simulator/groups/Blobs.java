@@ -1,9 +1,11 @@
 package dev.viewstamped.simulator.groups;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.CommandContext;
 import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.PartitionKey;
 import dev.viewstamped.PartitionedMap;
@@ -38,6 +40,16 @@ public final class Blobs {
 	}
 
 	@ReplicatedCommand
+	public int pay(Pay command) {
+		return Objects.requireNonNull(this.blobs.merge(command.to(), "+", String::concat)).length();
+	}
+
+	@ReplicatedCommand
+	public void schedule(SchedulePay command, CommandContext context) {
+		context.schedule(context.time(), new Pay(command.from(), command.to()));
+	}
+
+	@ReplicatedCommand
 	public String echo(EchoBlob command) {
 		return "a".repeat(command.length());
 	}
@@ -67,6 +79,15 @@ public final class Blobs {
 	}
 
 	record ExtendBlob(@PartitionKey List<String> keys) implements Command<Void> {
+	}
+
+	/**
+	 * Adds a letter to the second partition, and returns how many that has.
+	 */
+	record Pay(@PartitionKey String from, @PartitionKey String to) implements Command<Integer> {
+	}
+
+	record SchedulePay(@PartitionKey String from, String to) implements Command<Void> {
 	}
 
 	record JoinBlobs(@PartitionKey List<String> keys) implements Query<String> {

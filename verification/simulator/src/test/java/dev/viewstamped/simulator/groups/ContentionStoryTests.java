@@ -10,11 +10,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.CommandResult;
 import dev.viewstamped.Thoroughness;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.shard.ShardTrees;
 import dev.viewstamped.simulator.check.InvariantViolation;
+import dev.viewstamped.simulator.groups.Blobs.Pay;
 import dev.viewstamped.simulator.groups.Blobs.PutBlob;
-import dev.viewstamped.simulator.groups.Calls.Timer;
+import dev.viewstamped.simulator.groups.Blobs.SchedulePay;
 import dev.viewstamped.simulator.groups.GroupsStory.Hold;
 import dev.viewstamped.simulator.groups.Ledger.Access;
 import dev.viewstamped.simulator.groups.Ledger.Ending;
@@ -177,23 +180,30 @@ class ContentionStoryTests {
 	 * @param owners the number of partitions that the timers belong to
 	 */
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 300 })
+	@ValueSource(ints = { 1, 3000 })
 	void timersThatContendForAPartitionWaitWithoutRepeatedWorkAndLetACallThrough(int owners) {
 		int count = Thoroughness.isThorough() ? 3000 : 300;
 		List<String> keys = GroupsStory.keysOf(0, owners);
-		GroupsStory.tellSlowly(SINGLE, 2, keys, (story) -> {
+		GroupsStory.tellSlowly(SINGLE, 2, List.of(), (story) -> {
+			VrOperations vr = story.client().operations();
 			Hold trigger = story.holdAll("vr.timer.run");
-			List<Timer> timers = IntStream.range(0, count)
-				.mapToObj((i) -> story.schedule(1, keys.get(i % owners), Y))
-				.toList();
+			IntStream.range(0, count).forEach((i) -> story.await(vr.submit(new SchedulePay(keys.get(i % owners), Y))));
 			LongSupplier entries = countEntries(story);
 			trigger.release();
-			story.until(() -> story.committed().hasTakenEffect(timers.get(20).token()));
-			story.await(story.write(X, Y));
-			assertThat(story.committed().hasTakenEffect(timers.get(50).token())).isFalse();
-			timers.forEach((timer) -> story.until(() -> story.committed().hasTakenEffect(timer.token())));
+			awaitPendingTimers(story, count - 20);
+			CompletableFuture<CommandResult<Integer>> call = vr.submit(new Pay(X, Y));
+			story.await(call);
+			assertThat(call.join().value()).isLessThan(50);
+			IntStream.range(0, count).forEach((i) -> awaitPendingTimers(story, count - 1 - i));
 			assertThat(entries.getAsLong()).isLessThanOrEqualTo(6L * count);
+			CompletableFuture<CommandResult<Integer>> last = vr.submit(new Pay(X, Y));
+			story.await(last);
+			assertThat(last.join().value()).isEqualTo(count + 2);
 		});
+	}
+
+	private static void awaitPendingTimers(GroupsStory story, int count) {
+		story.until(() -> story.committed().group(0).size("vr.timers") <= count);
 	}
 
 	/**
