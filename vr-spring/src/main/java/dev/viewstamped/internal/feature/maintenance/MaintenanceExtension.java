@@ -121,7 +121,8 @@ public final class MaintenanceExtension implements GroupExtension {
 	private Duration maintain() {
 		long startNanos = System.nanoTime();
 		try {
-			if (!runDue()) {
+			// A read in runDue may have consumed the wake-up for a later change
+			if (!runDue() && !(this.outdated && this.group.monitor().status().isPrimary())) {
 				LockSupport.parkNanos(Math.min(MAX_SLEEP_NANOS, nextAttemptNanos() - this.group.groupTimeNanos()));
 				startNanos = System.nanoTime();
 			}
