@@ -236,8 +236,10 @@ public final class PeerMessageCodec {
 					out.writeNumber(pages.remainingBytes());
 				}, (in) -> new NewPages(readHeader(in), ModelCodec.readCheckpointId(in), in.readNumber(),
 						in.readList(Integer.MAX_VALUE, ByteReader::readBytes), in.readNumber(Integer.MAX_VALUE))),
-				type(26, NewCheckpoint.class, (out, checkpoint) -> ModelCodec.write(out, checkpoint.checkpoint()),
-						(in) -> new NewCheckpoint(readHeader(in), ModelCodec.readCheckpointId(in))),
+				type(26, NewCheckpoint.class, (out, offer) -> {
+					ModelCodec.write(out, offer.checkpoint());
+					out.writeBoolean(offer.scheduled());
+				}, (in) -> new NewCheckpoint(readHeader(in), ModelCodec.readCheckpointId(in), in.readBoolean())),
 				type(27, CheckpointTaken.class, (out, taken) -> ModelCodec.write(out, taken.checkpoint()),
 						(in) -> new CheckpointTaken(readHeader(in), ModelCodec.readCheckpointId(in))),
 				type(33, NewBase.class, (out, base) -> {

@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.internal.protocol.message.CheckpointTaken;
+import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
@@ -25,17 +26,26 @@ class CheckpointOnDemandTests {
 
 	@Test
 	void laggingMemberCatchesUpWhileCommandsContinue() {
-		Story story = Story.withLargeState(false, NEVER)
+		Story.withLargeState(false, NEVER)
 			.writes(10)
 			.isolate(C)
 			.writes(60)
 			.inspect(A, (report) -> assertThat(report.statistics().checkpoints().opNumber()).isEqualTo(5))
 			.inspect(A, (report) -> assertThat(report.statistics().firstOpNumber()).isGreaterThan(60))
-			.heal();
-		for (int i = 0; i < 20; i++) {
-			story.writes(15).later(0.1);
-		}
-		story.now("C has caught up", (cluster) -> cluster.replica(C).report().appliedNumber() > 350).converges();
+			.hold(A, C, NewCheckpoint.class)
+			.heal()
+			.later(0.5)
+			.writes(30)
+			.pass()
+			.writes(30)
+			.later(1)
+			.now("C has caught up", (cluster) -> cluster.replica(C).report().appliedNumber() > 130)
+			.inspect(A,
+					(report) -> assertThat(report.statistics().checkpoints().taken()).as("checkpoints of A")
+						.isEqualTo(2))
+			.inspect(B,
+					(report) -> assertThat(report.statistics().checkpoints().taken()).as("checkpoints of B").isOne())
+			.converges();
 	}
 
 	@Test
@@ -47,7 +57,13 @@ class CheckpointOnDemandTests {
 	@Test
 	void releasingTheCheckpointBeforeTheMemberAsksAgainIsCaught() {
 		NaiveRule.replace("return this.demandedNanos != null || !this.pages.isEmpty();", "return false;")
-			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "C has caught up");
+			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "checkpoints of A");
+	}
+
+	@Test
+	void askingABackupForThePrimarysCheckpointIsCaught() {
+		NaiveRule.replace("message.scheduled()", "true")
+			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "checkpoints of B");
 	}
 
 	@Test

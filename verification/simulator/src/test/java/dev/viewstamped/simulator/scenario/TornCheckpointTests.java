@@ -37,8 +37,7 @@ class TornCheckpointTests {
 
 	@Test
 	void stateThatChangesWhileItIsWrittenIsCaught() {
-		NaiveRule
-			.replace("snapshot.with(ProtocolSection.NAME", "this.stateMachine.snapshot().with(ProtocolSection.NAME")
+		NaiveRule.replace("applied.with(ProtocolSection.NAME", "this.stateMachine.snapshot().with(ProtocolSection.NAME")
 			.isCaughtBy(getClass(), "memberResumesFromCheckpointTakenUnderLoad", "S9-SAME-CHECKPOINT",
 					"S9-RESTORED-STATE", "NOT-STOPPED");
 	}

@@ -224,7 +224,7 @@ public final class ClientSession {
 
 	/**
 	 * Fail operations that are past their deadline and retransmit unanswered requests.
-	 * Must be called every few milliseconds.
+	 * Must be called every few milliseconds, except for {@link #idleNanos()}.
 	 */
 	public void tick() {
 		if (this.closed) {

@@ -190,8 +190,9 @@ public final class Replica {
 	}
 
 	/**
-	 * Run the timers of the sub-protocols. Call this every few milliseconds. Each timer
-	 * checks the status itself, and their order matters only where a comment says so.
+	 * Run the timers of the sub-protocols. Call this every few milliseconds, except for
+	 * {@link #idleNanos()}. Each timer checks the status itself, and their order matters
+	 * only where a comment says so.
 	 */
 	public void tick() {
 		if (this.state.status() == Status.STOPPED) {

@@ -44,7 +44,6 @@ public final class Checkpoint {
 		this.viewstamp = viewstamp;
 		this.snapshot = snapshot;
 		this.root = root;
-
 	}
 
 	/**

@@ -39,7 +39,6 @@ final class Digester {
 	}
 
 	Digest digest(byte[] bytes) {
-
 		this.onPage.accept(bytes.length);
 		return read(this.sha256.digest(bytes));
 	}

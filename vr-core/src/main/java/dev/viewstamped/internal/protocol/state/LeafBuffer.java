@@ -15,6 +15,10 @@ final class LeafBuffer {
 
 	private static final int PAGE_PER_BUFFER = 6;
 
+	private static final int MIN_CAPACITY_BYTES = 192;
+
+	private static final int REFERENCE_BYTES = 4;
+
 	/** The memory of an array and a reference to it, beyond its contents. */
 	private static final int ARRAY_BYTES = 24;
 
@@ -73,7 +77,8 @@ final class LeafBuffer {
 	 * Return whether the buffer wastes so much memory that it is worth copying the page.
 	 */
 	boolean isFull() {
-		return this.heldBytes > Math.max(this.page.length, Page.MAX_LENGTH) / PAGE_PER_BUFFER;
+		int references = (this.replaced != null) ? this.replaced.length * REFERENCE_BYTES : 0;
+		return this.heldBytes + references > Math.max(this.page.length / PAGE_PER_BUFFER, MIN_CAPACITY_BYTES);
 	}
 
 	boolean hasDelta() {

@@ -41,7 +41,6 @@ public final class SpeculativeState {
 	public SpeculativeState(StateMaps applied, @Nullable ChangeObserver observer) {
 		this.applied = applied;
 		this.observer = observer;
-
 	}
 
 	/**

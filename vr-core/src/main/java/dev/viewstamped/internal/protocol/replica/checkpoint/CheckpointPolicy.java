@@ -50,9 +50,8 @@ final class CheckpointPolicy {
 
 	/**
 	 * Account for an applied entry.
-	 * @return whether a checkpoint is due after it
 	 */
-	boolean onApplied(Entry entry, boolean endsInterval) {
+	Due onApplied(Entry entry, boolean endsInterval) {
 		long periodNanos = this.options.comparisonNanos();
 		// Without the wait, the time of day would decide what a short-lived process does
 		boolean startsPeriod = this.state.nowNanos() - this.startedNanos >= periodNanos
@@ -60,8 +59,15 @@ final class CheckpointPolicy {
 		this.timestampNanos = entry.timestampNanos();
 		this.idleSinceNanos = this.state.nowNanos();
 		this.omitted |= endsInterval || startsPeriod;
-		return startsPeriod || endsInterval
-				&& (this.stateBytes <= this.options.smallStateBytes() || this.state.durability().hasLongJournal());
+		if (startsPeriod) {
+			return Due.COMPARISON;
+		}
+		return (endsInterval && (isStateSmall() || this.state.durability().hasLongJournal())) ? Due.CHECKPOINT
+				: Due.NOTHING;
+	}
+
+	boolean isStateSmall() {
+		return this.stateBytes <= this.options.smallStateBytes();
 	}
 
 	/**
@@ -90,6 +96,21 @@ final class CheckpointPolicy {
 		this.timestampNanos = newTimestampNanos;
 		this.omitted = false;
 		onCompleted(checkpoint);
+	}
+
+	/**
+	 * What is due after an entry.
+	 */
+	enum Due {
+
+		NOTHING,
+
+		/** A checkpoint, unless one is in progress. */
+		CHECKPOINT,
+
+		/** A digest of exactly this state. */
+		COMPARISON
+
 	}
 
 }

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.NewBase;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.replica.checkpoint.CheckpointPolicy.Due;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.log.Log;
@@ -91,6 +92,8 @@ public final class Checkpoints {
 	 */
 	private long generation;
 
+	private boolean comparisonQueued;
+
 	private long taken;
 
 	private long longestPauseNanos;
@@ -119,7 +122,11 @@ public final class Checkpoints {
 			return;
 		}
 		boolean endsInterval = this.schedule.onApplied(entry);
-		if (this.policy.onApplied(entry, endsInterval) && this.applier.hasCaughtUp()) {
+		Due due = this.policy.onApplied(entry, endsInterval);
+		if (due == Due.COMPARISON && isInProgress()) {
+			queueComparison();
+		}
+		else if (due != Due.NOTHING && this.applier.hasCaughtUp()) {
 			take();
 		}
 		if (endsInterval) {
@@ -328,6 +335,27 @@ public final class Checkpoints {
 		});
 	}
 
+	/**
+	 * Compute only the digest of the applied state, after the checkpoint in progress.
+	 */
+	private void queueComparison() {
+		if (this.comparisonQueued) {
+			return;
+		}
+		this.comparisonQueued = true;
+		CapturedState captured = capture();
+		this.background.run(() -> idOf(captured.toCheckpoint()), (id) -> {
+			this.comparisonQueued = false;
+			if (this.state.status() != Status.STOPPED) {
+				compare(id);
+			}
+		}, (ex) -> failed(captured.viewstamp().opNumber(), ex));
+	}
+
+	boolean isStateSmall() {
+		return this.policy.isStateSmall();
+	}
+
 	private boolean isInProgress() {
 		return this.startedOpNumber != NONE;
 	}
@@ -359,10 +387,14 @@ public final class Checkpoints {
 		this.state.durability().checkpoint(checkpoint);
 		truncateLog(checkpoint.opNumber());
 		recordPause(nowNanos);
+		compare(idOf(checkpoint));
+	}
+
+	private void compare(CheckpointId id) {
 		if (this.state.status() != Status.RECOVERING) {
-			announce(idOf(checkpoint));
+			announce(id);
 		}
-		this.divergence.onCheckpoint(idOf(checkpoint));
+		this.divergence.onCheckpoint(id);
 	}
 
 	private void announce(CheckpointId id) {

@@ -121,7 +121,7 @@ public final class CheckpointTransfer {
 		if (before == null || before.opNumber() <= this.transfer.reachedOpNumber() || !before.matches(target)) {
 			return false;
 		}
-		fetch(before, target.source(), target);
+		fetch(before, target.source(), true, target);
 		return true;
 	}
 
@@ -162,7 +162,7 @@ public final class CheckpointTransfer {
 	public void on(NewCheckpoint message) {
 		if (this.state.kind().keepsState()) {
 			onOffer(message, message.checkpoint(),
-					(offer) -> fetch(offer, message.header().from(), this.transfer.target()));
+					(offer) -> fetch(offer, message.header().from(), message.scheduled(), this.transfer.target()));
 		}
 		else {
 			this.state.network().ignored(message, "this witness keeps only the log");
@@ -248,7 +248,12 @@ public final class CheckpointTransfer {
 		this.pages.on(message);
 	}
 
-	private void fetch(CheckpointOffer offer, int from, @Nullable LogTarget target) {
+	/**
+	 * Fetch the pages of a checkpoint.
+	 * @param shared whether other members than the given one are expected to have it. If
+	 * not, asking one of them would only make it take a checkpoint of its own
+	 */
+	private void fetch(CheckpointOffer offer, int from, boolean shared, @Nullable LogTarget target) {
 		if (target != null && target.onFarBehind() != null) {
 			this.transfer.cancel();
 			target.onFarBehind().run();
@@ -256,7 +261,7 @@ public final class CheckpointTransfer {
 		}
 		this.wanted = offer;
 		long view = (target != null) ? target.view() : this.state.view();
-		this.pages.fetch(offer.id(), this.sources.preferBackup(from, view));
+		this.pages.fetch(offer.id(), shared ? this.sources.preferBackup(from, view) : from);
 	}
 
 	private void onPagesFetched(Checkpoint checkpoint) {

@@ -317,6 +317,16 @@ class CheckpointsTests {
 		assertThat(late.checkpoints.latestId()).isEqualTo(large.checkpoints.latestId());
 	}
 
+	@Test
+	void digestIsComparedAlthoughAnotherCheckpointIsInProgress() {
+		CheckpointedReplica large = withLargeState(1, 33);
+		large.runTo(60);
+		large.checkpoints.demand();
+		large.applyTo(70);
+		large.work();
+		assertThat(announced(large)).endsWith(60L, 66L);
+	}
+
 	private static CheckpointedReplica withLargeState(int memberId, long comparisonNanos) {
 		return new CheckpointedReplica(memberId, 3,
 				new CheckpointOptions(10, Long.MAX_VALUE, 0, 0, 0, Long.MAX_VALUE, 1 << 16, 0, comparisonNanos));

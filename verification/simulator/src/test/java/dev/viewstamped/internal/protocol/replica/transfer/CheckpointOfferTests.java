@@ -186,7 +186,7 @@ class CheckpointOfferTests {
 
 	private static NewCheckpoint message(long epoch, long view, int from, Viewstamp viewstamp) {
 		return new NewCheckpoint(new Header(LoneReplica.GROUP, epoch, view, from, 0),
-				new CheckpointId(viewstamp, DIGEST));
+				new CheckpointId(viewstamp, DIGEST), true);
 	}
 
 }
