@@ -27,6 +27,13 @@ public final class SpeculativeState {
 	private final Map<String, OverlayTree> overlays = new HashMap<>();
 
 	/**
+	 * Whether the overlays have the pending changes. They are built at the first read,
+	 * because a new primary may have a whole journal to apply before it executes a
+	 * command.
+	 */
+	private boolean overlaid;
+
+	/**
 	 * Create the speculative state of a log that has no unapplied entries.
 	 */
 	public SpeculativeState(StateMaps applied) {
@@ -48,11 +55,13 @@ public final class SpeculativeState {
 	 * @return the entries, which are valid until an entry is appended or applied
 	 */
 	public Tree entries(String name) {
+		overlayPending();
 		OverlayTree overlay = this.overlays.get(name);
 		return (overlay != null && overlay.hasChanges()) ? overlay : this.applied.entries(name);
 	}
 
 	public StateSize size() {
+		overlayPending();
 		long[] bytes = this.applied.sizeByArea();
 		for (OverlayTree overlay : this.overlays.values()) {
 			overlay.addSizeTo(bytes);
@@ -64,6 +73,7 @@ public final class SpeculativeState {
 	 * Return the maps by name, for one other thread. Later entries do not affect them.
 	 */
 	public Function<String, Tree> snapshot() {
+		overlayPending();
 		Snapshot shared = this.applied.snapshot();
 		Map<String, Tree> changed = new HashMap<>();
 		this.overlays.forEach((name, overlay) -> {
@@ -80,11 +90,24 @@ public final class SpeculativeState {
 	 * @param payload the payload of the entry, an encoded {@link WriteSet}
 	 */
 	public void appended(long opNumber, byte[] payload) {
-		WriteSet writeSet = WriteSet.decode(payload);
 		List<Runnable> removals = new ArrayList<>(1);
-		writeSet.forEachChange(this::entries,
-				(map, key, before, after) -> removals.add(overlay(map).change(key, before, after)));
-		this.pending.addLast(new Appended(opNumber, writeSet, removals));
+		Appended entry = new Appended(opNumber, WriteSet.decode(payload), removals);
+		if (this.overlaid) {
+			addToOverlays(entry);
+		}
+		this.pending.addLast(entry);
+	}
+
+	private void overlayPending() {
+		if (!this.overlaid) {
+			this.overlaid = true;
+			this.pending.forEach(this::addToOverlays);
+		}
+	}
+
+	private void addToOverlays(Appended entry) {
+		entry.writeSet.forEachChange(this::entries,
+				(map, key, before, after) -> entry.removals.add(overlay(map).change(key, before, after)));
 	}
 
 	private OverlayTree overlay(String name) {
@@ -121,6 +144,7 @@ public final class SpeculativeState {
 	public void forget() {
 		this.pending.clear();
 		this.overlays.clear();
+		this.overlaid = false;
 	}
 
 	private record Appended(long opNumber, WriteSet writeSet, List<Runnable> removals) {

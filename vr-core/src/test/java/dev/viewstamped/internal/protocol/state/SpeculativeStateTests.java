@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.state;
 
+import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -8,6 +9,8 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 
+import com.sun.management.ThreadMXBean;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -50,6 +53,32 @@ class SpeculativeStateTests {
 			check(this.state.entries(MAP), this.expected, random);
 			assertThat(this.state.size().totalBytes()).isEqualTo(sizeBytes(this.expected));
 		}
+	}
+
+	/**
+	 * A member that becomes the primary right after a restart appends its whole journal
+	 * on the loop, and applies most of it before it executes a command.
+	 */
+	@Test
+	void backlogThatIsAppliedBeforeItIsReadAssemblesNoValues() {
+		byte[] key = { 1 };
+		byte[] value = null;
+		for (int i = 0; i < 1000; i++) {
+			byte[] before = value;
+			value = new byte[100_000];
+			value[0] = (byte) i;
+			WriteSetWriter writer = new WriteSetWriter("command", new byte[0]);
+			writer.change(MAP, key, before, value);
+			this.unapplied.add(writer.toByteArray());
+		}
+		ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+		long startBytes = threads.getCurrentThreadAllocatedBytes();
+		this.unapplied.forEach((payload) -> this.state.appended(++this.opNumber, payload));
+		for (int op = 1; op <= 990; op++) {
+			this.state.apply(op, this.unapplied.remove());
+		}
+		assertThat(this.state.entries(MAP).get(key)).isEqualTo(value);
+		assertThat(threads.getCurrentThreadAllocatedBytes() - startBytes).as("allocated bytes").isLessThan(20_000_000);
 	}
 
 	private void append(Random random) {
