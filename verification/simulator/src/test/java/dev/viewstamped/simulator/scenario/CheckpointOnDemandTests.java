@@ -26,7 +26,7 @@ class CheckpointOnDemandTests {
 
 	@Test
 	void laggingMemberCatchesUpWhileCommandsContinue() {
-		Story.withLargeState(false, NEVER)
+		Story.withLargeState(3, false, NEVER)
 			.writes(10)
 			.isolate(C)
 			.writes(60)
@@ -66,9 +66,34 @@ class CheckpointOnDemandTests {
 			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "checkpoints of B");
 	}
 
+	/**
+	 * B is next in line and far behind. Its sources are still taking the checkpoint, for
+	 * which the lost offers stand.
+	 */
+	@Test
+	void failoverDoesNotWaitForTheCheckpointOfALaggingCandidate() {
+		Story.withLargeState(5, false, NEVER)
+			.writes(10)
+			.isolate(B)
+			.writes(60)
+			.drop(-1, B, NewCheckpoint.class)
+			.kill(A)
+			.heal()
+			.eventually("the view change starts", (cluster) -> cluster.replica(C).report().view() > 0)
+			.later(0.5)
+			.now("C is the primary", (cluster) -> cluster.replica(C).isNormalIn(2))
+			.converges();
+	}
+
+	@Test
+	void lettingALaggingCandidateWaitForTheCheckpointIsCaught() {
+		NaiveRule.replace("isStartingView(message.header().from())", "false")
+			.isCaughtBy(getClass(), "failoverDoesNotWaitForTheCheckpointOfALaggingCandidate", "C is the primary");
+	}
+
 	@Test
 	void deletedFilesAreWrittenAgainAlthoughTheCheckpointWasReleased() {
-		Story.withLargeState(true, NEVER)
+		Story.withLargeState(3, true, NEVER)
 			.writes(30)
 			.inspect(A,
 					(report) -> assertThat(report.statistics().firstOpNumber() - 1)
@@ -93,7 +118,7 @@ class CheckpointOnDemandTests {
 
 	@Test
 	void checkpointIsTakenWhenTheJournalHasOutgrownTheState() {
-		Story.withLargeState(true, NEVER)
+		Story.withLargeState(3, true, NEVER)
 			.writes(200)
 			.inspect(A,
 					(report) -> assertThat(report.statistics().checkpoints().taken()).as("checkpoints")
@@ -116,7 +141,7 @@ class CheckpointOnDemandTests {
 	 */
 	@Test
 	void idleMembersCompareTheirStates() {
-		Story.withLargeState(false, 4)
+		Story.withLargeState(3, false, 4)
 			.writes(2)
 			.drop(-1, -1, CheckpointTaken.class)
 			.later(12)

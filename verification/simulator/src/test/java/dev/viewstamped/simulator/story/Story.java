@@ -222,16 +222,16 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Start a story with a bootstrapped group of three whose state counts as large, and
-	 * which retains no entries beyond the last interval of five.
+	 * Start a story with a bootstrapped group whose state counts as large, and which
+	 * retains no entries beyond the last interval of five.
 	 * @param comparisonTimeouts the period of comparisons, in view-change timeouts
 	 */
-	public static Story withLargeState(boolean durable, int comparisonTimeouts) {
-		SimulatorOptions quiet = SimulatorOptions.quiet(1, 3);
+	public static Story withLargeState(int replicas, boolean durable, int comparisonTimeouts) {
+		SimulatorOptions quiet = SimulatorOptions.quiet(1, replicas);
 		SimulatorOptions options = quiet.with(new CheckpointOptions(5, Long.MAX_VALUE, 0, 0, 0, Long.MAX_VALUE, 200, 0,
 				comparisonTimeouts * quiet.viewChangeTimeoutNanos()));
-		return durable ? new Story(options.with(DiskOptions.quiet())).eventuallyBootstrapped(3).eventuallyOnDisk(3)
-				: new Story(options).eventuallyBootstrapped(3);
+		Story story = new Story(durable ? options.with(DiskOptions.quiet()) : options).eventuallyBootstrapped(replicas);
+		return durable ? story.eventuallyOnDisk(replicas) : story;
 	}
 
 	/**

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.PageRange;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.log.Log;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,11 @@ public final class StateServer {
 		if (!keepsState && offersBase(message)) {
 			return;
 		}
+		if (from < log.firstOpNumber() && this.state.kind().keepsState() && isStartingView(message.header().from())) {
+			// A better candidate must not have to wait for the checkpoint
+			this.state.send(message.header().from(),
+					new NewState(headerOfLog(), log.base().viewstamp(), List.of(), this.state.commitNumber()));
+		}
 		if (from < log.firstOpNumber() || (keepsState && from == 1 && this.checkpoints.latestId() != null)) {
 			offerLatest(message.header().from());
 			return;
@@ -65,6 +71,10 @@ public final class StateServer {
 		long parent = Math.min(from - 1, log.opNumber());
 		this.state.send(message.header().from(),
 				new NewState(headerOfLog(), log.viewstamp(parent), entries, this.state.commitNumber()));
+	}
+
+	private boolean isStartingView(int memberId) {
+		return this.state.status() == Status.VIEW_CHANGE && memberId == this.state.primary();
 	}
 
 	/**

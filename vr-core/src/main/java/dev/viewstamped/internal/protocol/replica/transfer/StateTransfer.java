@@ -199,6 +199,13 @@ public final class StateTransfer {
 			this.state.network().ignored(newState, "this replica is not fetching a log");
 			return;
 		}
+		Runnable onFarBehind = current.onFarBehind();
+		if (onFarBehind != null && newState.entries().isEmpty() && newState.parent().opNumber() > reachedOpNumber()) {
+			// The sender has truncated the missing entries
+			cancel();
+			onFarBehind.run();
+			return;
+		}
 		if (newState.header().from() == this.source) {
 			this.sourceExhausted = newState.entries().isEmpty();
 		}
