@@ -6,8 +6,7 @@ import java.util.Objects;
 
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.MergedCursor;
-import dev.viewstamped.internal.protocol.state.RangeDecoder;
+import dev.viewstamped.internal.protocol.state.OverlayCursor;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
@@ -55,37 +54,7 @@ public record ChangedTree(Tree stored, NavigableMap<byte[], byte @Nullable []> c
 	public Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {
 		KeyRange range = new KeyRange(Objects.requireNonNullElse(fromInclusive, KeyRange.MIN_KEY), toExclusive,
 				descending);
-		return new ChangedCursor(range.cursor(this.stored, this.changes));
-	}
-
-	private record ChangedCursor(MergedCursor<byte[]> merged) implements Cursor {
-
-		@Override
-		public boolean next() {
-			return this.merged.next();
-		}
-
-		@Override
-		public byte[] key() {
-			return this.merged.key();
-		}
-
-		@Override
-		public byte[] value() {
-			return Objects.requireNonNullElseGet(this.merged.pending(), this.merged::stored);
-		}
-
-		@Override
-		public <T> T key(RangeDecoder<T> decoder) {
-			return this.merged.key(decoder);
-		}
-
-		@Override
-		public <T> T value(RangeDecoder<T> decoder) {
-			byte[] changed = this.merged.pending();
-			return (changed != null) ? decoder.decode(changed, 0, changed.length) : this.merged.stored(decoder);
-		}
-
+		return new OverlayCursor(range.cursor(this.stored, this.changes));
 	}
 
 }
