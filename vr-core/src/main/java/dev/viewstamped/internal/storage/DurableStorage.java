@@ -3,6 +3,7 @@ package dev.viewstamped.internal.storage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -242,11 +243,11 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	 * Write a last checkpoint to speed up the next start, unless there is little log to
 	 * replay after the checkpoint on disk. Call this during a graceful shutdown, after
 	 * the loop has stopped.
-	 * @param state takes a checkpoint of the applied state
+	 * @param state takes a checkpoint of the applied state, if there is one
 	 * @param timeout the maximum time to spend. A write that is incomplete by then is
 	 * abandoned, and one that is known to take longer is not started
 	 */
-	public void finish(Supplier<Checkpoint> state, Duration timeout) {
+	public void finish(Supplier<Optional<Checkpoint>> state, Duration timeout) {
 		StorageWorker current = this.worker;
 		if (current == null || isStopped() || this.queue.isAbandoned()) {
 			return;
@@ -256,11 +257,10 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		this.directory.hurry();
 		if (current.beginWriting(timeout.toNanos()) && isWorthWriting(current, SHUTDOWN_CHECKPOINT_DIVISOR)
 				&& current.latestFileBytes() <= maxBytes) {
-			Checkpoint last = state.get();
-			if (last.opNumber() > report().checkpointOpNumber()) {
+			state.get().filter((last) -> last.opNumber() > report().checkpointOpNumber()).ifPresent((last) -> {
 				offer(last);
 				current.beginWriting(endNanos - this.lanes.nanoTime());
-			}
+			});
 		}
 	}
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -113,7 +114,7 @@ class FileDirectoryTests {
 			storage.checkpoint(Checkpoint.take(new Viewstamp(0, 1, 30), state));
 			Samples.entries(1, 31, 46).forEach(storage::append);
 			storage.flush();
-			storage.finish(() -> Checkpoint.take(new Viewstamp(0, 1, 46), state), Duration.ofMinutes(1));
+			storage.finish(() -> Optional.of(Checkpoint.take(new Viewstamp(0, 1, 46), state)), Duration.ofMinutes(1));
 		}
 		try (FileDirectory directory = FileDirectory.open(path); DurableStorage storage = openSmall(directory)) {
 			StoredState found = Objects.requireNonNull(storage.load());
@@ -135,8 +136,8 @@ class FileDirectoryTests {
 			storage.checkpoint(Checkpoint.take(new Viewstamp(0, 1, 30), state));
 			Samples.entries(1, 31, 46).forEach(storage::append);
 			storage.flush();
-			assertTimeoutPreemptively(Duration.ofSeconds(20),
-					() -> storage.finish(() -> Checkpoint.take(new Viewstamp(0, 1, 46), state), Duration.ofMinutes(1)));
+			assertTimeoutPreemptively(Duration.ofSeconds(20), () -> storage
+				.finish(() -> Optional.of(Checkpoint.take(new Viewstamp(0, 1, 46), state)), Duration.ofMinutes(1)));
 			assertThat(failures).singleElement().asString().contains("No space left");
 		}
 	}

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.runtime;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
@@ -37,7 +39,7 @@ final class NodeStorage implements AutoCloseable {
 
 	private volatile @Nullable DurableStorage durable;
 
-	private volatile @Nullable CapturedState finalState;
+	private volatile Supplier<@Nullable CapturedState> finalState = () -> null;
 
 	/**
 	 * Lock the directory, and verify that it does not belong to another replica. Open the
@@ -180,9 +182,9 @@ final class NodeStorage implements AutoCloseable {
 	}
 
 	/**
-	 * Record the state with which the loop has stopped, if any.
+	 * Record how to capture the state with which the loop has stopped, if there is one.
 	 */
-	void onLoopStopped(@Nullable CapturedState state) {
+	void onLoopStopped(Supplier<@Nullable CapturedState> state) {
 		this.finalState = state;
 	}
 
@@ -193,9 +195,8 @@ final class NodeStorage implements AutoCloseable {
 	 */
 	void finish(Duration timeout) {
 		DurableStorage current = this.durable;
-		CapturedState state = this.finalState;
-		if (current != null && state != null) {
-			current.finish(state::toCheckpoint, timeout);
+		if (current != null) {
+			current.finish(() -> Optional.ofNullable(this.finalState.get()).map(CapturedState::toCheckpoint), timeout);
 		}
 	}
 

@@ -258,7 +258,7 @@ final class RunningReplica implements EventLoop.Handler {
 		if (failure != null) {
 			this.replica.stop(ReplicaReports.failure(failure));
 		}
-		this.context.storage().onLoopStopped(this.replica.captureState(0));
+		this.context.storage().onLoopStopped(() -> this.replica.captureState(0));
 		close();
 	}
 

@@ -90,6 +90,18 @@ class DurableRuntimeTests {
 	}
 
 	@Test
+	void gracefulStopWritesACheckpointAfterALongJournal() throws Exception {
+		try (ReplicaRuntime runtime = runtime()) {
+			runtime.start();
+			for (int i = 0; i < 9; i++) {
+				submit(runtime, " ".repeat(1_000_000));
+			}
+			assertThat(this.path).isDirectoryNotContaining("glob:**/checkpoint-*");
+		}
+		assertThat(this.path).isDirectoryContaining("glob:**/checkpoint-*");
+	}
+
+	@Test
 	void diskFailureStopsReplicaPermanently() throws Exception {
 		try (ReplicaRuntime runtime = runtime()) {
 			AtomicBoolean fatalError = new AtomicBoolean();
@@ -290,7 +302,7 @@ class DurableRuntimeTests {
 	}
 
 	/**
-	 * Appends each command to a string.
+	 * Appends each command to a string, without its padding.
 	 */
 	private static class Appender implements StateMachine {
 
@@ -303,7 +315,7 @@ class DurableRuntimeTests {
 
 		@Override
 		public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] command) {
-			this.text.append(new String(command, StandardCharsets.UTF_8));
+			this.text.append(new String(command, StandardCharsets.UTF_8).strip());
 			return query(command);
 		}
 
@@ -314,12 +326,13 @@ class DurableRuntimeTests {
 
 		@Override
 		public Snapshot snapshot() {
-			throw new IllegalStateException("No checkpoint is due");
+			return Snapshot.EMPTY;
 		}
 
 		@Override
 		public void restore(long opNumber, Snapshot snapshot) {
-			// No checkpoint is taken, so this is the empty state of a new incarnation
+			// No test restarts from a checkpoint, so this is the empty state of a new
+			// incarnation
 			this.text.setLength(0);
 		}
 
