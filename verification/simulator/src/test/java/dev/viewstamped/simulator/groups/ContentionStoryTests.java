@@ -175,6 +175,28 @@ class ContentionStoryTests {
 	}
 
 	/**
+	 * The first command shrinks a value, and the second lets it grow again. In between,
+	 * the participant's own commands may take the room.
+	 */
+	@Test
+	void roomThatACommandFreesIsNotReservedForTheNext() {
+		GroupsStory.tellWithQuota(SINGLE, 2, 1, 1_075_000, (story) -> {
+			story.await(put(story, 650_000, Y));
+			Hold first = story.holdNext(COMMIT);
+			Hold later = story.holdAll(COMMIT);
+			List<Future<?>> calls = together(story, Y,
+					List.of(() -> put(story, 400_000, Y, X), () -> put(story, 640_000, Y, V)));
+			story.await(calls.get(0));
+			first.release();
+			story.runFor(20);
+			Future<?> local = put(story, 500_000, Z);
+			story.runFor(20);
+			later.release();
+			story.until(() -> local.isDone() && calls.get(1).isDone());
+		});
+	}
+
+	/**
 	 * A timer needs a trigger to ask for its lock and one to run, a Commit, and at most
 	 * one Lock.
 	 * @param owners the number of partitions that the timers belong to
@@ -229,6 +251,10 @@ class ContentionStoryTests {
 		}
 		lock.release();
 		return waiting;
+	}
+
+	private static Future<?> put(GroupsStory story, int length, String... keys) {
+		return story.client().operations().submit(new PutBlob(List.of(keys), "a", length));
 	}
 
 	private static Future<?> readAndWrite(GroupsStory story, String... keys) {

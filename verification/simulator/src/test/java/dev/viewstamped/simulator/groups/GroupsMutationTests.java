@@ -235,8 +235,11 @@ class GroupsMutationTests {
 					NaiveRule.replace("now - this.firstTurnNanos > MAX_SHARED_NANOS", "false"),
 					"lockIsSharedOnlyForAShortTime", 0, "L10-LIVENESS-SERVED"),
 			new Mutation("gives each command all the room of a lock",
-					NaiveRule.replace("this.room = this.room.minus(growth);", ""), "commandsThatShareALockShareItsRoom",
-					0, "S20-QUOTA"));
+					NaiveRule.replace("this.room = this.room.minus(Room.takenBy(growth));", ""),
+					"commandsThatShareALockShareItsRoom", 0, "S20-QUOTA"),
+			new Mutation("adds the room that a command frees to that of its lock",
+					NaiveRule.replace("minus(Room.takenBy(growth))", "minus(growth)"),
+					"roomThatACommandFreesIsNotReservedForTheNext", 0, "S20-QUOTA"));
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")

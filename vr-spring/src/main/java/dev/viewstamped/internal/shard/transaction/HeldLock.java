@@ -71,7 +71,8 @@ final class HeldLock {
 	}
 
 	/**
-	 * Record a decision that is in the log.
+	 * Record a decision that is in the log. Room that it frees is not reserved, so the
+	 * participant may give that to others before the next Commit arrives.
 	 * @param last whether its Commit releases the lock
 	 */
 	void decided(ParticipantChanges decided, StateSize growth, boolean last) {
@@ -79,7 +80,7 @@ final class HeldLock {
 		this.released = last;
 		if (!last) {
 			this.changes = decided.addedTo(this.changes);
-			this.room = this.room.minus(growth);
+			this.room = this.room.minus(Room.takenBy(growth));
 		}
 	}
 

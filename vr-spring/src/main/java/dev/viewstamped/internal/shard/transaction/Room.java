@@ -31,7 +31,7 @@ final class Room {
 	 * @param locks the number of earlier locks
 	 */
 	static StateSize of(StateQuota quota, StateSize need, int turns, List<StateArea> areas, long locks) {
-		StateSize room = StateSize.of(LongStream.of(need.toArray()).map((bytes) -> Math.max(0, bytes)).toArray());
+		StateSize room = takenBy(need);
 		for (StateArea area : areas) {
 			StateSize used = quota.used().plus(room);
 			long freeBytes = Math.min(quota.quotaBytes() - used.totalBytes(),
@@ -41,6 +41,13 @@ final class Room {
 			room = room.plus(StateSize.of(area, Math.max(0, spareBytes)));
 		}
 		return room;
+	}
+
+	/**
+	 * Return a growth without the areas that shrink.
+	 */
+	static StateSize takenBy(StateSize growth) {
+		return StateSize.of(LongStream.of(growth.toArray()).map((bytes) -> Math.max(0, bytes)).toArray());
 	}
 
 }
