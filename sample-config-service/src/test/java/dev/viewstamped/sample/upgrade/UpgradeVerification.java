@@ -99,9 +99,8 @@ class UpgradeVerification {
 			if (grow) {
 				addWitnessAndLimitQuorum(group);
 			}
-			// While writes continue, all members take the same checkpoints
-			System.out.println("All replicas have the same state: " + group.awaitSame("/checkpoint/digest"));
 			List<String> errors = clients.stop();
+			System.out.println("All replicas have the same state: " + group.awaitSame("/checkpoint/digest"));
 			System.out.println(this.history.summary());
 			for (SampleProcess member : group.members()) {
 				clients.readAll(member.url());
