@@ -121,6 +121,12 @@ public final class CheckpointTransfer {
 		if (before == null || before.opNumber() <= this.transfer.reachedOpNumber() || !before.matches(target)) {
 			return false;
 		}
+		if (!this.state.witnesses().kindOf(target.source()).keepsState()) {
+			// The witness may have the entries, and every member with the pages may be
+			// down
+			suspend();
+			return false;
+		}
 		fetch(before, target.source(), true, target);
 		return true;
 	}
