@@ -172,6 +172,11 @@ final class CommitChecker {
 	private static void commitUpToBase(LogHolder holder, ReplicaInternals inside, ReplicaReport report,
 			CommittedLog canon) {
 		long base = inside.baseOpNumber();
+		// One step can commit, apply and truncate an entry
+		for (Entry entry; canon.opNumber() < base && (entry = inside.recentEntry(canon.opNumber() + 1)) != null;) {
+			checkFollows(canon.last(), entry);
+			canon.add(new Committed(entry, holder.logViewAt(entry, inside)));
+		}
 		check(base <= canon.opNumber(), "S1-SAME-COMMITTED",
 				"member %d has a checkpoint of op %d, but only %d ops are committed", report.memberId(), base,
 				canon.opNumber());

@@ -150,7 +150,8 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 				MixedStateMachine.of(this, this.stateMachine, this.cluster), threads.background(),
 				threads.storage(this.machine, (sequence) -> replica().onStored(sequence),
 						(message) -> replica().stop(new Condition.DiskFailed(message, null))));
-		ReplicaInternals inside = ReplicaInternals.of(this.replica);
+		ReplicaInternals.OfReplica inside = ReplicaInternals.of(this.replica);
+		this.stateMachine.afterEachEntry(inside::onApplied);
 		this.stateMachine.checkSpeculativeStateWith(() -> MixedStateMachine.recorded(inside.unappliedCommands()));
 		this.stateMachine.checkQuotaWith(this.cluster.options().largestStateQuotaBytes());
 		this.stateMachine.checkLevelWith((level) -> this.cluster.releases().checker().executes(this.memberId, level));

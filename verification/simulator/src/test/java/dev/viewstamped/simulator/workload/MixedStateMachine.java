@@ -157,6 +157,7 @@ public final class MixedStateMachine implements StateMachine {
 
 	@Override
 	public void reached(long timestampNanos, Versions versions) {
+		this.recorder.reached(timestampNanos, versions);
 		this.service.reached(timestampNanos, versions);
 	}
 

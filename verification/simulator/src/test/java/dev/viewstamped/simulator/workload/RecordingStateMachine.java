@@ -55,6 +55,9 @@ public final class RecordingStateMachine implements StateMachine {
 
 	private final SpeculativeState speculativeState = new SpeculativeState(this.maps);
 
+	private Runnable entryListener = () -> {
+	};
+
 	private final Ballast writes;
 
 	private final boolean detachesQueries;
@@ -153,6 +156,15 @@ public final class RecordingStateMachine implements StateMachine {
 	 */
 	public void countWith(Consumer<Progress.Kind> counter) {
 		this.counter = counter;
+	}
+
+	public void afterEachEntry(Runnable listener) {
+		this.entryListener = listener;
+	}
+
+	@Override
+	public void reached(long timestampNanos, Versions versions) {
+		this.entryListener.run();
 	}
 
 	@Override

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.replica;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -25,6 +26,7 @@ import dev.viewstamped.internal.protocol.replica.session.CachedReply;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
 import dev.viewstamped.internal.protocol.replica.view.DoViewChanges;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A read-only view of the internal state that a replica does not report, for checkers
@@ -142,6 +144,13 @@ public interface ReplicaInternals {
 	Entry entry(long opNumber);
 
 	/**
+	 * Return an entry that was applied lately, even if it has been truncated.
+	 */
+	default @Nullable Entry recentEntry(long opNumber) {
+		return null;
+	}
+
+	/**
 	 * Return the viewstamp of an entry, even if the entry is no longer in the log.
 	 * @param opNumber an op-number from 1 to the last op-number
 	 */
@@ -186,6 +195,8 @@ public interface ReplicaInternals {
 	 */
 	public final class OfReplica implements ReplicaInternals {
 
+		private static final int RECENT_ENTRIES = 2000;
+
 		private static final Field LOW = field(ClientTableEntry.class, "low");
 
 		private static final Field REPLIES = field(ClientTableEntry.class, "replies");
@@ -199,6 +210,8 @@ public interface ReplicaInternals {
 		private final Map<UUID, ClientTableEntry> sessions;
 
 		private final Map<?, ?> doViewChanges;
+
+		private final Map<Long, Entry> recent = new HashMap<>();
 
 		private OfReplica(Replica replica) {
 			this.state = read(replica, "state", ReplicaState.class);
@@ -268,6 +281,22 @@ public interface ReplicaInternals {
 		@Override
 		public Entry entry(long opNumber) {
 			return this.state.log().get(opNumber);
+		}
+
+		/**
+		 * Remember the entry that has just been applied.
+		 */
+		public void onApplied() {
+			long applied = this.applier.appliedNumber();
+			if (applied > baseOpNumber()) {
+				this.recent.put(applied, entry(applied));
+				this.recent.remove(applied - RECENT_ENTRIES);
+			}
+		}
+
+		@Override
+		public @Nullable Entry recentEntry(long opNumber) {
+			return this.recent.get(opNumber);
 		}
 
 		@Override
