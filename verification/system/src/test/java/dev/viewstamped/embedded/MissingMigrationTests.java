@@ -1,5 +1,6 @@
 package dev.viewstamped.embedded;
 
+import java.time.Duration;
 import java.util.Optional;
 
 import dev.viewstamped.ReplicatedCommand;
@@ -19,6 +20,7 @@ import org.springframework.context.annotation.Import;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests a release that has deleted a migration with a backup from before that migration.
@@ -39,9 +41,12 @@ class MissingMigrationTests {
 			assertThatException().isThrownBy(() -> orders.findCents("o1"))
 				.withMessageContainingAll("'orders'", "'to-cents'");
 			assertThat(orders.addNote("new")).isEqualTo(1);
-			Health health = cluster.replica(0).getBean("vrHealthIndicator", HealthIndicator.class).health();
-			assertThat(health).extracting(Health::getStatus).isEqualTo(Status.OUT_OF_SERVICE);
-			assertThat(String.valueOf(health)).contains("its migration 'to-cents' has not run");
+			HealthIndicator indicator = cluster.replica(0).getBean("vrHealthIndicator", HealthIndicator.class);
+			assertThat(indicator.health()).extracting(Health::getStatus).isEqualTo(Status.OUT_OF_SERVICE);
+			// A health check waits only briefly for the replica to name the migration
+			await().atMost(Duration.ofMinutes(1))
+				.untilAsserted(() -> assertThat(String.valueOf(indicator.health())).startsWith("OUT_OF_SERVICE")
+					.contains("its migration 'to-cents' has not run"));
 		}
 	}
 

@@ -137,8 +137,10 @@ class MapInspectionTests {
 		assertThat(orders.path("entries").asInt()).isEqualTo(3);
 		assertThat(orders.path("expiringEntries").asInt()).isOne();
 		assertThat(named("maps", "vr.timers").path("kind").asString()).isEqualTo("library");
-		assertThat(gauge("vr.map.entries", "map", "orders")).isEqualTo(3);
-		assertThat(gauge("vr.map.size", "map", "orders")).isGreaterThan(orders.path("bytes").asDouble());
+		await(() -> {
+			assertThat(gauge("vr.map.entries", "map", "orders")).isEqualTo(3);
+			assertThat(gauge("vr.map.size", "map", "orders")).isGreaterThan(orders.path("bytes").asDouble());
+		});
 	}
 
 	@Test
