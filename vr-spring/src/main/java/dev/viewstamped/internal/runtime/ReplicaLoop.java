@@ -183,6 +183,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 							.withUpgrades(this.options.upgrades())
 							.withAdvice(this.options.advice())
 							.withKind(this.options.kind())
+							.withAutopilot(this.options.autopilot())
 							.withContinuationOnStateLoss(this.options.continuesOnStateLoss()));
 			}
 			storage.closeCurrent();

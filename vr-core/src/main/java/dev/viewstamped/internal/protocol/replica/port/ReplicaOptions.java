@@ -32,11 +32,13 @@ import org.jspecify.annotations.Nullable;
  * @param kind whether the replica is a full member or a witness
  * @param continuesOnStateLoss whether the replica forces a recovery by itself once it has
  * proof that the majority is lost
+ * @param autopilot how the group manages its own members, or {@code null} if an operator
+ * does
  */
 public record ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
 		long bootstrapDelayNanos, @Nullable GroupLocation located, ReplicaTiming timing, ReplicaLimits limits,
 		CheckpointOptions checkpoints, UpgradeOptions upgrades, Advice advice, @Nullable BackupSource backup,
-		MemberKind kind, boolean continuesOnStateLoss) {
+		MemberKind kind, boolean continuesOnStateLoss, @Nullable AutopilotOptions autopilot) {
 
 	/**
 	 * Uncommitted entries get a quarter of the log's memory, which leaves the rest for
@@ -67,7 +69,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
 			ReplicaTiming timing, ReplicaLimits limits, CheckpointOptions checkpoints) {
 		this(memberId, processId, configuration, mayBootstrap, 0, null, timing, limits, checkpoints,
-				UpgradeOptions.OLDEST, Advice.GENERIC, null, MemberKind.FULL, false);
+				UpgradeOptions.OLDEST, Advice.GENERIC, null, MemberKind.FULL, false, null);
 	}
 
 	/**
@@ -80,7 +82,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions inGroup(GroupLocation location, int id, UUID newProcessId) {
 		return new ReplicaOptions(id, newProcessId, location.membership().configuration(), false,
 				this.bootstrapDelayNanos, location, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, this.backup, this.kind, this.continuesOnStateLoss);
+				this.advice, this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	/**
@@ -90,7 +92,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions forNextIncarnation(UUID newProcessId) {
 		return new ReplicaOptions(this.memberId, newProcessId, this.configuration, false, this.bootstrapDelayNanos,
 				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup,
-				this.kind, this.continuesOnStateLoss);
+				this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	/**
@@ -100,7 +102,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withBootstrapDelay(long delayNanos) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap, delayNanos,
 				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup,
-				this.kind, this.continuesOnStateLoss);
+				this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	/**
@@ -110,7 +112,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withUpgrades(UpgradeOptions newUpgrades) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, newUpgrades,
-				this.advice, this.backup, this.kind, this.continuesOnStateLoss);
+				this.advice, this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	/**
@@ -119,7 +121,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withAdvice(Advice newAdvice) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				newAdvice, this.backup, this.kind, this.continuesOnStateLoss);
+				newAdvice, this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	/**
@@ -129,7 +131,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withBackup(@Nullable BackupSource source) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, source, this.kind, this.continuesOnStateLoss);
+				this.advice, source, this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	/**
@@ -138,7 +140,7 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withKind(MemberKind newKind) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, this.backup, newKind, this.continuesOnStateLoss);
+				this.advice, this.backup, newKind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	/**
@@ -148,7 +150,17 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	public ReplicaOptions withContinuationOnStateLoss(boolean continues) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, this.backup, this.kind, continues);
+				this.advice, this.backup, this.kind, continues, this.autopilot);
+	}
+
+	/**
+	 * Return a copy of these settings for a group that does or does not manage its own
+	 * members.
+	 */
+	public ReplicaOptions withAutopilot(@Nullable AutopilotOptions newAutopilot) {
+		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
+				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
+				this.advice, this.backup, this.kind, this.continuesOnStateLoss, newAutopilot);
 	}
 
 	/**
