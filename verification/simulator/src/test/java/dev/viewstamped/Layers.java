@@ -20,7 +20,7 @@ public final class Layers {
 	/** The whole library. A package that is not listed belongs to the one around it. */
 	public static final List<List<String>> ALL = Stream.of(
 			// vr-core
-			DATA, below("internal.protocol.", "replica", "client"),
+			DATA, below("internal.protocol.", "replica", "client discovery"),
 			below("internal.", "thread diagnostics", "storage wire"),
 			// vr-spring
 			below("internal.", "transport.websocket", "transport.tomcat", "transport", "status", "runtime", "support"),

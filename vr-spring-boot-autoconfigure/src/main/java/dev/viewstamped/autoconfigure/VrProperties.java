@@ -35,6 +35,8 @@ import org.springframework.util.unit.DataSize;
  * @param onStateLoss Whether a replica waits for the operator when the majority has lost
  * its state, or continues with its own state and log as a new group once all other
  * replicas have consented. Continuing can lose acknowledged commands.
+ * @param discovery Settings for a group that finds its instances and manages its own
+ * members.
  * @param groups Settings for an application that spreads its state over several groups.
  * @param witness Settings for a witness.
  * @param restore Settings for restoring a backup.
@@ -61,11 +63,11 @@ import org.springframework.util.unit.DataSize;
 public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue("replica") Mode mode,
 		@Nullable String group, @DefaultValue List<String> members, @Nullable String address,
 		@Nullable Integer memberId, @DefaultValue List<String> join, @DefaultValue("auto") Bootstrap bootstrap,
-		@DefaultValue("wait") OnStateLoss onStateLoss, @DefaultValue Groups groups, @DefaultValue Witness witness,
-		@DefaultValue Restore restore, @DefaultValue Backup backup, @DefaultValue Embedded embedded,
-		@DefaultValue Storage storage, @DefaultValue Timing timing, @DefaultValue Pipeline pipeline,
-		@DefaultValue Client client, @DefaultValue Checkpoint checkpoint, @DefaultValue Log log,
-		@DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
+		@DefaultValue("wait") OnStateLoss onStateLoss, @DefaultValue Discovery discovery, @DefaultValue Groups groups,
+		@DefaultValue Witness witness, @DefaultValue Restore restore, @DefaultValue Backup backup,
+		@DefaultValue Embedded embedded, @DefaultValue Storage storage, @DefaultValue Timing timing,
+		@DefaultValue Pipeline pipeline, @DefaultValue Client client, @DefaultValue Checkpoint checkpoint,
+		@DefaultValue Log log, @DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
 		@DefaultValue Transport transport, @DefaultValue Drain drain, @DefaultValue Upgrade upgrade,
 		@DefaultValue Application application, @DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
 
@@ -99,6 +101,21 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		 */
 		WITNESS
 
+	}
+
+	/**
+	 * Settings for a group that finds its instances and manages its own members.
+	 *
+	 * @param dns DNS name, as name or name:port, that resolves to all instances, ready or
+	 * not. The port defaults to this application's own. Use instead of the member list.
+	 * @param members Number of instances that vote: 3, 5 or 7. The others are standbys.
+	 * @param minInstances Number of instances that must take part in forming the first
+	 * group. Defaults to the number of instances that vote.
+	 * @param replaceAfter Time for which a member must be silent before a standby
+	 * replaces it.
+	 */
+	public record Discovery(@Nullable String dns, @DefaultValue("3") int members, @Nullable Integer minInstances,
+			@DefaultValue("10s") Duration replaceAfter) {
 	}
 
 	/**

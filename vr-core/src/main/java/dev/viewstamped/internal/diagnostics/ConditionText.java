@@ -28,6 +28,9 @@ public final class ConditionText {
 	}
 
 	public String of(Condition condition) {
+		if (condition instanceof Condition.Discovering it) {
+			return discovering(it);
+		}
 		return switch (condition.code()) {
 			case NO_QUORUM, RECOVERING, STATE_TRANSFER -> waiting(condition);
 			case STATE_LOST, RETIRED -> outOfService(condition);
@@ -69,6 +72,47 @@ public final class ConditionText {
 						(it.progress() != null) ? progress(it.progress()) : "It is " + it.lag() + " operations behind");
 		}
 		return progress((Condition.Fetching) condition);
+	}
+
+	private static String discovering(Condition.Discovering condition) {
+		String subjects = String.join(", ", condition.subjects());
+		return switch (condition.reason()) {
+			case STARTED -> "Looking for the other instances";
+			case LOOKUP_FAILED ->
+				"Cannot look up the instances: " + subjects + ". The lookup must return all instances, ready or not";
+			case NOT_LISTED -> "This instance is not among the discovered addresses [" + subjects
+					+ "]. They must include instances that are not ready (on Kubernetes, use a headless Service with "
+					+ "publishNotReadyAddresses). If its address is translated, set vr.address";
+			case BLOCKED ->
+				"No group forms until every discovered address has said that it has none. Waiting for " + subjects;
+			case REFUSED -> "No instance has the state, and a new group is refused by " + subjects
+					+ ". An instance refuses if vr.bootstrap=never is set, if a Kubernetes marker records an earlier "
+					+ "bootstrap, or if it has had state. To form a new group, reset the marker, and restart them with "
+					+ "vr.bootstrap=auto and an empty vr.storage.directory. It is empty unless vr.restore.from is set";
+			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
+					+ ". Start more, or lower vr.discovery.min-instances";
+			case UNSETTLED -> "The first group forms once all instances have seen the same addresses for some seconds, "
+					+ "and have the same vr.discovery.members. Waiting for " + subjects;
+			case OTHERS_FORM -> "Waiting for " + subjects + " to form the first group";
+			case MOVED -> "vr.storage.directory holds the state of the member at " + subjects
+					+ ", which is no longer the address of this instance. It joins as a new replica once that group "
+					+ "has a quorum. Otherwise, restart it with vr.address=" + subjects
+					+ ", which lets you take a stale backup even if that address is unreachable";
+		};
+	}
+
+	private String yielded(Condition.Yielded condition) {
+		String reason = switch (condition.reason()) {
+			case PREDECESSOR -> "a forced recovery has replaced it";
+			case NO_QUORUM -> "it has no quorum";
+			case YOUNGER -> "it is younger";
+		};
+		return ("This replica stopped because two groups have the same name. Its group %s yields to group %s at %s, because %s. "
+				+ "It may have commands that the other group lacks. To save its state, run %s. To discard it and join "
+				+ "the other group, run %s, or POST /actuator/vr/repair")
+			.formatted(Header.format(condition.ownGroupId()), Header.format(condition.otherGroupId()),
+					String.join(", ", condition.addresses()), reason, staleBackup(),
+					this.commands.of("repair", "-X POST"));
 	}
 
 	private static String phase(Condition.Recovering condition) {
@@ -234,6 +278,9 @@ public final class ConditionText {
 					+ "that the new group lacks. To save its state, run %s. To discard it and join the new group, run %s, or POST /actuator/vr/repair")
 				.formatted(Header.format(it.ownGroupId()), Header.format(it.successor()), staleBackup(),
 						this.commands.of("repair", "-X POST"));
+		}
+		if (condition instanceof Condition.Yielded it) {
+			return yielded(it);
 		}
 		if (condition instanceof Condition.OtherMembers it) {
 			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "

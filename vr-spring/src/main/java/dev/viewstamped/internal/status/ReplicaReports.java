@@ -50,8 +50,8 @@ public final class ReplicaReports {
 	 */
 	public static boolean isRepairable(ReplicaReport report) {
 		Condition condition = report.condition();
-		return report.status() == Status.STOPPED && condition != null
-				&& (condition.code() == Code.DIVERGED || condition instanceof Condition.Succeeded);
+		return report.status() == Status.STOPPED && condition != null && (condition.code() == Code.DIVERGED
+				|| condition instanceof Condition.Succeeded || condition instanceof Condition.Yielded);
 	}
 
 	/**

@@ -446,7 +446,8 @@ public final class Replica {
 	 */
 	public @Nullable CapturedState captureState(long minOpNumber) {
 		boolean hasState = this.state.kind().keepsState() && this.state.status() != Status.RECOVERING
-				&& (this.state.status() != Status.STOPPED || this.state.stopCondition() instanceof Condition.Succeeded);
+				&& (this.state.status() != Status.STOPPED || this.state.stopCondition() instanceof Condition.Succeeded
+						|| this.state.stopCondition() instanceof Condition.Yielded);
 		boolean current = this.protocols.applier.hasCaughtUp()
 				&& this.protocols.applier.appliedNumber() >= Math.max(1, minOpNumber);
 		return (hasState && current) ? this.protocols.checkpoints.capture() : null;

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Membership;
@@ -420,6 +421,14 @@ public final class ReplicaState {
 		if (this.status != Status.STOPPED) {
 			this.durability.send(memberId, message);
 		}
+	}
+
+	/**
+	 * Return the ID for a new group, which records its {@link GroupAge} if it uses
+	 * discovery.
+	 */
+	public UUID newGroupId(long formedMillis) {
+		return (options().autopilot() != null) ? GroupAge.stamp(randomId(), formedMillis) : randomId();
 	}
 
 }

@@ -142,6 +142,76 @@ public sealed interface Condition {
 	}
 
 	/**
+	 * The instance has no group, and is looking for one.
+	 *
+	 * @param noGroup whether a whole round of probes has found none. An address that may
+	 * hide a group, such as a silent one, leaves this {@code false}
+	 * @param reason what the instance is waiting for
+	 * @param subjects the addresses that the reason refers to, each with its problem if
+	 * any
+	 * @param needed the number of instances that a new group needs, if there are too few
+	 */
+	record Discovering(boolean noGroup, Reason reason, List<String> subjects, int needed) implements Condition {
+
+		/** The condition until the first round has ended. */
+		public static final Discovering STARTED = new Discovering(false, Reason.STARTED, List.of());
+
+		public Discovering(boolean noGroup, Reason reason, List<String> subjects) {
+			this(noGroup, reason, subjects, 0);
+		}
+
+		@Override
+		public Code code() {
+			return (this.reason == Reason.REFUSED) ? Code.STATE_LOST : Code.RECOVERING;
+		}
+
+		public enum Reason {
+
+			/** No round has ended yet. */
+			STARTED,
+
+			/** The addresses could not be looked up. */
+			LOOKUP_FAILED,
+
+			/** This instance is not among the addresses. */
+			NOT_LISTED,
+
+			/** Some addresses have not said that they have no group. */
+			BLOCKED,
+
+			/** Some instances refuse to form a new group. */
+			REFUSED,
+
+			/** Too few instances take part. */
+			TOO_FEW,
+
+			/** Some instances have not seen the same addresses for long enough. */
+			UNSETTLED,
+
+			/** Other instances are the founders. */
+			OTHERS_FORM,
+
+			/** The disk has the state of a member with another address. */
+			MOVED
+
+		}
+
+	}
+
+	/**
+	 * Discovery has found another group of the same name, which takes precedence.
+	 */
+	record Yielded(UUID ownGroupId, UUID otherGroupId, List<String> addresses, Reason reason) implements Condition {
+
+		public enum Reason {
+
+			PREDECESSOR, NO_QUORUM, YOUNGER
+
+		}
+
+	}
+
+	/**
 	 * A joining replica is waiting to be accepted as a standby.
 	 */
 	record Joining(String address, Configuration configuration, int attempts) implements Condition {

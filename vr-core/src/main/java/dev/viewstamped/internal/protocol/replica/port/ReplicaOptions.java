@@ -86,6 +86,16 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	}
 
 	/**
+	 * Return settings for an incarnation among the given members, as a founder or with
+	 * the state on its disk.
+	 */
+	public ReplicaOptions among(Configuration members, int id, UUID newProcessId, boolean founder) {
+		return new ReplicaOptions(id, newProcessId, members, founder, 0, null, this.timing, this.limits,
+				this.checkpoints, this.upgrades, this.advice, this.backup, this.kind, this.continuesOnStateLoss,
+				this.autopilot);
+	}
+
+	/**
 	 * Return settings for the next incarnation of this replica in the same process, after
 	 * it has discarded its state. That incarnation never bootstraps a new group.
 	 */

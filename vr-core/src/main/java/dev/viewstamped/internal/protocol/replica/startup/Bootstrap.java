@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.startup;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -177,7 +178,7 @@ public final class Bootstrap {
 			if (allMayBootstrap(this.responses) && this.restore.agreesWith(List.of())) {
 				this.founding = this.restore.build(this.restore.propose(List.of()));
 				this.proposed = supported();
-				form(this.state.randomId());
+				form(newGroupId());
 			}
 			return;
 		}
@@ -285,7 +286,7 @@ public final class Bootstrap {
 			boolean namesThisProcess = message.processIds().size() == this.state.configuration().size()
 					&& message.tokens().size() == this.state.configuration().size()
 					&& message.processIds().get(index).equals(this.state.options().processId())
-					&& message.tokens().get(index).equals(this.tokenGiven);
+					&& this.tokenGiven != null && message.tokens().get(index).equals(forFounders(this.tokenGiven));
 			boolean allResponded = this.latest.size() == this.state.configuration().size() - 1;
 			if (!namesThisProcess || !allResponded) {
 				this.state.network()
@@ -346,13 +347,13 @@ public final class Bootstrap {
 	}
 
 	private void propose() {
-		UUID group = this.state.randomId();
+		UUID group = newGroupId();
 		List<UUID> processIds = new ArrayList<>();
 		List<UUID> tokens = new ArrayList<>();
 		for (Member member : this.state.configuration().members()) {
 			HelloResponse response = this.responses.get(member.memberId());
 			processIds.add((response != null) ? response.processId() : this.state.options().processId());
-			tokens.add((response != null) ? response.token() : Header.NO_GROUP);
+			tokens.add((response != null) ? forFounders(response.token()) : Header.NO_GROUP);
 		}
 		this.proposed = this.responses.values()
 			.stream()
@@ -366,6 +367,23 @@ public final class Bootstrap {
 		this.proposedNanos = this.state.nowNanos();
 		this.sentNanos = this.state.nowNanos();
 		this.state.participants().broadcast(newProposal);
+	}
+
+	private UUID newGroupId() {
+		return this.state.newGroupId(this.state.time().wallClockNanos() / 1_000_000);
+	}
+
+	/**
+	 * Bind a token to the founders' addresses if discovery has chosen them, so that a
+	 * member that has chosen others does not consent. Configured lists are compared when
+	 * members connect.
+	 */
+	private UUID forFounders(UUID token) {
+		if (this.state.options().autopilot() == null) {
+			return token;
+		}
+		List<String> addresses = this.state.configuration().members().stream().map(Member::address).toList();
+		return UUID.nameUUIDFromBytes((token + " " + addresses).getBytes(StandardCharsets.UTF_8));
 	}
 
 	private void withdraw(Propose current) {

@@ -30,6 +30,10 @@ public final class GroupFence {
 	 * Handle a message from a member's address that carries a different group ID.
 	 */
 	public void onForeign(int memberId, UUID group) {
+		if (this.state.options().autopilot() != null) {
+			// Addresses are reused, and discovery decides which group yields
+			return;
+		}
 		if (this.failureDetector.reachable() >= this.state.quorums().majority()) {
 			this.foreignSinceNanos = NEVER;
 		}

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.SuccessorVote;
 import dev.viewstamped.internal.protocol.message.SuccessorVote.Standing;
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
@@ -211,8 +212,10 @@ public final class ForcedRecovery {
 			refuse(new Refused(Reason.SEVERAL_GROUPS));
 			return;
 		}
-		Survey survey = new Survey(this.voter.ownVote(this.state.randomId()), current.automatic, surviving.groupId(),
-				configurations(current, surviving), surviving.lastMembership(), current.gone);
+		Survey survey = new Survey(
+				this.voter.ownVote(this.state.newGroupId(GroupAge.formedMillis(surviving.groupId()))),
+				current.automatic, surviving.groupId(), configurations(current, surviving), surviving.lastMembership(),
+				current.gone);
 		current.survey = survey;
 		current.deadlineNanos = this.state.nowNanos() + SURVEY_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
 		current.nextSendNanos = this.state.nowNanos();

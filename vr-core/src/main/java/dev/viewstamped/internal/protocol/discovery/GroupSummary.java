@@ -1,0 +1,85 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.GroupAge;
+import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
+import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a replica with state says about its group.
+ *
+ * @param id the group ID
+ * @param predecessors the groups that it has replaced in forced recoveries
+ * @param epoch the replica's epoch
+ * @param checked whether the epoch is known to need no member of an earlier one
+ * @param replicas the members and standbys
+ * @param hasQuorum whether the replica is in contact with a quorum
+ * @param stopped whether the replica has stopped, and only keeps its state
+ */
+public record GroupSummary(UUID id, List<UUID> predecessors, long epoch, boolean checked, List<Member> replicas,
+		boolean hasQuorum, boolean stopped) {
+
+	/**
+	 * Summarize a report.
+	 * @return the summary, or {@code null} if the replica has no state
+	 */
+	public static @Nullable GroupSummary of(ReplicaReport report) {
+		boolean emptyStandby = report.opNumber() == 0 && !report.configuration().contains(report.memberId());
+		if (report.status() == Status.RECOVERING || report.groupId().equals(Header.NO_GROUP) || emptyStandby) {
+			return null;
+		}
+		MembershipReport membership = report.membership();
+		List<Member> replicas = new ArrayList<>(report.configuration().members());
+		membership.standbys().forEach((standby) -> replicas.add(new Member(standby.memberId(), standby.address())));
+		return new GroupSummary(report.groupId(), membership.recovery().lineage().predecessors(),
+				report.configuration().epoch(),
+				report.configuration().epoch() == 0 || membership.change().phase() == GroupChange.Phase.COMPLETE,
+				replicas, report.status().hasLog() && report.quorum().hasQuorum(), report.status() == Status.STOPPED);
+	}
+
+	/**
+	 * Return why this group must yield to another. Of two running groups, exactly one
+	 * does.
+	 * @return the reason, or {@code null} if this group continues
+	 */
+	public Condition.Yielded.@Nullable Reason yieldsTo(GroupSummary other) {
+		if (other.stopped || other.id.equals(this.id) || this.predecessors.contains(other.id)) {
+			return null;
+		}
+		if (other.predecessors.contains(this.id)) {
+			return Condition.Yielded.Reason.PREDECESSOR;
+		}
+		if (this.hasQuorum != other.hasQuorum) {
+			return this.hasQuorum ? null : Condition.Yielded.Reason.NO_QUORUM;
+		}
+		return (GroupAge.OLDEST_FIRST.compare(this.id, other.id) > 0) ? Condition.Yielded.Reason.YOUNGER : null;
+	}
+
+	/**
+	 * Return whichever of two summaries of one group comes from the better informed
+	 * replica.
+	 */
+	GroupSummary orBetter(GroupSummary other) {
+		Comparator<GroupSummary> order = Comparator.comparing((GroupSummary it) -> !it.stopped)
+			.thenComparing(GroupSummary::hasQuorum)
+			.thenComparingLong(GroupSummary::epoch)
+			.thenComparing(GroupSummary::checked);
+		return (order.compare(other, this) > 0) ? other : this;
+	}
+
+	List<String> addresses() {
+		return this.replicas.stream().map(Member::address).toList();
+	}
+
+}

@@ -1,0 +1,50 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a probe has found at an address.
+ */
+public sealed interface ProbeResult {
+
+	/**
+	 * An authenticated answer from a replica with state.
+	 *
+	 * @param address the address at which its peers reach it
+	 * @param group its group
+	 */
+	record InGroup(String address, GroupSummary group) implements ProbeResult {
+	}
+
+	/**
+	 * An authenticated answer from an instance without state.
+	 *
+	 * @param address the address at which its peers reach it, or an empty string if it
+	 * does not know that yet
+	 * @param hasMemberId whether it runs a replica, and is not just discovering or
+	 * joining
+	 * @param refuses whether it refuses to form a new group
+	 * @param plan a digest of the addresses that it has seen for some seconds and of the
+	 * founders among them, or {@code null} if it is not ready to form a group
+	 */
+	record NoGroup(String address, boolean hasMemberId, boolean refuses, @Nullable UUID plan) implements ProbeResult {
+	}
+
+	/**
+	 * An answer from a release without this library, which neither counts nor blocks.
+	 */
+	record OlderRelease() implements ProbeResult {
+	}
+
+	/**
+	 * Silence, or any other answer. It blocks a new group.
+	 *
+	 * @param problem a description for operators
+	 * @param portClosed whether the host has said that no process listens there
+	 */
+	record Unknown(String problem, boolean portClosed) implements ProbeResult {
+	}
+
+}

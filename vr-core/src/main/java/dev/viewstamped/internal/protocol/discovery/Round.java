@@ -1,0 +1,56 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.model.GroupAge;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One lookup of the addresses, and the probes that followed it.
+ *
+ * @param answer the addresses that the lookup returned
+ * @param lookupProblem why the lookup failed, in which case the answer is empty
+ * @param ownAddress the address of this instance, or an empty string if it is not known
+ * yet
+ * @param results the result for each of the {@link Discoverer#targets}
+ */
+public record Round(List<String> answer, @Nullable String lookupProblem, String ownAddress,
+		Map<String, ProbeResult> results) {
+
+	public Round {
+		answer = answer.stream().distinct().sorted().toList();
+		results = Collections.unmodifiableMap(new TreeMap<>(results));
+	}
+
+	/**
+	 * Return the best summary of each group that has answered, oldest first.
+	 */
+	public Map<UUID, GroupSummary> groups() {
+		Map<UUID, GroupSummary> groups = new TreeMap<>(GroupAge.OLDEST_FIRST);
+		replicas().forEach((it) -> groups.merge(it.group().id(), it.group(), GroupSummary::orBetter));
+		return groups;
+	}
+
+	/**
+	 * Return the addresses of the replicas that have answered for a group.
+	 */
+	public List<String> addressesOf(UUID groupId) {
+		return replicas().filter((it) -> it.group().id().equals(groupId))
+			.map(ProbeResult.InGroup::address)
+			.distinct()
+			.toList();
+	}
+
+	private Stream<ProbeResult.InGroup> replicas() {
+		return this.results.values()
+			.stream()
+			.filter(ProbeResult.InGroup.class::isInstance)
+			.map(ProbeResult.InGroup.class::cast);
+	}
+
+}

@@ -1,0 +1,36 @@
+package dev.viewstamped.internal.protocol.model;
+
+import java.util.Comparator;
+import java.util.UUID;
+
+/**
+ * The time at which a group that uses discovery was formed, kept in the last 44 bits of
+ * its ID. Every replica that knows the ID therefore agrees on which of two groups is
+ * older.
+ */
+public final class GroupAge {
+
+	/**
+	 * Orders group IDs by age, and those of the same millisecond by their random part.
+	 */
+	public static final Comparator<UUID> OLDEST_FIRST = Comparator.comparingLong(GroupAge::formedMillis)
+		.thenComparing(Comparator.naturalOrder());
+
+	private static final long MASK = (1L << 44) - 1;
+
+	private GroupAge() {
+	}
+
+	/**
+	 * Return a group ID that records the given time since the Unix epoch.
+	 */
+	public static UUID stamp(UUID random, long formedMillis) {
+		return new UUID(random.getMostSignificantBits(),
+				(random.getLeastSignificantBits() & ~MASK) | (formedMillis & MASK));
+	}
+
+	public static long formedMillis(UUID groupId) {
+		return groupId.getLeastSignificantBits() & MASK;
+	}
+
+}
