@@ -85,7 +85,10 @@ public record GroupStatus(String group, boolean available, @Nullable GroupCondit
 		/** Executes commands and decides their order. */
 		PRIMARY,
 
-		/** Applies the log entries of the primary. */
+		/**
+		 * Applies the log entries of the primary. With discovery, this includes the
+		 * instances that do not vote.
+		 */
 		BACKUP,
 
 		/**

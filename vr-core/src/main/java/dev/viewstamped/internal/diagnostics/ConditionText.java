@@ -62,6 +62,11 @@ public final class ConditionText {
 				.formatted(it.configuration().epoch(), addresses(it.configuration(), ", "), it.address(),
 						it.attempts());
 		}
+		if (condition instanceof Condition.GroupFull it) {
+			return ("The group has %s members and its limit of %s standbys. This instance joins when another one leaves. "
+					+ "Run further instances with vr.mode=client")
+				.formatted(it.members(), it.standbys());
+		}
 		if (condition instanceof Condition.EnteringEpoch it) {
 			return "The group advanced to epoch " + it.epoch() + ". " + progress(it.progress());
 		}

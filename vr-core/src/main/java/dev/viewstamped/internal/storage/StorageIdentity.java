@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record StorageIdentity(String groupName, int memberId) {
 
+	/** The subdirectory for the state of a member that the group has removed. */
+	public static final String OUTDATED = "outdated";
+
 	private static final int MAX_NAME_LENGTH = 512;
 
 	public StorageIdentity {
@@ -79,7 +82,7 @@ public record StorageIdentity(String groupName, int memberId) {
 			directory.delete(SuperblockFile.FILE);
 			directory.syncDirectory();
 			for (String name : names) {
-				if (SegmentHeader.segment(name) > 0 || CheckpointFile.isName(name) || name.equals(SyncedMark.FILE)) {
+				if (holdsState(name)) {
 					directory.delete(name);
 				}
 			}
@@ -107,6 +110,33 @@ public record StorageIdentity(String groupName, int memberId) {
 					"Set vr.storage.directory to this replica's own directory, or correct vr.group, vr.groups.number and vr.member-id",
 					null);
 		}
+	}
+
+	/**
+	 * Move the state to the subdirectory {@value #OUTDATED}, in place of what that held.
+	 * The superblock moves first, because the other files are not trusted without it.
+	 * @param directory the directory, whose storage must be closed
+	 * @throws StorageException if the state cannot be moved
+	 */
+	public static void setAside(StorageDirectory directory) {
+		try {
+			directory.createEmptySubdirectory(OUTDATED);
+			directory.rename(SuperblockFile.FILE, OUTDATED + "/" + SuperblockFile.FILE);
+			directory.syncDirectory();
+			for (String name : directory.list()) {
+				if (holdsState(name)) {
+					directory.rename(name, OUTDATED + "/" + name);
+				}
+			}
+			directory.syncDirectory();
+		}
+		catch (IOException ex) {
+			throw StorageException.unwritable(directory, ex);
+		}
+	}
+
+	private static boolean holdsState(String name) {
+		return SegmentHeader.segment(name) > 0 || CheckpointFile.isName(name) || name.equals(SyncedMark.FILE);
 	}
 
 	private static @Nullable Superblock read(StorageDirectory directory, DirectoryFormat newest) {

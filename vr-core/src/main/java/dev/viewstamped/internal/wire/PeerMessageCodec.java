@@ -290,7 +290,7 @@ public final class PeerMessageCodec {
 	}
 
 	private static List<UUID> readUuids(ByteReader in) throws MalformedDataException {
-		return in.readList(Member.MAX_ID, ByteReader::readUuid);
+		return in.readList(ModelCodec.MAX_LISTED_MEMBERS, ByteReader::readUuid);
 	}
 
 	private static void write(ByteWriter out, RestoreStatus status) {

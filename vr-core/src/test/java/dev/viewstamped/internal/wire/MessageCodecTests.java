@@ -35,7 +35,6 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.GroupChange;
-import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.PageRange;
@@ -193,7 +192,7 @@ class MessageCodecTests {
 	@Test
 	void readWhenTooManyMembersAreRequestedThrows() {
 		OperatorRequest request = new OperatorRequest(new UUID(1, 2), 1, OperatorCommand.RECONFIGURE, 0,
-				Collections.nCopies(Member.MAX_ID + 2, "a:1"));
+				Collections.nCopies(ModelCodec.MAX_LISTED_MEMBERS + 1, "a:1"));
 		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(request))));
 	}

@@ -6,6 +6,7 @@ import java.util.List;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
@@ -43,6 +44,9 @@ final class DrainRule {
 	 */
 	Step next(NodeReport report) {
 		ReplicaReport replica = report.replica();
+		if (replica != null && replica.membership().autopilot() != null) {
+			return leave(replica.membership().autopilot());
+		}
 		if (replica == null || replica.configuration().size() == 1) {
 			return Step.done("no other member depends on it");
 		}
@@ -53,6 +57,20 @@ final class DrainRule {
 			return replacement(replica);
 		}
 		return restart(report, replica);
+	}
+
+	/**
+	 * Follow the progress in a group that manages its own members. The new epoch has a
+	 * new primary, so no transfer is needed.
+	 */
+	private static Step leave(AutopilotReport autopilot) {
+		return switch (autopilot.drain()) {
+			case UNANNOUNCED -> new Step(Kind.WAIT, "until the primary knows that it is stopping");
+			case VOTING -> new Step(Kind.WAIT, "until it has given up its vote");
+			case TRANSITIONING -> new Step(Kind.WAIT, "until the new members have the state");
+			case RETIRED -> Step.done("the members do not need it");
+			case ALL_STOPPING -> Step.done("no instance remains that could take over");
+		};
 	}
 
 	private Step restart(NodeReport report, ReplicaReport replica) {

@@ -329,4 +329,16 @@ sealed interface LoopEvent {
 
 	}
 
+	/**
+	 * The application is about to stop. This also holds for later incarnations.
+	 */
+	record Stopping() implements ForReplica {
+
+		@Override
+		public void handle(Replica replica) {
+			replica.stopping();
+		}
+
+	}
+
 }

@@ -166,6 +166,21 @@ final class NodeStorage implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Close the open storage, and keep its state for the operator in place of any that
+	 * was kept before.
+	 * @throws StorageException if the disk fails
+	 */
+	void setAside() {
+		closeCurrent();
+		int stored = storedMember();
+		if (this.directory != null && stored != MemberLookup.NONE) {
+			StorageIdentity.setAside(this.directory);
+			logger.info("The outdated state of member " + stored + " is now in the subdirectory '"
+					+ StorageIdentity.OUTDATED + "' of " + this.directory.location() + ", which you may delete");
+		}
+	}
+
 	Storage storage() {
 		DurableStorage current = this.durable;
 		return (current != null) ? current : Storage.NONE;

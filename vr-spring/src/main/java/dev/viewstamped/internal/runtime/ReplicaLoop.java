@@ -49,6 +49,8 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	private boolean used;
 
+	private boolean stopping;
+
 	private EventLoop.@Nullable Handler current;
 
 	private @Nullable Supplier<EventLoop.Handler> next = this::firstIncarnation;
@@ -102,6 +104,9 @@ final class ReplicaLoop implements EventLoop.Handler {
 			this.next = null;
 			this.current = create.get();
 			this.current.start();
+			if (this.stopping) {
+				this.current.handle(new LoopEvent.Stopping());
+			}
 			started = true;
 		}
 		return started;
@@ -109,6 +114,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	@Override
 	public void handle(LoopEvent event) {
+		this.stopping |= event instanceof LoopEvent.Stopping;
 		current().handle(event);
 		startNext();
 	}
@@ -251,6 +257,9 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	private void replaceWith(Supplier<EventLoop.Handler> create) {
 		this.next = () -> {
+			if (this.options.autopilot() != null) {
+				this.context.storage().setAside();
+			}
 			// Durably discard the old incarnation's state, and the messages sent to it
 			this.context.storage().discard();
 			this.context.transport().reset();
@@ -271,6 +280,9 @@ final class ReplicaLoop implements EventLoop.Handler {
 	}
 
 	private EventLoop.Handler inGroup(GroupLocation location, int newMemberId, UUID processId) {
+		if (this.options.autopilot() != null && this.context.storage().storedMember() != newMemberId) {
+			this.context.storage().setAside();
+		}
 		this.context.storage().openIn(location, newMemberId);
 		assumeMemberId(newMemberId, processId);
 		this.context.transport().setPeers(MemberLookup.others(location.membership(), newMemberId));

@@ -289,7 +289,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		if (!isRunning() || timeout.isZero() || timeout.isNegative()) {
 			return true;
 		}
-		this.mailbox.put((LoopEvent.ForReplica) Replica::stopping);
+		this.mailbox.put(new LoopEvent.Stopping());
 		DrainRule rule = new DrainRule(this.viewChangeTimeoutNanos, departure);
 		Drain drain = new Drain(this::report, this::transferLeadership, rule, this.loop::isRunning, this.nanoTime);
 		return drain.await(timeout);
@@ -301,7 +301,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 * not wait for the transfer.
 	 */
 	public void transferLeadership() {
-		this.mailbox.put((LoopEvent.ForReplica) Replica::stopping);
+		this.mailbox.put(new LoopEvent.Stopping());
 		this.mailbox.put((LoopEvent.ForReplica) Replica::transferLeadership);
 	}
 

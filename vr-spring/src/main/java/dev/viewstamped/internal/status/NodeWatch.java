@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
+import dev.viewstamped.internal.diagnostics.DecisionText;
 import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -78,6 +79,8 @@ public final class NodeWatch {
 			}
 			logGroup(report, replica);
 			logRecovery(report, replica);
+			replica.decisionsSince((this.last != null) ? this.last.replica() : null)
+				.forEach((decision) -> this.log.info(name(report) + ": " + DecisionText.of(decision)));
 			logStatus(report, replica);
 			this.quota.accept(name(report), replica.statistics().quota());
 			this.clocks.accept(name(report), report.clock(), replica.available(), now);

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.GroupCondition;
+import dev.viewstamped.internal.diagnostics.DecisionText;
 import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -33,6 +34,8 @@ public final class Timeline {
 
 	private static final String WITNESS_PASSED = "Member %s is a witness, and passed on its turn.";
 
+	private static final String KEEPS_VOTE = " It keeps its vote until vr.discovery.replace-after has passed and a standby can take it.";
+
 	private final Time time;
 
 	private final Deque<TimelineEvent> events = new ConcurrentLinkedDeque<>();
@@ -45,6 +48,8 @@ public final class Timeline {
 	private List<ViewChangeReport> knownViewChanges = List.of();
 
 	private RecoveryOutcome.@Nullable Recovered knownRecovery;
+
+	private @Nullable ReplicaReport last;
 
 	/**
 	 * The last report with normal status, unless the replica has recovered or stopped
@@ -68,6 +73,8 @@ public final class Timeline {
 
 	public void accept(NodeReport report) {
 		ReplicaReport replica = Objects.requireNonNull(report.replica());
+		replica.decisionsSince(this.last).forEach((it) -> add(Type.DECISION, replica, DecisionText.of(it) + "."));
+		this.last = replica;
 		if (replica.status() == Status.RECOVERING || replica.status() == Status.RETIRED
 				|| replica.status() == Status.STOPPED) {
 			acceptAbsence(replica, report.condition());
@@ -98,6 +105,8 @@ public final class Timeline {
 	}
 
 	private void acceptPeers(NodeReport report, ReplicaReport replica) {
+		this.up.removeIf((memberId) -> !replica.configuration().contains(memberId));
+		this.down.removeIf((memberId) -> !replica.configuration().contains(memberId));
 		for (PeerReport peer : replica.peers()) {
 			int memberId = peer.memberId();
 			if (report.reaches(peer) && peer.status() != Status.RECOVERING) {
@@ -109,7 +118,8 @@ public final class Timeline {
 				this.down.add(memberId);
 				add(Type.MEMBER_DOWN, replica,
 						report.reaches(peer) ? "Member " + memberId + " restarted without its state."
-								: "Lost contact with member " + memberId + ".");
+								: "Lost contact with member " + memberId + "."
+										+ ((replica.membership().autopilot() != null) ? KEEPS_VOTE : ""));
 			}
 		}
 	}

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Runs code on the caller's thread against a snapshot of the local replica's state. The
  * snapshot is requested with a query, so a read has the same guarantees as a query.
  * <p>
- * A replica that lags, or has no vote, forwards that query to the primary. The reply then
- * tells how far the log must be applied, and a second query waits for that locally.
+ * A replica that lags forwards that query to the primary. The reply then tells how far
+ * the log must be applied, and a second query waits for that locally.
  */
 final class LocalReads {
 

@@ -44,6 +44,8 @@ final class Refusals {
 
 	@Nullable Condition current() {
 		long now = this.context.nanoTime();
+		this.outbound.keySet().retainAll(this.context.addressBook().others());
+		this.inbound.keySet().retainAll(this.context.addressBook().others());
 		Stream<Refusal> refusals = Stream.concat(ofCurrentMembers(this.outbound),
 				ofCurrentMembers(this.inbound).filter((recorded) -> now - recorded.nanoTime() < RETENTION_NANOS)
 					.map(TimedRefusal::refusal));

@@ -111,6 +111,11 @@ public final class Joiner {
 			return new Condition.Recovering((connected == 0) ? Phase.CONNECTING : Phase.LOCATING, connected,
 					this.network.targets());
 		}
+		if (found.membership().standbys().size() >= Membership.MAX_STANDBYS
+				&& found.membership().standbyAt(this.address) == null
+				&& member(found.membership().configuration()) == null) {
+			return new Condition.GroupFull(found.membership().configuration().size(), Membership.MAX_STANDBYS);
+		}
 		return new Condition.Joining(this.address, found.membership().configuration(), this.joins);
 	}
 

@@ -38,8 +38,8 @@ public final class ModelCodec {
 	/** An upper bound on the number of children of a page. */
 	public static final int MAX_CHILD = (1 << 24) - 1;
 
-	/** The number of distinct member IDs, which bounds every list of members. */
-	private static final int MEMBER_IDS = Member.MAX_ID + 1;
+	/** An upper bound on every list of members. */
+	public static final int MAX_LISTED_MEMBERS = 1 << 10;
 
 	private static final int MAX_RUNS = 1 << 16;
 
@@ -85,18 +85,19 @@ public final class ModelCodec {
 	}
 
 	public static void write(ByteWriter out, CrashVector vector) {
-		out.writeNumber(vector.length());
-		for (int i = 0; i < vector.length(); i++) {
-			out.writeNumber(vector.get(i));
+		out.writeNumber(vector.size());
+		for (int i = 0; i < vector.size(); i++) {
+			out.writeNumber(vector.memberId(i));
+			out.writeNumber(vector.get(vector.memberId(i)));
 		}
 	}
 
 	public static CrashVector readCrashVector(ByteReader in) throws MalformedDataException {
-		long[] incarnations = new long[in.readNumber(Math.min(Member.MAX_ID, in.remaining()))];
-		for (int i = 0; i < incarnations.length; i++) {
-			incarnations[i] = in.readNumber();
+		CrashVector vector = CrashVector.of();
+		for (int remaining = in.readNumber(MAX_LISTED_MEMBERS); remaining > 0; remaining--) {
+			vector = vector.with(in.readNumber(Member.MAX_ID), in.readNumber());
 		}
-		return CrashVector.of(incarnations);
+		return vector;
 	}
 
 	public static void write(ByteWriter out, History history) {
@@ -128,7 +129,7 @@ public final class ModelCodec {
 
 	public static Configuration readConfiguration(ByteReader in) throws MalformedDataException {
 		long epoch = in.readNumber();
-		List<Member> members = in.readList(MEMBER_IDS, ModelCodec::readMember);
+		List<Member> members = in.readList(MAX_LISTED_MEMBERS, ModelCodec::readMember);
 		try {
 			return new Configuration(epoch, members).withReplicationQuorumMax(in.readNumber(Integer.MAX_VALUE));
 		}
@@ -138,12 +139,12 @@ public final class ModelCodec {
 		}
 	}
 
-	private static void write(ByteWriter out, Member member) {
+	public static void write(ByteWriter out, Member member) {
 		out.writeNumber(member.memberId());
 		out.writeString(member.address());
 	}
 
-	private static Member readMember(ByteReader in) throws MalformedDataException {
+	public static Member readMember(ByteReader in) throws MalformedDataException {
 		return new Member(in.readNumber(Member.MAX_ID), readAddress(in));
 	}
 
@@ -152,7 +153,7 @@ public final class ModelCodec {
 	}
 
 	public static List<String> readAddresses(ByteReader in) throws MalformedDataException {
-		return in.readList(MEMBER_IDS, ModelCodec::readAddress);
+		return in.readList(MAX_LISTED_MEMBERS, ModelCodec::readAddress);
 	}
 
 	public static String readAddress(ByteReader in) throws MalformedDataException {
@@ -177,10 +178,10 @@ public final class ModelCodec {
 		List<Long> incarnations = readIncarnations(in, configuration);
 		Configuration old = in.readOptional(ModelCodec::readConfiguration);
 		Viewstamp epochStart = readViewstamp(in);
-		List<Standby> standbys = in.readList(MEMBER_IDS, ModelCodec::readStandby);
+		List<Standby> standbys = in.readList(MAX_LISTED_MEMBERS, ModelCodec::readStandby);
 		return new Membership(configuration, incarnations, old, epochStart, standbys, in.readNumber(Member.MAX_ID + 1),
 				in.readNumber(), readVersions(in), new Lineage(in.readList(Lineage.MAX_GROUPS, ByteReader::readUuid),
-						in.readList(MEMBER_IDS, ModelCodec::readMember)));
+						in.readList(MAX_LISTED_MEMBERS, ModelCodec::readMember)));
 	}
 
 	/**
@@ -199,14 +200,14 @@ public final class ModelCodec {
 		return incarnations;
 	}
 
-	private static void write(ByteWriter out, Standby standby) {
+	public static void write(ByteWriter out, Standby standby) {
 		out.writeNumber(standby.memberId());
 		out.writeString(standby.address());
 		out.writeUuid(standby.processId());
 		out.writeNumber(standby.incarnation());
 	}
 
-	private static Standby readStandby(ByteReader in) throws MalformedDataException {
+	public static Standby readStandby(ByteReader in) throws MalformedDataException {
 		return new Standby(in.readNumber(Member.MAX_ID), readAddress(in), in.readUuid(), in.readNumber());
 	}
 
@@ -251,8 +252,8 @@ public final class ModelCodec {
 	}
 
 	public static GroupChange readChange(ByteReader in) throws MalformedDataException {
-		return new GroupChange(in.readNumber(), PHASES.read(in), in.readList(MEMBER_IDS, ModelCodec::readProgress),
-				in.readOptional(ModelCodec::readText));
+		return new GroupChange(in.readNumber(), PHASES.read(in),
+				in.readList(MAX_LISTED_MEMBERS, ModelCodec::readProgress), in.readOptional(ModelCodec::readText));
 	}
 
 	private static MemberProgress readProgress(ByteReader in) throws MalformedDataException {

@@ -1,18 +1,27 @@
 package dev.viewstamped.internal.protocol.model;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 /**
  * The highest known incarnation (restart count) of each member, used to discard messages
  * that a member sent before it crashed and lost its state. The responses in a quorum that
  * is used to learn state or votes must be consistent with one another's vectors (Michael,
  * Ports, Sharma, Szekeres: Recovering Shared Objects Without Stable Storage, DISC 2017).
+ * <p>
+ * Member IDs only grow, so the vector stores only the members that have restarted.
  */
 public final class CrashVector {
 
+	private static final CrashVector EMPTY = new CrashVector(new int[0], new long[0]);
+
+	/** The members whose incarnation is not 0, in ascending order. */
+	private final int[] memberIds;
+
 	private final long[] incarnations;
 
-	private CrashVector(long[] incarnations) {
+	private CrashVector(int[] memberIds, long[] incarnations) {
+		this.memberIds = memberIds;
 		this.incarnations = incarnations;
 	}
 
@@ -21,7 +30,11 @@ public final class CrashVector {
 	 * @param incarnations the incarnations, indexed by member ID
 	 */
 	public static CrashVector of(long... incarnations) {
-		return new CrashVector(incarnations.clone());
+		CrashVector vector = EMPTY;
+		for (int memberId = 0; memberId < incarnations.length; memberId++) {
+			vector = vector.with(memberId, incarnations[memberId]);
+		}
+		return vector;
 	}
 
 	/**
@@ -29,14 +42,23 @@ public final class CrashVector {
 	 * @return the incarnation, or 0 if none is known
 	 */
 	public long get(int memberId) {
-		return (memberId < this.incarnations.length) ? this.incarnations[memberId] : 0;
+		int index = Arrays.binarySearch(this.memberIds, memberId);
+		return (index >= 0) ? this.incarnations[index] : 0;
 	}
 
 	/**
-	 * Return the length of the vector, which is one more than its highest member ID.
+	 * Return the number of members that are known to have restarted.
 	 */
-	public int length() {
-		return this.incarnations.length;
+	public int size() {
+		return this.memberIds.length;
+	}
+
+	/**
+	 * Return the ID of one of those members.
+	 * @param index its position, in ascending order of ID
+	 */
+	public int memberId(int index) {
+		return this.memberIds[index];
 	}
 
 	/**
@@ -46,7 +68,7 @@ public final class CrashVector {
 	public CrashVector merge(CrashVector other) {
 		CrashVector result = this;
 		for (int i = 0; i < other.incarnations.length; i++) {
-			result = result.with(i, other.incarnations[i]);
+			result = result.with(other.memberIds[i], other.incarnations[i]);
 		}
 		return result;
 	}
@@ -62,24 +84,41 @@ public final class CrashVector {
 		if (get(memberId) >= incarnation) {
 			return this;
 		}
-		long[] copy = Arrays.copyOf(this.incarnations, Math.max(this.incarnations.length, memberId + 1));
-		copy[memberId] = incarnation;
-		return new CrashVector(copy);
+		int[] ids = this.memberIds;
+		if (get(memberId) == 0) {
+			ids = Arrays.copyOf(ids, size() + 1);
+			ids[size()] = memberId;
+			Arrays.sort(ids);
+		}
+		long[] raised = new long[ids.length];
+		for (int i = 0; i < ids.length; i++) {
+			raised[i] = (ids[i] == memberId) ? incarnation : get(ids[i]);
+		}
+		return new CrashVector(ids, raised);
+	}
+
+	/**
+	 * Return this vector without the given members.
+	 */
+	public CrashVector without(IntPredicate forgotten) {
+		int[] ids = Arrays.stream(this.memberIds).filter(forgotten.negate()).toArray();
+		return (ids.length == size()) ? this : new CrashVector(ids, Arrays.stream(ids).mapToLong(this::get).toArray());
 	}
 
 	@Override
 	public boolean equals(Object other) {
-		return other instanceof CrashVector vector && Arrays.equals(this.incarnations, vector.incarnations);
+		return other instanceof CrashVector vector && Arrays.equals(this.memberIds, vector.memberIds)
+				&& Arrays.equals(this.incarnations, vector.incarnations);
 	}
 
 	@Override
 	public int hashCode() {
-		return Arrays.hashCode(this.incarnations);
+		return 31 * Arrays.hashCode(this.memberIds) + Arrays.hashCode(this.incarnations);
 	}
 
 	@Override
 	public String toString() {
-		return Arrays.toString(this.incarnations);
+		return Arrays.stream(this.memberIds).mapToObj((id) -> id + "=" + get(id)).toList().toString();
 	}
 
 }

@@ -29,6 +29,9 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 		Viewstamp epochStart, List<Standby> standbys, int nextMemberId, long checkedEpoch, Versions versions,
 		Lineage lineage) {
 
+	/** The number of standbys at which a group admits no more. */
+	public static final int MAX_STANDBYS = 16;
+
 	public Membership {
 		incarnations = List.copyOf(incarnations);
 		standbys = List.copyOf(standbys);

@@ -48,6 +48,11 @@ public enum Operation {
 	 * Advance the replicated time, and change nothing else. Created by the primary for
 	 * reads that would otherwise see an entry which has expired since the last operation.
 	 */
-	ADVANCE_TIME
+	ADVANCE_TIME,
+
+	/**
+	 * Remove a standby. Created by the primary of a group that manages its own members.
+	 */
+	DISMISS
 
 }

@@ -48,7 +48,7 @@ final class Conditions {
 		}
 		Condition disk = this.state.durability().condition();
 
-		if (this.state.isStandby()) {
+		if (this.state.isStandby() && !this.state.hasAutopilot()) {
 			return this.protocols.primaryLink.isBroken() ? new Condition.PrimaryUnreachable(this.state.primary())
 					: Objects.requireNonNullElseGet(disk, this::standby);
 		}
@@ -67,6 +67,9 @@ final class Conditions {
 		if (this.state.isNormal() && !this.protocols.applier.hasCaughtUp()) {
 			return new Condition.Recovering(Phase.APPLYING_LOG, this.protocols.applier.appliedNumber(),
 					this.protocols.applier.firstCommitNumber());
+		}
+		if (this.state.isStandby() && !this.protocols.applier.hasCaughtUp()) {
+			return progress(Code.RECOVERING);
 		}
 		if (disk != null) {
 			return disk;

@@ -366,6 +366,7 @@ public final class Replica {
 	public @Nullable GroupLocation relocation() {
 		GroupLocation location = this.protocols.epochs.relocation();
 		location = (location != null) ? location : this.protocols.successorVoter.relocation();
+		location = (location != null) ? location : this.protocols.leaving.relocation();
 		return (location != null) ? location : this.protocols.standbyLifecycle.relocation();
 	}
 
@@ -420,10 +421,12 @@ public final class Replica {
 
 	/**
 	 * Announce that the application will stop as soon as the group can do without this
-	 * replica. This keeps members that stop at the same time from waiting for each other,
-	 * and has no other effect.
+	 * replica. This keeps members that stop at the same time from waiting for each other.
+	 * A group that manages its own members also takes the vote from this replica.
 	 */
 	public void stopping() {
+		this.state.readClock();
+		this.protocols.leaving.stopping();
 		this.protocols.failureDetector.stopping();
 	}
 

@@ -44,7 +44,7 @@ final class ReportBuilder {
 						this.state.isPrimary() ? this.protocols.normalCase.reportedLag(id) : -1));
 			}
 		}
-		Status status = this.state.isStandby() ? Status.RECOVERING : this.state.status();
+		Status status = isWaitingStandby() ? Status.RECOVERING : this.state.status();
 		QuorumReport quorum = this.protocols.failureDetector.quorum();
 		return new ReplicaReport(this.state.groupId(), this.state.self(), role(), status, this.state.view(),
 				this.state.isNormal() ? this.state.primary() : -1, this.state.log().opNumber(),
@@ -68,11 +68,18 @@ final class ReportBuilder {
 				this.protocols.reconfigurationProgress.current(), membership.oldConfiguration(), membership.standbys(),
 				membership.versions(), this.protocols.upgrade.report(), this.state.options().backup() != null,
 				this.protocols.bootstrap.restoredFrom(), this.state.witnesses().report(),
-				this.protocols.forcedRecovery.report());
+				this.protocols.forcedRecovery.report(), this.protocols.autopilot.report());
+	}
+
+	/**
+	 * Return whether this replica is a standby that does not serve the application.
+	 */
+	private boolean isWaitingStandby() {
+		return this.state.isStandby() && !(this.state.hasAutopilot() && this.protocols.applier.hasCaughtUp());
 	}
 
 	private Role role() {
-		if (!this.state.isNormal() || this.state.isStandby()) {
+		if (!this.state.isNormal() || isWaitingStandby()) {
 			return Role.NONE;
 		}
 		if (this.state.kind().isWitness()) {

@@ -175,7 +175,7 @@ final class RoutingTable {
 		// Reads (§6.3)
 		row(ConfirmView.class,         ACTIVE,     MEMBERS,      CONTACT,  null,                   FROM_PRIMARY, (p, m) -> p.reads.on(m)),
 		row(ConfirmViewOk.class,       ACTIVE,     MEMBERS,      CONTACT,  null,                   TO_PRIMARY,   (p, m) -> p.reads.on(m)),
-		row(GetReadIndex.class,        ACTIVE,     MEMBERS,      CONTACT,  null,                   TO_PRIMARY,   (p, m) -> p.reads.on(m)),
+		row(GetReadIndex.class,        ACTIVE,     FOLLOWERS,    CONTACT,  null,                   TO_PRIMARY,   (p, m) -> p.reads.on(m)),
 		row(ReadIndex.class,           ACTIVE,     MEMBERS,      CONTACT,  null,                   FROM_PRIMARY, (p, m) -> p.reads.learn(m)),
 
 		// Reconfiguration (§7). GetEpoch needs no handler: Dispatch answers any message from an earlier epoch.

@@ -14,8 +14,10 @@ import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
+import dev.viewstamped.internal.protocol.replica.epoch.Autopilot;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.epoch.JoinRequests;
+import dev.viewstamped.internal.protocol.replica.epoch.Leaving;
 import dev.viewstamped.internal.protocol.replica.epoch.OperatorReplies;
 import dev.viewstamped.internal.protocol.replica.epoch.OperatorRequests;
 import dev.viewstamped.internal.protocol.replica.epoch.Readmission;
@@ -115,6 +117,10 @@ final class SubProtocols implements Transitions.Listener {
 
 	final Readmission readmission;
 
+	final Leaving leaving;
+
+	final Autopilot autopilot;
+
 	final SuccessorVoter successorVoter;
 
 	final ForcedRecovery forcedRecovery;
@@ -157,8 +163,11 @@ final class SubProtocols implements Transitions.Listener {
 				this.requests, replies);
 		this.readmission = new Readmission(state, this.failureDetector, this.normalCase, this.sequencer,
 				this.reconfiguration);
+		this.leaving = new Leaving(state, this.failureDetector);
+		this.autopilot = new Autopilot(state, this.failureDetector, this.releases, this.normalCase,
+				this.reconfiguration, this.leaving);
 		this.operators = new OperatorRequests(state, this.requests, this.normalCase, this.reconfiguration,
-				this.readmission, this.upgrade, leadershipTransfer, replies);
+				this.readmission, this.autopilot, this.upgrade, leadershipTransfer, replies);
 		this.joinRequests = new JoinRequests(state, this.failureDetector, this.requests, this.applier, this.normalCase,
 				this.sequencer, this.reconfiguration);
 		this.standbyLifecycle = new StandbyLifecycle(state, this.transitions, this.failureDetector);
@@ -190,12 +199,16 @@ final class SubProtocols implements Transitions.Listener {
 
 	private void onApplied(Entry entry) {
 		if (entry.operation() == Operation.ADMIT || entry.operation() == Operation.RECONFIGURE
-				|| entry.operation() == Operation.CHECK_EPOCH) {
-			if (entry.operation() == Operation.ADMIT) {
+				|| entry.operation() == Operation.CHECK_EPOCH || entry.operation() == Operation.DISMISS) {
+			if (this.state.hasAutopilot() && entry.opNumber() > this.applier.firstCommitNumber()) {
+				this.autopilot.applied(entry);
+			}
+			if (entry.operation() == Operation.ADMIT || entry.operation() == Operation.DISMISS) {
 				this.standbyLifecycle.applied(this.state.participants().membership());
 			}
 			this.state.participants().updatePeersIfChanged();
 			this.epochs.applied(entry.operation());
+			this.state.forgetDeparted();
 		}
 		this.checkpoints.onApplied(entry);
 	}

@@ -138,6 +138,15 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		if (NodeDescription.hasMemberId(replica)) {
 			builder.withDetail("view", replica.view()).withDetail("epoch", replica.configuration().epoch());
 		}
+		if (replica.membership().autopilot() != null) {
+			builder.withDetail("voting", replica.configuration().contains(replica.memberId()));
+			if (replica.configuration().size() <= 2) {
+				builder.withDetail("membersWarning", (replica.configuration().size() == 2)
+						? "The group has two voters and tolerates no crash. A crash stops it, but a recovery at the "
+								+ "other voter loses nothing. Run at least three instances"
+						: "The group has one voter and tolerates no crash. Run at least three instances");
+			}
+		}
 	}
 
 }

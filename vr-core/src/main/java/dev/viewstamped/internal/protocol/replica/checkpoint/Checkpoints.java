@@ -462,7 +462,7 @@ public final class Checkpoints {
 	}
 
 	private History history(long opNumber) {
-		return this.state.log().history().upTo(opNumber).latest(LogBase.MAX_RUNS);
+		return LogBase.recent(this.state.log().history().upTo(opNumber));
 	}
 
 	static ProtocolSection section(Checkpoint checkpoint) {

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
@@ -27,7 +28,7 @@ public final class FailureDetector {
 	/**
 	 * Two timeouts, because this replica may be paused for one timeout without noticing.
 	 */
-	private static final int SILENT_TIMEOUTS = 2;
+	public static final int SILENT_TIMEOUTS = 2;
 
 	/**
 	 * How many timeouts a recovering member may spend fetching state from another member.
@@ -37,6 +38,9 @@ public final class FailureDetector {
 	private final ReplicaState state;
 
 	private boolean selfStopping;
+
+	/** When this replica last sent a ping to the standbys. */
+	private long lastStandbyPingNanos = NEVER;
 
 	private Obstacle ownObstacle = Obstacle.NONE;
 
@@ -96,6 +100,7 @@ public final class FailureDetector {
 	 */
 	public void stopping() {
 		this.selfStopping = true;
+		this.lastStandbyPingNanos = NEVER;
 		this.lastPingNanos = NEVER;
 	}
 
@@ -104,6 +109,30 @@ public final class FailureDetector {
 	 */
 	public boolean isStopping(int memberId) {
 		return peer(memberId).stopping;
+	}
+
+	/**
+	 * Return for how long another replica has been about to stop, or -1 if it is not.
+	 */
+	public long stoppingNanos(int memberId) {
+		return isStopping(memberId) ? this.state.nowNanos() - peer(memberId).stoppingNanos : -1;
+	}
+
+	/**
+	 * Return for how long another replica has been in contact, normal and without an
+	 * obstacle, or -1 if it is not.
+	 */
+	public long stableNanos(int memberId) {
+		long sinceNanos = peer(memberId).stableNanos;
+		return (sinceNanos != NEVER && isBuildKnown(memberId)) ? this.state.nowNanos() - sinceNanos : -1;
+	}
+
+	/**
+	 * Return whether another replica has answered a ping that was sent after the given
+	 * time.
+	 */
+	public boolean hasAnsweredAfter(int memberId, long nanos) {
+		return peer(memberId).answeredNanos > nanos;
 	}
 
 	/**
@@ -153,6 +182,15 @@ public final class FailureDetector {
 	 */
 	public void recordBuild(Ping ping) {
 		Peer peer = peer(ping.header().from());
+		if (!ping.normal() || ping.obstacle() != Obstacle.NONE) {
+			peer.stableNanos = NEVER;
+		}
+		else if (peer.stableNanos == NEVER || !isRecent(peer.pingNanos, 1)) {
+			peer.stableNanos = this.state.nowNanos();
+		}
+		if (ping.stopping() && !peer.stopping) {
+			peer.stoppingNanos = this.state.nowNanos();
+		}
 		peer.pingNanos = this.state.nowNanos();
 		peer.stopping = ping.stopping();
 		peer.obstacle = ping.obstacle();
@@ -170,9 +208,9 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Return the state quota of the group, which is the smallest among its members. A
-	 * member that is down still counts, with the quota from its latest heartbeat, because
-	 * it will have to recover the state.
+	 * Return the state quota of the group, which is the smallest among its members and
+	 * serving standbys. A member that is down still counts, with the quota from its
+	 * latest heartbeat, because it will have to recover the state.
 	 */
 	public long stateQuotaBytes() {
 		long smallest = this.state.limits().stateQuotaBytes();
@@ -181,6 +219,9 @@ public final class FailureDetector {
 				Peer peer = this.state.peer(member.memberId());
 				smallest = Math.min(smallest, peer.stateQuotaBytes);
 			}
+		}
+		for (Standby standby : this.state.participants().servingStandbys()) {
+			smallest = Math.min(smallest, this.state.peer(standby.memberId()).stateQuotaBytes);
 		}
 		return smallest;
 	}
@@ -196,6 +237,7 @@ public final class FailureDetector {
 		long roundTrip = this.state.time().monotonicNanos() - pong.sentAtNanos();
 		if (roundTrip >= 0) {
 			peer(pong.header().from()).roundTripNanos = roundTrip;
+			peer(pong.header().from()).answeredNanos = pong.sentAtNanos();
 		}
 	}
 
@@ -205,10 +247,24 @@ public final class FailureDetector {
 				|| this.state.nowNanos() - this.lastPingNanos >= this.state.timing().heartbeatIntervalNanos())) {
 			this.lastPingNanos = this.state.nowNanos();
 			long quotaBytes = this.state.kind().keepsState() ? this.state.limits().stateQuotaBytes() : Long.MAX_VALUE;
-			this.state.participants()
-				.broadcastToFollowers(new Ping(this.state.header(), this.state.isNormal(), this.selfStopping,
-						this.ownObstacle, this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
-						this.state.witnesses().own()));
+			send(new Ping(this.state.header(), this.state.isNormal(), this.selfStopping, this.ownObstacle,
+					this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
+					this.state.witnesses().own()));
+		}
+	}
+
+	/**
+	 * Send a ping. Standbys can be many and do not depend on each other, so they exchange
+	 * only enough pings to stay in contact.
+	 */
+	private void send(Ping ping) {
+		if (this.state.isStandby() && this.lastStandbyPingNanos != NEVER && this.state.nowNanos()
+				- this.lastStandbyPingNanos < this.state.timing().viewChangeTimeoutNanos() / 2) {
+			this.state.participants().broadcast(ping);
+		}
+		else {
+			this.lastStandbyPingNanos = this.state.nowNanos();
+			this.state.participants().broadcastToFollowers(ping);
 		}
 	}
 

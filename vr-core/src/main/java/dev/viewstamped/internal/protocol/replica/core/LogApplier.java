@@ -199,7 +199,7 @@ public final class LogApplier {
 	private void applyCommitted(Entry entry) {
 		switch (entry.operation()) {
 			case REGISTER, COMMAND, ACKNOWLEDGE -> applyRequest(entry);
-			case ADMIT, RECONFIGURE, CHECK_EPOCH, UPGRADE -> change(entry);
+			case ADMIT, DISMISS, RECONFIGURE, CHECK_EPOCH, UPGRADE -> change(entry);
 			case ADVANCE_TIME -> {
 				// Every entry tells the service its time
 			}
@@ -305,6 +305,9 @@ public final class LogApplier {
 		if (entry.operation() == Operation.RECONFIGURE) {
 			MembershipPayload.Change change = MembershipPayload.Change.decode(entry.payload());
 			return (change.next().epoch() == before.epoch() + 1) ? change.applyTo(before, entry.viewstamp()) : before;
+		}
+		if (entry.operation() == Operation.DISMISS) {
+			return MembershipPayload.Dismissal.decode(entry.payload()).applyTo(before);
 		}
 		if (entry.operation() == Operation.UPGRADE) {
 			return MembershipPayload.NewVersions.decode(entry.payload()).applyTo(before);

@@ -8,12 +8,17 @@ import java.util.UUID;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.EnumFormat;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.codec.VersionedBytes;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.MembershipDecision;
+import dev.viewstamped.internal.protocol.model.MembershipDecision.Reason;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 
@@ -26,9 +31,9 @@ public final class MembershipPayload {
 	/** The client ID of entries that the primary creates itself. */
 	public static final UUID PRIMARY = Header.NO_GROUP;
 
-	public static final int MAX_STANDBYS = 16;
-
 	public static final int MAX_ADDRESS_CHARS = 300;
+
+	private static final EnumFormat<Reason> REASONS = EnumFormat.of(Reason.class);
 
 	private MembershipPayload() {
 	}
@@ -38,8 +43,7 @@ public final class MembershipPayload {
 	 *
 	 * @param address the address of the process
 	 * @param processId the process ID
-	 * @param displaced the ID of the standby to remove if the maximum number of standbys
-	 * is reached, or -1 for none
+	 * @param displaced the ID of the standby to remove, or -1 for none
 	 * @param absent the ID under which the process is
 	 * {@linkplain dev.viewstamped.internal.protocol.model.Lineage#absent() absent}, or -1
 	 * if it is not
@@ -48,7 +52,8 @@ public final class MembershipPayload {
 
 		/**
 		 * Return the membership after this entry. A new process at the address of an
-		 * existing standby becomes the next incarnation of that standby.
+		 * existing standby becomes the next incarnation of that standby, unless it
+		 * displaces it.
 		 */
 		Membership applyTo(Membership before) {
 			List<Standby> standbys = new ArrayList<>(before.standbys());
@@ -57,15 +62,13 @@ public final class MembershipPayload {
 				return before;
 			}
 			int nextMemberId = before.nextMemberId();
-			if (known != null) {
+			if (known != null && known.memberId() != this.displaced) {
 				standbys.set(standbys.indexOf(known),
 						new Standby(known.memberId(), this.address, this.processId, known.incarnation() + 1));
 			}
 			else {
-				if (standbys.size() >= MAX_STANDBYS) {
-					standbys.removeIf((standby) -> standby.memberId() == this.displaced);
-				}
-				if (standbys.size() >= MAX_STANDBYS) {
+				standbys.removeIf((standby) -> standby.memberId() == this.displaced);
+				if (standbys.size() >= Membership.MAX_STANDBYS) {
 					standbys.remove(0);
 				}
 				int memberId = (this.absent >= 0) ? this.absent : nextMemberId++;
@@ -104,11 +107,31 @@ public final class MembershipPayload {
 	 * recovery
 	 * @param replaced the members of the ending epoch, including their addresses, which
 	 * are not part of the replicated state in epoch 0
+	 * @param reason why the members change
+	 * @param demoted the members of the ending epoch that stay as standbys
 	 */
-	public record Change(Configuration next, List<Long> incarnations, Configuration replaced) {
+	public record Change(Configuration next, List<Long> incarnations, Configuration replaced, Reason reason,
+			List<Standby> demoted) {
 
 		public Change {
 			incarnations = List.copyOf(incarnations);
+		}
+
+		public Change(Configuration next, List<Long> incarnations, Configuration replaced) {
+			this(next, incarnations, replaced, Reason.REQUESTED, List.of());
+		}
+
+		public MembershipDecision decision() {
+			return new MembershipDecision(this.reason,
+					this.replaced.members()
+						.stream()
+						.filter((member) -> !this.next.contains(member.memberId()))
+						.findFirst()
+						.orElse(null),
+					this.next.members()
+						.stream()
+						.filter((member) -> !this.replaced.contains(member.memberId()))
+						.toList());
 		}
 
 		/**
@@ -117,6 +140,8 @@ public final class MembershipPayload {
 		Membership applyTo(Membership before, Viewstamp viewstamp) {
 			List<Standby> standbys = new ArrayList<>(before.standbys());
 			standbys.removeIf((standby) -> this.next.contains(standby.memberId()));
+			standbys.addAll(this.demoted);
+			standbys.sort(Comparator.comparingInt(Standby::memberId));
 			return new Membership(this.next, this.incarnations, this.replaced, viewstamp, standbys,
 					before.nextMemberId(), before.checkedEpoch(), before.versions(),
 					before.lineage().after(before.configuration(), this.next));
@@ -130,14 +155,54 @@ public final class MembershipPayload {
 			ModelCodec.write(out, this.next);
 			this.incarnations.forEach(out::writeNumber);
 			ModelCodec.write(out, this.replaced);
+			REASONS.write(out, this.reason);
+			out.writeList(this.demoted, ModelCodec::write);
 			return out.toByteArray();
 		}
 
 		public static Change decode(byte[] payload) {
 			return read(payload, (in) -> {
 				Configuration next = ModelCodec.readConfiguration(in);
-				return new Change(next, ModelCodec.readIncarnations(in, next), ModelCodec.readConfiguration(in));
+				return new Change(next, ModelCodec.readIncarnations(in, next), ModelCodec.readConfiguration(in),
+						REASONS.read(in), in.readList(Configuration.MAX_MEMBERS, ModelCodec::readStandby));
 			});
+		}
+
+	}
+
+	/**
+	 * Removes a standby.
+	 *
+	 * @param replica the standby
+	 * @param reason why it is removed
+	 */
+	public record Dismissal(Member replica, Reason reason) {
+
+		Membership applyTo(Membership before) {
+			int id = this.replica.memberId();
+			List<Standby> standbys = before.standbys().stream().filter((it) -> it.memberId() != id).toList();
+
+			return new Membership(before.configuration(), before.incarnations(), before.oldConfiguration(),
+					before.epochStart(), standbys, before.nextMemberId(), before.checkedEpoch(), before.versions(),
+					before.lineage());
+		}
+
+		public MembershipDecision decision() {
+			return new MembershipDecision(this.reason, this.replica, List.of());
+		}
+
+		/**
+		 * Encode the payload for the protocol version that the group has agreed on.
+		 */
+		public byte[] encode(int protocol) {
+			ByteWriter out = VersionedBytes.writer(protocol);
+			ModelCodec.write(out, this.replica);
+			REASONS.write(out, this.reason);
+			return out.toByteArray();
+		}
+
+		public static Dismissal decode(byte[] payload) {
+			return read(payload, (in) -> new Dismissal(ModelCodec.readMember(in), REASONS.read(in)));
 		}
 
 	}

@@ -199,12 +199,30 @@ public final class Participants {
 	}
 
 	/**
-	 * Return whether a replica was a member of the previous configuration but is not a
-	 * member of the current one.
+	 * Return whether a replica was a member of the previous configuration but is now
+	 * neither a member nor a standby.
 	 */
 	public boolean isReplaced(int memberId) {
 		Configuration old = membership().oldConfiguration();
-		return old != null && old.contains(memberId) && !this.state.isMember(memberId);
+		return old != null && old.contains(memberId) && !this.state.isMember(memberId)
+				&& membership().standby(memberId) == null;
+	}
+
+	/**
+	 * Return whether another replica has left the group for good. No quorum can include
+	 * it again, because IDs are not reused.
+	 */
+	public boolean hasDeparted(int memberId) {
+		return memberId < membership().nextMemberId() && memberId != this.state.self() && !this.state.isMember(memberId)
+				&& !isKnown(memberId);
+	}
+
+	/**
+	 * Return the standbys that serve the application, whose releases and quotas therefore
+	 * count like those of members.
+	 */
+	List<Standby> servingStandbys() {
+		return this.state.hasAutopilot() ? membership().standbys() : List.of();
 	}
 
 	/**

@@ -53,6 +53,15 @@ public final class Peer {
 	/** Whether the peer announced in its last ping that it is about to stop. */
 	boolean stopping;
 
+	/** When the peer first announced that. */
+	long stoppingNanos;
+
+	/** Since when the peer's pings have been regular, normal and without an obstacle. */
+	long stableNanos = NEVER;
+
+	/** When this replica sent the ping that the peer answered last. */
+	long answeredNanos = NEVER;
+
 	/**
 	 * The view in which the peer was normal at its last ping, or -1 if it was not normal.
 	 */

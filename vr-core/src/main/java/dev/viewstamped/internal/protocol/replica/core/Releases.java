@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Standby;
 
 /**
  * Compares the members' application releases to determine whether another member is newer
@@ -76,22 +77,34 @@ public final class Releases {
 	}
 
 	/**
-	 * Return whether another member runs a newer release and is not about to stop. This
-	 * is called for every command, so it has a fast path for when all members run the
-	 * same release.
+	 * Return whether another member or a serving standby runs a newer release and is not
+	 * about to stop. This is called for every command, so it has a fast path for when all
+	 * members run the same release.
 	 */
 	public boolean isNewerElsewhere() {
 		if (!this.failureDetector.othersRunAnotherRelease()) {
 			return false;
 		}
 		for (Member member : this.state.configuration().members()) {
-			int other = member.memberId();
-			if (other != this.state.self() && this.failureDetector.isInContact(other)
-					&& !this.failureDetector.isStopping(other) && compare(other, this.state.self()) > 0) {
+			if (isNewer(member.memberId())) {
+				return true;
+			}
+		}
+		for (Standby standby : this.state.participants().servingStandbys()) {
+			if (isNewer(standby.memberId())) {
 				return true;
 			}
 		}
 		return false;
+	}
+
+	/**
+	 * Return whether another replica is in contact, runs a newer release than this one,
+	 * and is not about to stop.
+	 */
+	public boolean isNewer(int other) {
+		return other != this.state.self() && this.failureDetector.isInContact(other)
+				&& !this.failureDetector.isStopping(other) && compare(other, this.state.self()) > 0;
 	}
 
 	/**

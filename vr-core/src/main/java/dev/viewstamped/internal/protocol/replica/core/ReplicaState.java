@@ -96,7 +96,7 @@ public final class ReplicaState {
 		this.participants = new Participants(this,
 				(located != null) ? located.membership() : Membership.first(this.configuration));
 		this.quorums = new Quorums(this.configuration);
-		this.crashVector = CrashVector.of(new long[this.configuration.maxMemberId() + 1]);
+		this.crashVector = CrashVector.of();
 		this.durability = new Durability(this, network, storage);
 		this.bootstrapConsent = new BootstrapConsent(this);
 		this.clocks = new ClusterClock(this);
@@ -209,6 +209,22 @@ public final class ReplicaState {
 
 	public Collection<Peer> peers() {
 		return this.peers.values();
+	}
+
+	/**
+	 * Forget the records and incarnations of the replicas that have left the group.
+	 */
+	public void forgetDeparted() {
+		this.peers.keySet().removeIf(this.participants::hasDeparted);
+		this.crashVector = this.crashVector.without(this.participants::hasDeparted);
+	}
+
+	/**
+	 * Return whether the group manages its own members. Its standbys then serve the
+	 * application like backups.
+	 */
+	public boolean hasAutopilot() {
+		return this.options.autopilot() != null;
 	}
 
 	/**

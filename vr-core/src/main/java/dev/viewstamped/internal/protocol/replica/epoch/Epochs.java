@@ -385,11 +385,13 @@ public final class Epochs {
 	}
 
 	/**
-	 * Return whether this replica was replaced. A replaced replica never returns, because
-	 * IDs are not reused.
+	 * Return whether this replica was replaced, and does not stay as a standby. A
+	 * replaced replica never returns, because IDs are not reused.
 	 */
 	private boolean isReplacedIn(Membership membership) {
-		return !membership.configuration().contains(this.state.self()) && (this.state.isMember() || this.state.isOut());
+		boolean demoted = membership.incarnation(this.state.self()) == this.state.incarnation();
+		return !demoted && !membership.configuration().contains(this.state.self())
+				&& (this.state.isMember() || this.state.isOut());
 	}
 
 }

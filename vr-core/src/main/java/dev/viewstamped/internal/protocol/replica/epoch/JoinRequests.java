@@ -110,7 +110,8 @@ public final class JoinRequests {
 		Membership membership = this.applier.lastMembership();
 		Standby existing = membership.standbyAt(message.address());
 		boolean isAdmitting = existing != null && existing.processId().equals(message.processId());
-		if (!this.requests.acceptsEntries() || !this.normalCase.hasCapacity() || isAdmitting) {
+		if (!this.requests.acceptsEntries() || !this.normalCase.hasCapacity() || isAdmitting
+				|| membership.standbys().size() > Membership.MAX_STANDBYS) {
 			return;
 		}
 		if (existing != null) {
@@ -122,11 +123,12 @@ public final class JoinRequests {
 			else if (this.failureDetector.isSilent(existing.memberId())) {
 				// Reset the silence, which belonged to the previous process
 				this.failureDetector.recordAlive(existing.memberId());
-				propose(message, -1);
+				// The autopilot tells from the IDs which process started last
+				propose(message, this.state.hasAutopilot() ? existing.memberId() : -1);
 			}
 			return;
 		}
-		boolean full = membership.standbys().size() >= MembershipPayload.MAX_STANDBYS;
+		boolean full = membership.standbys().size() >= Membership.MAX_STANDBYS;
 		Standby displaced = full ? longestSilent(membership) : null;
 		if (membership.nextMemberId() <= Member.MAX_ID && (!full || displaced != null)) {
 			propose(message, (displaced != null) ? displaced.memberId() : -1);

@@ -27,6 +27,8 @@ public final class OperatorRequests {
 
 	private final Readmission readmission;
 
+	private final Autopilot autopilot;
+
 	private final Upgrade upgrade;
 
 	private final LeadershipTransfer leadershipTransfer;
@@ -37,13 +39,14 @@ public final class OperatorRequests {
 	private final List<OperatorReplies.PendingRequest> waiting = new ArrayList<>();
 
 	public OperatorRequests(ReplicaState state, ClientRequests requests, NormalCase normalCase,
-			Reconfiguration reconfiguration, Readmission readmission, Upgrade upgrade,
+			Reconfiguration reconfiguration, Readmission readmission, Autopilot autopilot, Upgrade upgrade,
 			LeadershipTransfer leadershipTransfer, OperatorReplies replies) {
 		this.state = state;
 		this.requests = requests;
 		this.normalCase = normalCase;
 		this.reconfiguration = reconfiguration;
 		this.readmission = readmission;
+		this.autopilot = autopilot;
 		this.upgrade = upgrade;
 		this.leadershipTransfer = leadershipTransfer;
 		this.replies = replies;
@@ -123,6 +126,7 @@ public final class OperatorRequests {
 		}
 		this.reconfiguration.proceed();
 		this.readmission.proceed();
+		this.autopilot.proceed();
 		this.upgrade.proceed();
 	}
 

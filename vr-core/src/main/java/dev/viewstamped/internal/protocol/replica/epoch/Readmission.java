@@ -91,7 +91,7 @@ public final class Readmission {
 			.filter((standby) -> membership.lineage().isAbsent(standby.memberId())
 					&& !this.failureDetector.isSilent(standby.memberId()))
 			.toList();
-		if (!returned.isEmpty() && returned.stream().allMatch(this.reconfiguration::isWarm)
+		if (!returned.isEmpty() && returned.stream().map(Standby::memberId).allMatch(this.reconfiguration::isWarm)
 				&& this.reconfiguration.isIdle()) {
 			List<Member> members = new ArrayList<>(membership.configuration().members());
 			returned.forEach((standby) -> members.add(new Member(standby.memberId(), standby.address())));

@@ -8,7 +8,6 @@ import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
@@ -248,8 +247,8 @@ public final class Reconfiguration {
 				&& this.state.participants().appliedMembership().checkedEpoch() == this.state.epoch() && mayAppend();
 	}
 
-	boolean isWarm(Standby standby) {
-		return WarmUp.isWarm(this.state, this.failureDetector, this.normalCase, standby);
+	boolean isWarm(int memberId) {
+		return WarmUp.isWarm(this.state, this.failureDetector, this.normalCase, memberId);
 	}
 
 	/**

@@ -76,7 +76,9 @@ public final class StandbyLifecycle {
 	}
 
 	public void tick() {
-		if (!this.state.isStandby() || this.failureDetector.reachable() > 0 || isAbsent()) {
+		// A standby that serves may be the only survivor, so it waits for proof
+		if (!this.state.isStandby() || this.failureDetector.reachable() > 0 || isAbsent()
+				|| this.state.hasAutopilot()) {
 			this.contactNanos = this.state.nowNanos();
 		}
 		else if (this.state.nowNanos() - this.contactNanos > SILENT_TIMEOUTS

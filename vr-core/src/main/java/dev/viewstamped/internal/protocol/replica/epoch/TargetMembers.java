@@ -94,6 +94,10 @@ public final class TargetMembers {
 	 * @return the reason, or {@code null} if the configuration is valid
 	 */
 	@Nullable String whyImpossible() {
+		if (this.state.hasAutopilot()) {
+			return "This group manages its own members, and its quorums are majorities. Start or stop instances, "
+					+ "or change vr.discovery.members.";
+		}
 		if (this.addresses.size() < MIN_MEMBERS) {
 			return "A group needs at least " + MIN_MEMBERS + " members to tolerate a failure, but the request lists "
 					+ this.addresses.size() + ": " + list(this.addresses)

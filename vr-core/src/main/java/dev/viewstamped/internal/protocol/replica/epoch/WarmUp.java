@@ -49,17 +49,17 @@ public final class WarmUp {
 	}
 
 	/**
-	 * Return whether a standby has nearly caught up, and has reported whether it is a
+	 * Return whether a replica has nearly caught up, and has reported whether it is a
 	 * witness.
 	 */
-	static boolean isWarm(ReplicaState state, FailureDetector failureDetector, NormalCase normalCase, Standby standby) {
+	static boolean isWarm(ReplicaState state, FailureDetector failureDetector, NormalCase normalCase, int memberId) {
 		// That many entries may be in flight to an up-to-date backup
-		return failureDetector.isInContact(standby.memberId()) && state.witnesses().isKindKnown(standby.memberId())
-				&& normalCase.lag(standby.memberId()) <= state.limits().maxRequestsInFlight();
+		return failureDetector.isInContact(memberId) && state.witnesses().isKindKnown(memberId)
+				&& normalCase.lag(memberId) <= state.limits().maxRequestsInFlight();
 	}
 
 	private boolean isWarm(Standby standby) {
-		return isWarm(this.state, this.failureDetector, this.normalCase, standby);
+		return isWarm(this.state, this.failureDetector, this.normalCase, standby.memberId());
 	}
 
 	/**

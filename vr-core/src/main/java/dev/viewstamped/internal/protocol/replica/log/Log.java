@@ -197,7 +197,7 @@ public final class Log {
 			return;
 		}
 		Entry last = get(throughOpNumber);
-		History known = history().upTo(throughOpNumber).latest(LogBase.MAX_RUNS);
+		History known = LogBase.recent(history().upTo(throughOpNumber));
 		this.chunks.removeFirst(firstOpNumber(), throughOpNumber);
 		this.finishedRuns.removeIf((run) -> run.lastOpNumber() <= known.begin().opNumber());
 		this.base = new LogBase(last.viewstamp(), last.timestampNanos(), known);

@@ -21,10 +21,22 @@ public record LogBase(Viewstamp viewstamp, long timestampNanos, History history)
 	 */
 	public static final int MAX_RUNS = 1024;
 
+	/** Keeps the history short in a group whose members change all the time. */
+	private static final int MAX_EPOCHS = 8;
+
 	public LogBase {
 		if (!history.contains(viewstamp) || history.opNumber() != viewstamp.opNumber()) {
 			throw new IllegalArgumentException("The history " + history + " does not end with " + viewstamp);
 		}
+	}
+
+	/**
+	 * Return the part of a history that is kept once its entries are discarded.
+	 */
+	public static History recent(History history) {
+		long epoch = history.viewstamp(history.opNumber()).epoch();
+		long runs = history.runs().stream().filter((run) -> run.epoch() > epoch - MAX_EPOCHS).count();
+		return history.latest((int) Math.min(runs, MAX_RUNS));
 	}
 
 	public long opNumber() {

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
@@ -373,7 +374,7 @@ public final class CommandSequencer {
 		this.applier.inFlight().add(entry);
 		if (arrival.backupReplies()) {
 			this.applier.inFlight().delegateReply(entry.session(), entry.requestNumber(), entry.acknowledged());
-			this.normalCase.announcements().await(entry.opNumber());
+			this.normalCase.announcements().await(ReplyRoutes.member(arrival.origin()), entry.opNumber());
 		}
 		this.normalCase.appended();
 	}

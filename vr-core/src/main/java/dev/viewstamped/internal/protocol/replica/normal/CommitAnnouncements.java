@@ -1,10 +1,8 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
 import dev.viewstamped.internal.protocol.model.CrashVector;
-import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which commit-number the primary announces to its backups, and when (§4.1 steps
@@ -21,10 +19,9 @@ public final class CommitAnnouncements {
 
 	private final LogApplier applier;
 
-	private CommitRule rule = CommitRule.ACKNOWLEDGED;
+	private final StandbyFeed standbys;
 
-	/** The membership for which {@link #rule} was chosen in this view. */
-	private @Nullable Membership ruleMembership;
+	private CommitRule rule = CommitRule.ACKNOWLEDGED;
 
 	private long inheritedNumber;
 
@@ -40,6 +37,11 @@ public final class CommitAnnouncements {
 	CommitAnnouncements(ReplicaState state, LogApplier applier) {
 		this.state = state;
 		this.applier = applier;
+		this.standbys = new StandbyFeed(state, this);
+	}
+
+	StandbyFeed standbys() {
+		return this.standbys;
 	}
 
 	/**
@@ -50,7 +52,8 @@ public final class CommitAnnouncements {
 		this.preparedNumber = this.state.log().opNumber();
 		this.announcedNumber = 0;
 		this.awaitedNumber = 0;
-		this.ruleMembership = null;
+		this.rule = CommitRule.of(this.state);
+		this.standbys.clear();
 	}
 
 	long preparedNumber() {
@@ -75,10 +78,15 @@ public final class CommitAnnouncements {
 	}
 
 	/**
-	 * Record that a backup is waiting to learn that an op is committed.
+	 * Record that a backup or standby is waiting to learn that an op is committed.
 	 */
-	void await(long opNumber) {
-		this.awaitedNumber = Math.max(this.awaitedNumber, opNumber);
+	void await(int memberId, long opNumber) {
+		if (this.state.isMember(memberId)) {
+			this.awaitedNumber = Math.max(this.awaitedNumber, opNumber);
+		}
+		else {
+			this.standbys.await(memberId, opNumber);
+		}
 	}
 
 	/**
@@ -110,11 +118,7 @@ public final class CommitAnnouncements {
 	 * Return whether announcements follow {@link CommitRule#EARLY}.
 	 */
 	boolean isEarly() {
-		Membership membership = this.state.participants().membership();
-		if (membership != this.ruleMembership) {
-			this.ruleMembership = membership;
-			this.rule = CommitRule.of(this.state);
-		}
+
 		return this.rule == CommitRule.EARLY;
 	}
 
@@ -131,12 +135,22 @@ public final class CommitAnnouncements {
 	 * committed yet, it is announced to all backups as soon as possible.
 	 * @return the commit-number for the message to that backup
 	 */
-	public long announceToOne(long opNumber) {
-		long number = Math.min(this.state.commitNumber(), announceableNumber());
-		if (opNumber > number) {
-			await(opNumber);
+	public long announceToOne(int memberId, long opNumber) {
+		long number = acknowledgedNumber();
+		// A standby may not have been sent even a committed entry
+		if (opNumber > number
+				|| (!this.state.isMember(memberId) && opNumber > this.state.peer(memberId).acknowledged())) {
+			await(memberId, opNumber);
 		}
 		return number;
+	}
+
+	/**
+	 * Return the highest commit-number that may be announced without counting the
+	 * receiver towards the quorum.
+	 */
+	long acknowledgedNumber() {
+		return Math.min(this.state.commitNumber(), announceableNumber());
 	}
 
 	/**
@@ -148,12 +162,17 @@ public final class CommitAnnouncements {
 	private long announceableNumber() {
 		long done = Math.max(this.applier.appliedNumber(), this.inheritedNumber);
 		long committed = isEarly() ? this.preparedNumber : this.state.commitNumber();
+		if (committed > this.state.commitNumber() && committed == this.state.log().opNumber()
+				&& this.state.participants().endsEpoch()) {
+			// Backups would start the next epoch ahead of this primary and the standbys
+			committed--;
+		}
 		return Math.min(committed, done + this.state.limits().maxBatch());
 	}
 
 	/**
 	 * When a backup may treat an entry as committed. The primary chooses the rule once
-	 * for each configuration and set of standbys.
+	 * for each view.
 	 */
 	private enum CommitRule {
 
@@ -170,14 +189,13 @@ public final class CommitAnnouncements {
 		EARLY;
 
 		/**
-		 * Choose the rule. Three things prevent an early commit in a small group. A
-		 * durable primary may not have the entry on disk yet. A lease read would have to
-		 * wait for the acknowledgement of every announced entry. A standby receives the
-		 * same announcements, but belongs to no quorum.
+		 * Choose the rule. Two things prevent an early commit in a small group. A durable
+		 * primary may not have the entry on disk yet. A lease read would have to wait for
+		 * the acknowledgement of every announced entry.
 		 */
 		static CommitRule of(ReplicaState state) {
 			boolean early = state.quorums().replication() <= 2 && !state.durability().isDurable()
-					&& state.timing().leaseNanos() == 0 && state.participants().membership().standbys().isEmpty();
+					&& state.timing().leaseNanos() == 0;
 			return early ? EARLY : ACKNOWLEDGED;
 		}
 

@@ -174,6 +174,13 @@ public final class NormalCase {
 		if (this.state.isPrimary() && !this.silent && this.announcements.isAwaited()) {
 			sendCommit();
 		}
+		feedStandbys();
+	}
+
+	private void feedStandbys() {
+		if (this.state.isPrimary() && !this.silent) {
+			this.announcements.standbys().flush();
+		}
 	}
 
 	public boolean hasCapacity() {
@@ -331,6 +338,7 @@ public final class NormalCase {
 				sendCommit();
 			}
 		}
+		feedStandbys();
 	}
 
 	/**
@@ -340,8 +348,8 @@ public final class NormalCase {
 		if (!this.state.isPrimary()) {
 			return this.lastPrimaryContactNanos + this.state.timing().viewChangeTimeoutNanos() - this.state.nowNanos();
 		}
-		return this.announcements.hasPending() ? 0
-				: this.lastSentNanos + this.state.timing().heartbeatIntervalNanos() - this.state.nowNanos();
+		return this.announcements.hasPending() ? 0 : Math.min(this.announcements.standbys().idleNanos(),
+				this.lastSentNanos + this.state.timing().heartbeatIntervalNanos() - this.state.nowNanos());
 	}
 
 	public void flush() {
@@ -393,10 +401,11 @@ public final class NormalCase {
 			Viewstamp parent = log.viewstamp(this.announcements.preparedNumber());
 			List<Entry> entries = log.slice(this.announcements.preparedNumber() + 1, this.state.limits().maxBatch(),
 					this.state.limits().maxBatchBytes());
+			this.announcements.standbys().add(parent, entries);
 			this.announcements.prepared(entries.size());
 
 			this.state.participants()
-				.broadcastToFollowers(new Prepare(this.state.header(), this.announcements.isEarly(),
+				.broadcast(new Prepare(this.state.header(), this.announcements.isEarly(),
 						this.announcements.crashVector(), parent, this.announcements.announce(), entries));
 			this.lastSentNanos = this.state.nowNanos();
 		}
@@ -405,9 +414,8 @@ public final class NormalCase {
 	private void sendCommit() {
 		this.lastSentNanos = this.state.nowNanos();
 		this.state.participants()
-			.broadcastToFollowers(
-					new Commit(this.state.header(), this.announcements.isEarly(), this.announcements.crashVector(),
-							this.announcements.preparedNumber(), this.announcements.announce()));
+			.broadcast(new Commit(this.state.header(), this.announcements.isEarly(), this.announcements.crashVector(),
+					this.announcements.preparedNumber(), this.announcements.announce()));
 	}
 
 }

@@ -218,6 +218,12 @@ public sealed interface Condition {
 	}
 
 	/**
+	 * A joining replica is waiting, because the group has as many standbys as it admits.
+	 */
+	record GroupFull(int members, int standbys) implements Condition {
+	}
+
+	/**
 	 * The replica is fetching state from another member.
 	 *
 	 * @param code {@code RECOVERING} if the replica has no state yet, otherwise

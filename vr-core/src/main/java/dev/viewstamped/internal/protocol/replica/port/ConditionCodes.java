@@ -16,7 +16,7 @@ final class ConditionCodes {
 
 	static {
 		assign(Code.NO_QUORUM, Condition.NoQuorum.class, Condition.NoPrimary.class, Condition.PrimaryUnreachable.class);
-		assign(Code.RECOVERING, Condition.Recovering.class, Condition.Joining.class);
+		assign(Code.RECOVERING, Condition.Recovering.class, Condition.Joining.class, Condition.GroupFull.class);
 		assign(Code.STATE_TRANSFER, Condition.EnteringEpoch.class, Condition.Standby.class);
 		assign(Code.STATE_LOST, Condition.StateLost.class, Condition.CannotRecover.class,
 				Condition.BootstrapRefused.class, Condition.RestoreBlocked.class);

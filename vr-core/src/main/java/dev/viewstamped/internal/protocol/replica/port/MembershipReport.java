@@ -24,10 +24,23 @@ import org.jspecify.annotations.Nullable;
  * @param restoredFrom the backup with which this process bootstrapped the group, if any
  * @param witness the witnesses, and what they keep
  * @param recovery the forced recoveries
+ * @param autopilot the decisions of a group that manages its own members, or else
+ * {@code null}
  */
 public record MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
 		List<Standby> standbys, Versions versions, UpgradeReport upgrade, boolean hasBackup,
-		@Nullable RestoreReport restoredFrom, WitnessReport witness, RecoveryReport recovery) {
+		@Nullable RestoreReport restoredFrom, WitnessReport witness, RecoveryReport recovery,
+		@Nullable AutopilotReport autopilot) {
+
+	/**
+	 * Create the report of a process that takes no part in managing the members.
+	 */
+	public MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
+			List<Standby> standbys, Versions versions, UpgradeReport upgrade, boolean hasBackup,
+			@Nullable RestoreReport restoredFrom, WitnessReport witness, RecoveryReport recovery) {
+		this(formedGroup, change, oldConfiguration, standbys, versions, upgrade, hasBackup, restoredFrom, witness,
+				recovery, null);
+	}
 
 	/**
 	 * Create the report of a process that is not configured to restore a backup, and

@@ -1,11 +1,13 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.MembershipDecision;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +111,16 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 		boolean own = this.quorum.obstacle() != Obstacle.NONE && this.configuration.contains(this.memberId);
 		return Math.max(0, this.quorum.reachable() - (own ? 1 : 0)
 				- (int) this.peers.stream().filter(PeerReport::isObstructed).count());
+	}
+
+	/**
+	 * Return the decisions about members that this replica has applied since an earlier
+	 * report, oldest first.
+	 */
+	public Collection<MembershipDecision> decisionsSince(@Nullable ReplicaReport earlier) {
+		AutopilotReport autopilot = this.membership.autopilot();
+		return (autopilot != null && earlier != null)
+				? autopilot.decisions().tailMap(earlier.appliedNumber + 1).values() : List.of();
 	}
 
 }

@@ -97,13 +97,15 @@ final class ReadIndexes {
 
 	/**
 	 * Handle a member's request for the read index. A backup was in this view when it
-	 * sent the request, so the request counts as its confirmation of the view.
+	 * sent the request, so the request counts as its confirmation of the view. A standby
+	 * has no vote, so its request confirms nothing.
 	 */
 	void on(GetReadIndex request) {
 		int from = request.header().from();
-		boolean isQuorum = from != this.state.self() && this.state.quorums().replication() <= 2;
-		if (!isAvailable() || !this.state.isMember(from)) {
-			this.state.network().ignored(request, "this primary's epoch is ending, or the sender has no vote");
+		boolean isQuorum = this.state.isMember(from) && from != this.state.self()
+				&& this.state.quorums().replication() <= 2;
+		if (!isAvailable()) {
+			this.state.network().ignored(request, "this primary's epoch is ending");
 		}
 		else if (request.advanceTime()) {
 			this.awaitingTime.put(from, request);
@@ -139,7 +141,7 @@ final class ReadIndexes {
 		}
 		else {
 			this.state.send(from, new ReadIndex(this.state.header(), request.round(), opNumber,
-					this.announcements.announceToOne(opNumber)));
+					this.announcements.announceToOne(from, opNumber)));
 		}
 	}
 

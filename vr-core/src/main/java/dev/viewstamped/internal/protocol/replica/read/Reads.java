@@ -156,7 +156,7 @@ public final class Reads {
 			return this.indexes.isAvailable();
 		}
 		boolean soon = readIndex - this.applier.appliedNumber() <= this.state.limits().maxBatch();
-		return this.state.isBackup() && (soon || (readIndex == UNKNOWN && this.state.isMember()));
+		return this.state.isBackup() && (soon || readIndex == UNKNOWN);
 	}
 
 	/**

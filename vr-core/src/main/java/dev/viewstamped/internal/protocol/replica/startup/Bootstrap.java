@@ -400,7 +400,7 @@ public final class Bootstrap {
 	private void form(UUID group) {
 		this.pending = null;
 		this.formed = true;
-		this.transitions.join(group, 0, CrashVector.of(new long[this.state.configuration().maxMemberId() + 1]));
+		this.transitions.join(group, 0, CrashVector.of());
 		Restore.FoundingState restored = this.founding;
 		if (restored == null) {
 			this.state.check(this.state.options().backup() == null, "a member with a backup forms no empty group");

@@ -102,7 +102,7 @@ public final class CrashRecovery {
 		this.nonce = this.state.randomId();
 		this.stateTransfer.forget();
 		if (this.state.hasGroup()) {
-			this.transitions.join(Header.NO_GROUP, 0, CrashVector.of(new long[this.state.crashVector().length()]));
+			this.transitions.join(Header.NO_GROUP, 0, CrashVector.of());
 		}
 	}
 

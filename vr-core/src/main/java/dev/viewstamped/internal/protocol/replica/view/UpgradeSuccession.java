@@ -27,6 +27,9 @@ public final class UpgradeSuccession {
 
 	private int attempts;
 
+	/** The epoch of the last attempt. */
+	private long triedEpoch;
+
 	/** The release of the successor in the last attempt. */
 	private String triedRelease = "";
 
@@ -55,7 +58,11 @@ public final class UpgradeSuccession {
 			this.attempts = 0;
 		}
 		long delayNanos = this.state.timing().viewChangeTimeoutNanos() << Math.min(this.attempts, MAX_DOUBLINGS);
-		if (this.state.nowNanos() - this.noSuccessorNanos > delayNanos) {
+		// Each epoch of a rollout starts with the oldest member as its primary
+		boolean isNewEpoch = this.state.hasAutopilot() && this.state.epoch() > this.triedEpoch && this.state.view() == 0
+				&& this.state.participants().isChecked();
+		if (isNewEpoch || this.state.nowNanos() - this.noSuccessorNanos > delayNanos) {
+			this.triedEpoch = this.state.epoch();
 			this.noSuccessorNanos = this.state.nowNanos();
 			this.attempts += (this.leadershipTransfer.start(Reason.UPGRADE) == null) ? 1 : 0;
 		}

@@ -32,7 +32,7 @@ class MembershipPayloadTests {
 
 	@Test
 	void changeHasTheRecordedBytes() {
-		String hex = "0102020103623a310406f09f98803a3100000301010003613a3100";
+		String hex = "0102020103623a310406f09f98803a3100000301010003613a31000000";
 		Change change = new Change(new Configuration(2, List.of(new Member(1, "b:1"), new Member(4, "\uD83D\uDE00:1"))),
 				List.of(0L, 3L), new Configuration(1, List.of(new Member(0, "a:1"))));
 		assertThat(HEX.formatHex(change.encode(1))).isEqualTo(hex);

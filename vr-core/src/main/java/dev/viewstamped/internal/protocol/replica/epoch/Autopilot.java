@@ -1,0 +1,168 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.MembershipDecision;
+import dev.viewstamped.internal.protocol.model.MembershipDecision.Reason;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
+import dev.viewstamped.internal.protocol.replica.core.Releases;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.epoch.MembershipPolicy.Observed;
+import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the {@link MembershipPolicy} at the primary of a group that manages its own
+ * members, and appends its decisions to the log, one at a time. Every replica reports the
+ * decisions that it applies, because the primary that made one is often the replica that
+ * leaves. Not in the paper.
+ */
+public final class Autopilot {
+
+	/** More than a replica applies between two reports. */
+	private static final int REPORTED_DECISIONS = 32;
+
+	private static final int CHECKS_PER_HEARTBEAT = 2;
+
+	private final ReplicaState state;
+
+	private final FailureDetector failureDetector;
+
+	private final Releases releases;
+
+	private final NormalCase normalCase;
+
+	private final Reconfiguration reconfiguration;
+
+	private final Leaving leaving;
+
+	private SortedMap<Long, MembershipDecision> decisions = Collections.emptySortedMap();
+
+	/** When this replica last lacked a quorum. */
+	private long noQuorumNanos;
+
+	private long checkedNanos;
+
+	public Autopilot(ReplicaState state, FailureDetector failureDetector, Releases releases, NormalCase normalCase,
+			Reconfiguration reconfiguration, Leaving leaving) {
+		this.state = state;
+		this.failureDetector = failureDetector;
+		this.releases = releases;
+		this.normalCase = normalCase;
+		this.reconfiguration = reconfiguration;
+		this.leaving = leaving;
+		this.noQuorumNanos = state.nowNanos();
+		this.checkedNanos = state.nowNanos();
+	}
+
+	/**
+	 * Append the next change, if one is due and no other is in progress.
+	 */
+	void proceed() {
+		AutopilotOptions options = this.state.options().autopilot();
+		if (options == null || this.state.nowNanos() - this.checkedNanos < this.state.timing().heartbeatIntervalNanos()
+				/ CHECKS_PER_HEARTBEAT) {
+			return;
+		}
+		if (!this.failureDetector.quorum().hasQuorum()) {
+			this.noQuorumNanos = this.state.nowNanos();
+		}
+		else if (this.state.isPrimary()) {
+			if (!this.reconfiguration.isIdle()) {
+				// Try again between any two commands, which could otherwise starve a
+				// change
+				return;
+			}
+			policy(options).decide().ifPresent(this::append);
+		}
+		this.checkedNanos = this.state.nowNanos();
+	}
+
+	private MembershipPolicy policy(AutopilotOptions options) {
+		Membership membership = this.state.participants().membership();
+		List<Observed> standbys = membership.standbys()
+			.stream()
+			.map((standby) -> observe(new Member(standby.memberId(), standby.address())))
+			.toList();
+		return new MembershipPolicy(options, this.state.timing(),
+				membership.configuration().members().stream().map(this::observe).toList(), standbys);
+	}
+
+	private Observed observe(Member replica) {
+		int id = replica.memberId();
+		if (id == this.state.self()) {
+			return new Observed(replica, 0, 0, this.leaving.stoppingNanos(), 0, true, false);
+		}
+		long silentNanos = this.failureDetector.silentNanos(id);
+		boolean caughtUp = this.reconfiguration.isWarm(id) && this.state.peer(id).acknowledged() > 0;
+		return new Observed(replica, silentNanos, Math.min(silentNanos, this.state.nowNanos() - this.noQuorumNanos),
+				this.failureDetector.stoppingNanos(id), this.failureDetector.stableNanos(id), caughtUp,
+				this.releases.isNewer(id));
+	}
+
+	private void append(MembershipDecision decision) {
+		Membership membership = this.state.participants().membership();
+		Member subject = decision.subject();
+		if (subject != null && decision.reason().dismisses()) {
+			this.normalCase.propose(Operation.DISMISS, new MembershipPayload.Dismissal(subject, decision.reason())
+				.encode(membership.versions().protocol()));
+			return;
+		}
+		List<Member> members = new ArrayList<>(membership.configuration().members());
+		members.remove(subject);
+		members.addAll(decision.promoted());
+		MembershipPayload.Change change = TargetMembers.change(this.state, members, Configuration.MAJORITIES);
+		List<Standby> demoted = (subject != null && decision.reason().demotes())
+				? List.of(new Standby(subject.memberId(), subject.address(), Join.NO_PROCESS,
+						this.state.crashVector().get(subject.memberId())))
+				: List.of();
+		this.reconfiguration.append(new MembershipPayload.Change(change.next(), change.incarnations(),
+				change.replaced(), decision.reason(), demoted));
+	}
+
+	/**
+	 * Record the decision in an entry that has just been applied, if it has one.
+	 */
+	public void applied(Entry entry) {
+		MembershipDecision decision = switch (entry.operation()) {
+			case ADMIT -> admission(MembershipPayload.NewStandby.decode(entry.payload()).address());
+			case RECONFIGURE -> MembershipPayload.Change.decode(entry.payload()).decision();
+			case DISMISS -> MembershipPayload.Dismissal.decode(entry.payload()).decision();
+			default -> null;
+		};
+		if (decision != null) {
+			TreeMap<Long, MembershipDecision> latest = new TreeMap<>(this.decisions);
+			latest.put(entry.opNumber(), decision);
+			if (latest.size() > REPORTED_DECISIONS) {
+				latest.pollFirstEntry();
+			}
+			this.decisions = Collections.unmodifiableSortedMap(latest);
+		}
+	}
+
+	private @Nullable MembershipDecision admission(String address) {
+		Standby standby = this.state.participants().appliedMembership().standbyAt(address);
+		return (standby != null)
+				? new MembershipDecision(Reason.JOINED, new Member(standby.memberId(), address), List.of()) : null;
+	}
+
+	public @Nullable AutopilotReport report() {
+		AutopilotOptions options = this.state.options().autopilot();
+		return (options != null) ? new AutopilotReport(options, this.decisions, this.leaving.drain(options)) : null;
+	}
+
+}

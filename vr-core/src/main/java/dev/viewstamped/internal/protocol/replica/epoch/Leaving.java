@@ -1,0 +1,100 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.Participants;
+import dev.viewstamped.internal.protocol.replica.core.Peer;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotReport.Drain;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a replica may leave a group that manages its own members: when it may
+ * exit, and when it may give up its state to join again. Both need proof that the group
+ * does not depend on it (§7.3).
+ */
+public final class Leaving {
+
+	private final ReplicaState state;
+
+	private final FailureDetector failureDetector;
+
+	private long stoppingSinceNanos = Peer.NEVER;
+
+	public Leaving(ReplicaState state, FailureDetector failureDetector) {
+		this.state = state;
+		this.failureDetector = failureDetector;
+	}
+
+	/**
+	 * Record that the application is about to stop.
+	 */
+	public void stopping() {
+		if (this.stoppingSinceNanos == Peer.NEVER) {
+			this.stoppingSinceNanos = this.state.nowNanos();
+		}
+	}
+
+	/**
+	 * Return for how long the application has been about to stop, or -1 if it is not.
+	 */
+	long stoppingNanos() {
+		return (this.stoppingSinceNanos != Peer.NEVER) ? this.state.nowNanos() - this.stoppingSinceNanos : -1;
+	}
+
+	Drain drain(AutopilotOptions options) {
+		if (this.state.status() == Status.RETIRED || this.state.status() == Status.STOPPED) {
+			return Drain.RETIRED;
+		}
+		if (stoppingNanos() < 0) {
+			return Drain.UNANNOUNCED;
+		}
+		if (areAllOthersLeaving(options)) {
+			return Drain.ALL_STOPPING;
+		}
+		if (this.state.isMember()) {
+			return Drain.VOTING;
+		}
+		if (!this.state.isStandby() || isNeededBy(this.state.participants().membership())) {
+			return Drain.TRANSITIONING;
+		}
+		// A promotion that the primary decided before its answer is in the log by now
+		boolean announced = !this.state.participants().endsEpoch() && this.failureDetector.hasAnsweredAfter(
+				this.state.primary(), this.stoppingSinceNanos + this.state.timing().heartbeatIntervalNanos());
+		return announced ? Drain.RETIRED : Drain.UNANNOUNCED;
+	}
+
+	private boolean areAllOthersLeaving(AutopilotOptions options) {
+		Participants participants = this.state.participants();
+		return participants.others()
+			.stream()
+			.map(Member::memberId)
+			.allMatch((id) -> participants.isReplaced(id) || this.failureDetector.isStopping(id)
+					|| this.failureDetector.silentNanos(id) > options.replaceAfterNanos());
+	}
+
+	/**
+	 * Return whether this replica voted in the epoch before one that is not known to
+	 * work.
+	 */
+	private boolean isNeededBy(Membership membership) {
+		Configuration old = membership.oldConfiguration();
+		return old != null && old.contains(this.state.self()) && membership.checkedEpoch() < membership.epoch();
+	}
+
+	/**
+	 * Return the location of the group if it has removed this replica, whose process
+	 * should then join again.
+	 */
+	public @Nullable GroupLocation relocation() {
+		return (this.state.status() == Status.RETIRED && this.state.hasAutopilot())
+				? new GroupLocation(this.state.groupId(), this.state.participants().membership(), this.state.view())
+				: null;
+	}
+
+}
