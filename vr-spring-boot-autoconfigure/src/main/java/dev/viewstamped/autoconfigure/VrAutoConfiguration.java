@@ -72,7 +72,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.util.unit.DataSize;
-import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.socket.WebSocketHandler;
 
 /**
@@ -143,7 +142,7 @@ public final class VrAutoConfiguration {
 		GroupSettings settings = new GroupSettingsFactory(this.properties, connectionDetails,
 				this.context.getEnvironment(), sslBundles.getIfAvailable(), buildProperties.getIfUnique(),
 				heap.getIfAvailable(() -> HeapBudget.sharedBy(1)))
-			.create(this.context instanceof WebApplicationContext);
+			.create(this.context);
 		ReplicaGroupBuilder builder = ReplicaGroup.builder(settings)
 			// A client does not need the web server classes
 			.listening(settings.replica() != null && this.context instanceof WebServerApplicationContext)

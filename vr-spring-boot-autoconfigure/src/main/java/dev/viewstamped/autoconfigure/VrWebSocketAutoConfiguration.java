@@ -15,9 +15,11 @@ import dev.viewstamped.internal.boot.web.CurlCommands;
 import dev.viewstamped.internal.boot.web.LocalConnections;
 import dev.viewstamped.internal.boot.web.OperatorFilter;
 import dev.viewstamped.internal.boot.web.OperatorSecret;
+import dev.viewstamped.internal.boot.web.TransportFilter;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.transport.ConnectionUpgradeStrategy;
+import dev.viewstamped.internal.transport.Probes;
 import dev.viewstamped.internal.transport.tomcat.GracefulProtocol;
 import dev.viewstamped.internal.transport.tomcat.TomcatSocketTakeover;
 import dev.viewstamped.internal.transport.websocket.SocketTakeover;
@@ -35,7 +37,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
@@ -52,7 +53,6 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.HandlerMapping;
-import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 import org.springframework.web.socket.WebSocketHandler;
 import org.springframework.web.socket.server.HandshakeHandler;
 import org.springframework.web.socket.server.HandshakeInterceptor;
@@ -77,12 +77,23 @@ public final class VrWebSocketAutoConfiguration {
 	private static final boolean TOMCAT_PRESENT = ClassUtils.isPresent(
 			"org.springframework.boot.tomcat.TomcatWebServer", VrWebSocketAutoConfiguration.class.getClassLoader());
 
-	// Ordered before the application's own mappings, which may include a catch-all.
-	private static final int ORDER = -10;
+	/**
+	 * The web server creates its filters before the other beans, which is too early for
+	 * the group. It opens its port after them.
+	 */
+	@Bean
+	FilterRegistrationBean<TransportFilter> vrTransportFilter(ObjectProvider<TransportFilter.Endpoints> endpoints,
+			VrProperties properties, Environment environment) {
+		FilterRegistrationBean<TransportFilter> registration = new FilterRegistrationBean<>(
+				new TransportFilter(endpoints::getObject));
+		registration.addUrlPatterns(TransportPath.of(environment, properties.transport()).withinContext() + "/*");
+		registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
+		return registration;
+	}
 
 	@Bean
-	@ConditionalOnMissingBean(name = "vrHandlerMapping")
-	SimpleUrlHandlerMapping vrHandlerMapping(VrProperties properties, ReplicaGroup group) {
+	TransportFilter.Endpoints vrTransportEndpoints(VrProperties properties, ReplicaGroup group,
+			Environment environment) {
 		ReplicaRuntime runtime = group.replica();
 		Transport transport = properties.transport();
 		if (transport.secret() == null) {
@@ -95,10 +106,11 @@ public final class VrWebSocketAutoConfiguration {
 				: List.of();
 		SocketTakeover takeover = transport.customizeTomcat() ? new TomcatSocketTakeover() : SocketTakeover.NONE;
 		HandshakeHandler handshakes = new DefaultHandshakeHandler(new ConnectionUpgradeStrategy(takeover));
-		Map<String, Object> handlers = Map.of(transport.path() + "/peer",
-				endpoint(runtime.transport().peerHandler(), handshakes, interceptors), transport.path() + "/client",
-				endpoint(runtime.transport().clientHandler(), handshakes, interceptors));
-		return new SimpleUrlHandlerMapping(handlers, ORDER);
+		String path = TransportPath.of(environment, transport).withinContext();
+		return new TransportFilter.Endpoints(
+				Map.of(path + "/peer", endpoint(runtime.transport().peerHandler(), handshakes, interceptors),
+						path + "/client", endpoint(runtime.transport().clientHandler(), handshakes, interceptors),
+						path + Probes.PATH, TransportFilter.probeEndpoint(runtime)));
 	}
 
 	@Bean

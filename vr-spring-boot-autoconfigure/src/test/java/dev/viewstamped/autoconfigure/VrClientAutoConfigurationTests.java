@@ -6,6 +6,7 @@ import java.util.List;
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.boot.context.DrainLifecycle;
+import dev.viewstamped.internal.boot.web.TransportFilter;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
@@ -21,7 +22,6 @@ import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +38,7 @@ class VrClientAutoConfigurationTests {
 		this.contextRunner.withPropertyValues("vr.members=localhost:1,localhost:2", "vr.group=g").run((context) -> {
 			assertThat(context).hasSingleBean(VrOperations.class)
 				.doesNotHaveBean(DrainLifecycle.class)
-				.doesNotHaveBean(SimpleUrlHandlerMapping.class);
+				.doesNotHaveBean(TransportFilter.Endpoints.class);
 			assertThat(context.getBean(ReplicaGroup.class).isRunning(Stage.SERVICE)).isTrue();
 			VrNode node = context.getBean(VrNode.class);
 			assertThat(node.report().replica()).isNull();

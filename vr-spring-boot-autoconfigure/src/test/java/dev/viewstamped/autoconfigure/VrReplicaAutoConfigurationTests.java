@@ -16,6 +16,7 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.boot.context.DrainLifecycle;
 import dev.viewstamped.internal.boot.context.GroupLifecycle;
+import dev.viewstamped.internal.boot.web.TransportFilter;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -49,7 +50,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 import org.springframework.web.socket.WebSocketHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,8 +81,8 @@ class VrReplicaAutoConfigurationTests {
 			ReplicaReport replica = Objects.requireNonNull(context.getBean(VrNode.class).report().replica());
 			assertThat(replica.memberId()).isEqualTo(1);
 			assertThat(replica.configuration().size()).isEqualTo(3);
-			assertThat(context.getBean(SimpleUrlHandlerMapping.class).getUrlMap()).containsOnlyKeys("/vr/peer",
-					"/vr/client");
+			assertThat(context.getBean(TransportFilter.Endpoints.class).byPath()).containsOnlyKeys("/vr/peer",
+					"/vr/client", "/vr/probe");
 		});
 		assertThat(output).containsOnlyOnce("'vr.transport.secret' is not set").doesNotContain("even number");
 	}
@@ -98,8 +98,8 @@ class VrReplicaAutoConfigurationTests {
 		this.webRunner
 			.withPropertyValues(THREE, "vr.member-id=1", "vr.transport.secret=hush-hush-hush-hush",
 					"vr.transport.path=/p")
-			.run((context) -> assertThat(context.getBean(SimpleUrlHandlerMapping.class).getUrlMap())
-				.containsOnlyKeys("/p/peer", "/p/client"));
+			.run((context) -> assertThat(context.getBean(TransportFilter.Endpoints.class).byPath())
+				.containsOnlyKeys("/p/peer", "/p/client", "/p/probe"));
 		assertThat(output).doesNotContain("'vr.transport.secret' is not set").doesNotContain("hush");
 	}
 
@@ -133,7 +133,7 @@ class VrReplicaAutoConfigurationTests {
 			VrOperations vr = context.getBean(VrOperations.class);
 			assertThat(vr.execute(new Add(2))).isEqualTo(2);
 			assertThat(vr.execute(new Add(3))).isEqualTo(5);
-			assertThat(context).doesNotHaveBean(SimpleUrlHandlerMapping.class);
+			assertThat(context).doesNotHaveBean(TransportFilter.Endpoints.class);
 			assertThat(context.getBean(ReplicaGroup.class).replica().isRunning()).isTrue();
 		});
 		assertThat(output).contains("'vr.members' is not set, so this replica forms a group of one");
@@ -182,8 +182,8 @@ class VrReplicaAutoConfigurationTests {
 			assertThat(replica.role()).isEqualTo(Role.NONE);
 			assertThat(replica.status()).isEqualTo(Status.RECOVERING);
 			assertThat(replica.configuration().members()).extracting(Member::address).containsExactly("localhost:9004");
-			assertThat(context.getBean(SimpleUrlHandlerMapping.class).getUrlMap()).containsOnlyKeys("/vr/peer",
-					"/vr/client");
+			assertThat(context.getBean(TransportFilter.Endpoints.class).byPath()).containsOnlyKeys("/vr/peer",
+					"/vr/client", "/vr/probe");
 			assertThatExceptionOfType(ReplicaUnavailableException.class)
 				.isThrownBy(() -> context.getBean(VrOperations.class).execute(new Add(1)))
 				.withMessageContaining("has not joined group 'vr' yet");

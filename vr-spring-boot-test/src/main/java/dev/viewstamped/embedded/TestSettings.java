@@ -27,6 +27,7 @@ final class TestSettings implements DisposableBean {
 		properties.put("vr.witness.keep", "");
 		properties.put("vr.members", "");
 		properties.put("vr.join", "");
+		properties.put("vr.discovery.dns", "");
 		properties.put("vr.groups.number", 0);
 		properties.put("vr.groups.first", "");
 		properties.put("vr.embedded.replicas", 0);

@@ -23,7 +23,7 @@ class SecurityConfiguration {
 	@Bean
 	SecurityFilterChain filterChain(HttpSecurity http, @Value("${booking.remember-me-key}") String key) {
 		return http
-			.authorizeHttpRequests((requests) -> requests.requestMatchers("/vr/**", "/actuator/health/**", "/error")
+			.authorizeHttpRequests((requests) -> requests.requestMatchers("/actuator/health/**", "/error")
 				.permitAll()
 				.requestMatchers("/csrf", "/customers", "/shows/**", "/orders/**")
 				.permitAll()

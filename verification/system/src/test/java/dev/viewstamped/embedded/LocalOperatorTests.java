@@ -174,9 +174,7 @@ class LocalOperatorTests {
 
 		@Bean
 		SecurityFilterChain rules(HttpSecurity http) {
-			return http.authorizeHttpRequests(
-					(requests) -> requests.requestMatchers("/vr/peer", "/vr/client").permitAll().anyRequest().denyAll())
-				.build();
+			return http.authorizeHttpRequests((requests) -> requests.anyRequest().denyAll()).build();
 		}
 
 	}

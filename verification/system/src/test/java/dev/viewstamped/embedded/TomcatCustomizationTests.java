@@ -7,6 +7,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedVrClusterTests.CounterApplication;
 import dev.viewstamped.embedded.EmbeddedVrClusterTests.ReadAll;
 import dev.viewstamped.embedded.EmbeddedVrClusterTests.Write;
+import dev.viewstamped.internal.boot.web.TransportFilter;
 import dev.viewstamped.internal.transport.tomcat.GracefulProtocol;
 import dev.viewstamped.internal.transport.tomcat.TomcatSocketTakeover;
 import dev.viewstamped.internal.transport.websocket.SocketTakeover;
@@ -22,7 +23,6 @@ import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,9 +77,7 @@ class TomcatCustomizationTests {
 	}
 
 	private static AbstractObjectAssert<?, ?> assertTakeover(ApplicationContext replica) {
-		Object endpoint = replica.getBean("vrHandlerMapping", SimpleUrlHandlerMapping.class)
-			.getUrlMap()
-			.get("/vr/peer");
+		Object endpoint = replica.getBean(TransportFilter.Endpoints.class).byPath().get("/vr/peer");
 		return assertThat(endpoint).extracting("handshakeHandler.requestUpgradeStrategy.takeover");
 	}
 

@@ -42,6 +42,16 @@ public record StorageIdentity(String groupName, int memberId) {
 	}
 
 	/**
+	 * Return whether a directory holds a state, or has held one that is now lost.
+	 * @throws StorageException if the directory cannot be read or has an unsupported
+	 * format
+	 */
+	public static boolean hasHeldState(StorageDirectory directory) {
+		Superblock superblock = read(directory, DirectoryFormat.NEWEST);
+		return superblock != null && superblock.state() != Superblock.State.EMPTY;
+	}
+
+	/**
 	 * Durably mark a directory's state as lost, at an operator's request. The files
 	 * remain until a new state is stored. A directory that has never held state is left
 	 * unchanged.

@@ -66,7 +66,8 @@ class EmbeddedModeListener implements ApplicationListener<ApplicationContextInit
 	private static boolean mayEmbed(Binder binder) {
 		boolean enabled = binder.bind("vr.enabled", Boolean.class).orElse(true);
 		boolean replica = OnFullReplicaCondition.matches(binder);
-		return enabled && replica && !isSet(binder, "vr.members") && !isSet(binder, "vr.join");
+		return enabled && replica && !isSet(binder, "vr.members") && !isSet(binder, "vr.join")
+				&& !isSet(binder, "vr.discovery.dns");
 	}
 
 	private static int groups(Binder binder) {

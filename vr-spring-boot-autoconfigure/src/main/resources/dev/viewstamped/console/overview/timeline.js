@@ -14,6 +14,7 @@ const TYPES = {
 	'quorum-lost': { iconName: 'close', tone: 'danger' },
 	'quorum-restored': { iconName: 'check', tone: 'ok' },
 	recovery: { iconName: 'server', tone: 'warn' },
+	'other-group': { iconName: 'server', tone: 'danger' },
 	stopped: { iconName: 'stop', tone: 'danger' },
 	started: { iconName: 'play', tone: 'neutral' },
 };

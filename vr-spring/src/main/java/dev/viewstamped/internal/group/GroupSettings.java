@@ -1,10 +1,13 @@
 package dev.viewstamped.internal.group;
 
 import java.time.Duration;
+import java.util.List;
 
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.state.StateLayout;
+import dev.viewstamped.internal.runtime.BootstrapGuard;
+import dev.viewstamped.internal.runtime.DiscoverySettings;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
 import dev.viewstamped.internal.runtime.StorageSettings;
@@ -27,10 +30,18 @@ import org.jspecify.annotations.Nullable;
  * listener
  * @param heap the share of the heap that this group may use
  * @param replica the settings of the local replica, or {@code null} in client mode
+ * @param discovery how to find the group, or {@code null} if its addresses are configured
  */
 public record GroupSettings(ClientOptions client, TransportSettings transport, MemberAddresses addresses,
 		LinkSettings links, Duration requestTimeout, Duration viewChangeTimeout, StateLayout layout, int maxParked,
-		HeapBudget heap, @Nullable LocalReplica replica) {
+		HeapBudget heap, @Nullable LocalReplica replica, @Nullable DiscoverySettings discovery) {
+
+	GroupSettings withGuards(List<BootstrapGuard> guards) {
+		return (this.discovery == null) ? this
+				: new GroupSettings(this.client, this.transport, this.addresses, this.links, this.requestTimeout,
+						this.viewChangeTimeout, this.layout, this.maxParked, this.heap, this.replica,
+						this.discovery.withGuards(guards));
+	}
 
 	/**
 	 * Return whether this process is a witness.

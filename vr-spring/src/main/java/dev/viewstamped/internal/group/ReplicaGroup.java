@@ -134,7 +134,7 @@ public final class ReplicaGroup implements AutoCloseable {
 	private ReplicaRuntime createReplica(LocalReplica replica, ReplicaOptions options, Runnable onFatalError) {
 		ReplicaRuntime created = new ReplicaRuntime(options, this.settings.client(), this.settings.transport(),
 				this.settings.addresses(), this.timeShift.applyTo(this.service), replica.storage(), this.time,
-				new SecureRandom(), replica.join(), this.threads, onFatalError);
+				new SecureRandom(), replica.join(), this.settings.discovery(), this.threads, onFatalError);
 		this.service.onFatalError(created::transferLeadership);
 		this.service.onFatalError(onFatalError);
 		return created;
@@ -218,6 +218,9 @@ public final class ReplicaGroup implements AutoCloseable {
 		if (stage == Stage.SERVICE) {
 			watchCommands();
 			this.runtime.start();
+			if (this.runtime instanceof ClientRuntime client && this.settings.discovery() != null) {
+				client.discover(this.settings.discovery());
+			}
 			this.partitioning.start();
 		}
 		extensionsOf(stage).forEach(GroupExtension::start);

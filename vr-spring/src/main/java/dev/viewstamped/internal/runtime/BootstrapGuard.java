@@ -13,7 +13,8 @@ public interface BootstrapGuard {
 	/**
 	 * Return whether this guard allows the replica to take part in bootstrapping a new,
 	 * empty group. Called once, when the replica is created, and may block for a few
-	 * seconds.
+	 * seconds. With discovery, it is called after each round of probes that finds no
+	 * group instead.
 	 * @return {@code false} if a group already existed
 	 */
 	boolean mayBootstrap();

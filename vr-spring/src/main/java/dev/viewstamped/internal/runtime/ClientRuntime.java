@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
@@ -19,6 +20,7 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.StatusPublisher;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.thread.Worker;
 import dev.viewstamped.internal.transport.ClientTransport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import dev.viewstamped.internal.transport.MemberAddresses;
@@ -47,6 +49,8 @@ public final class ClientRuntime implements NodeRuntime {
 
 	private final StatusPublisher status;
 
+	private final Worker discovery;
+
 	private boolean started;
 
 	/**
@@ -65,6 +69,7 @@ public final class ClientRuntime implements NodeRuntime {
 			long gapNanos, Time time, RandomGenerator random, GroupThreads threads) {
 		Mailbox mailbox = new Mailbox(transportSettings.maxQueueBytes());
 		this.mailbox = mailbox;
+		this.discovery = new Worker(threads, "discovery");
 		CompletionThreads completions = new CompletionThreads(threads, mailbox::wakeIfNotEmpty, time::monotonicNanos);
 		this.transport = new ClientTransport(transportSettings, addresses, mailbox, mailbox.selector(), random,
 				time::monotonicNanos, threads);
@@ -92,6 +97,7 @@ public final class ClientRuntime implements NodeRuntime {
 
 	@Override
 	public synchronized void stop(Duration timeout) {
+		this.discovery.stop();
 		if (!this.loop.stop(timeout) || !this.started) {
 			this.transport.close();
 		}
@@ -103,6 +109,27 @@ public final class ClientRuntime implements NodeRuntime {
 	 */
 	public void requestStop() {
 		this.loop.requestStop();
+	}
+
+	/**
+	 * Until this runtime stops, look up the instances whenever it knows no primary, and
+	 * connect to them. A missing address closes no connection.
+	 */
+	public void discover(DiscoverySettings settings) {
+		AddressLookup lookup = new AddressLookup(settings.lookup());
+		this.discovery.startRepeating(() -> {
+			List<String> found = hasPrimary() ? List.of() : lookup.addresses();
+			if (!found.isEmpty() && !hasPrimary()) {
+				connectTo(Stream
+					.concat(found.stream(),
+							report().connections()
+								.stream()
+								.filter(ConnectionReport::connected)
+								.map(ConnectionReport::address))
+					.toList());
+			}
+			return Discovery.SEARCH_INTERVAL;
+		});
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Message;
@@ -256,6 +257,21 @@ sealed interface LoopEvent {
 	 * An operator's request that a stopped replica discard its state and recover.
 	 */
 	record Repair() implements LoopEvent {
+
+	}
+
+	/**
+	 * A finished round of discovery.
+	 *
+	 * @param round what it has found
+	 * @param mayBootstrap whether the settings and the guards allow a new group
+	 */
+	record Discovered(Round round, boolean mayBootstrap) implements LoopEvent {
+
+		@Override
+		public boolean survivesGap() {
+			return false;
+		}
 
 	}
 

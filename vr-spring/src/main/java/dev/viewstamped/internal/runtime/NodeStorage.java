@@ -124,6 +124,20 @@ final class NodeStorage implements AutoCloseable {
 			}
 			closeCurrent();
 		}
+		openEmpty(memberId);
+	}
+
+	/**
+	 * Return whether the directory holds a state, or has held one that is now lost.
+	 */
+	boolean hasHeldState() {
+		return this.directory != null && StorageIdentity.hasHeldState(this.directory);
+	}
+
+	/**
+	 * Open the storage of a replica that starts without state.
+	 */
+	void openEmpty(int memberId) {
 		if (this.settings != null && this.directory != null) {
 			identity(this.settings, memberId).clearPreviousState(this.directory);
 		}

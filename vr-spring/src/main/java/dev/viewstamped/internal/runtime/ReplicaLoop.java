@@ -1,16 +1,22 @@
 package dev.viewstamped.internal.runtime;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.Joiner;
+import dev.viewstamped.internal.protocol.discovery.Decision;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Successor;
@@ -41,7 +47,9 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	private final Supplier<String> address;
 
-	private final @Nullable Supplier<ClientTransport> joinTransport;
+	private final @Nullable Function<List<String>, ClientTransport> joinTransport;
+
+	private final @Nullable Discovery discovery;
 
 	private ReplicaOptions options;
 
@@ -65,12 +73,14 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 * @param stateMachine the service
 	 * @param threads completes the calls of this application
 	 * @param address supplies the address at which peers connect to this process
-	 * @param joinTransport creates the transport used to locate the group, or
-	 * {@code null} if this process never asks to join on its own
+	 * @param joinTransport creates the transport used to locate the group from any
+	 * discovered addresses, or {@code null} if this process never asks to join on its own
+	 * @param discovery finds the group, or {@code null} if its addresses are configured
 	 */
 	ReplicaLoop(Context context, int memberId, ReplicaOptions options, ClientOptions clientOptions,
 			StateMachine stateMachine, CompletionThreads completions, Supplier<String> address,
-			@Nullable Supplier<ClientTransport> joinTransport) {
+			@Nullable Function<List<String>, ClientTransport> joinTransport, @Nullable Discovery discovery) {
+		this.discovery = discovery;
 		this.context = context;
 		this.memberId = memberId;
 		this.options = options;
@@ -84,7 +94,11 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	@Override
 	public void start() {
+		boolean hadState = this.discovery != null && this.context.storage().hasHeldState();
 		startNext();
+		if (this.discovery != null) {
+			this.discovery.start(hadState);
+		}
 	}
 
 	private EventLoop.Handler current() {
@@ -115,8 +129,62 @@ final class ReplicaLoop implements EventLoop.Handler {
 	@Override
 	public void handle(LoopEvent event) {
 		this.stopping |= event instanceof LoopEvent.Stopping;
-		current().handle(event);
+		if (event instanceof LoopEvent.Discovered discovered) {
+			// Publishes any change of status, so that the decision is about the present
+			tick();
+			follow(Objects.requireNonNull(this.discovery).decide(discovered, this.context.time().monotonicNanos()));
+		}
+		else {
+			current().handle(event);
+		}
 		startNext();
+	}
+
+	private void follow(@Nullable Decision decision) {
+		if (decision instanceof Decision.Yield it) {
+			((RunningReplica) current()).yieldTo(it.condition());
+		}
+		else if (decision instanceof Decision.Wait it) {
+			leaveFor("it finds no group", () -> waiting(it.condition()));
+		}
+		else if (decision instanceof Decision.Join it) {
+			leaveFor("the group at " + it.seeds() + " does not list it", () -> joining(newProcessId(), it.seeds()));
+		}
+		else if (decision instanceof Decision.Form it) {
+			leaveFor("the founders have changed", () -> founder(it));
+		}
+	}
+
+	private void leaveFor(String reason, Supplier<EventLoop.Handler> create) {
+		Supplier<EventLoop.Handler> withoutIdentity = () -> {
+			dropIdentity();
+			return create.get();
+		};
+		if (current() instanceof RunningReplica running) {
+			running.endIncarnation(reason, () -> replaceWith(withoutIdentity));
+		}
+		else {
+			current().onStop(this.context.mailbox(), null);
+			this.next = create;
+		}
+	}
+
+	private EventLoop.Handler waiting(Condition.Discovering condition) {
+		dropIdentity();
+		return new WaitingInstance(this.context.publisher(),
+				ReplicaReports.notJoined(this.address.get(), condition, this.options));
+	}
+
+	private EventLoop.Handler founder(Decision.Form form) {
+		this.context.storage().openEmpty(form.memberId());
+		return among(form.founders(), form.memberId(), newProcessId(), true);
+	}
+
+	private EventLoop.Handler among(Configuration members, int id, UUID processId, boolean founder) {
+		assumeMemberId(id, processId);
+		this.context.transport()
+			.setPeers(members.members().stream().filter((member) -> member.memberId() != id).toList());
+		return replica(this.options.among(members, id, processId, founder));
 	}
 
 	@Override
@@ -165,6 +233,9 @@ final class ReplicaLoop implements EventLoop.Handler {
 		}
 		finally {
 			mailbox.drain((event) -> event.reject("This instance has stopped"));
+			if (this.discovery != null) {
+				this.discovery.stop();
+			}
 			this.completions.close();
 			this.context.transport().close();
 		}
@@ -178,23 +249,25 @@ final class ReplicaLoop implements EventLoop.Handler {
 		int stored = storage.storedMember();
 		if (stored != MemberLookup.NONE) {
 			StoredState state = storage.readAhead();
-			if (state != null && state.persistentState().configuration().contains(stored)) {
-				Configuration members = state.persistentState().configuration();
-				assumeMemberId(stored, this.options.processId());
-				this.context.transport()
-					.setPeers(members.members().stream().filter((member) -> member.memberId() != stored).toList());
-				return replica(
-						new ReplicaOptions(stored, this.options.processId(), members, false, this.options.timing(),
-								this.options.limits(), this.options.checkpoints())
-							.withUpgrades(this.options.upgrades())
-							.withAdvice(this.options.advice())
-							.withKind(this.options.kind())
-							.withAutopilot(this.options.autopilot())
-							.withContinuationOnStateLoss(this.options.continuesOnStateLoss()));
+			if (state != null && canResume(state.persistentState(), stored)) {
+				return among(state.persistentState().configuration(), stored, this.options.processId(), false);
 			}
 			storage.closeCurrent();
 		}
-		return joining(this.options.processId());
+		return locating(this.options.processId());
+	}
+
+	private boolean canResume(PersistentState state, int stored) {
+		Member member = state.configuration().member(stored);
+		return member != null && (this.discovery == null || this.discovery.resumeAs(state.groupId(), member));
+	}
+
+	private EventLoop.Handler locating(UUID processId) {
+		if (this.discovery == null) {
+			return joining(processId, List.of());
+		}
+		this.discovery.onLeft();
+		return waiting(Condition.Discovering.STARTED);
 	}
 
 	/**
@@ -208,7 +281,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 * Replace the current incarnation with one that requests to join the group.
 	 */
 	void rejoin() {
-		replaceWith(() -> joining(newProcessId()));
+		replaceWith(() -> locating(newProcessId()));
 	}
 
 	/**
@@ -248,6 +321,11 @@ final class ReplicaLoop implements EventLoop.Handler {
 	 * bootstrap, since the group already exists.
 	 */
 	void startOver() {
+		if (this.discovery != null) {
+			// Its group may have yielded to another
+			rejoin();
+			return;
+		}
 		replaceWith(() -> {
 			this.context.storage().open(this.memberId);
 			this.context.publisher().newIncarnation();
@@ -268,10 +346,11 @@ final class ReplicaLoop implements EventLoop.Handler {
 		};
 	}
 
-	private EventLoop.Handler joining(UUID processId) {
+	private EventLoop.Handler joining(UUID processId, List<String> discovered) {
 		ClientTransport transport = Objects
 			.requireNonNull(this.joinTransport, "This instance is not configured to join a group")
-			.get();
+			.apply(discovered);
+
 		String own = this.address.get();
 		Joiner joiner = new Joiner(transport, this.context.time(), this.context.random(), own, processId);
 		return new JoiningMember(this.context.publisher(), transport, joiner, own, this.options,
@@ -288,6 +367,14 @@ final class ReplicaLoop implements EventLoop.Handler {
 		this.context.transport().setPeers(MemberLookup.others(location.membership(), newMemberId));
 		this.context.publisher().newIncarnation();
 		return replica(this.options.inGroup(location, newMemberId, processId));
+	}
+
+	/**
+	 * Forget the member ID and the peers, because the next group may use the same IDs.
+	 */
+	private void dropIdentity() {
+		assumeMemberId(MemberLookup.NONE, newProcessId());
+		this.context.transport().setPeers(List.of());
 	}
 
 	private void assumeMemberId(int newMemberId, UUID processId) {

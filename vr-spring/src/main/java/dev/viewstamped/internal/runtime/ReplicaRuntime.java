@@ -38,6 +38,7 @@ import dev.viewstamped.internal.status.TimelineEvent;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.ClientTransport;
 import dev.viewstamped.internal.transport.MemberAddresses;
+import dev.viewstamped.internal.transport.Probes;
 import dev.viewstamped.internal.transport.ReplicaTransport;
 import dev.viewstamped.internal.transport.TransportCounters;
 import dev.viewstamped.internal.transport.TransportSettings;
@@ -74,6 +75,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private final Timeline timeline;
 
+	private final @Nullable Discovery discovery;
+
 	private final Runnable onFatalError;
 
 	private volatile BooleanSupplier tickListener = () -> false;
@@ -97,6 +100,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 * @param random the source of IDs and challenges, which must be unpredictable and
 	 * thread-safe
 	 * @param join how to join a running group, or {@code null} if this process never does
+	 * @param discoverySettings how to find the group, or {@code null} if its addresses
+	 * are configured
 	 * @param threads creates the threads
 	 * @param onFatalError called on the loop, possibly more than once, when the replica
 	 * has stopped for a reason that only a restart of the process fixes
@@ -105,7 +110,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 */
 	public ReplicaRuntime(ReplicaOptions options, ClientOptions clientOptions, TransportSettings transportSettings,
 			MemberAddresses addresses, StateMachine stateMachine, @Nullable StorageSettings storageSettings, Time time,
-			RandomGenerator random, @Nullable JoinSettings join, GroupThreads threads, Runnable onFatalError) {
+			RandomGenerator random, @Nullable JoinSettings join, @Nullable DiscoverySettings discoverySettings,
+			GroupThreads threads, Runnable onFatalError) {
 		this.onFatalError = onFatalError;
 		this.timeline = new Timeline(time);
 		int memberId = transportSettings.memberId();
@@ -116,7 +122,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		CompletionThreads completions = new CompletionThreads(threads, this.mailbox::wakeIfNotEmpty,
 				time::monotonicNanos);
 		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
-		if (memberId == TransportSettings.NO_MEMBER && join == null) {
+		if (memberId == TransportSettings.NO_MEMBER && join == null && discoverySettings == null) {
 			throw new IllegalArgumentException("A replica without a member ID requires settings for joining a group");
 		}
 		this.storage = new NodeStorage(storageSettings, memberId, events, threads);
@@ -134,9 +140,15 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 		ReplicaLoop.Context context = new ReplicaLoop.Context(this.transport, events, this.storage, this.publisher,
 				loopTime, random, this::requestStop, () -> this.tickListener.getAsBoolean(), threads);
+		this.discovery = (discoverySettings != null) ? new Discovery(discoverySettings, options,
+				this.transport.probes(), this.status::report, events, this.timeline, threads) : null;
+		MemberAddresses seeds = (join != null) ? join.seeds() : addresses;
 		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, completions,
-				address, (join != null)
-						? () -> joinTransport(transportSettings, join.seeds(), events, random, time, threads) : null);
+				(this.discovery != null) ? this.discovery::ownAddress : address,
+				(join != null || this.discovery != null)
+						? (found) -> joinTransport(transportSettings, seeds.plus(found), events, random, time, threads)
+						: null,
+				this.discovery);
 		this.loop = new EventLoop("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
 				threads);
 		this.client = new LoopClient(this.loop, completions, loopTime, events::onCall);
@@ -254,6 +266,14 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
+	 * Answer another instance's probe. Never blocks, and works before the start.
+	 */
+	public Probes.Response answerProbe(String request) {
+		return (this.discovery != null) ? this.discovery.answer(request)
+				: new Probes.Response(Probes.Response.NO_DISCOVERY);
+	}
+
+	/**
 	 * Return the transport, for the endpoints that accept connections.
 	 */
 	public ReplicaTransport transport() {
@@ -286,6 +306,10 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 * @return whether the other members can continue without this replica
 	 */
 	public boolean drain(Duration timeout, Departure departure) {
+		if (this.discovery != null) {
+			// A stopping instance neither forms nor joins a group
+			this.discovery.stop();
+		}
 		if (!isRunning() || timeout.isZero() || timeout.isNegative()) {
 			return true;
 		}

@@ -134,6 +134,15 @@ final class RunningReplica implements EventLoop.Handler {
 	}
 
 	/**
+	 * Stop in favor of another group, and keep the state until an operator repairs this
+	 * replica.
+	 */
+	void yieldTo(Condition.Yielded condition) {
+		this.replica.stop(condition);
+		publish();
+	}
+
+	/**
 	 * Stop for a reason that a repair cannot fix.
 	 */
 	private void fail(Condition condition) {
@@ -199,7 +208,7 @@ final class RunningReplica implements EventLoop.Handler {
 	/**
 	 * End this incarnation and schedule its successor.
 	 */
-	private void endIncarnation(String reason, Runnable next) {
+	void endIncarnation(String reason, Runnable next) {
 		NodePublisher publisher = this.context.publisher();
 		logger.info(publisher.name() + " is starting a new incarnation because " + reason);
 		Condition condition = new Condition.Recovering(Phase.NEW_INCARNATION);

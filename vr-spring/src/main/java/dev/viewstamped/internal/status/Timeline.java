@@ -209,7 +209,7 @@ public final class Timeline {
 		return message.append(" Member " + change.primary() + " is now the primary.").toString();
 	}
 
-	private void add(Type type, ReplicaReport replica, String message) {
+	public void add(Type type, ReplicaReport replica, String message) {
 		add(new TimelineEvent(now(), type, replica.configuration().epoch(), replica.view(), replica.primary(), message,
 				null));
 	}

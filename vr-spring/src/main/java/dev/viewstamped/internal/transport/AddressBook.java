@@ -40,6 +40,10 @@ final class AddressBook {
 		this.others = new Others(initial, Map.of(), Set.of());
 	}
 
+	MemberAddresses addresses() {
+		return this.addresses;
+	}
+
 	int memberId() {
 		return this.self.memberId();
 	}

@@ -73,9 +73,7 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 			throw new IllegalArgumentException(
 					"A client must not have a member ID, but was given " + settings.memberId());
 		}
-		if (settings.memberCount() < 1) {
-			throw new IllegalArgumentException("A client needs at least one address");
-		}
+
 		this.context = new TransportContext(settings, addresses, random, nanoTime, selector, threads);
 		this.role = role;
 		this.listener = listener;
@@ -116,7 +114,8 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 
 	@Override
 	public boolean isConnected(int target) {
-		return this.targets.get(target).sender() != null;
+		// A process that has yet to join the group answers nothing
+		return this.targets.get(target).sender() != null && memberId(target) != TransportSettings.NO_MEMBER;
 	}
 
 	@Override

@@ -28,19 +28,16 @@ final class ConnectHints {
 		return switch (status) {
 			case "400" -> secure ? "" : EXPECTS_TLS;
 			case "301", "302", "303", "307", "308" ->
-				(!secure && location != null && location.startsWith("https:")) ? EXPECTS_TLS : permit(path);
-			case "401" -> permit(path);
-			case "403" -> permit(path) + ". Without 'vr.transport.secret', that application only accepts "
-					+ "connections from its own machine";
-			case "404" -> ". That server has no endpoint at '" + path
-					+ "'. Check that it runs a replica with the same 'vr.transport.path' and context path";
+				(!secure && location != null && location.startsWith("https:")) ? EXPECTS_TLS : noEndpoint(path);
+			case "401", "404" -> noEndpoint(path);
+			case "403" -> ". Without 'vr.transport.secret', a replica only accepts connections from its own machine";
 			default -> "";
 		};
 	}
 
-	private static String permit(String path) {
-		return ". Permit '" + path.substring(0, path.lastIndexOf('/'))
-				+ "/**' in the security configuration of that application";
+	private static String noEndpoint(String path) {
+		return ". That server has no endpoint at '" + path
+				+ "'. Check that it runs a replica with the same 'vr.transport.path' and context path";
 	}
 
 	/**

@@ -3,6 +3,9 @@ package dev.viewstamped.internal.transport;
 import java.net.URI;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the addresses of the members. It is consulted on every connect attempt, so
@@ -44,6 +47,40 @@ public interface MemberAddresses {
 		List<URI> peers = peers();
 		URI template = peers.isEmpty() ? URI.create("ws://localhost/vr") : peers.get(0);
 		return URI.create(template.getScheme() + "://" + address + template.getRawPath());
+	}
+
+	/**
+	 * Return a host name that stands for all members, so that their certificates need not
+	 * list their changing addresses.
+	 * @return the name, or {@code null} if there is none
+	 */
+	default @Nullable String sharedName() {
+		return null;
+	}
+
+	/**
+	 * Return these addresses with further peers, each given as host:port.
+	 */
+	default MemberAddresses plus(List<String> further) {
+		MemberAddresses original = this;
+		return new MemberAddresses() {
+
+			@Override
+			public List<URI> peers() {
+				return Stream.concat(original.peers().stream(), further.stream().map(original::base)).toList();
+			}
+
+			@Override
+			public URI base(String address) {
+				return original.base(address);
+			}
+
+			@Override
+			public @Nullable String sharedName() {
+				return original.sharedName();
+			}
+
+		};
 	}
 
 	/**

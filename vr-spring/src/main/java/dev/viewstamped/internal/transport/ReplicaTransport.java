@@ -102,6 +102,10 @@ public final class ReplicaTransport implements AutoCloseable {
 		return new ConnectionHandler(this.context, () -> this.inbound.register(true));
 	}
 
+	public Probes probes() {
+		return new Probes(this.context);
+	}
+
 	/**
 	 * Start connecting to peers and accepting connections.
 	 */

@@ -228,7 +228,7 @@ class DurableRuntimeTests {
 				() -> new FragileDirectory(FileDirectory.open(this.path), this.broken, this.failsNextRead),
 				DurableOptions.defaults());
 		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
-				service, opener, new SystemTime(Clock.systemUTC()), new SecureRandom(), null, this.threads,
+				service, opener, new SystemTime(Clock.systemUTC()), new SecureRandom(), null, null, this.threads,
 				() -> this.onFatalError.run());
 	}
 

@@ -321,7 +321,8 @@ class ReplicaRuntimeTests {
 		TransportSettings transport = new TransportSettings("test", 0, options.processId(), 1, new SharedSecret(null),
 				new SharedSecret(null), null, 1 << 20, 1 << 20, timeout);
 		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
-				service, null, new SystemTime(Clock.systemUTC()), random, null, threads, () -> this.onFatalError.run());
+				service, null, new SystemTime(Clock.systemUTC()), random, null, null, threads,
+				() -> this.onFatalError.run());
 	}
 
 }

@@ -17,10 +17,10 @@ class WebSocketUpgradeTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			ws  | 401 |                  | Permit '/shop/vr/**' in the security configuration
-			wss | 403 |                  | Permit '/shop/vr/**' in the security configuration
-			ws  | 302 | /login           | Permit '/shop/vr/**' in the security configuration
-			wss | 302 | https://a/login  | Permit '/shop/vr/**' in the security configuration
+			ws  | 401 |                  | That server has no endpoint at '/shop/vr/peer'
+			wss | 403 |                  | only accepts connections from its own machine
+			ws  | 302 | /login           | That server has no endpoint at '/shop/vr/peer'
+			wss | 302 | https://a/login  | That server has no endpoint at '/shop/vr/peer'
 			ws  | 302 | https://a/vr     | set 'vr.transport.ssl-bundle' in this application
 			ws  | 400 |                  | set 'vr.transport.ssl-bundle' in this application
 			ws  | 404 |                  | That server has no endpoint at '/shop/vr/peer'

@@ -7,7 +7,6 @@ import java.util.Map;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.sample.config.store.FullState;
 import jakarta.servlet.DispatcherType;
 
@@ -49,13 +48,12 @@ class AuthenticatedAccessConfiguration {
 
 	@Bean
 	SecurityFilterChain authenticatedAccess(HttpSecurity http, ConfiguredUsers users, BrowserSessions sessions,
-			SignInFlow flow, ObjectProvider<SignInPage.Providers> providers, Refusals refusals, VrProperties vr,
-			VrOperations operations, FullState fullState, Permissions permissions) {
+			SignInFlow flow, ObjectProvider<SignInPage.Providers> providers, Refusals refusals, VrOperations operations,
+			FullState fullState, Permissions permissions) {
 		http.authorizeHttpRequests((requests) -> requests
 			.dispatcherTypeMatchers(DispatcherType.ASYNC, DispatcherType.ERROR)
 			.permitAll()
-			.requestMatchers(new TransportMatcher(vr.transport().path()))
-			.permitAll()
+
 			.requestMatchers(EndpointRequest.to("health"),
 					EndpointRequest.toAdditionalPaths(WebServerNamespace.SERVER, "health"))
 			.permitAll()

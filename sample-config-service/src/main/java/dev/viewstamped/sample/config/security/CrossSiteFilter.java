@@ -30,17 +30,10 @@ class CrossSiteFilter extends OncePerRequestFilter {
 		return !Set.of("GET", "HEAD", "OPTIONS").contains(request.getMethod());
 	}
 
-	static boolean isWebSocket(HttpServletRequest request) {
-		return "websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE));
-	}
-
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
-		if (isWebSocket(request) && request.getHeader(HttpHeaders.ORIGIN) != null) {
-			this.refusals.send(HttpStatus.FORBIDDEN, "A web page may not connect to the group", request, response);
-		}
-		else if (isWrite(request) && !isSameOrigin(request)) {
+		if (isWrite(request) && !isSameOrigin(request)) {
 			this.refusals.send(HttpStatus.FORBIDDEN, "A page of another origin may not change anything", request,
 					response);
 		}

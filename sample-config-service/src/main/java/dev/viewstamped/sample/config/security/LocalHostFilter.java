@@ -12,7 +12,6 @@ import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
-import org.springframework.security.web.util.matcher.RequestMatcher;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -26,23 +25,11 @@ class LocalHostFilter extends OncePerRequestFilter {
 
 	private final Set<String> configuredHosts;
 
-	private final RequestMatcher transport;
-
 	private final Refusals refusals;
 
-	LocalHostFilter(Set<String> configuredHosts, RequestMatcher transport, Refusals refusals) {
-		this.transport = transport;
+	LocalHostFilter(Set<String> configuredHosts, Refusals refusals) {
 		this.configuredHosts = configuredHosts;
 		this.refusals = refusals;
-	}
-
-	/**
-	 * Members and clients may use any name. The {@link CrossSiteFilter} refuses the
-	 * WebSocket connections of pages.
-	 */
-	@Override
-	protected boolean shouldNotFilter(HttpServletRequest request) {
-		return this.transport.matches(request);
 	}
 
 	@Override

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.sample.config.store.FullState;
 import jakarta.servlet.Filter;
 
@@ -31,13 +30,12 @@ import org.springframework.security.web.util.matcher.AnyRequestMatcher;
 class OpenAccessConfiguration {
 
 	@Bean
-	SecurityFilterChain openAccess(Environment environment, VrProperties vr, Refusals refusals, VrOperations operations,
+	SecurityFilterChain openAccess(Environment environment, Refusals refusals, VrOperations operations,
 			FullState fullState, Permissions permissions) {
 		List<Filter> filters = new ArrayList<>();
 		filters.add(new SecurityHeaders());
 		if (AccessMode.of(environment) == AccessMode.LOCAL) {
-			filters.add(new LocalHostFilter(new Placement(environment).hosts(),
-					new TransportMatcher(vr.transport().path()), refusals));
+			filters.add(new LocalHostFilter(new Placement(environment).hosts(), refusals));
 		}
 		filters.add(new CrossSiteFilter(refusals));
 		filters.add(new AnonymousAuthenticationFilter("open-access", "anonymous",

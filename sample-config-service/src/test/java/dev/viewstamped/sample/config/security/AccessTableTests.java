@@ -130,8 +130,6 @@ class AccessTableTests {
 			GET    | /vr-console                                     | -                             | 302
 			GET    | /vr-console/                                    | -                             | 200
 			GET    | /vr-console/settings.json                       | -                             | 200
-			GET    | /vr/peer                                        | -                             | 400
-			GET    | /vr/client                                      | -                             | 400
 			GET    | /error                                          | -                             | 500
 			GET    | /webjars/none.js                                | -                             | 404
 			"""
@@ -213,7 +211,7 @@ class AccessTableTests {
 		context.getBeansOfType(AbstractUrlHandlerMapping.class)
 			.values()
 			.forEach((mapping) -> mapping.getHandlerMap().keySet().forEach((pattern) -> mapped.add("* " + pattern)));
-		assertThat(mapped).contains("* /vr/peer", "GET /actuator/vr", "GET /api/v1/session");
+		assertThat(mapped).contains("GET /actuator/vr", "GET /api/v1/session");
 		assertThat(mapped).filteredOn((endpoint) -> TABLE.stream().noneMatch((row) -> row.covers(endpoint))).isEmpty();
 	}
 

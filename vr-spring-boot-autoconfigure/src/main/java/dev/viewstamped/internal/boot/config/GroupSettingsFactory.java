@@ -7,12 +7,14 @@ import java.util.Set;
 import java.util.UUID;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.autoconfigure.VrDiscovery;
 import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.runtime.DiscoverySettings;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
 import dev.viewstamped.internal.support.StartupException;
@@ -24,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
+import org.springframework.web.context.WebApplicationContext;
 
 /**
  * Decides from the properties whether this application is a client, a member of the
@@ -59,7 +64,46 @@ public final class GroupSettingsFactory {
 	}
 
 	/**
-	 * Create the settings.
+	 * Create the settings of an application that may use discovery. As elsewhere in
+	 * Spring Boot, a bean with connection details takes precedence.
+	 * @throws StartupException if the properties cannot work in this application
+	 */
+	public GroupSettings create(ApplicationContext context) {
+		boolean servletApplication = context instanceof WebApplicationContext;
+		DiscoverySource source = this.settings.fromProperties() ? DiscoverySource.find(this.properties,
+				this.environment, context.getBeanProvider(VrDiscovery.class).getIfAvailable()) : null;
+		if (source == null) {
+			return create(servletApplication);
+		}
+		MemberAddresses addresses = this.settings.discoveredAddresses(source.sharedName());
+		if (this.properties.mode() == Mode.CLIENT) {
+			return settings(TransportSettings.NO_MEMBER, 0, addresses, null, source.settings());
+		}
+		if (servletApplication && isMock((WebApplicationContext) context)) {
+			logger.info("Discovery is off, because a test with a mock web environment has no port");
+			return create(true);
+		}
+		checkWeb("a replica that uses discovery", servletApplication);
+		if (SecretCheck.isLocalOnly(this.properties.transport())) {
+			throw StartupException.ofProperty("vr.transport.secret", null,
+					"with discovery, any process that can reach an instance's port could join the group, and read and change all data",
+					SecretCheck.REMEDY);
+		}
+		return settings(TransportSettings.NO_MEMBER, 0, addresses,
+				replica(this.settings.discoveringReplica(this.processId), null), source.settings());
+	}
+
+	/**
+	 * The lack of an embedded server proves nothing, because a WAR file has none either.
+	 */
+	private static boolean isMock(WebApplicationContext context) {
+		String mock = "org.springframework.mock.web.MockServletContext";
+		return ClassUtils.isPresent(mock, context.getClassLoader())
+				&& ClassUtils.resolveClassName(mock, context.getClassLoader()).isInstance(context.getServletContext());
+	}
+
+	/**
+	 * Create the settings of an application with configured addresses.
 	 * @param servletApplication whether the application is a servlet web application
 	 * @throws StartupException if the properties cannot work in this application
 	 */
@@ -184,12 +228,17 @@ public final class GroupSettingsFactory {
 
 	private GroupSettings settings(int memberId, int memberCount, MemberAddresses addresses,
 			@Nullable LocalReplica replica) {
+		return settings(memberId, memberCount, addresses, replica, null);
+	}
+
+	private GroupSettings settings(int memberId, int memberCount, MemberAddresses addresses,
+			@Nullable LocalReplica replica, @Nullable DiscoverySettings discovery) {
 		VrProperties.Timing timing = this.properties.timing();
 		VrProperties.Limits.StateShares shares = this.properties.limits().stateShares();
 		return new GroupSettings(this.settings.client(), this.settings.transport(memberId, memberCount, this.processId),
 				addresses, this.settings.links(), timing.requestTimeout(), timing.viewChangeTimeout(),
 				StandardLayout.of(shares.sessions(), shares.outbox(), shares.timers()),
-				this.properties.limits().parked(), this.heap, replica);
+				this.properties.limits().parked(), this.heap, replica, discovery);
 	}
 
 	private void checkWeb(String what, boolean servletApplication) {

@@ -25,6 +25,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Advice;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackupSource;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
@@ -189,6 +190,31 @@ class NodeSettings {
 	 */
 	MemberAddresses noAddresses() {
 		return addresses(List::of);
+	}
+
+	/**
+	 * Return an empty address list, for a process that discovers all addresses.
+	 */
+	MemberAddresses discoveredAddresses(@Nullable String sharedName) {
+		return new ConnectionAddresses(List::of, sslBundle() != null, path()) {
+
+			@Override
+			public @Nullable String sharedName() {
+				return sharedName;
+			}
+
+		};
+	}
+
+	/**
+	 * Return the options for a replica that has yet to discover its group and its
+	 * address.
+	 */
+	ReplicaOptions discoveringReplica(UUID processId) {
+		VrProperties.Discovery discovery = this.properties.discovery();
+		return replica(List.of(new Member(0, "")), 0, processId, this.properties.bootstrap() == Bootstrap.AUTO)
+			.withBackup(backup())
+			.withAutopilot(new AutopilotOptions(discovery.members(), discovery.replaceAfter().toNanos()));
 	}
 
 	/**

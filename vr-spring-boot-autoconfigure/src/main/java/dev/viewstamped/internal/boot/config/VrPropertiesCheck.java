@@ -105,6 +105,7 @@ public final class VrPropertiesCheck {
 		checkRange("vr.embedded.replicas", this.properties.embedded().replicas(), 0, Integer.MAX_VALUE,
 				"Use 0 for no embedded replicas, or an odd number such as 3.");
 		checkGroups(this.properties.groups());
+		checkDiscovery(this.properties.discovery());
 		if (this.properties.group() != null && this.properties.group().isBlank()) {
 			throw StartupException.ofProperty("vr.group", this.properties.group(), "the name is empty",
 					"Give the group a name, or remove the property to use the application name.");
@@ -118,6 +119,18 @@ public final class VrPropertiesCheck {
 		checkBackup(this.properties.backup());
 		checkSoak(this.properties.upgrade());
 		checkTransport(this.properties.transport(), sslBundles);
+	}
+
+	private static void checkDiscovery(VrProperties.Discovery discovery) {
+		if (!List.of(3, 5, 7).contains(discovery.members())) {
+			throw StartupException.ofProperty("vr.discovery.members", discovery.members(),
+					"the number of instances that vote must be 3, 5 or 7",
+					"Use one of these. To start with fewer instances, set 'vr.discovery.min-instances'.");
+		}
+		if (discovery.minInstances() != null) {
+			checkRange("vr.discovery.min-instances", discovery.minInstances(), 1, Integer.MAX_VALUE, NUMBER_ACTION);
+		}
+		checkRange("vr.discovery.replace-after", discovery.replaceAfter(), MIN_DURATION, MAX_DURATION, DURATION_ACTION);
 	}
 
 	private void checkGroups(VrProperties.Groups groups) {

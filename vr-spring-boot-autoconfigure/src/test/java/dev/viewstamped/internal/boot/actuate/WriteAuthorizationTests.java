@@ -155,9 +155,7 @@ class WriteAuthorizationTests {
 
 		@Bean
 		SecurityFilterChain rules(HttpSecurity http) {
-			return http
-				.authorizeHttpRequests(
-						(requests) -> requests.requestMatchers("/vr/**").permitAll().anyRequest().authenticated())
+			return http.authorizeHttpRequests((requests) -> requests.anyRequest().authenticated())
 				.httpBasic(Customizer.withDefaults())
 				.csrf(AbstractHttpConfigurer::disable)
 				.build();

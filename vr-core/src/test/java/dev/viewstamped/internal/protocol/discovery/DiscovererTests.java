@@ -1,0 +1,191 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupAge;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link Discoverer}.
+ */
+class DiscovererTests {
+
+	private static final UUID OLD = GroupAge.stamp(new UUID(9, -1), 1000);
+
+	private static final UUID YOUNG = GroupAge.stamp(new UUID(1, 0), 2000);
+
+	private final Map<String, Discoverer> instances = new TreeMap<>();
+
+	private final Map<String, ProbeResult> others = new TreeMap<>();
+
+	private final Map<String, List<String>> ownAnswers = new TreeMap<>();
+
+	private final Map<String, Decision> decisions = new TreeMap<>();
+
+	private @Nullable ReplicaReport report;
+
+	private long nowNanos;
+
+	@Test
+	void lowestAddressesFormTheGroupAfterSomeSeconds() {
+		start("d", "c", "b", "a");
+		run(3);
+		assertWaits("a", true, Reason.UNSETTLED, "a", "b", "c", "d");
+		run(2);
+		assertThat(this.decisions.get("b")).isEqualTo(new Decision.Form(
+				new Configuration(0, List.of(new Member(0, "a"), new Member(1, "b"), new Member(2, "c"))), 1));
+		assertWaits("d", true, Reason.OTHERS_FORM, "a", "b", "c");
+	}
+
+	@Test
+	void olderReleaseNeitherCountsNorBlocks() {
+		start("a", "b");
+		this.others.put("x", new ProbeResult.OlderRelease());
+		run(10);
+		assertThat(this.decisions.get("a"))
+			.isEqualTo(new Decision.Wait(new Discovering(true, Reason.TOO_FEW, List.of("a", "b"), 3)));
+		start("c");
+		run(5);
+		assertThat(this.decisions.get("a")).isInstanceOf(Decision.Form.class);
+	}
+
+	@Test
+	void silentAddressBlocksAndMayHideGroup() {
+		start("a", "b", "c");
+		this.others.put("x", new ProbeResult.Unknown("no answer", false));
+		run(10);
+		assertWaits("a", false, Reason.BLOCKED, "x (no answer)");
+	}
+
+	@Test
+	void participantWithAnotherAnswerBlocks() {
+		start("a", "b", "c", "d");
+		this.ownAnswers.put("c", List.of("a", "b", "c"));
+		run(10);
+		assertWaits("a", true, Reason.UNSETTLED, "c");
+	}
+
+	@Test
+	void instanceThatHasHadStateBlocks() {
+		start("d");
+		this.instances.values().forEach(Discoverer::onState);
+		start("a", "b", "c");
+		run(10);
+		assertWaits("a", true, Reason.REFUSED, "d");
+	}
+
+	@Test
+	void instanceJoinsTheGroupThatTakesPrecedenceAndFollowsItsSuccessor() {
+		start("a");
+		answer("x", group(OLD, true));
+		answer("y", group(YOUNG, true));
+		run(1);
+		assertThat(this.decisions.get("a")).isEqualTo(new Decision.Join(OLD, List.of("x")));
+		answer("y", group(YOUNG, true, OLD));
+		run(6);
+		assertThat(this.decisions.get("a")).isEqualTo(new Decision.Join(YOUNG, List.of("y")));
+	}
+
+	@Test
+	void exactlyOneOfTwoGroupsYields() {
+		assertYields(group(OLD, true), group(YOUNG, false, OLD), Condition.Yielded.Reason.PREDECESSOR);
+		assertYields(group(OLD, false), group(YOUNG, true), Condition.Yielded.Reason.NO_QUORUM);
+		assertYields(group(YOUNG, true), group(OLD, true), Condition.Yielded.Reason.YOUNGER);
+		assertYields(group(YOUNG, false), group(OLD, false), Condition.Yielded.Reason.YOUNGER);
+		assertYields(group(OLD, true), group(GroupAge.stamp(YOUNG, 1000), true), Condition.Yielded.Reason.YOUNGER);
+	}
+
+	@Test
+	void onlyLastingLossOfTheQuorumMakesTheOlderGroupYield() {
+		start("a");
+		answer("y", group(YOUNG, true));
+		for (int reachable : new int[] { 1, 2, 1 }) {
+			this.report = member(OLD, reachable);
+			run(4);
+		}
+		assertThat(this.decisions).isEmpty();
+		run(2);
+		assertThat(this.decisions.get("a")).isInstanceOf(Decision.Yield.class);
+	}
+
+	@Test
+	void memberKeepsItsStateUntilItsGroupServesWithoutIt() {
+		start("a");
+		this.report = member(OLD, 1);
+		run(60);
+		answer("x", group(OLD, false));
+		run(60);
+		answer("x", new GroupSummary(OLD, List.of(), 1, false, List.of(), true, false));
+		run(60);
+		assertThat(this.decisions).isEmpty();
+		answer("x", group(OLD, true));
+		run(6);
+		assertThat(this.decisions.get("a")).isEqualTo(new Decision.Join(OLD, List.of("x")));
+	}
+
+	@Test
+	void healthyGroupProbesOnlyOtherAddresses() {
+		assertThat(new Discoverer(3, 3).targets(List.of("a", "b", "x"), member(OLD, 2))).containsExactly("x");
+	}
+
+	private void start(String... addresses) {
+		List.of(addresses).forEach((address) -> this.instances.put(address, new Discoverer(3, 3)));
+	}
+
+	private void answer(String address, GroupSummary group) {
+		this.others.put(address, new ProbeResult.InGroup(address, group));
+	}
+
+	private void run(int seconds) {
+		for (int i = 0; i < seconds; i++) {
+			this.nowNanos += 1_000_000_000L;
+			Map<String, ProbeResult> results = new TreeMap<>(this.others);
+			this.instances.forEach((address, it) -> results.put(address, it.answer(address, this.report)));
+			this.instances.forEach((address, it) -> {
+				List<String> answer = this.ownAnswers.getOrDefault(address, List.copyOf(results.keySet()));
+				Decision decision = it.decide(new Round(answer, null, address, results), this.report, true,
+						this.nowNanos);
+				if (decision != null) {
+					this.decisions.put(address, decision);
+				}
+			});
+		}
+	}
+
+	private void assertWaits(String address, boolean noGroup, Reason reason, String... subjects) {
+		assertThat(this.decisions.get(address))
+			.isEqualTo(new Decision.Wait(new Discovering(noGroup, reason, List.of(subjects))));
+	}
+
+	private static void assertYields(GroupSummary loser, GroupSummary winner, Condition.Yielded.Reason reason) {
+		assertThat(loser.yieldsTo(winner)).isEqualTo(reason);
+		assertThat(winner.yieldsTo(loser)).isNull();
+	}
+
+	private static GroupSummary group(UUID id, boolean hasQuorum, UUID... predecessors) {
+		return new GroupSummary(id, List.of(predecessors), 1, true, List.of(), hasQuorum, false);
+	}
+
+	private static ReplicaReport member(UUID groupId, int reachable) {
+		return new ReplicaReport(groupId, 0, Role.PRIMARY, Status.NORMAL, 0, 0, 1, 1, 1,
+				new Configuration(0, List.of(new Member(0, "a"), new Member(1, "b"))), new QuorumReport(2, reachable),
+				null, List.of(), ReplicaStatistics.NONE, true);
+	}
+
+}

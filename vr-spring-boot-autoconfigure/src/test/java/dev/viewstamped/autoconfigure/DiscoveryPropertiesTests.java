@@ -1,0 +1,60 @@
+package dev.viewstamped.autoconfigure;
+
+import java.time.Duration;
+
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.internal.support.StartupException;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the {@code vr.discovery} properties.
+ */
+class DiscoveryPropertiesTests {
+
+	private final WebApplicationContextRunner runner = new WebApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+		.withPropertyValues("vr.discovery.dns=shop.invalid");
+
+	@ParameterizedTest
+	@ValueSource(strings = { "vr.members=a:1", "vr.join=a:1", "vr.member-id=0", "vr.mode=witness", "vr.groups.number=1",
+			"vr.embedded.groups=2", "vr.discovery.members=4", "vr.discovery.min-instances=0",
+			"vr.discovery.replace-after=10ms", "vr.discovery.dns=a,b", "vr.discovery.dns=http://a",
+			"vr.discovery.dns=a:70000" })
+	void startFailsWithPropertyAndValue(String setting) {
+		this.runner.withPropertyValues(setting)
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.isInstanceOf(StartupException.class)
+				.hasMessageStartingWith("Property '" + setting.replace("=", "' has the value '")));
+	}
+
+	@Test
+	void replicaNeedsSecret() {
+		this.runner.withInitializer((context) -> context.setServletContext(null))
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageStartingWith("Property 'vr.transport.secret' is not set"));
+	}
+
+	@Test
+	void nameNeedsPortIfTheServersIsRandom() {
+		this.runner.withPropertyValues("vr.mode=client", "server.port=0")
+			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("use name:port"));
+	}
+
+	@Test
+	void mockWebEnvironmentRunsGroupOfOne() {
+		this.runner.run((context) -> Awaitility.await()
+			.atMost(Duration.ofMinutes(1))
+			.until(() -> context.getBean(GroupMonitor.class).status().available()));
+	}
+
+}

@@ -1,0 +1,279 @@
+package dev.viewstamped.autoconfigure;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.viewstamped.FreePorts;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Append;
+import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Application;
+import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Read;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.status.TimelineEvent;
+import dev.viewstamped.internal.transport.KeyStores;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.Assert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Integration tests in which applications with real web servers find each other by
+ * discovery.
+ */
+@Tag("slow")
+@Timeout(240)
+class DiscoveryTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+	private static final String ALONE = "--vr.discovery.min-instances=1";
+
+	private static final String DURABLE = "--vr.storage.mode=durable";
+
+	private final Map<Integer, ConfigurableApplicationContext> running = new HashMap<>();
+
+	/** The instances that the lookup of each instance returns. */
+	private volatile IntFunction<List<Integer>> answers = (index) -> List.of(0, 1, 2);
+
+	@TempDir
+	private Path directory;
+
+	private int firstPort;
+
+	@BeforeEach
+	void findPorts() throws IOException {
+		this.firstPort = FreePorts.find(17_500, 6);
+	}
+
+	@AfterEach
+	void killAll() {
+		List.copyOf(this.running.keySet()).forEach(this::kill);
+	}
+
+	@Test
+	void groupFormsOnceEveryAddressHasAnsweredAndFurtherInstancesJoin() throws IOException {
+		String[] paths = { "--server.servlet.context-path=/shop", "--spring.mvc.servlet.path=/app" };
+		this.answers = (index) -> List.of(0, 1, 2, 3, 4);
+		IntStream.range(0, 4).forEach((index) -> start(index, paths));
+		awaitCondition(0, "Waiting for " + address(4) + " (connection refused)");
+		HttpServer olderRelease = HttpServer.create(new InetSocketAddress("127.0.0.1", this.firstPort + 4), 0);
+		olderRelease.start();
+		try {
+			assertThat(append(3, "a")).isEqualTo("a");
+			assertThat(replica(3).configuration().members()).hasSize(3);
+			start(5, paths[0], paths[1], "--vr.mode=client");
+			assertThat(append(5, "b")).isEqualTo("ab");
+		}
+		finally {
+			olderRelease.stop(0);
+		}
+	}
+
+	@Test
+	@Tag("thorough")
+	void youngerGroupYieldsAlthoughOnlyTheOlderOneDiscoversIt() {
+		this.answers = List::of;
+		start(1, ALONE);
+		append(1, "older");
+		start(0, ALONE);
+		append(0, "younger");
+		this.answers = (index) -> (index == 1) ? List.of(0, 1) : List.of(0);
+		awaitCondition(0, "at " + address(1) + ", because it is younger");
+		assertThatExceptionOfType(ReplicaUnavailableException.class)
+			.isThrownBy(() -> group(0).operations().query(new Read(), ReadOptions.stale()));
+		assertThat(group(0).replica().captureState(0).join()).isPresent();
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(List.of(0, 1))
+				.allSatisfy((index) -> assertThat(group(index).node().timeline()).extracting(TimelineEvent::type)
+					.contains(TimelineEvent.Type.OTHER_GROUP)));
+		group(0).node().repair();
+		assertThat(append(0, "!")).isEqualTo("older!");
+	}
+
+	/**
+	 * The missing backup holds the first founders in the bootstrap protocol.
+	 */
+	@Test
+	@Tag("thorough")
+	void foundersAreChosenAgainIfOneDiesBeforeTheGroupForms() {
+		start(0, "--vr.restore.from=" + this.directory.resolve("missing"));
+		start(1, DURABLE);
+		start(2, DURABLE);
+		awaitCondition(1, "Member 0 cannot use its backup");
+		kill(0);
+		this.answers = (index) -> List.of(1, 2, 3);
+		start(3, DURABLE);
+		assertThat(append(1, "a")).isEqualTo("a");
+		assertThat(replica(1).memberId()).isZero();
+	}
+
+	@Test
+	@Tag("thorough")
+	void firstGroupRestoresBackup() throws IOException {
+		Path backup = this.directory.resolve("backup");
+		this.answers = List::of;
+		start(4, ALONE);
+		append(4, "a");
+		HttpURLConnection download = (HttpURLConnection) URI.create("http://" + address(4) + "/vr/operator/backup")
+			.toURL()
+			.openConnection();
+		download.setRequestMethod("POST");
+		download.setRequestProperty("VR-Secret", "hush-hush-hush-hush");
+		try (InputStream in = download.getInputStream()) {
+			Files.copy(in, backup);
+		}
+		kill(4);
+		this.answers = (index) -> List.of(0, 1, 2, 3);
+		IntStream.range(0, 4).forEach((index) -> start(index, "--vr.restore.from=" + backup));
+		assertThat(append(3, "b")).isEqualTo("ab");
+	}
+
+	@Test
+	@Tag("thorough")
+	void durableMembersResumeWithoutLookupAndOneThatHasMovedWaitsForThem() {
+		IntStream.range(0, 3).forEach((index) -> start(index, DURABLE));
+		IntStream.range(0, 3).forEach((index) -> append(index, "a"));
+		killAll();
+		this.answers = (index) -> {
+			Assert.state(index == 3, "The registry is down");
+			return List.of(0, 1, 3);
+		};
+		start(3, DURABLE, ALONE, "--vr.storage.directory=" + this.directory.resolve("2"));
+		start(0, DURABLE);
+		awaitCondition(3, "holds the state of the member at " + address(2));
+		start(1, DURABLE);
+		assertThat(append(3, "b")).isEqualTo("aaab");
+	}
+
+	@Test
+	@Tag("thorough")
+	void memberWhosePeersAreAllGoneFindsTheGroupAgain() {
+		String quick = "--vr.discovery.replace-after=1s";
+		IntStream.range(0, 3).forEach((index) -> start(index, DURABLE, quick));
+		append(0, "a");
+		for (int old = 0; old < 3; old++) {
+			int added = old + 3;
+			this.answers = (index) -> List.of(0, 1, 2, 3, 4, 5);
+			start(added, quick);
+			append(added, "b");
+			kill(old);
+			Awaitility.await()
+				.atMost(TIMEOUT)
+				.until(() -> replica(added).available()
+						&& replica(added).configuration().contains(replica(added).memberId()));
+		}
+		start(0, DURABLE);
+		assertThat(append(0, "c")).isEqualTo("abbbc");
+		assertThat(replica(0).memberId()).isGreaterThan(5);
+	}
+
+	@Test
+	@Tag("thorough")
+	void conditionsNameInstancesWithOtherSettings() {
+		start(0);
+		start(1, "--vr.transport.secret=another-secret-than-that");
+		start(2, "--vr.group=other");
+		awaitCondition(0,
+				address(1) + " (has a different vr.transport.secret), " + address(2) + " (has a different vr.group)");
+		this.answers = (index) -> List.of(0, 3);
+		start(3, "--vr.bootstrap=never");
+		awaitCondition(0, "a new group is refused by " + address(3));
+	}
+
+	/**
+	 * The certificate is for {@code localhost}, and discovery connects to an IP address.
+	 */
+	@Test
+	@Tag("thorough")
+	void certificateNeedsOnlyTheDnsName() throws Exception {
+		Path keys = this.directory.resolve("keys.p12");
+		KeyStores.create("shop", keys);
+		List<String> args = new ArrayList<>(
+				List.of(ALONE, "--server.ssl.bundle=tls", "--vr.discovery.dns=localhost:" + this.firstPort));
+		for (String store : List.of("keystore", "truststore")) {
+			args.add("--spring.ssl.bundle.jks.tls." + store + ".location=" + keys);
+			args.add("--spring.ssl.bundle.jks.tls." + store + ".password=" + KeyStores.PASSWORD);
+		}
+		this.running.put(0, application(0).run(args.toArray(String[]::new)));
+		append(0, "a");
+		args.add("--vr.address=" + address(1));
+		this.running.put(1, application(1).run(args.toArray(String[]::new)));
+		assertThat(append(1, "b")).isEqualTo("ab");
+	}
+
+	private String append(int index, String text) {
+		return Awaitility.await()
+			.atMost(TIMEOUT)
+			.ignoreExceptionsInstanceOf(ReplicaUnavailableException.class)
+			.until(() -> group(index).node().report().isAvailable()
+					? group(index).operations().execute(new Append(text)) : "", (result) -> !result.isEmpty());
+	}
+
+	private void awaitCondition(int index, String text) {
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(String.valueOf(group(index).node().report().condition())).contains(text));
+	}
+
+	private ReplicaReport replica(int index) {
+		return Objects.requireNonNull(group(index).node().report().replica());
+	}
+
+	private ReplicaGroup group(int index) {
+		return Objects.requireNonNull(this.running.get(index)).getBean(ReplicaGroup.class);
+	}
+
+	private String address(int index) {
+		return "127.0.0.1:" + (this.firstPort + index);
+	}
+
+	private void start(int index, String... args) {
+		VrDiscovery discovery = () -> this.answers.apply(index).stream().map(this::address).toList();
+		this.running.put(index,
+				application(index)
+					.initializers((context) -> context.getBeanFactory().registerSingleton("discovery", discovery))
+					.run(args));
+	}
+
+	private SpringApplicationBuilder application(int index) {
+		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.SERVLET)
+			.properties("spring.main.banner-mode=off", "server.shutdown=immediate",
+					"server.port=" + (this.firstPort + index), "vr.transport.secret=hush-hush-hush-hush",
+					"vr.timing.request-timeout=30s",
+					"vr.storage.directory=" + this.directory.resolve(String.valueOf(index)));
+	}
+
+	private void kill(int index) {
+		group(index).kill();
+		this.running.remove(index).close();
+	}
+
+}

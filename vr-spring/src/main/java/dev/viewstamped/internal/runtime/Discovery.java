@@ -1,0 +1,232 @@
+package dev.viewstamped.internal.runtime;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.protocol.discovery.Decision;
+import dev.viewstamped.internal.protocol.discovery.Discoverer;
+import dev.viewstamped.internal.protocol.discovery.GroupSummary;
+import dev.viewstamped.internal.protocol.discovery.ProbeResult;
+import dev.viewstamped.internal.protocol.discovery.Round;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.status.NodeWatch;
+import dev.viewstamped.internal.status.Timeline;
+import dev.viewstamped.internal.status.TimelineEvent;
+import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.thread.Worker;
+import dev.viewstamped.internal.transport.Probes;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Does the I/O for a replica's {@link Discoverer}. Its thread looks up and probes the
+ * addresses, the event loop decides on each round, and the web server's threads answer
+ * the probes of others. The monitor of this object guards the discoverer, and is never
+ * held during I/O.
+ */
+final class Discovery {
+
+	static final Duration SEARCH_INTERVAL = Duration.ofMillis(500);
+
+	/** The interval at a replica with state, which only watches for a second group. */
+	private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
+
+	private static final int MAX_PARALLEL_PROBES = 32;
+
+	private static final Log logger = NonBlockingLog.of(Discovery.class);
+
+	private final DiscoverySettings settings;
+
+	private final boolean mayBootstrap;
+
+	private final Discoverer discoverer;
+
+	private final AddressLookup lookup;
+
+	private final Probes probes;
+
+	private final Supplier<NodeReport> reports;
+
+	private final Mailbox mailbox;
+
+	private final Timeline timeline;
+
+	private final Worker worker;
+
+	private final ThreadPoolExecutor probers;
+
+	/** The other groups that the latest round has found. */
+	private Set<UUID> otherGroups = Set.of();
+
+	private volatile String ownAddress;
+
+	private volatile boolean started;
+
+	Discovery(DiscoverySettings settings, ReplicaOptions options, Probes probes, Supplier<NodeReport> reports,
+			Mailbox mailbox, Timeline timeline, GroupThreads threads) {
+		this.settings = settings;
+		this.mayBootstrap = options.mayBootstrap();
+		this.discoverer = new Discoverer(Objects.requireNonNull(options.autopilot()).members(),
+				settings.minInstances());
+		this.lookup = new AddressLookup(settings.lookup());
+		this.probes = probes;
+		this.reports = reports;
+		this.mailbox = mailbox;
+		this.timeline = timeline;
+		this.worker = new Worker(threads, "discovery");
+		this.probers = threads.fixedPool("discovery", MAX_PARALLEL_PROBES);
+		this.probers.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+		this.ownAddress = Objects.requireNonNullElse(settings.address(), "");
+	}
+
+	/**
+	 * Return the address of this instance, which is empty until it is known, and then
+	 * never changes.
+	 */
+	String ownAddress() {
+		return this.ownAddress;
+	}
+
+	/**
+	 * Adopt the address of the member on disk if it still leads here. This needs no
+	 * lookup, so a durable group restarts while DNS is down.
+	 * @return whether this instance can resume as that member
+	 */
+	boolean resumeAs(UUID groupId, Member stored) {
+		if (this.ownAddress.isEmpty() && this.settings.isOwn().test(stored.address())) {
+			this.ownAddress = stored.address();
+		}
+		if (this.ownAddress.equals(stored.address())) {
+			return true;
+		}
+		synchronized (this) {
+			this.discoverer.onMoved(groupId, stored.address());
+		}
+		return false;
+	}
+
+	/**
+	 * Start probing and answering, once the first report shows what the disk holds.
+	 */
+	synchronized void start(boolean hadState) {
+		if (hadState) {
+			this.discoverer.onState();
+		}
+		this.started = true;
+		this.worker.startRepeating(() -> {
+			this.mailbox.put(round());
+			LockSupport.parkNanos((hasState() ? WATCH_INTERVAL : SEARCH_INTERVAL).toNanos());
+			return Duration.ZERO;
+		});
+	}
+
+	/**
+	 * Stop probing. Probes are still answered.
+	 */
+	void stop() {
+		this.worker.stop();
+		this.probers.shutdownNow();
+	}
+
+	synchronized void onLeft() {
+		this.discoverer.onLeft();
+		this.worker.unpark();
+	}
+
+	Probes.Response answer(String request) {
+		return this.started ? this.probes.answer(request, this::answerTo)
+				: new Probes.Response(Probes.Response.STARTING);
+	}
+
+	private synchronized ProbeResult answerTo(String caller) {
+		if (!caller.isEmpty()) {
+			this.discoverer.onProbedBy(caller);
+		}
+		return this.discoverer.answer(this.ownAddress, replica());
+	}
+
+	private LoopEvent.Discovered round() throws InterruptedException {
+		List<String> answer = this.lookup.addresses();
+		if (this.ownAddress.isEmpty()) {
+			this.ownAddress = answer.stream().sorted().filter(this.settings.isOwn()).findFirst().orElse("");
+		}
+		boolean hasState = hasState();
+		Round round = new Round(answer, this.lookup.problem(), this.ownAddress,
+				probe(targets(answer), hasState ? this.ownAddress : ""));
+		boolean groupExists = hasState || !round.groups().values().stream().allMatch(GroupSummary::stopped);
+		return new LoopEvent.Discovered(round, this.mayBootstrap && !groupExists
+				&& this.settings.guards().stream().allMatch(BootstrapGuard::mayBootstrap));
+	}
+
+	private synchronized Set<String> targets(List<String> answer) {
+		return this.discoverer.targets(answer, replica());
+	}
+
+	private Map<String, ProbeResult> probe(Set<String> targets, String caller) throws InterruptedException {
+		Map<String, Future<ProbeResult>> pending = new HashMap<>();
+		targets.forEach((target) -> pending.put(target, this.probers.submit(() -> this.probes.ask(target, caller))));
+		Map<String, ProbeResult> results = new HashMap<>();
+		for (Map.Entry<String, Future<ProbeResult>> probe : pending.entrySet()) {
+			try {
+				results.put(probe.getKey(), probe.getValue().get());
+			}
+			catch (ExecutionException ex) {
+				results.put(probe.getKey(), new ProbeResult.Unknown(String.valueOf(ex.getCause()), false));
+			}
+		}
+		return results;
+	}
+
+	/**
+	 * Decide on a round. Called on the event loop.
+	 */
+	synchronized @Nullable Decision decide(LoopEvent.Discovered event, long nowNanos) {
+		ReplicaReport replica = replica();
+		if (replica != null && hasState()) {
+			reportOtherGroups(event.round(), replica);
+		}
+		return this.discoverer.decide(event.round(), replica, event.mayBootstrap(), nowNanos);
+	}
+
+	private void reportOtherGroups(Round round, ReplicaReport replica) {
+		Set<UUID> found = new HashSet<>(round.groups().keySet());
+		found.remove(replica.groupId());
+		for (UUID other : found) {
+			if (!this.otherGroups.contains(other)) {
+				String message = "Found another group of the same name: group %s at %s. This is group %s. One of them yields, and keeps its state for the operator"
+					.formatted(Header.format(other), String.join(", ", round.addressesOf(other)),
+							Header.format(replica.groupId()));
+				logger.error(NodeWatch.name(this.reports.get()) + ": " + message);
+				this.timeline.add(TimelineEvent.Type.OTHER_GROUP, replica, message + ".");
+			}
+		}
+		this.otherGroups = found;
+	}
+
+	private boolean hasState() {
+		ReplicaReport replica = replica();
+		return replica != null && GroupSummary.of(replica) != null;
+	}
+
+	private @Nullable ReplicaReport replica() {
+		ReplicaReport replica = this.reports.get().replica();
+		return (replica != null && replica.memberId() != MemberLookup.NONE) ? replica : null;
+	}
+
+}

@@ -1,0 +1,25 @@
+package dev.viewstamped.internal.runtime;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Settings of a process that finds its group by discovery.
+ *
+ * @param lookup returns the addresses of all instances as host:port, and may block
+ * @param address the configured address of this instance, if any
+ * @param isOwn whether an address leads to this instance's port
+ * @param minInstances how many instances must take part in forming the first group
+ * @param guards the guards that can prevent a new group
+ */
+public record DiscoverySettings(Callable<List<String>> lookup, @Nullable String address, Predicate<String> isOwn,
+		int minInstances, List<BootstrapGuard> guards) {
+
+	public DiscoverySettings withGuards(List<BootstrapGuard> newGuards) {
+		return new DiscoverySettings(this.lookup, this.address, this.isOwn, this.minInstances, newGuards);
+	}
+
+}

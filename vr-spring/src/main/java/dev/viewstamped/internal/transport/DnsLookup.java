@@ -1,0 +1,142 @@
+package dev.viewstamped.internal.transport;
+
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.Map;
+
+import javax.naming.CommunicationException;
+import javax.naming.Context;
+import javax.naming.NameNotFoundException;
+import javax.naming.NamingException;
+import javax.naming.OperationNotSupportedException;
+import javax.naming.ServiceUnavailableException;
+import javax.naming.directory.Attribute;
+import javax.naming.directory.DirContext;
+import javax.naming.directory.InitialDirContext;
+
+import org.springframework.util.StringUtils;
+
+/**
+ * Resolves a name to the addresses of all instances. It asks the name servers through the
+ * JDK's JNDI provider, because {@link InetAddress} caches an answer for 30 seconds and a
+ * failure for 10, which only a setting for the whole JVM changes. That provider knows
+ * neither search domains, which this class applies, nor the hosts file, for which it
+ * falls back to {@link InetAddress}.
+ */
+public final class DnsLookup {
+
+	private static final String NDOTS = "ndots:";
+
+	private final Path resolverConfiguration;
+
+	/**
+	 * Create a lookup that uses the name servers and search domains of this machine.
+	 */
+	public DnsLookup() {
+		this(Path.of("/etc/resolv.conf"));
+	}
+
+	DnsLookup(Path resolverConfiguration) {
+		this.resolverConfiguration = resolverConfiguration;
+	}
+
+	/**
+	 * Return the IPv4 addresses of a name, or its IPv6 addresses if it has none, so that
+	 * an instance with both appears once. Blocks.
+	 * @return the addresses as they are written in a URI
+	 */
+	public List<String> resolve(String name) throws IOException {
+		List<InetAddress> found;
+		try {
+			found = query(candidates(name));
+		}
+		catch (NamingException ex) {
+			found = fallBack(name, ex);
+		}
+		boolean ipv4 = found.stream().anyMatch(Inet4Address.class::isInstance);
+		return found.stream()
+			.filter((address) -> !ipv4 || address instanceof Inet4Address)
+			.map((address) -> ipv4 ? address.getHostAddress() : "[" + address.getHostAddress() + "]")
+			.toList();
+	}
+
+	private static List<InetAddress> fallBack(String name, NamingException failure) throws IOException {
+		try {
+			return List.of(InetAddress.getAllByName(name));
+		}
+		catch (UnknownHostException ex) {
+			throw new IOException("'" + name + "' does not resolve (" + ((failure instanceof CommunicationException)
+					? "no name server answers" : failure.getExplanation()) + ")", failure);
+		}
+	}
+
+	/**
+	 * Return the names to try, in the order of resolv.conf(5).
+	 */
+	List<String> candidates(String name) throws IOException {
+		if (name.endsWith(".") || !Files.exists(this.resolverConfiguration)) {
+			return List.of(name);
+		}
+		List<String> domains = List.of();
+		int minDots = 1;
+		for (String line : Files.readAllLines(this.resolverConfiguration, StandardCharsets.ISO_8859_1)) {
+			List<String> words = List.of(line.replaceFirst("[#;].*", "").strip().split("\\s+"));
+			if (words.get(0).equals("search") || words.get(0).equals("domain")) {
+				domains = words.subList(1, words.size());
+			}
+			for (String word : words) {
+				if (word.matches(NDOTS + "\\d{1,2}")) {
+					minDots = Integer.parseInt(word.substring(NDOTS.length()));
+				}
+			}
+		}
+		List<String> names = new ArrayList<>();
+		domains.stream().filter((domain) -> !domain.equals(".")).forEach((domain) -> names.add(name + "." + domain));
+		names.add((StringUtils.countOccurrencesOf(name, ".") >= minDots) ? 0 : names.size(), name);
+		return names;
+	}
+
+	private List<InetAddress> query(List<String> names) throws NamingException, UnknownHostException {
+		DirContext context = new InitialDirContext(new Hashtable<>(Map.of(Context.INITIAL_CONTEXT_FACTORY,
+				"com.sun.jndi.dns.DnsContextFactory", "com.sun.jndi.dns.timeout.retries", "2")));
+		try {
+			NamingException failure = new NameNotFoundException("it has no address");
+			for (String name : names) {
+				try {
+					List<InetAddress> found = records(context, name, "A");
+					found = found.isEmpty() ? records(context, name, "AAAA") : found;
+					if (!found.isEmpty()) {
+						return found;
+					}
+				}
+				catch (NameNotFoundException | ServiceUnavailableException | OperationNotSupportedException ex) {
+					// NXDOMAIN, SERVFAIL or REFUSED, which concern only this name
+					failure = ex;
+				}
+			}
+			throw failure;
+		}
+		finally {
+			context.close();
+		}
+	}
+
+	private static List<InetAddress> records(DirContext context, String name, String type)
+			throws NamingException, UnknownHostException {
+		Attribute records = context.getAttributes(name, new String[] { type }).get(type);
+		List<InetAddress> addresses = new ArrayList<>();
+		for (int i = 0; records != null && i < records.size(); i++) {
+			addresses.add(InetAddress.getByName(records.get(i).toString()));
+		}
+		return addresses;
+	}
+
+}

@@ -1,0 +1,187 @@
+package dev.viewstamped.internal.transport;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.function.Function;
+
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.discovery.ProbeResult;
+import dev.viewstamped.internal.transport.websocket.ByteSocket;
+
+/**
+ * Both ends of the HTTP request with which an instance asks an address whether it has a
+ * group. The request is signed with the members' secret and has a nonce. The signature of
+ * the answer covers the request, so an answer can be neither forged nor replayed.
+ * Thread-safe.
+ */
+public final class Probes {
+
+	/** The endpoint, below the transport's path. */
+	public static final String PATH = "/probe";
+
+	/** The request header that holds a probe. */
+	public static final String REQUEST_HEADER = "VR-Probe";
+
+	/** The response header that tells this library's answers from an application's. */
+	public static final String MARK_HEADER = "VR-Transport";
+
+	private static final String REQUEST = "probe";
+
+	private static final String ANSWER = "probe-answer";
+
+	private static final int MAX_BYTES = 1 << 16;
+
+	private final TransportContext context;
+
+	private final TransportSettings settings;
+
+	Probes(TransportContext context) {
+		this.context = context;
+		this.settings = context.settings();
+	}
+
+	/**
+	 * Probe an address, and block for at most the transport's I/O timeout once its host
+	 * is resolved.
+	 * @param caller the address that the other instance should probe in return, or an
+	 * empty string
+	 */
+	public ProbeResult ask(String address, String caller) {
+		URI endpoint = URI.create(this.context.addressBook().addresses().base(address) + PATH);
+		try (OutboundSocket socket = new OutboundSocket(this.context, endpoint)) {
+			this.context.after(this.settings.ioTimeout(), socket::close);
+			try {
+				return exchange(socket.connect((int) this.settings.ioTimeout().toMillis()), endpoint, caller);
+			}
+			catch (IOException | IllegalArgumentException ex) {
+				return new ProbeResult.Unknown(String.valueOf(socket.explain("the probe", ex).getMessage()),
+						ex instanceof ConnectException);
+			}
+		}
+		catch (IOException ex) {
+			return new ProbeResult.Unknown("cannot open a socket: " + ex.getMessage(), false);
+		}
+	}
+
+	private ProbeResult exchange(ByteSocket socket, URI endpoint, String caller) throws IOException {
+		ByteWriter out = new ByteWriter(128);
+		out.writeString(this.settings.group());
+		out.writeString(caller);
+		out.writeBytes(this.context.nonce());
+		byte[] request = out.toByteArray();
+		socket
+			.write(StandardCharsets.US_ASCII.encode("GET %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n%s: %s\r\n\r\n"
+				.formatted(endpoint.getRawPath(), WebSocketUpgrade.host(endpoint), REQUEST_HEADER, Base64.getEncoder()
+					.encodeToString(signed(request, this.settings.secret().sign(REQUEST, request))))));
+		ResponseHead head = ResponseHead.read(socket::read);
+		int status = Integer.parseInt(head.status());
+		if (!head.headers().containsKey(MARK_HEADER)) {
+			return (status < 500) ? new ProbeResult.OlderRelease()
+					: new ProbeResult.Unknown("HTTP status " + status, false);
+		}
+		if (status != Response.OK) {
+			return new ProbeResult.Unknown(Response.describe(status), false);
+		}
+		ByteReader in = new ByteReader(body(socket, head));
+		byte[] answer = in.readBytes();
+		return this.settings.secret().verify(in.readBytes(), ANSWER, request, answer)
+				? ProbeCodec.read(new ByteReader(answer))
+				: new ProbeResult.Unknown(Response.describe(Response.OTHER_SECRET), false);
+	}
+
+	private static byte[] body(ByteSocket socket, ResponseHead head) throws IOException {
+		int length = Integer.parseInt(head.headers().getOrDefault("Content-Length", "-1"));
+		if (length < 0 || length > MAX_BYTES) {
+			throw new IOException("the response has no usable Content-Length");
+		}
+		ByteBuffer body = ByteBuffer.allocate(length);
+		while (body.hasRemaining()) {
+			if (socket.read(body) < 0) {
+				throw new EOFException();
+			}
+		}
+		return body.array();
+	}
+
+	/**
+	 * Answer a probe.
+	 * @param header the value of {@link #REQUEST_HEADER}
+	 * @param instance gets the address of an authenticated caller, which may be empty,
+	 * and returns what this instance has to say
+	 */
+	public Response answer(String header, Function<String, ProbeResult> instance) {
+		try {
+			ByteReader in = new ByteReader(Base64.getDecoder().decode(header));
+			byte[] request = in.readBytes();
+			SharedSecret secret = this.settings.secret().signerOf(in.readBytes(), REQUEST, request);
+			if (secret == null) {
+				return new Response(Response.OTHER_SECRET);
+			}
+			ByteReader fields = new ByteReader(request);
+			if (!fields.readString(MAX_BYTES).equals(this.settings.group())) {
+				return new Response(Response.OTHER_NAME);
+			}
+			String caller = ModelCodec.readAddress(fields);
+			if (!caller.isEmpty()) {
+				// Rejects an address that could not be probed in return
+				this.context.addressBook().addresses().base(caller);
+			}
+			ByteWriter out = new ByteWriter(512);
+			ProbeCodec.write(out, instance.apply(caller));
+			byte[] answer = out.toByteArray();
+			return new Response(Response.OK, signed(answer, secret.sign(ANSWER, request, answer)));
+		}
+		catch (MalformedDataException | IllegalArgumentException ex) {
+			return new Response(Response.MALFORMED);
+		}
+	}
+
+	private static byte[] signed(byte[] payload, byte[] signature) {
+		ByteWriter out = new ByteWriter(payload.length + signature.length);
+		out.writeBytes(payload);
+		out.writeBytes(signature);
+		return out.toByteArray();
+	}
+
+	/**
+	 * The HTTP status and body with which a probe is answered.
+	 */
+	public record Response(int status, byte[] body) {
+
+		public static final int NO_DISCOVERY = 404;
+
+		public static final int STARTING = 503;
+
+		private static final int OK = 200;
+
+		private static final int MALFORMED = 400;
+
+		private static final int OTHER_SECRET = 403;
+
+		private static final int OTHER_NAME = 409;
+
+		public Response(int status) {
+			this(status, new byte[0]);
+		}
+
+		private static String describe(int status) {
+			return switch (status) {
+				case OTHER_SECRET -> "has a different vr.transport.secret";
+				case OTHER_NAME -> "has a different vr.group";
+				case NO_DISCOVERY -> "runs a replica without discovery";
+				case STARTING -> "is starting";
+				default -> "HTTP status " + status;
+			};
+		}
+
+	}
+
+}

@@ -1,0 +1,33 @@
+package dev.viewstamped.internal.transport;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link DnsLookup}. {@code DiscoveryVerification} uses a real name server.
+ */
+class DnsLookupTests {
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			search a.local local,options ndots:5 | shop.x | shop.x.a.local shop.x.local shop.x
+			search a.local                       | shop.x | shop.x shop.x.a.local
+			search a,domain b ;c                 | shop   | shop.b shop
+			search a,options edns0 ndots:0       | shop   | shop shop.a
+			search .                             | shop   | shop
+			search a                             | shop.  | shop.
+			""")
+	void searchDomainsApplyAsInTheSystemResolver(String lines, String name, String expected, @TempDir Path directory)
+			throws IOException {
+		Path file = Files.writeString(directory.resolve("resolv.conf"), lines.replace(',', '\n'));
+		assertThat(new DnsLookup(file).candidates(name)).containsExactly(expected.split(" "));
+	}
+
+}

@@ -1,0 +1,116 @@
+package dev.viewstamped.internal.transport;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.viewstamped.internal.protocol.discovery.GroupSummary;
+import dev.viewstamped.internal.protocol.discovery.ProbeResult;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link Probes}.
+ */
+class ProbesTests {
+
+	private static final ProbeResult ANSWER = new ProbeResult.InGroup("a:1", new GroupSummary(new UUID(1, 2),
+			List.of(new UUID(3, 4)), 5, true, List.of(new Member(6, "b:1")), true, false));
+
+	private final GroupThreads threads = new GroupThreads();
+
+	private final SocketSelector selector = new SocketSelector(new CountedBacklog());
+
+	private final HttpServer server;
+
+	ProbesTests() throws IOException {
+		this.server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+		this.server.start();
+	}
+
+	@AfterEach
+	void close() {
+		this.server.stop(0);
+		this.selector.close();
+		this.threads.close();
+	}
+
+	@Test
+	void answerNeedsAnAcceptedSecret() {
+		serve(true, (request) -> probes(new SharedSecret("new", "old")).answer(request, (caller) -> ANSWER));
+		assertThat(ask("new")).isEqualTo(ANSWER);
+		assertThat(ask("old")).isEqualTo(ANSWER);
+		assertThat(ask("other")).isEqualTo(new ProbeResult.Unknown("has a different vr.transport.secret", false));
+	}
+
+	@Test
+	void replayedAnswerIsRejected() {
+		List<Probes.Response> answers = new CopyOnWriteArrayList<>();
+		serve(true, (request) -> {
+			answers.add(probes(new SharedSecret("secret")).answer(request, (caller) -> ANSWER));
+			return answers.get(0);
+		});
+		assertThat(ask("secret")).isEqualTo(ANSWER);
+		assertThat(ask("secret")).isInstanceOf(ProbeResult.Unknown.class);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, 200, true", "false, 302, true", "false, 401, true", "false, 404, true", "false, 500, false",
+			"true, 200, false", "true, 404, false", "true, 503, false" })
+	void onlyUnmarkedStatusBelow500IsAnOlderRelease(boolean marked, int status, boolean older) {
+		serve(marked, (request) -> new Probes.Response(status, new byte[] { 9 }));
+		assertThat(ask("secret")).isInstanceOf(older ? ProbeResult.OlderRelease.class : ProbeResult.Unknown.class);
+	}
+
+	@Test
+	void silentServerIsGivenUp() {
+		this.server.createContext("/vr/probe", (exchange) -> {
+		});
+		assertThat(probes(new SharedSecret("secret"), Duration.ofMillis(100)).ask(address(), ""))
+			.isEqualTo(new ProbeResult.Unknown("no answer", false));
+	}
+
+	private void serve(boolean marked, Function<String, Probes.Response> responder) {
+		this.server.createContext("/vr/probe", (exchange) -> {
+			Probes.Response response = responder.apply(exchange.getRequestHeaders().getFirst(Probes.REQUEST_HEADER));
+			if (marked) {
+				exchange.getResponseHeaders().set(Probes.MARK_HEADER, "1");
+			}
+			exchange.sendResponseHeaders(response.status(), response.body().length);
+			exchange.getResponseBody().write(response.body());
+			exchange.close();
+		});
+	}
+
+	private ProbeResult ask(String secret) {
+		return probes(new SharedSecret(secret)).ask(address(), "");
+	}
+
+	private String address() {
+		return "127.0.0.1:" + this.server.getAddress().getPort();
+	}
+
+	private Probes probes(SharedSecret secret) {
+		return probes(secret, Duration.ofMinutes(1));
+	}
+
+	private Probes probes(SharedSecret secret, Duration timeout) {
+		TransportSettings settings = new TransportSettings("shop", TransportSettings.NO_MEMBER, UUID.randomUUID(), 0,
+				secret, secret, null, 1024, 1024, timeout);
+		return new Probes(new TransportContext(settings, List::of, new SecureRandom(), System::nanoTime, this.selector,
+				this.threads));
+	}
+
+}
