@@ -152,7 +152,8 @@ public final class EpochChecker {
 				"member %d, in epoch %d, treats op %d as committed, but the epoch ended with op %d", id, epoch,
 				report.commitNumber(), end);
 		if (report.status() == Status.NORMAL) {
-			check(members != null && members.contains(id), "S12-NOT-A-MEMBER",
+			boolean servesAsStandby = report.membership().autopilot() != null && report.role() == Role.BACKUP;
+			check(members != null && (members.contains(id) || servesAsStandby), "S12-NOT-A-MEMBER",
 					"member %d is normal in epoch %d, whose members are %s", id, epoch, members);
 			Long listed = epochs.listedIncarnation(epoch, id);
 			check(report.role() != Role.PRIMARY || report.view() > 0 || listed == null

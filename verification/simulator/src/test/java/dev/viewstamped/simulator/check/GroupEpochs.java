@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals.NextEpoch;
+import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.simulator.check.CommitChecker.Committed;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,11 @@ public final class GroupEpochs {
 	private final Map<Integer, String> addresses = new HashMap<>();
 
 	private final Set<Integer> everMembers = new HashSet<>();
+
+	/** The former members that stay as standbys, and so may vote again. */
+	private final Set<Integer> demoted = new HashSet<>();
+
+	private final Set<Integer> everDemoted = new HashSet<>();
 
 	private int known;
 
@@ -103,6 +109,9 @@ public final class GroupEpochs {
 			if (entry.operation() == Operation.RECONFIGURE) {
 				startEpoch(entry);
 			}
+			else if (entry.operation() == Operation.DISMISS) {
+				this.demoted.remove(MembershipPayload.Dismissal.decode(entry.payload()).replica().memberId());
+			}
 			else if (entry.operation() == Operation.CHECK_EPOCH) {
 				this.checked.add(entry.epoch());
 			}
@@ -116,10 +125,12 @@ public final class GroupEpochs {
 		Configuration before = this.configurations.get(entry.epoch());
 		for (Member member : next.configuration().members()) {
 			int id = member.memberId();
-			check((before != null && before.contains(id)) || this.everMembers.add(id), "S12-ID-REUSED",
-					"member %d reappears in epoch %d", id, epoch);
+			check((before != null && before.contains(id)) || this.demoted.remove(id) || this.everMembers.add(id),
+					"S12-ID-REUSED", "member %d reappears in epoch %d", id, epoch);
 			bind(id, member.address());
 		}
+		MembershipPayload.Change.decode(entry.payload()).demoted().forEach((it) -> this.demoted.add(it.memberId()));
+		this.everDemoted.addAll(this.demoted);
 		this.configurations.put(epoch, next.configuration());
 		this.incarnations.put(epoch, next.incarnations());
 		this.starts.put(epoch, entry.opNumber());
@@ -154,9 +165,11 @@ public final class GroupEpochs {
 	 * Check a standby that a replica reports.
 	 */
 	void checkStandby(Standby standby) {
-		check(!this.everMembers.contains(standby.memberId()) || this.configurations.values()
-			.stream()
-			.anyMatch((configuration) -> configuration.epoch() > 0 && configuration.contains(standby.memberId())),
+		check(!this.everMembers.contains(standby.memberId()) || this.everDemoted.contains(standby.memberId())
+				|| this.configurations.values()
+					.stream()
+					.anyMatch(
+							(configuration) -> configuration.epoch() > 0 && configuration.contains(standby.memberId())),
 				"S12-ID-REUSED", "%s has the ID of an initial member", standby);
 		bind(standby.memberId(), standby.address());
 	}

@@ -225,7 +225,7 @@ public final class StateChecker {
 	 * @param report the replica's report
 	 * @param history everything that this incarnation has applied
 	 */
-	void observe(int memberId, int incarnationNumber, ReplicaReport report, AppliedHistory history) {
+	public void observe(int memberId, int incarnationNumber, ReplicaReport report, AppliedHistory history) {
 		Incarnation incarnation = this.incarnations.computeIfAbsent(memberId,
 				(id) -> new Incarnation(id, incarnationNumber, null));
 		checkNumbers(report, incarnation);

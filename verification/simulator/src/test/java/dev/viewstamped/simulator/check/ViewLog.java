@@ -89,8 +89,11 @@ public final class ViewLog {
 			.stream()
 			.filter((run) -> run.epoch() < this.view.epoch() || run.view() < this.view.number())
 			.toList();
-		check(this.start == null || this.start.equals(inherited), "S3-ONE-STARTING-LOG", "%s starts with %s and %s",
-				this.view, this.start, inherited);
+		// The oldest epochs drop out of a history when the log is truncated
+		check(this.start == null || this.start.stream()
+			.filter((run) -> run.lastOpNumber() > history.begin().opNumber())
+			.toList()
+			.equals(inherited), "S3-ONE-STARTING-LOG", "%s starts with %s and %s", this.view, this.start, inherited);
 		this.start = inherited;
 		learn(history);
 	}

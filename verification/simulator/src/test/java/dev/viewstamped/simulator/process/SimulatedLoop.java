@@ -34,6 +34,8 @@ public final class SimulatedLoop {
 
 	private final QueuedInputs waiting = new QueuedInputs();
 
+	private long tickNanos = TICK_NANOS;
+
 	private boolean paused;
 
 	private long pausedAtNanos;
@@ -58,6 +60,13 @@ public final class SimulatedLoop {
 		this.random = random;
 		this.clock = clock;
 		this.afterStep = afterStep;
+	}
+
+	/**
+	 * Tick at another interval. A longer one makes runs with long timeouts cheaper.
+	 */
+	public void tickEvery(long nanos) {
+		this.tickNanos = nanos;
 	}
 
 	/**
@@ -199,7 +208,7 @@ public final class SimulatedLoop {
 	}
 
 	private void scheduleTick(int scheduledIncarnation) {
-		this.events.after(TICK_NANOS, () -> {
+		this.events.after(this.tickNanos, () -> {
 			if (!isCurrent(scheduledIncarnation)) {
 				return;
 			}

@@ -124,7 +124,7 @@ public final class SimulatedWitnesses {
 				usual.maxPageBytes(), usual.smallStateBytes(), usual.comparisonNanos());
 		return new ReplicaOptions(full.memberId(), full.processId(), full.configuration(), full.mayBootstrap(),
 				full.bootstrapDelayNanos(), full.located(), full.timing(), full.limits(), bounded, full.upgrades(),
-				full.advice(), full.backup(), full.kind(), false)
+				full.advice(), full.backup(), full.kind(), false, null)
 			.withKind(kind);
 	}
 

@@ -50,7 +50,9 @@ class ForwardedCommandReplyTests {
 
 	@Test
 	void delayingCommitUntilNextHeartbeatIsCaught() {
-		NaiveRule.replace("this.normalCase.announcements().await(entry.opNumber());", "")
+		NaiveRule
+			.replace("this.normalCase.announcements().await(ReplyRoutes.member(arrival.origin()), entry.opNumber());",
+					"")
 			.isCaughtBy(getClass(), "backupRepliesImmediately", "should be answered by now");
 	}
 
@@ -156,7 +158,9 @@ class ForwardedCommandReplyTests {
 
 	@Test
 	void treatingStandbyAsMemberIsCaught() {
-		NaiveRule.replace("&& state.participants().membership().standbys().isEmpty()", "")
+		NaiveRule
+			.replace("long commitNumber = this.announcements.acknowledgedNumber();",
+					"long commitNumber = this.announcements.preparedNumber();")
 			.isCaughtBy(getClass(), "standbyWaitsForThePrimary", "HELD-BY-QUORUM");
 	}
 

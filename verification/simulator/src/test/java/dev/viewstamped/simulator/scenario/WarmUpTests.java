@@ -38,7 +38,7 @@ class WarmUpTests {
 
 	@Test
 	void promotingColdStandbysIsCaught() {
-		NaiveRule.replace("&& normalCase.lag(standby.memberId()) <= state.limits().maxRequestsInFlight()", "")
+		NaiveRule.replace("&& normalCase.lag(memberId) <= state.limits().maxRequestsInFlight()", "")
 			.isCaughtBy(getClass(), "groupServesUntilStandbysAreWarm", "the epoch has not ended");
 	}
 

@@ -239,6 +239,13 @@ public interface ReplicaInternals {
 			return this.state.commitNumber();
 		}
 
+		/**
+		 * Return the number of replicas that this one has a record or an incarnation of.
+		 */
+		public int rememberedReplicas() {
+			return Math.max(this.state.peers().size(), this.state.crashVector().size());
+		}
+
 		public Membership membership() {
 			return this.state.participants().membership();
 		}

@@ -71,10 +71,12 @@ public final class Leaving {
 
 	private boolean areAllOthersLeaving(AutopilotOptions options) {
 		Participants participants = this.state.participants();
+		// The others would wait for a replica that exits before it has told them
+		boolean hasPinged = stoppingNanos() > this.state.timing().heartbeatIntervalNanos();
 		return participants.others()
 			.stream()
 			.map(Member::memberId)
-			.allMatch((id) -> participants.isReplaced(id) || this.failureDetector.isStopping(id)
+			.allMatch((id) -> participants.isReplaced(id) || (hasPinged && this.failureDetector.isStopping(id))
 					|| this.failureDetector.silentNanos(id) > options.replaceAfterNanos());
 	}
 

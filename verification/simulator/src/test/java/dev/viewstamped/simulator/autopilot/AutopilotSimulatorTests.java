@@ -1,0 +1,79 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import dev.viewstamped.simulator.SimulationFailure;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Random runs of a group that manages its own members. They take the same options as
+ * those of a single group.
+ */
+class AutopilotSimulatorTests {
+
+	private static final int SEEDS = 10;
+
+	/** The minimum number of runs for the coverage check. */
+	private static final int COVERING_SEEDS = 400;
+
+	private static final int RUNS_PER_SITUATION = 200;
+
+	private static final List<String> SITUATIONS = List.of("TOO_FEW", "STOPPING", "NEWER_RELEASE", "SILENT_MEMBER",
+			"SILENT_STANDBY", "STOPPED_STANDBY", "ONE_VOTER", "TWO_VOTERS", "ADDRESS_REUSED", "REJOINED");
+
+	@Test
+	@DisabledIfSystemProperty(named = "seed", matches = ".+")
+	void everyRunReturnsToItsSize() {
+		long first = Long.getLong("firstSeed", 1);
+		long seeds = Long.getLong("seeds", SEEDS);
+		SortedMap<Long, String> failures = new ConcurrentSkipListMap<>();
+		Map<String, Long> counts = LongStream.range(first, first + seeds).parallel().boxed().flatMap((seed) -> {
+			try {
+				return new AutopilotRun(seed, false).run().stream();
+			}
+			catch (SimulationFailure ex) {
+				failures.put(seed, String.valueOf(ex.getMessage()).lines().findFirst().orElseThrow());
+				return Stream.empty();
+			}
+		}).collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
+		System.out.printf("Autopilot, seeds %d to %d: %d failed%n%s%n", first, first + seeds - 1, failures.size(),
+				counts);
+		assertThat(String.join("\n", failures.values())).as("failing seeds").isEmpty();
+		if (seeds >= COVERING_SEEDS) {
+			assertThat(counts.get("SIZE_RESTORED")).isGreaterThan(seeds * 8 / 10);
+			for (String situation : SITUATIONS) {
+				assertThat(counts.getOrDefault(situation, 0L)).as("%s", situation)
+					.isGreaterThanOrEqualTo(seeds / RUNS_PER_SITUATION);
+			}
+		}
+	}
+
+	@Test
+	@EnabledIfSystemProperty(named = "seed", matches = ".+")
+	@EnabledIfSystemProperty(named = "test", matches = ".*Autopilot.*")
+	void oneRun() {
+		long seed = Long.getLong("seed");
+		System.out.println(FleetOptions.fromSeed(seed));
+		System.out.println(new AutopilotRun(seed, true).run());
+	}
+
+	@Test
+	void seedDeterminesTheRun() {
+		List<AutopilotRun> runs = List.of(new AutopilotRun(1, false), new AutopilotRun(1, false));
+		runs.forEach(AutopilotRun::run);
+		assertThat(runs.get(0).hash()).isEqualTo(runs.get(1).hash());
+	}
+
+}

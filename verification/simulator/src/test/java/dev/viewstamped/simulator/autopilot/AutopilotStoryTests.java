@@ -1,0 +1,428 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
+import dev.viewstamped.internal.protocol.message.StartEpoch;
+import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
+import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.wire.MessageCodec;
+import dev.viewstamped.internal.wire.PeerMessageCodec;
+import dev.viewstamped.simulator.network.PacketOptions;
+import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.check.InvariantViolation.check;
+
+/**
+ * A schedule for each rule of a group that manages its own members.
+ */
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+class AutopilotStoryTests {
+
+	private final Fleet fleet = new Fleet(FleetOptions.DEFAULTS, false);
+
+	@Test
+	void rolloutMovesEachVoteOnce() {
+		this.fleet.run(6, (fleet) -> {
+			fleet.load(50);
+			fleet.later(2);
+			for (Instance old : fleet.instances()) {
+				fleet.startReady();
+				stop(old);
+			}
+			fleet.settle();
+			expectVoters(6, 7, 8);
+			expect(membership().epoch() == 3, "there are three reconfigurations");
+			expectSeamless();
+		});
+	}
+
+	@Test
+	void groupShrinksToOneAndGrowsBack() {
+		this.fleet.run(8, (fleet) -> {
+			fleet.load(50);
+			stop(IntStream.range(0, 7).mapToObj(fleet::member).toArray(Instance[]::new));
+			expectVoters(7);
+			fleet.start();
+			fleet.settle();
+			expectVoters(7, 8);
+			fleet.start();
+			fleet.settle();
+			expectVoters(7, 8, 9);
+			expectSeamless();
+		});
+	}
+
+	@Test
+	void noneWaitsIfAllStop() {
+		this.fleet.run(5, (fleet) -> {
+			expect(stop(fleet.instances().toArray(Instance[]::new)) < 0.25, "all exit at once");
+			expectVoters(0, 1, 2);
+		});
+	}
+
+	@Test
+	void crashedPrimaryIsReplacedInTime() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.member(0).kill();
+			double seconds = fleet.until("it is replaced", fleet::isSettled);
+			expect(seconds > 9.5 && seconds < 11, "that takes vr.discovery.replace-after");
+			expectVoters(1, 2, 3);
+		});
+	}
+
+	@Test
+	void crashDoesNotShrinkTheGroup() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.member(2).kill();
+			fleet.later(15);
+			expectVoters(0, 1, 2);
+			fleet.start();
+			fleet.settle();
+			expectVoters(0, 1, 3);
+		});
+	}
+
+	@Test
+	void stopBesideACrashLeavesAQuorum() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.member(2).kill();
+			stop(fleet.member(1));
+			expectVoters(0);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void processWithoutStateRecoversAsTheMember() {
+		this.fleet.run(4, (fleet) -> {
+			restart(fleet.member(1));
+			fleet.settle();
+			expectVoters(0, 1, 2);
+			expect(fleet.member(1).replica().inside().incarnation() == 1, "it has recovered");
+			restart(fleet.member(3));
+			fleet.settle();
+			expect(membership().standby(4) != null, "a standby's address gets a new ID");
+		});
+	}
+
+	@Test
+	void stoppingMemberWaitsUntilTheNewEpochWorks() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.packets()
+				.setFilter((packet) -> (packet.message() instanceof Prepare it && it.header().epoch() > 0)
+						|| (packet.message() instanceof PrepareOk ok && ok.header().epoch() > 0)
+						|| packet.message() instanceof Commit commit && commit.header().epoch() > 0 ? Verdict.DROP
+								: Verdict.PASS);
+			Instance stopping = fleet.member(2);
+			stopping.stop();
+			fleet.until("it has no vote", () -> membership().epoch() == 1);
+			fleet.later(0.5);
+			expect(stopping.isUp(), "it still runs");
+			fleet.packets().setFilter(null);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void stoppedMemberServesThroughLaterEpochs() {
+		this.fleet.run(5, (fleet) -> {
+			Instance lingering = fleet.member(0);
+			lingering.replica().input(Replica::stopping);
+			fleet.until("it has no vote", () -> membership().epoch() == 1);
+			stop(fleet.member(1));
+			expect(lingering.memberId() == 0 && lingering.isReady(), "it follows the log");
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void standbyThatStopsUnheardDoesNotExit() {
+		this.fleet.run(4, (fleet) -> {
+			Instance standby = fleet.member(3);
+			fleet.packets()
+				.setFilter((packet) -> (packet.message() instanceof Ping it && it.stopping()) ? Verdict.DROP
+						: Verdict.PASS);
+			standby.stop();
+			fleet.later(0.5);
+			expect(standby.isUp(), "it waits, because it could still be promoted");
+			fleet.packets().setFilter(null);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void standbyThatIsNotStableOrBehindIsNotPromoted() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.member(2).kill();
+			fleet.later(11);
+			Instance standby = fleet.startReady();
+			fleet.later(0.5);
+			expectVoters(0, 1, 2);
+			fleet.packets()
+				.setFilter((packet) -> (packet.from() == standby.host() && packet.message() instanceof PrepareOk)
+						? Verdict.DROP : Verdict.PASS);
+			fleet.load(400);
+			fleet.later(2);
+			expectVoters(0, 1, 2);
+			expectSeamless();
+			expect(fleet.member(0).report().statistics().firstOpNumber() > 200, "it pins no log");
+		});
+	}
+
+	@Test
+	void replacedMemberJoinsAgain() {
+		this.fleet.run(4, (fleet) -> {
+			Instance cutOff = fleet.member(0);
+			fleet.isolate(cutOff);
+			fleet.until("it is replaced", () -> membership().checkedEpoch() == 1);
+			fleet.packets().heal();
+			expect(fleet.until("it is a standby", fleet::isSettled) < 3, "it joins promptly");
+			expect(cutOff.memberId() == 4, "it has a new ID");
+		});
+	}
+
+	@Test
+	void replicasWhosePeersAreAllGoneJoinAgain() {
+		this.fleet.run(5, (fleet) -> {
+			fleet.isolate(fleet.member(2), fleet.member(4));
+			fleet.later(40);
+			expect(fleet.withId(4) != null, "the standby keeps its state without proof");
+			for (int memberId : List.of(0, 1, 3)) {
+				fleet.startReady();
+				stop(fleet.member(memberId));
+			}
+			fleet.packets().heal();
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void silenceWithoutAQuorumDoesNotCount() {
+		this.fleet.run(5, (fleet) -> {
+			fleet.instances().forEach(fleet::isolate);
+			fleet.later(12);
+			fleet.packets().heal();
+			fleet.isolate(fleet.member(2), fleet.member(4));
+			fleet.later(5);
+			expect(membership().epoch() == 0 && membership().standbys().size() == 2, "nobody is removed");
+		});
+	}
+
+	@Test
+	void standbyOfADeposedPrimaryServesNothing() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.settle();
+			fleet.isolate(fleet.member(0), fleet.member(3));
+			fleet.callers().write(fleet.member(3));
+			fleet.until("there is a new primary", () -> fleet.member(1).report().role() == Role.PRIMARY);
+			fleet.callers().write(fleet.member(1));
+			fleet.later(0.1);
+			fleet.callers().read(fleet.member(3), Consistency.LINEARIZABLE);
+			fleet.awaitCalls();
+			expect(fleet.callers().failures() == 2, "both calls at the standby fail");
+		});
+	}
+
+	@Test
+	void standbysGetBatchesUnlessTheyWait() {
+		this.fleet.run(5, (fleet) -> {
+			fleet.settle();
+			AtomicInteger prepares = new AtomicInteger();
+			fleet.packets().setFilter((packet) -> {
+				prepares
+					.addAndGet((packet.to() == fleet.member(4).host() && packet.message() instanceof Prepare) ? 1 : 0);
+				return Verdict.PASS;
+			});
+			fleet.packets().setOptions(new PacketOptions(100_000, 0, 0, 0, 0, 0, 0, 200));
+			long startNanos = fleet.nowNanos();
+			for (int i = 0; i < 100; i++) {
+				fleet.callers().write(fleet.member(3));
+				while (fleet.callers().history().pending() > 0) {
+					fleet.later(0.0005);
+				}
+			}
+			expect(fleet.nowNanos() - startNanos < SECOND / 2, "the caller waits for no batch");
+			expect(prepares.get() < 25, "the other standby gets few messages");
+		});
+	}
+
+	@Test
+	void newerReleaseGetsAVoteAndTheLevelWaitsForStandbys() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.deployNextRelease();
+			Instance newer = fleet.startReady();
+			expect(fleet.until("it is the primary", () -> newer.report().role() == Role.PRIMARY) < 1.6,
+					"its commands wait briefly");
+			for (int memberId : List.of(0, 1)) {
+				fleet.startReady();
+				stop(fleet.member(memberId));
+			}
+			fleet.later(8);
+			expect(membership().versions().level() == 1, "the old standby holds the level back");
+			stop(fleet.member(2));
+			fleet.until("the level is raised", () -> membership().versions().level() == 2);
+		});
+	}
+
+	@Test
+	void quotaOfAStandbyCounts() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.deployQuota(1 << 20);
+			Instance small = fleet.startReady();
+			fleet.later(0.5);
+			expect(fleet.member(0).report().statistics().quota().quotaBytes() == 1 << 20, "its quota applies");
+			stop(small);
+			fleet.settle();
+			expect(fleet.member(0).report().statistics().quota().quotaBytes() > 1 << 20, "its quota has left");
+		});
+	}
+
+	@Test
+	void twentiethInstanceWaitsForAPlace() {
+		this.fleet.run(19, (fleet) -> {
+			Instance surplus = fleet.start();
+			AtomicInteger pings = new AtomicInteger();
+			fleet.packets().setFilter((packet) -> {
+				pings.addAndGet((packet.message() instanceof Ping) ? 1 : 0);
+				return Verdict.PASS;
+			});
+			fleet.later(1);
+			expect(pings.get() < 1600, "standbys ping each other rarely");
+			expect(new ConditionText(false, OperatorCommands.GENERIC).of(Objects.requireNonNull(surplus.condition()))
+				.contains("vr.mode=client"), "it recommends client mode");
+			stop(fleet.member(0));
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void durableGroupResumesAfterAPowerLossAtAnyMomentOfAChange() {
+		for (int millis = 0; millis < 16; millis += 2) {
+			double seconds = millis / 1000.0;
+			new Fleet(new FleetOptions(millis, 3, 10 * SECOND, true, false, 10), false).run(3 + millis / 2 % 2,
+					(fleet) -> {
+						ReplicaInternals primary = fleet.member(0).replica().inside();
+						long opNumber = primary.opNumber();
+						fleet.member(0).stop();
+						for (int i = 0; i < 5000 && primary.opNumber() == opNumber; i++) {
+							fleet.later(0.001);
+						}
+						fleet.later(seconds);
+						List<Instance> all = fleet.instances();
+						all.forEach(Instance::kill);
+						all.forEach((earlier) -> fleet.startAt(earlier.host()).mountVolumeOf(earlier));
+						fleet.settle();
+					});
+		}
+	}
+
+	@Test
+	void replacementsLeaveNothingBehind() {
+		churn(50);
+	}
+
+	@Test
+	@Tag("thorough")
+	void aThousandReplacementsLeaveNothingBehind() {
+		churn(1000);
+	}
+
+	private void churn(int replacements) {
+		this.fleet.run(3, (fleet) -> {
+			fleet.load(5);
+			replace(10);
+			Footprint early = replace(10);
+			replace(replacements - 30);
+			Footprint late = replace(10);
+			fleet.settle();
+			System.out.printf("After 10 replacements: %s. After %d: %s%n", early, replacements, late);
+			expect(membership().epoch() == replacements, "each replacement is one epoch");
+			// Larger numbers take more bytes
+			check(late.messageBytes() <= early.messageBytes() * 5 / 4 && late.remembered() <= early.remembered()
+					&& late.connections() <= early.connections(), "S31-CHURN", "%s has grown to %s", early, late);
+		});
+	}
+
+	/**
+	 * Replace the oldest member repeatedly, each after a restart that puts it into the
+	 * crash vectors.
+	 */
+	private Footprint replace(int times) {
+		MessageCodec<PeerMessage> codec = new MessageCodec<>(PeerMessageCodec.types());
+		AtomicInteger largest = new AtomicInteger();
+		this.fleet.packets().setFilter((packet) -> {
+			if (packet.message() instanceof StartEpoch || packet.message() instanceof StartView
+					|| packet.message() instanceof RecoveryResponse) {
+				ByteWriter out = codec.writer(1 << 20);
+				codec.write(out, (PeerMessage) packet.message());
+				largest.accumulateAndGet(out.toByteArray().length, Math::max);
+			}
+			return Verdict.PASS;
+		});
+		for (int i = 0; i < times; i++) {
+			Instance oldest = restart(this.fleet.member(this.fleet.checker().voters().get(0)));
+			this.fleet.until("it has recovered", oldest::isReady);
+			this.fleet.startReady();
+			stop(oldest);
+		}
+		this.fleet.until("the group has settled", this.fleet::isSettled);
+		HostedReplica replica = this.fleet.instances().get(0).replica();
+		return new Footprint(largest.get(), replica.inside().rememberedReplicas(), replica.peers().size());
+	}
+
+	private Instance restart(Instance instance) {
+		instance.kill();
+		return this.fleet.startAt(instance.host());
+	}
+
+	private double stop(Instance... instances) {
+		Stream.of(instances).forEach(Instance::stop);
+		return this.fleet.until("they have exited", () -> Stream.of(instances).noneMatch(Instance::isUp));
+	}
+
+	private Membership membership() {
+		return Objects.requireNonNull(this.fleet.checker().membership());
+	}
+
+	private void expectVoters(Integer... memberIds) {
+		expect(this.fleet.checker().voters().equals(List.of(memberIds)),
+				"the voters are " + List.of(memberIds) + ", not " + this.fleet.checker().voters());
+	}
+
+	private void expectSeamless() {
+		this.fleet.checker().checkSeamless();
+	}
+
+	private static void expect(boolean holds, String expectation) {
+		check(holds, "STORY", "expected that %s", expectation);
+	}
+
+	/**
+	 * The largest message about the membership, and the replicas that a member remembers
+	 * and connects to.
+	 */
+	private record Footprint(int messageBytes, int remembered, int connections) {
+	}
+
+}

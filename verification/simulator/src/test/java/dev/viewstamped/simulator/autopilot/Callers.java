@@ -1,0 +1,95 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.protocol.client.Completion;
+import dev.viewstamped.simulator.history.HistoryChecker;
+import dev.viewstamped.simulator.history.Invocation;
+import dev.viewstamped.simulator.history.SeenOpNumbers.Source;
+
+import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+
+/**
+ * The application's calls at all instances, which must form a linearizable history.
+ */
+final class Callers {
+
+	private static final long TIMEOUT_NANOS = 5 * SECOND;
+
+	private final Fleet fleet;
+
+	private final HistoryChecker history;
+
+	private long longestNanos;
+
+	private int failures;
+
+	Callers(Fleet fleet) {
+		this.fleet = fleet;
+		this.history = new HistoryChecker((groupId) -> fleet.safety().canon(groupId), null);
+	}
+
+	void write(Instance at) {
+		String text = "put key " + this.fleet.nextNumber();
+		Invocation call = this.history.invoke(0, text, null, 0);
+		at.replica()
+			.client()
+			.submit(text.getBytes(StandardCharsets.UTF_8), TIMEOUT_NANOS,
+					completion(call, (reply) -> this.history.acknowledged(call, reply.groupId(), reply.viewstamp(),
+							new String(reply.result(), StandardCharsets.UTF_8))));
+	}
+
+	void read(Instance at, Consistency consistency) {
+		String text = "get key";
+		Invocation call = this.history.invoke(0, text, consistency, 0);
+		Source source = new Source(at.memberId(), at.replica().incarnation());
+		at.replica()
+			.client()
+			.query(text.getBytes(StandardCharsets.UTF_8), consistency, 0, TIMEOUT_NANOS,
+					completion(call, (reply) -> this.history.queryCompleted(call, source, reply.groupId(),
+							reply.opNumber(), new String(reply.result(), StandardCharsets.UTF_8))));
+	}
+
+	private <T> Completion<T> completion(Invocation call, Consumer<T> check) {
+		long startNanos = this.fleet.nowNanos();
+		return new Completion<>() {
+
+			@Override
+			public void succeeded(T reply) {
+				long nanos = Callers.this.fleet.nowNanos() - startNanos;
+				Callers.this.fleet.log().note(() -> call + " took " + nanos / 1_000_000 + " ms");
+				Callers.this.longestNanos = Math.max(Callers.this.longestNanos, nanos);
+				check.accept(reply);
+			}
+
+			@Override
+			public void failed(VrException ex) {
+				Callers.this.failures++;
+				if (ex instanceof CommandOutcomeUnknownException) {
+					history().unknown(call);
+				}
+				else {
+					history().didNotHappen(call);
+				}
+			}
+
+		};
+	}
+
+	HistoryChecker history() {
+		return this.history;
+	}
+
+	long longestNanos() {
+		return this.longestNanos;
+	}
+
+	int failures() {
+		return this.failures;
+	}
+
+}

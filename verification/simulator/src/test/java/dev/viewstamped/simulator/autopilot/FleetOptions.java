@@ -1,0 +1,58 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+
+/**
+ * The settings that all instances of a run share. Times are those of production.
+ *
+ * @param members how many instances vote
+ * @param checkpointInterval the number of entries between checkpoints
+ */
+record FleetOptions(long seed, int members, long replaceAfterNanos, boolean durable, boolean leases,
+		int checkpointInterval) {
+
+	static final long SECOND = 1_000_000_000;
+
+	static final FleetOptions DEFAULTS = new FleetOptions(1, 3, 10 * SECOND, false, false, 10);
+
+	static final int MAX_REQUESTS = 32;
+
+	static final int MAX_SESSIONS = 24;
+
+	private static final int[] SIZES = { 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 7 };
+
+	static FleetOptions fromSeed(long seed) {
+		SplittableRandom random = new SplittableRandom(seed);
+		return new FleetOptions(seed, SIZES[random.nextInt(SIZES.length)], random.nextLong(2 * SECOND, 6 * SECOND),
+				random.nextInt(4) == 0, random.nextInt(4) == 0, random.nextBoolean() ? random.nextInt(5, 40) : 1000);
+	}
+
+	/**
+	 * Return the settings of a process that has no group yet.
+	 * @param release its release, which is also the application level that it supports
+	 */
+	ReplicaOptions replicaOptions(int release, long quotaBytes) {
+		return new ReplicaOptions(0, Join.NO_PROCESS, new Configuration(0, List.of(new Member(0, ""))), false,
+				new ReplicaTiming(SECOND / 10, SECOND, this.leases),
+				new ReplicaLimits(MAX_REQUESTS, 16, 1 << 14, 8, MAX_SESSIONS, 1 << 20, 0, 100, SECOND, quotaBytes),
+				new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 5, 1 << 20, 1 << 20, 2000, 0,
+						Long.MAX_VALUE))
+			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, release), release + ".0"),
+					2 * SECOND, true))
+			.withAutopilot(new AutopilotOptions(this.members, this.replaceAfterNanos));
+	}
+
+}
