@@ -273,7 +273,7 @@ class DiscoveryTests {
 
 	private void kill(int index) {
 		group(index).kill();
-		this.running.remove(index).close();
+		Objects.requireNonNull(this.running.remove(index)).close();
 	}
 
 }
