@@ -37,14 +37,6 @@ class DiscoveryPropertiesTests {
 	}
 
 	@Test
-	void replicaNeedsSecret() {
-		this.runner.withInitializer((context) -> context.setServletContext(null))
-			.run((context) -> assertThat(context).getFailure()
-				.rootCause()
-				.hasMessageStartingWith("Property 'vr.transport.secret' is not set"));
-	}
-
-	@Test
 	void nameNeedsPortIfTheServersIsRandom() {
 		this.runner.withPropertyValues("vr.mode=client", "server.port=0")
 			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("use name:port"));

@@ -41,6 +41,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
@@ -227,6 +228,14 @@ class DiscoveryTests {
 		args.add("--vr.address=" + address(1));
 		this.running.put(1, application(1).run(args.toArray(String[]::new)));
 		assertThat(append(1, "b")).isEqualTo("ab");
+	}
+
+	@Test
+	void replicaNeedsSecret() {
+		assertThatException()
+			.isThrownBy(() -> new SpringApplicationBuilder(Application.class).run("--vr.discovery.dns=shop.invalid"))
+			.havingRootCause()
+			.withMessageStartingWith("Property 'vr.transport.secret' is not set");
 	}
 
 	private String append(int index, String text) {

@@ -16,6 +16,8 @@ import org.junit.jupiter.params.provider.FieldSource;
 class AutopilotMutationTests {
 
 	static final List<Mutation> MUTATIONS = List.of(
+			new Mutation("consents to other founders", "token + \" \" + addresses", "token.toString()",
+					"foundersWithDifferentListsFormNoGroup", "STORY"),
 			new Mutation("prefers the oldest standby", "-standby.replica().memberId()", "standby.replica().memberId()",
 					"rolloutMovesEachVoteOnce", "STORY"),
 			new Mutation("does not wait for the latest standby", "latestIsUnready &&", "false &&",

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.discovery.Decision;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
@@ -17,6 +18,8 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
@@ -40,6 +43,18 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 class AutopilotStoryTests {
 
 	private final Fleet fleet = new Fleet(FleetOptions.DEFAULTS, false);
+
+	@Test
+	void foundersWithDifferentListsFormNoGroup() {
+		for (int id = 0; id < 3; id++) {
+			List<Member> founders = List.of(new Member(0, Fleet.address(0)), new Member(1, Fleet.address(1)),
+					new Member(2, Fleet.address((id == 1) ? 3 : 2)));
+			this.fleet.start().form(new Decision.Form(new Configuration(0, founders), id));
+		}
+		this.fleet.later(4);
+		expect(this.fleet.instances().stream().noneMatch(Instance::isReady), "no group forms");
+		this.fleet.run(0, Fleet::settle);
+	}
 
 	@Test
 	void rolloutMovesEachVoteOnce() {

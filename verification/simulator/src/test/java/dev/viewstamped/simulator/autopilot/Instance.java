@@ -145,8 +145,12 @@ final class Instance {
 			this.joining = new Joining(join.seeds());
 		}
 		else if (decision instanceof Decision.Form form) {
-			run(this.settings.among(form.founders(), form.memberId(), this.fleet.randomId(), true));
+			form(form);
 		}
+	}
+
+	void form(Decision.Form form) {
+		run(this.settings.among(form.founders(), form.memberId(), this.fleet.randomId(), true));
 	}
 
 	private void runIn(GroupLocation location, int memberId, UUID processId) {
