@@ -18,6 +18,7 @@
 		<module>simulator</module>
 		<module>system</module>
 		<module>booking</module>
+		<module>shop</module>
 	</modules>
 
 	<properties>
