@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-pytest.register_assert_rewrite("bank", "cluster", "group", "load", "runbook")
+pytest.register_assert_rewrite("bank", "cluster", "group", "load", "runbook", "shop")
 
 from cluster import Cluster
 from group import Group

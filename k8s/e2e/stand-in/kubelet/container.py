@@ -19,8 +19,12 @@ from .network import GATEWAY
 SAMPLE = ["-XX:SharedArchiveFile=classes.jsa", "-jar", "sample-config-service.jar"]
 BANK = ["-XX:SharedArchiveFile=bank.jsa", "-jar", "bank.jar"]
 EARLIER_BANK = ["-XX:SharedArchiveFile=earlier-bank.jsa", "-jar", "earlier-bank.jar"]
+SHOP = ["-XX:SharedArchiveFile=shop.jsa", "-jar", "shop/shop.jar"]
+EARLIER_SHOP = ["-XX:SharedArchiveFile=earlier-shop.jsa", "-jar", "earlier-shop/shop.jar"]
+H2 = ["-cp", "earlier-shop/lib/*", "org.h2.tools.Server"]
 IMAGES = {os.environ["E2E_IMAGE"]: SAMPLE, os.environ["E2E_NEXT_IMAGE"]: SAMPLE,
-          os.environ["E2E_EARLIER_BANK_IMAGE"]: EARLIER_BANK, os.environ["E2E_BANK_IMAGE"]: BANK, os.environ["E2E_NEXT_BANK_IMAGE"]: BANK}
+          os.environ["E2E_EARLIER_BANK_IMAGE"]: EARLIER_BANK, os.environ["E2E_BANK_IMAGE"]: BANK, os.environ["E2E_NEXT_BANK_IMAGE"]: BANK,
+          os.environ["E2E_EARLIER_SHOP_IMAGE"]: EARLIER_SHOP, os.environ["E2E_SHOP_IMAGE"]: SHOP, os.environ["E2E_H2_IMAGE"]: H2}
 JAVA = Path(shutil.which("java")).resolve()
 SYSTEM_DIRECTORIES = ["/usr", "/bin", "/lib", "/lib64", JAVA.parent.parent, *glob.glob("/etc/java*")]
 # Up to nine JVMs share the machine, so they start and run as cheaply as they can
@@ -94,8 +98,9 @@ class Container:
 
     def name_service(self):
         name, domain = self.pod.metadata.name, f"{self.namespace}.svc.cluster.local"
+        qualified = f"{name}.{self.pod.spec.subdomain}.{domain} " if self.pod.spec.subdomain else ""
         return {
-            "hosts": f"127.0.0.1 localhost\n{self.address} {name}.{self.pod.spec.subdomain}.{domain} {name}\n",
+            "hosts": f"127.0.0.1 localhost\n{self.address} {qualified}{name}\n",
             "resolv.conf": f"search {domain} svc.cluster.local cluster.local\nnameserver {GATEWAY}\noptions ndots:5\n",
             "nsswitch.conf": "hosts: files dns\n",
         }
@@ -139,7 +144,7 @@ class Container:
             name, host, port = service.metadata.name.upper().replace("-", "_"), service.spec.cluster_ip, service.spec.ports[0].port
             if host != "None":
                 variables |= {f"{name}_SERVICE_HOST": host, f"{name}_SERVICE_PORT": str(port), f"{name}_PORT": f"tcp://{host}:{port}"}
-        for variable in self.spec.env:
+        for variable in self.spec.env or []:
             if (value := self.value(variable, variables)) is not None:
                 variables[variable.name] = value
         return variables

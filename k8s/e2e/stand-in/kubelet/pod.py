@@ -60,10 +60,12 @@ class PodWorker(threading.Thread):
         logging.info("exited with %s", container.process.returncode)
 
     def stop(self, container, probes):
-        """Runs the preStop hook, sends SIGTERM, and sends SIGKILL when the grace period ends."""
+        """Runs the preStop hook, sends SIGTERM, and sends SIGKILL when the grace period ends. A forced deletion is a crash."""
         lifecycle = container.spec.lifecycle
         pre_stop_seconds = lifecycle.pre_stop.sleep.seconds if lifecycle else 0
         signals = [(signal.SIGTERM, lambda: min(pre_stop_seconds, self.grace_seconds())), (signal.SIGKILL, self.grace_seconds)]
+        if self.grace_seconds() == 0:
+            del signals[0]
         start = time.monotonic()
         while container.running:
             if signals and time.monotonic() - start >= signals[0][1]():
@@ -97,7 +99,7 @@ class PodWorker(threading.Thread):
 
 
 class Probes:
-    """Runs the HTTP probes of a container. The liveness and readiness probes begin when the startup probe has succeeded."""
+    """Runs the HTTP and TCP probes of a container. The liveness and readiness probes begin when the startup probe has succeeded."""
 
     def __init__(self, container):
         self.container = container
@@ -129,9 +131,13 @@ class Probes:
 
     def succeeds(self, probe):
         ports = {port.name: port.container_port for port in self.container.spec.ports}
-        port = ports.get(probe.http_get.port, probe.http_get.port)
+        action = probe.http_get or probe.tcp_socket
+        port = ports.get(action.port, action.port)
         connection = http.client.HTTPConnection(self.container.address, port, timeout=probe.timeout_seconds)
         try:
+            if probe.tcp_socket:
+                connection.connect()
+                return True
             connection.request("GET", probe.http_get.path)
             return 200 <= connection.getresponse().status < 400
         except (OSError, http.client.HTTPException):

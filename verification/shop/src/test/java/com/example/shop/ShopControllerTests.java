@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
 import org.springframework.context.annotation.Import;
-import org.springframework.security.test.context.support.WithMockUser;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
@@ -25,7 +24,6 @@ class ShopControllerTests {
 	private Prices prices;
 
 	@Test
-	@WithMockUser
 	void showsAPrice() {
 		given(this.prices.find("tea")).willReturn(Optional.of(350L));
 		assertThat(this.mvc.get().uri("/prices/tea")).hasBodyTextEqualTo("350");
@@ -33,7 +31,7 @@ class ShopControllerTests {
 
 	@Test
 	void requiresALogin() {
-		assertThat(this.mvc.get().uri("/prices/tea")).hasRedirectedUrl("/login");
+		assertThat(this.mvc.get().uri("/me")).hasRedirectedUrl("/login");
 	}
 
 }

@@ -1,0 +1,102 @@
+"""An application with a database, as a Deployment whose group manages its own members."""
+
+import functools
+import os
+import re
+import time
+
+import pytest
+
+from cluster import eventually, kubectl
+from shop import Shop
+
+pytestmark = pytest.mark.skipif("E2E_SHOP_IMAGE" not in os.environ, reason="E2E_SHOP_IMAGE is not set")
+
+
+def open_shop(boot, **settings):
+    shop = boot("deployment", functools.partial(Shop, **settings), os.environ["E2E_SHOP_IMAGE"])
+    shop.open()
+    return shop
+
+
+def test_deployment_without_operator(boot):
+    """The pods have the Kubernetes client, but no access to the API server."""
+    shop = boot("deployment", Shop, os.environ["E2E_EARLIER_SHOP_IMAGE"])
+    shop.set_image(os.environ["E2E_SHOP_IMAGE"])
+    shop.steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
+    shop.open()
+
+    for name in ("Second rollout", "Third rollout"):
+        with shop.step(name):
+            shop.steps.run("kubectl -n $NS rollout restart deployment vr")
+
+    with shop.step("Scaling to 8", pods=8):
+        shop.scale(8)
+
+    with shop.step("Killed member", pods=8):
+        primary, backup, _ = shop.members()
+        start = time.monotonic()
+        shop.kill(backup)
+        eventually(lambda: None not in shop.members(primary), "a standby has become a member")
+        print(f"\nThe place of the killed member was filled within {time.monotonic() - start:.1f} s.", end=" ")
+
+    for count in (3, 1, 3):
+        with shop.step(f"Scaling to {count}", pods=count):
+            shop.scale(count)
+
+    with shop.step("Killed primary during a rollout"):
+        old = set(shop.pods())
+        shop.steps.run("kubectl -n $NS rollout restart deployment vr")
+        eventually(lambda: set(shop.load.endpoints.values()) - old, "the first new pod is ready")
+        shop.kill(shop.members()[0])
+
+    shop.verify()
+
+
+def kill_majority(shop):
+    """Kills both backups. The primary has every acknowledged write, so none may be lost."""
+    survivor, *backups = shop.members()
+    shop.kill(*backups)
+    return survivor
+
+
+def await_new_group(shop):
+    predecessor, shop.id = shop.id, shop.await_group(3)
+    assert shop.id != predecessor
+    eventually(lambda: shop.marker()["groupId"] == shop.id, "the marker records the new group")
+
+
+def test_deployment_continues_by_itself(boot):
+    shop = open_shop(boot, api=True, VR_ONSTATELOSS="continue")
+    start = time.monotonic()
+    kill_majority(shop)
+    await_new_group(shop)
+    shop.change_price()
+    print(f"\nThe shop served again after {shop.load.longest_pause(start):.1f} s.", end=" ")
+    shop.verify()
+
+    # No pod is left that could have the state, so the marker allows a new group
+    shop.kill(*shop.pods())
+    await_new_group(shop)
+
+
+def test_deployment_waits_by_default(boot):
+    shop = open_shop(boot, api=True)
+    survivor = kill_majority(shop)
+
+    def have_started():
+        logs = kubectl("-n", shop.namespace, "logs", "--selector=app.kubernetes.io/name=vr", "--tail=-1", "--ignore-errors")
+        return logs.count("Started ShopApplication") == 3
+
+    eventually(have_started, "the new pods have started")
+    writes = len(shop.load.writes)
+    time.sleep(15)
+    report = shop.report(survivor)
+    assert (report["groupId"], report["condition"]["code"], len(shop.load.writes)) == (shop.id, "no-quorum", writes)
+    assert list(shop.load.endpoints.values()) == [survivor]
+
+    [command] = re.findall("`(.*?)`", report["condition"]["message"])
+    print(f"\n{report['condition']['message']}", end=" ")
+    kubectl("-n", shop.namespace, "exec", survivor, "--", "sh", "-c", command)
+    await_new_group(shop)
+    shop.verify()
