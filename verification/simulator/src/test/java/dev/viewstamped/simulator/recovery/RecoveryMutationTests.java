@@ -2,7 +2,6 @@ package dev.viewstamped.simulator.recovery;
 
 import java.util.List;
 
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -39,8 +38,8 @@ class RecoveryMutationTests {
 					NaiveRule.replace("vote.position().compareTo(this.proposal.position()) > 0", "false"),
 					"refusesIfAnotherMemberHasAMoreRecentLog", "S30-MOST-RECENT"),
 			new Mutation("pursues its proposal after a consent",
-					NaiveRule.replace("this.voter.on(proposal, isFounding()) && this.attempt != null",
-							"this.voter.on(proposal, isFounding()) && false"),
+					NaiveRule.replace("this.voter.on(proposal, hasEndedSurvey()) && this.attempt != null",
+							"this.voter.on(proposal, hasEndedSurvey()) && false"),
 					"survivorsWithEqualLogsDoNotBothContinue", "S30-ONE-SUCCESSOR"),
 			new Mutation("serves on beside its successor",
 					NaiveRule.replace("if (hasState() && !hasConsentedTo(location.groupId())) {",

@@ -34,9 +34,9 @@ public sealed interface RecoveryOutcome {
 	 *
 	 * @param reason the reason
 	 * @param replicas the replicas that it concerns, with their addresses
-	 * @param cause the exception, if the reason is {@link Reason#FAILED}
+	 * @param detail the failure, or the addresses of unknown instances
 	 */
-	record Refused(Reason reason, List<Member> replicas, @Nullable Throwable cause) implements RecoveryOutcome {
+	record Refused(Reason reason, List<Member> replicas, @Nullable String detail) implements RecoveryOutcome {
 
 		public Refused(Reason reason, List<Member> replicas) {
 			this(reason, replicas, null);
@@ -88,6 +88,12 @@ public sealed interface RecoveryOutcome {
 
 		/** The listed replicas do not respond, and are not confirmed to be gone. */
 		SILENT,
+
+		/** Instances exist that are not known as replicas, and have not consented. */
+		UNKNOWN_INSTANCE,
+
+		/** The {@link Census} has failed. */
+		NO_PROOF,
 
 		/** The state could not be read or built. */
 		FAILED

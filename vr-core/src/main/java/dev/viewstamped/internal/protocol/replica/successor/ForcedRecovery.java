@@ -30,6 +30,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.epoch.Readmission;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.Census;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Recovered;
@@ -52,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A replica that consents to another's proposal abandons its own. Two survivors that
  * reach each other therefore never both continue.
+ * <p>
+ * If there is a {@link Census}, an automatic recovery takes one before the survey and one after it. They must be equal, or else the state could have moved to an instance that was not asked.
  */
 public final class ForcedRecovery {
 
@@ -108,7 +111,7 @@ public final class ForcedRecovery {
 	 * may just have voted that it has no state.
 	 */
 	public boolean isInProgress() {
-		return this.attempt != null;
+		return this.attempt != null && this.attempt.survey != null;
 	}
 
 	/**
@@ -121,6 +124,10 @@ public final class ForcedRecovery {
 	private boolean isFounding() {
 		return this.attempt != null && this.attempt.founding;
 	}
+
+private boolean hasEndedSurvey() {
+return this.attempt != null && this.attempt.surveyed;
+}
 
 	public RecoveryReport report() {
 		// A stopped replica no longer waits to continue by itself
@@ -163,7 +170,7 @@ public final class ForcedRecovery {
 		if (current == null) {
 			tickAutomatic();
 		}
-		else if (current.survey != null && !current.founding) {
+		else if (current.survey != null && !current.surveyed) {
 			proceed(current, current.survey);
 		}
 	}
@@ -192,13 +199,16 @@ public final class ForcedRecovery {
 			refuse(new Refused(Reason.LOG_ONLY));
 		}
 		else if (this.voter.hasState()) {
-			survey(started, this.checkpoints.captureWithLog());
+			takeCensus(started, (instances) -> {
+started.instances = instances;
+survey(started, this.checkpoints.captureWithLog());
+});
 		}
 		else if (this.state.durability().whyStateLost() == null) {
 			refuse(new Refused(Reason.NO_STATE));
 		}
 		else {
-			inBackground(started, this.voter::salvage, (found) -> {
+			inBackground(started, Reason.FAILED, this.voter::salvage, (found) -> {
 				this.voter.salvaged(found);
 				started.salvaged = found.orElse(null);
 				found.ifPresentOrElse((salvaged) -> survey(started, salvaged),
@@ -206,6 +216,20 @@ public final class ForcedRecovery {
 			});
 		}
 	}
+
+/**
+ * Continue with the result of a census, or at once with {@code null} if the attempt uses none.
+ */
+private void takeCensus(Attempt current, Consumer<@Nullable Set<Census.Instance>> next) {
+AutopilotOptions autopilot = this.state.options().autopilot();
+Census census = (current.automatic && autopilot != null) ? autopilot.census() : null;
+if (census != null) {
+inBackground(current, Reason.NO_PROOF, census::take, next::accept);
+}
+else {
+next.accept(null);
+}
+}
 
 	private void survey(Attempt current, SurvivingState surviving) {
 		if (!this.layout.isSelfContained(surviving.state())) {
@@ -215,7 +239,7 @@ public final class ForcedRecovery {
 		Survey survey = new Survey(
 				this.voter.ownVote(this.state.newGroupId(GroupAge.formedMillis(surviving.groupId()))),
 				current.automatic, surviving.groupId(), configurations(current, surviving), surviving.lastMembership(),
-				current.gone);
+				current.gone, current.instances);
 		current.survey = survey;
 		current.deadlineNanos = this.state.nowNanos() + SURVEY_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
 		current.nextSendNanos = this.state.nowNanos();
@@ -238,7 +262,7 @@ public final class ForcedRecovery {
 
 	private void proceed(Attempt current, Survey survey) {
 		if (survey.isComplete() || this.state.nowNanos() - current.deadlineNanos >= 0) {
-			decide(current, survey);
+endSurvey(current, survey);
 		}
 		else if (this.state.nowNanos() - current.nextSendNanos >= 0) {
 			current.nextSendNanos = this.state.nowNanos() + this.state.timing().heartbeatIntervalNanos();
@@ -250,7 +274,7 @@ public final class ForcedRecovery {
 	}
 
 	public void on(ProposeSuccessor proposal) {
-		if (this.voter.on(proposal, isFounding()) && this.attempt != null) {
+		if (this.voter.on(proposal, hasEndedSurvey()) && this.attempt != null) {
 			refuse(new Refused(Reason.IN_PROGRESS, List.of(new Member(proposal.header().from(), ""))));
 		}
 	}
@@ -278,14 +302,36 @@ public final class ForcedRecovery {
 		}
 	}
 
+private void endSurvey(Attempt current, Survey survey) {
+current.surveyed = true;
+if (refuses(survey)) {
+return;
+}
+takeCensus(current, (instances) -> {
+if (!Objects.equals(instances, current.instances)) {
+refuse(new Refused(Reason.BUSY));
+}
+else if (!refuses(survey)) {
+decide(current, survey);
+}
+});
+}
+
+/**
+ * Renew this replica's own vote, and end the attempt if the votes forbid it.
+ */
+private boolean refuses(Survey survey) {
+survey.add(this.voter.ownVote(survey.proposal().successor()));
+Refused refusal = survey.refusal();
+if (refusal != null) {
+refuse(refusal);
+}
+return refusal != null;
+}
+
 	private void decide(Attempt current, Survey survey) {
 		SurvivingState surviving = this.voter.hasState() ? this.checkpoints.captureWithLog() : current.salvaged;
-		survey.add(this.voter.ownVote(survey.proposal().successor()));
-		Refused refusal = survey.refusal();
-		if (refusal != null) {
-			refuse(refusal);
-		}
-		else if (surviving == null
+if (surviving == null
 				|| !survey.covers(configurations(current, surviving), surviving.lastMembership().standbys())) {
 			// The group has made progress during the survey
 			refuse(new Refused(Reason.BUSY));
@@ -307,7 +353,7 @@ public final class ForcedRecovery {
 		Recovered outcome = new Recovered(surviving.groupId(), groupId, surviving.last().opNumber(),
 				surviving.timestampNanos(), surviving.last().opNumber() - surviving.commitNumber(), opNumber,
 				survey.lost(), survey.isLogComplete(), current.automatic);
-		inBackground(current,
+		inBackground(current, Reason.FAILED,
 				() -> Optional.of(surviving.applyLog())
 					.filter(this.layout::isSelfContained)
 					.map((maps) -> surviving.checkpoint(maps, founders, this.layout)),
@@ -329,6 +375,10 @@ public final class ForcedRecovery {
 		Stream.concat(last.lineage().absent().stream(), latest.members().stream())
 			.forEach((member) -> absent.put(member.memberId(), member));
 		absent.remove(this.state.self());
+if (this.state.options().autopilot() != null) {
+// Their addresses do not return, and the group regains its size from any standbys
+absent.clear();
+}
 		Configuration alone = new Configuration(latest.epoch() + 1,
 				List.of(new Member(this.state.self(), ownAddress())));
 		return new Membership(alone, List.of(0L), null, new Viewstamp(latest.epoch(), 0, opNumber), List.of(),
@@ -347,9 +397,9 @@ public final class ForcedRecovery {
 					.address();
 	}
 
-	private <T> void inBackground(Attempt current, Supplier<T> work, Consumer<T> done) {
+	private <T> void inBackground(Attempt current, Reason ifFailed, Supplier<T> work, Consumer<T> done) {
 		this.background.run(work, (result) -> ifCurrent(current, () -> done.accept(result)),
-				(failure) -> ifCurrent(current, () -> refuse(new Refused(Reason.FAILED, List.of(), failure))));
+				(failure) -> ifCurrent(current, () -> refuse(new Refused(ifFailed, List.of(), failure.toString()))));
 	}
 
 	private void ifCurrent(Attempt current, Runnable action) {
@@ -383,6 +433,11 @@ public final class ForcedRecovery {
 		private long deadlineNanos;
 
 		private long nextSendNanos;
+
+private @Nullable Set<Census.Instance> instances;
+
+/** Whether the survey has ended, after which this replica consents to no other. */
+private boolean surveyed;
 
 		/** Whether the survey has succeeded. */
 		private boolean founding;

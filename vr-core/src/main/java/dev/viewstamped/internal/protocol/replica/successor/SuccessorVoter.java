@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.protocol.replica.successor;
 
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
@@ -57,7 +59,8 @@ public final class SuccessorVoter {
 
 	private final long startedNanos;
 
-	private @Nullable ProposeSuccessor consented;
+	/** The latest proposal of each survivor to which this replica has consented. */
+private final Map<Integer, ProposeSuccessor> consented = new TreeMap<>();
 
 	/** The end of the readable log on a damaged disk, once it has been read. */
 	private @Nullable Viewstamp salvageable;
@@ -121,8 +124,9 @@ public final class SuccessorVoter {
 		SuccessorVote vote = vote(proposal.successor(), standing);
 		boolean consents = standing != Standing.SERVING && standing != Standing.BUSY
 				&& vote.position().compareTo(proposal.position()) <= 0;
-		if (consents && !proposal.equals(this.consented)) {
-			this.consented = proposal;
+		if (consents && !this.consented.containsValue(proposal)) {
+this.consented.keySet().removeIf((survivor) -> !this.state.participants().isKnown(survivor));
+this.consented.put(proposal.header().from(), proposal);
 			if (this.state.status() == Status.RECOVERING) {
 				this.recovery.startAttempt();
 			}
@@ -246,8 +250,7 @@ public final class SuccessorVoter {
 	}
 
 	private boolean hasConsentedTo(UUID successor) {
-		ProposeSuccessor proposal = this.consented;
-		return this.leaving || (proposal != null && proposal.successor().equals(successor)
+		return this.leaving || this.consented.values().stream().anyMatch((proposal) -> proposal.successor().equals(successor)
 				&& position().compareTo(proposal.position()) <= 0);
 	}
 

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.successor;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
+import dev.viewstamped.internal.protocol.replica.port.Census;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * for. Those without state forget the responses that they have collected, and the
  * survivor gives no new ones. The others that have a log must be too few to commit, and
  * too few to let a member recover.
+ * <p>
+ * With a {@link Census}, a replica that no longer exists need not consent. In return, every instance that does exist must, because the survivor may have been replaced without knowing it.
  */
 final class Survey {
 
@@ -52,6 +56,9 @@ final class Survey {
 
 	private final Set<Integer> gone;
 
+/** The addresses at which a replica may run, or {@code null} without a census. */
+private final @Nullable List<String> occupied;
+
 	private final Map<Integer, SuccessorVote> votes = new HashMap<>();
 
 	/**
@@ -61,13 +68,15 @@ final class Survey {
 	 * @param configurations the configurations in which that group may be
 	 * @param last the membership with which the survivor's log ends
 	 * @param gone the members that an operator has confirmed to be gone
+ * @param instances the result of a census that preceded the round, if any
 	 */
 	Survey(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations, Membership last,
-			Set<Integer> gone) {
+			Set<Integer> gone, @Nullable Set<Census.Instance> instances) {
 		this.proposal = new ProposeSuccessor(own.header(), own.successor(), own.position(), automatic);
 		this.groupId = groupId;
 		this.configurations = configurations;
 		this.gone = gone;
+this.occupied = (instances != null) ? instances.stream().filter((instance) -> instance.waitingProcess() == null).map(Census.Instance::address).sorted().toList() : null;
 		this.lineage = last.lineage();
 		this.lineage.absent().forEach((member) -> this.voters.put(member.memberId(), member));
 		last.standbys()
@@ -125,7 +134,7 @@ final class Survey {
 		if (this.proposal.automatic() && objection != null) {
 			return true;
 		}
-		return this.votes.keySet().containsAll(this.voters.keySet())
+		return awaited().findAny().isEmpty()
 				&& (objection == null || objection.reason() != Reason.BUSY);
 	}
 
@@ -137,12 +146,20 @@ final class Survey {
 		if (objection != null) {
 			return objection;
 		}
-		return refusal(Reason.SILENT,
-				this.voters.values()
-					.stream()
-					.filter((voter) -> !this.votes.containsKey(voter.memberId()) && !isExcused(voter))
-					.toList());
-	}
+		return refusal(Reason.SILENT, awaited().filter((voter) -> !isExcused(voter)).toList());
+}
+
+/** Return the voters that have not voted, and are not proven to be gone. */
+private Stream<Member> awaited() {
+return voters().stream().filter((voter) -> !this.votes.containsKey(voter.memberId()))
+.filter((voter) -> this.occupied == null || this.occupied.contains(voter.address()));
+}
+
+private @Nullable Refused unknownInstances() {
+List<String> unknown = new ArrayList<>(Objects.requireNonNullElse(this.occupied, List.of()));
+voters().forEach((voter) -> unknown.remove(voter.address()));
+return unknown.isEmpty() ? null : new Refused(Reason.UNKNOWN_INSTANCE, List.of(), unknown.toString());
+}
 
 	/** No quorum depends on a standby, so an operator need not vouch for it. */
 	private boolean isExcused(Member voter) {
@@ -164,7 +181,7 @@ final class Survey {
 					refusal(Reason.MORE_RECENT_LOG,
 							with((vote) -> vote.header().from() != self()
 									&& vote.position().compareTo(this.proposal.position()) > 0)),
-					refusal(Reason.LATER_EPOCH, with((vote) -> vote.knownEpoch() > epoch && !isExcused(vote))))
+					refusal(Reason.LATER_EPOCH, with((vote) -> vote.knownEpoch() > epoch && !isExcused(vote))), unknownInstances())
 			.filter(Objects::nonNull)
 			.findFirst()
 			.orElse(null);

@@ -1,0 +1,29 @@
+package dev.viewstamped.internal.protocol.replica.port;
+
+import java.util.Set;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists all instances that exist, according to the platform that runs them. Unlike an answer from DNS, the list proves that any other instance is gone.
+ */
+@FunctionalInterface
+public interface Census {
+
+	/**
+	 * Ask the platform, and then each instance, without any cache. This blocks.
+	 * @throws RuntimeException if the platform does not answer
+	 */
+	Set<Instance> take();
+
+	/**
+	 * An instance that may be running.
+	 *
+	 * @param address its address, or its name if it has no address yet
+	 * @param waitingProcess the ID of its process if that has just said that it has neither state nor a member ID, which is its consent to a forced recovery
+	 */
+	record Instance(String address, @Nullable UUID waitingProcess) {
+	}
+
+}
