@@ -60,7 +60,7 @@ class ForcedRecoveryStoryTests {
 		return (Recovered) outcome;
 	}
 
-	private static void assertWaits(World world, int survivor, Reason reason, Integer... members) {
+	static void assertWaits(World world, int survivor, Reason reason, Integer... members) {
 		world.later(15);
 		assertThat(world.checker().recoveries()).as("STORY").isEmpty();
 		assertRefused(Objects.requireNonNull(world.machine(survivor).report().membership().recovery().latest()), reason,

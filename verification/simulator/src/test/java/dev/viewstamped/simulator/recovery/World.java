@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -23,6 +24,7 @@ import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.simulator.EventLog;
@@ -35,6 +37,7 @@ import dev.viewstamped.simulator.network.PacketCounts;
 import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.PacketScript;
 import dev.viewstamped.simulator.network.PacketSimulator;
+import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
@@ -67,6 +70,8 @@ final class World {
 
 	private long lastToken;
 
+private @Nullable AutopilotOptions autopilot;
+
 	World(RecoveryOptions options, boolean printing) {
 		this.options = options;
 		this.random = new SplittableRandom(options.seed() ^ 0x5EED);
@@ -93,6 +98,19 @@ final class World {
 					this.log, this.time, ex);
 		}
 	}
+
+/**
+ * Run a script with a group that manages its own members.
+ */
+void runOnPlatform(BiConsumer<World, SimulatedPlatform> steps) {
+SimulatedPlatform platform = new SimulatedPlatform(this);
+this.autopilot = new AutopilotOptions(this.options.size(), 10 * RecoveryOptions.TIMEOUT_NANOS, platform);
+run((world) -> steps.accept(world, platform));
+}
+
+@Nullable AutopilotOptions autopilot() {
+return this.autopilot;
+}
 
 	private Machine addMachine() {
 		Machine machine = new Machine(this, this.machines.size(), this.random.split(), this.time

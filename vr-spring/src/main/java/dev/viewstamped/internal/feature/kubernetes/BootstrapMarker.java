@@ -29,7 +29,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 
 	private static final Log logger = NonBlockingLog.of(BootstrapMarker.class);
 
-	private final Cluster cluster;
+	private final MarkerStore store;
 
 	private final String name;
 
@@ -40,11 +40,11 @@ public final class BootstrapMarker implements BootstrapGuard {
 
 	/**
 	 * Create a marker.
-	 * @param cluster the cluster that stores the marker
+	 * @param store holds the marker
 	 * @param name the name shown to operators, such as {@code ConfigMap 'vr-cluster'}
 	 */
-	public BootstrapMarker(Cluster cluster, String name) {
-		this.cluster = cluster;
+	public BootstrapMarker(MarkerStore store, String name) {
+		this.store = store;
 		this.name = name;
 	}
 
@@ -56,7 +56,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 	public boolean mayBootstrap() {
 		Marker marker;
 		try {
-			marker = this.cluster.readMarker();
+			marker = this.store.readMarker();
 		}
 		catch (RuntimeException ex) {
 			this.refusal = "could not be read when this pod started, so this replica will not bootstrap a group. "
@@ -106,7 +106,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 		if (report.groupId().equals(Header.NO_GROUP)) {
 			return withoutGroup(report.condition());
 		}
-		Marker marker = this.cluster.readMarker();
+		Marker marker = this.store.readMarker();
 		if (marker == null) {
 			this.settled = report.groupId();
 			return ReconcilerAction.NONE;
@@ -141,7 +141,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 
 	private ReconcilerAction recordBootstrap(Marker marker, UUID formed) {
 		String groupId = Header.format(formed);
-		if (!this.cluster.writeMarker(new Marker(State.FORMED, groupId, marker.version()))) {
+		if (!this.store.writeMarker(new Marker(State.FORMED, groupId, marker.version()))) {
 			return new ReconcilerAction.Wait("marker-conflict",
 					"The " + this.name + " was modified concurrently; retrying");
 		}

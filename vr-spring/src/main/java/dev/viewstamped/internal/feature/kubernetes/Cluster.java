@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * {@link RuntimeException} if the API does not respond, in which case the outcome of the
  * call is unknown.
  */
-public interface Cluster {
+public interface Cluster extends MarkerStore {
 
 	/**
 	 * Read the StatefulSet and its pods.
@@ -30,17 +30,5 @@ public interface Cluster {
 	 * budget currently forbids it
 	 */
 	boolean evict(ObservedPod pod);
-
-	/**
-	 * Read the marker.
-	 * @return the marker, or {@code null} if its ConfigMap does not exist
-	 */
-	@Nullable Marker readMarker();
-
-	/**
-	 * Write the marker, provided that it has not been modified since it was read.
-	 * @return {@code false} if the marker was modified concurrently
-	 */
-	boolean writeMarker(Marker marker);
 
 }

@@ -1,12 +1,8 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 
-import dev.viewstamped.internal.feature.kubernetes.Marker.State;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -15,8 +11,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -28,17 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KubernetesCluster implements Cluster {
 
-	private static final String STATE = "state";
-
-	private static final String GROUP_ID = "groupId";
-
 	private final KubernetesClient client;
 
 	private final String namespace;
 
 	private final String set;
 
-	private final String marker;
+	private final MarkerStore marker;
 
 	/**
 	 * Create a new instance.
@@ -51,7 +41,7 @@ public final class KubernetesCluster implements Cluster {
 		this.client = client;
 		this.namespace = namespace;
 		this.set = set;
-		this.marker = marker;
+		this.marker = new MarkerConfigMap(client, namespace, marker);
 	}
 
 	@Override
@@ -98,53 +88,14 @@ public final class KubernetesCluster implements Cluster {
 		return this.client.pods().inNamespace(this.namespace).withName(name).evict(eviction);
 	}
 
-	@Override
-	public @Nullable Marker readMarker() {
-		ConfigMap map = marker().get();
-		if (map == null) {
-			return null;
-		}
-		Map<String, String> data = (map.getData() != null) ? map.getData() : Map.of();
-		return new Marker(state(data.getOrDefault(STATE, "")), data.getOrDefault(GROUP_ID, ""),
-				map.getMetadata().getResourceVersion());
-	}
+@Override
+public @Nullable Marker readMarker() {
+return this.marker.readMarker();
+}
 
-	private State state(String value) {
-		for (State state : State.values()) {
-			if (state.name().equals(value)) {
-				return state;
-			}
-		}
-		if (value.isEmpty()) {
-			return State.NEW;
-		}
-		throw new IllegalStateException(
-				"The ConfigMap '" + this.marker + "' has the invalid state '" + value + "'. Set it to NEW or FORMED");
-	}
-
-	@Override
-	public boolean writeMarker(Marker marker) {
-		ConfigMap map = marker().get();
-		if (map == null || !marker.version().equals(map.getMetadata().getResourceVersion())) {
-			return false;
-		}
-		ConfigMap changed = new ConfigMapBuilder(map).addToData(STATE, marker.state().name())
-			.addToData(GROUP_ID, marker.groupId())
-			.build();
-		try {
-			this.client.resource(changed).inNamespace(this.namespace).update();
-			return true;
-		}
-		catch (KubernetesClientException ex) {
-			if (ex.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-				return false;
-			}
-			throw ex;
-		}
-	}
-
-	private Resource<ConfigMap> marker() {
-		return this.client.configMaps().inNamespace(this.namespace).withName(this.marker);
-	}
+@Override
+public boolean writeMarker(Marker marker) {
+return this.marker.writeMarker(marker);
+}
 
 }

@@ -1,0 +1,55 @@
+package dev.viewstamped.simulator.recovery;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import dev.viewstamped.internal.protocol.replica.port.Census;
+
+/**
+ * What an orchestrator knows: the machines that are up, and pods that a story adds.
+ */
+final class SimulatedPlatform implements Census {
+
+	private final World world;
+
+	private final Map<String, Instance> pods = new TreeMap<>();
+
+	private Runnable afterCensus = () -> {
+	};
+
+	SimulatedPlatform(World world) {
+		this.world = world;
+	}
+
+	/**
+	 * List a pod that does not answer.
+	 */
+	void addSilent(int id) {
+		this.pods.put(RecoveryOptions.address(id), new Instance(RecoveryOptions.address(id), null));
+	}
+
+	/**
+	 * List a pod whose new process waits to join.
+	 */
+	void addWaiting(int id) {
+		this.pods.put(RecoveryOptions.address(id), new Instance(RecoveryOptions.address(id), this.world.randomId()));
+	}
+
+	void delete(int id) {
+		this.pods.remove(RecoveryOptions.address(id));
+	}
+
+	void afterEachCensus(Runnable action) {
+		this.afterCensus = action;
+	}
+
+	@Override
+	public Set<Instance> take() {
+		Map<String, Instance> all = new TreeMap<>(this.pods);
+		this.world.running().stream().map((machine) -> RecoveryOptions.address(machine.memberId())).forEach((address) -> all.put(address, new Instance(address, null)));
+		this.afterCensus.run();
+		return Set.copyOf(all.values());
+	}
+
+}
