@@ -1,10 +1,18 @@
 package dev.viewstamped.manifests;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +65,26 @@ class OverlaysTests {
 			.filter((object) -> !Set.of("Service", "NetworkPolicy").contains(object.get("kind")))
 			.toList());
 	}
+
+/**
+ * The other rules concern StatefulSets.
+ */
+@ParameterizedTest
+@ValueSource(strings = { "deployment", "deployment-with-all" })
+void deploymentDiscoversAllOfItsPods(String overlay) {
+List<String> problems = new ArrayList<>();
+Map<String, HasMetadata> objects = Kustomization.render(Overlays.directory(overlay, this.scratch)).stream().map(new StrictModel(problems)::read).filter(Objects::nonNull)
+.collect(Collectors.toMap((object) -> object.getKind() + " " + object.getMetadata().getName(), (object) -> object));
+assertThat(problems).isEmpty();
+PodTemplateSpec pod = ((Deployment) Objects.requireNonNull(objects.get("Deployment vr"))).getSpec().getTemplate();
+List<EnvVar> variables = pod.getSpec().getContainers().get(0).getEnv();
+assertThat(variables).contains(new EnvVar("VR_DISCOVERY_DNS", "vr-peers", null)).map(EnvVar::getName).filteredOn((name) -> name.startsWith("VR_")).allMatch(KnownProperties.onClasspath()::contains);
+assertThat(objects.get("Service vr-peers")).isInstanceOfSatisfying(Service.class, (service) -> {
+assertThat(service.getSpec().getClusterIP()).isEqualTo("None");
+assertThat(service.getSpec().getPublishNotReadyAddresses()).isTrue();
+assertThat(service.getSpec().getSelector()).isEqualTo(pod.getMetadata().getLabels());
+});
+}
 
 	private static Set<String> ids(Path overlay) {
 		return Kustomization.render(overlay).stream().map((object) -> {
