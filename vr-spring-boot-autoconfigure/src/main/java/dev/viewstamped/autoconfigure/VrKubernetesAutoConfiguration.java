@@ -2,10 +2,12 @@ package dev.viewstamped.autoconfigure;
 
 import java.util.Objects;
 
+import dev.viewstamped.internal.boot.config.OnDeploymentCondition;
 import dev.viewstamped.internal.boot.config.OnFullReplicaCondition;
 import dev.viewstamped.internal.boot.config.OnStatefulSetCondition;
 import dev.viewstamped.internal.boot.config.StatefulSetPod;
 import dev.viewstamped.internal.feature.kubernetes.BootstrapMarker;
+import dev.viewstamped.internal.feature.kubernetes.DeploymentPods;
 import dev.viewstamped.internal.feature.kubernetes.KubernetesCluster;
 import dev.viewstamped.internal.feature.kubernetes.KubernetesExtension;
 import dev.viewstamped.internal.feature.kubernetes.PodAddresses;
@@ -22,6 +24,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -38,14 +41,15 @@ import org.springframework.util.StringUtils;
  * {@link EnableAutoConfiguration Auto-configuration} for replicas that run in a
  * Kubernetes StatefulSet. The group's membership tracks the size of the StatefulSet,
  * outdated pods are replaced one at a time, and a ConfigMap records that the group has
- * been bootstrapped.
+ * been bootstrapped. A Deployment that names such a ConfigMap uses the API to learn which
+ * of its pods exist.
  */
 @AutoConfiguration(after = VrAutoConfiguration.class)
 @ConditionalOnClass(KubernetesClient.class)
 @ConditionalOnCloudPlatform(CloudPlatform.KUBERNETES)
 @ConditionalOnBooleanProperty(name = "vr.kubernetes.enabled", matchIfMissing = true)
 @ConditionalOnBean(ReplicaGroup.class)
-@Conditional({ OnFullReplicaCondition.class, OnStatefulSetCondition.class })
+@Conditional({ OnFullReplicaCondition.class, VrKubernetesAutoConfiguration.OnWorkload.class })
 @EnableConfigurationProperties(VrKubernetesProperties.class)
 public final class VrKubernetesAutoConfiguration {
 
@@ -65,6 +69,7 @@ public final class VrKubernetesAutoConfiguration {
 	}
 
 	@Bean
+	@Conditional(OnStatefulSetCondition.class)
 	KubernetesCluster vrKubernetesCluster(KubernetesClient client, VrKubernetesProperties properties, VrProperties vr,
 			Environment environment) {
 		return new KubernetesCluster(client, namespace(client, properties, environment), addresses(environment).set(),
@@ -72,6 +77,7 @@ public final class VrKubernetesAutoConfiguration {
 	}
 
 	@Bean
+	@Conditional(OnStatefulSetCondition.class)
 	BootstrapMarker vrBootstrapMarker(KubernetesCluster cluster, VrKubernetesProperties properties, VrProperties vr) {
 		return new BootstrapMarker(cluster, "ConfigMap '" + markerName(properties, vr) + "'");
 	}
@@ -82,6 +88,7 @@ public final class VrKubernetesAutoConfiguration {
 	}
 
 	@Bean
+	@Conditional(OnStatefulSetCondition.class)
 	GroupExtension.Factory vrKubernetesExtension(KubernetesCluster cluster, BootstrapMarker marker,
 			VrProperties properties, Environment environment) {
 		return (group) -> new KubernetesExtension(group, cluster, marker, addresses(environment),
@@ -94,8 +101,23 @@ public final class VrKubernetesAutoConfiguration {
 	}
 
 	@Bean
+	@Conditional(OnStatefulSetCondition.class)
 	Departure vrPodDeparture(KubernetesCluster cluster, Environment environment) {
 		return new PodDeparture(cluster, pod(environment).name(), System::nanoTime);
+	}
+
+	@Bean
+	@Conditional(OnDeploymentCondition.class)
+	DeploymentPods vrDeploymentPods(KubernetesClient client, VrKubernetesProperties properties, VrProperties vr,
+			Environment environment) {
+		return new DeploymentPods(client, namespace(client, properties, environment),
+				Objects.requireNonNull(vr.discovery().dns()), markerName(properties, vr));
+	}
+
+	@Bean
+	@Conditional(OnDeploymentCondition.class)
+	GroupExtension.Factory vrDeploymentExtension(DeploymentPods pods) {
+		return (group) -> new KubernetesExtension(group, pods);
 	}
 
 	private static StatefulSetPod pod(Environment environment) {
@@ -116,6 +138,24 @@ public final class VrKubernetesAutoConfiguration {
 			namespace = client.getNamespace();
 		}
 		return StringUtils.hasText(namespace) ? namespace : "default";
+	}
+
+	static final class OnWorkload extends AnyNestedCondition {
+
+		OnWorkload() {
+			super(ConfigurationPhase.PARSE_CONFIGURATION);
+		}
+
+		@Conditional(OnStatefulSetCondition.class)
+		static final class InStatefulSet {
+
+		}
+
+		@Conditional(OnDeploymentCondition.class)
+		static final class InDeployment {
+
+		}
+
 	}
 
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.support.StartupException;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,13 @@ class DiscoveryPropertiesTests {
 				.rootCause()
 				.isInstanceOf(StartupException.class)
 				.hasMessageStartingWith("Property '" + setting.replace("=", "' has the value '")));
+	}
+
+	@Test
+	void kubernetesApiIsNotUsedWithoutMarker() {
+		this.runner.withConfiguration(AutoConfigurations.of(VrKubernetesAutoConfiguration.class))
+			.withPropertyValues("spring.main.cloud-platform=kubernetes")
+			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(KubernetesClient.class));
 	}
 
 	@Test

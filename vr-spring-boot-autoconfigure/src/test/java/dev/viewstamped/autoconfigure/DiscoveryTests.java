@@ -23,7 +23,9 @@ import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Append;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Application;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Read;
+import dev.viewstamped.internal.feature.kubernetes.MockKubernetesApi;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.status.TimelineEvent;
 import dev.viewstamped.internal.transport.KeyStores;
@@ -236,6 +238,39 @@ class DiscoveryTests {
 			.isThrownBy(() -> new SpringApplicationBuilder(Application.class).run("--vr.discovery.dns=shop.invalid"))
 			.havingRootCause()
 			.withMessageStartingWith("Property 'vr.transport.secret' is not set");
+	}
+
+	@Test
+	@Tag("thorough")
+	void kubernetesApiRulesOutAGroupThatDnsWouldAllow() {
+		try (MockKubernetesApi api = MockKubernetesApi.crud()) {
+			api.createService("localhost");
+			api.createPod("own", "node", "Running", "127.0.0.1");
+			api.createPod("hidden", "node", "Running", "127.0.0.2");
+			this.running.put(0,
+					application(0)
+						.initializers((context) -> context.getBeanFactory().registerSingleton("client", api.client()))
+						.run(ALONE, "--server.address=127.0.0.1", "--vr.discovery.dns=localhost",
+								"--spring.main.cloud-platform=kubernetes", "--vr.kubernetes.namespace=ns",
+								"--vr.kubernetes.bootstrap-marker=vr-cluster"));
+			awaitCondition(0, "There is no ConfigMap 'vr-cluster'");
+			api.createMarker(Map.of("state", "FORMED", "groupId", "lost"));
+			awaitCondition(0, "127.0.0.2:" + this.firstPort);
+			api.client().pods().inNamespace("ns").withName("hidden").delete();
+			assertThat(append(0, "a")).isEqualTo("a");
+			Awaitility.await()
+				.atMost(TIMEOUT)
+				.untilAsserted(() -> assertThat(
+						api.client().configMaps().inNamespace("ns").withName("vr-cluster").get().getData())
+					.containsEntry("groupId", Header.format(replica(0).groupId())));
+		}
+	}
+
+	@Test
+	void markerIsNeverIgnored() {
+		assertThatException().isThrownBy(() -> start(0, "--vr.kubernetes.bootstrap-marker=vr-cluster"))
+			.havingRootCause()
+			.withMessageContaining("a marker needs 'vr.discovery.dns'");
 	}
 
 	private String append(int index, String text) {

@@ -8,7 +8,8 @@ import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.LoggingCacheErrorHandler;
 
 /**
- * Caching that logs its failures, so that prices can change while the cache is unavailable.
+ * Caching that logs its failures, so that prices can change while the cache is
+ * unavailable.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableCaching

@@ -25,7 +25,8 @@ class ShopApplicationTests {
 
 	@Test
 	void logsIn() {
-		assertThat(this.mvc.perform(formLogin().user("alice").password("secret"))).hasRedirectedUrl("/").matches(authenticated());
+		assertThat(this.mvc.perform(formLogin().user("alice").password("secret"))).hasRedirectedUrl("/")
+			.matches(authenticated());
 	}
 
 	@Test

@@ -66,25 +66,33 @@ class OverlaysTests {
 			.toList());
 	}
 
-/**
- * The other rules concern StatefulSets.
- */
-@ParameterizedTest
-@ValueSource(strings = { "deployment", "deployment-with-all" })
-void deploymentDiscoversAllOfItsPods(String overlay) {
-List<String> problems = new ArrayList<>();
-Map<String, HasMetadata> objects = Kustomization.render(Overlays.directory(overlay, this.scratch)).stream().map(new StrictModel(problems)::read).filter(Objects::nonNull)
-.collect(Collectors.toMap((object) -> object.getKind() + " " + object.getMetadata().getName(), (object) -> object));
-assertThat(problems).isEmpty();
-PodTemplateSpec pod = ((Deployment) Objects.requireNonNull(objects.get("Deployment vr"))).getSpec().getTemplate();
-List<EnvVar> variables = pod.getSpec().getContainers().get(0).getEnv();
-assertThat(variables).contains(new EnvVar("VR_DISCOVERY_DNS", "vr-peers", null)).map(EnvVar::getName).filteredOn((name) -> name.startsWith("VR_")).allMatch(KnownProperties.onClasspath()::contains);
-assertThat(objects.get("Service vr-peers")).isInstanceOfSatisfying(Service.class, (service) -> {
-assertThat(service.getSpec().getClusterIP()).isEqualTo("None");
-assertThat(service.getSpec().getPublishNotReadyAddresses()).isTrue();
-assertThat(service.getSpec().getSelector()).isEqualTo(pod.getMetadata().getLabels());
-});
-}
+	/**
+	 * The other rules concern StatefulSets.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "deployment", "deployment-with-all" })
+	void deploymentDiscoversAllOfItsPods(String overlay) {
+		List<String> problems = new ArrayList<>();
+		Map<String, HasMetadata> objects = Kustomization.render(Overlays.directory(overlay, this.scratch))
+			.stream()
+			.map(new StrictModel(problems)::read)
+			.filter(Objects::nonNull)
+			.collect(Collectors.toMap((object) -> object.getKind() + " " + object.getMetadata().getName(),
+					(object) -> object));
+		assertThat(problems).isEmpty();
+		PodTemplateSpec pod = ((Deployment) Objects.requireNonNull(objects.get("Deployment vr"))).getSpec()
+			.getTemplate();
+		List<EnvVar> variables = pod.getSpec().getContainers().get(0).getEnv();
+		assertThat(variables).contains(new EnvVar("VR_DISCOVERY_DNS", "vr-peers", null))
+			.map(EnvVar::getName)
+			.filteredOn((name) -> name.startsWith("VR_"))
+			.allMatch(KnownProperties.onClasspath()::contains);
+		assertThat(objects.get("Service vr-peers")).isInstanceOfSatisfying(Service.class, (service) -> {
+			assertThat(service.getSpec().getClusterIP()).isEqualTo("None");
+			assertThat(service.getSpec().getPublishNotReadyAddresses()).isTrue();
+			assertThat(service.getSpec().getSelector()).isEqualTo(pod.getMetadata().getLabels());
+		});
+	}
 
 	private static Set<String> ids(Path overlay) {
 		return Kustomization.render(overlay).stream().map((object) -> {

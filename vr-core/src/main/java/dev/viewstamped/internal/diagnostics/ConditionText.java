@@ -201,9 +201,10 @@ public final class ConditionText {
 	/**
 	 * Return what an operator can do if the members that a quorum lacks do not return.
 	 */
-	public String ifMajorityIsGone() {
-		return recovery(
-				"If they are gone for good, you can continue with this replica's state as a new group. To do so");
+	public String ifMajorityIsGone(List<Integer> gone) {
+		String purpose = "If they are gone for good, you can continue with this replica's state as a new group. To do so";
+		return gone.isEmpty() ? recovery(purpose) : purpose + ", run " + this.commands.of("recovery",
+				"-H 'Content-Type: application/json' -d '{\"gone\":%s}'".formatted(gone.toString().replace(" ", "")));
 	}
 
 	private String recovery(String purpose) {

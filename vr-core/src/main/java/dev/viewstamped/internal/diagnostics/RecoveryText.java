@@ -72,9 +72,10 @@ public final class RecoveryText {
 					+ ". If they come back with their state, nothing is lost, and if "
 					+ "they still serve, a recovery creates a second group. Make sure that they are gone for good, and "
 					+ confirm;
-			case UNKNOWN_INSTANCE -> "The instances " + it.detail() + " have not said that they are without state. They may still be starting, or the group may have moved to them";
-case NO_PROOF -> "The platform cannot say which instances still exist: " + it.detail();
-case FAILED -> "The state could not be read or built: " + it.detail();
+			case UNKNOWN_INSTANCE -> "The instances " + it.detail()
+					+ " have not said that they are without state. They may still be starting, or the group may have moved to them";
+			case NO_PROOF -> "The platform cannot say which instances still exist: " + it.detail();
+			case FAILED -> "The state could not be read or built: " + it.detail();
 		};
 	}
 

@@ -21,6 +21,7 @@ import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Census;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.status.NodeReport;
@@ -82,8 +83,8 @@ final class Discovery {
 			Mailbox mailbox, Timeline timeline, GroupThreads threads) {
 		this.settings = settings;
 		this.mayBootstrap = options.mayBootstrap();
-		this.discoverer = new Discoverer(Objects.requireNonNull(options.autopilot()).members(),
-				settings.minInstances());
+		this.discoverer = new Discoverer(Objects.requireNonNull(options.autopilot()).members(), settings.minInstances(),
+				options.processId());
 		this.lookup = new AddressLookup(settings.lookup());
 		this.probes = probes;
 		this.reports = reports;
@@ -169,9 +170,56 @@ final class Discovery {
 		boolean hasState = hasState();
 		Round round = new Round(answer, this.lookup.problem(), this.ownAddress,
 				probe(targets(answer), hasState ? this.ownAddress : ""));
+		Platform platform = this.settings.platform();
+		if (platform != null && !hasState && !this.ownAddress.isEmpty()
+				&& round.groups().values().stream().allMatch(GroupSummary::stopped)) {
+			round = withAllInstances(round, platform);
+		}
 		boolean groupExists = hasState || !round.groups().values().stream().allMatch(GroupSummary::stopped);
 		return new LoopEvent.Discovered(round, this.mayBootstrap && !groupExists
 				&& this.settings.guards().stream().allMatch(BootstrapGuard::mayBootstrap));
+	}
+
+	/**
+	 * Replace the answer of a round that has found no group with the platform's list.
+	 */
+	private Round withAllInstances(Round round, Platform platform) throws InterruptedException {
+		List<String> instances;
+		try {
+			instances = platform.prepareBootstrap(this.ownAddress);
+		}
+		catch (RuntimeException ex) {
+			return new Round(List.of(), String.valueOf(ex.getMessage()), this.ownAddress, round.results());
+		}
+		Set<String> unasked = new HashSet<>(instances);
+		unasked.removeAll(round.results().keySet());
+		Map<String, ProbeResult> results = probe(unasked, "");
+		results.putAll(round.results());
+		return new Round(instances, null, this.ownAddress, results);
+	}
+
+	/**
+	 * Add a census to the options, if there is a platform.
+	 */
+	ReplicaOptions withCensus(ReplicaOptions options) {
+		Platform platform = this.settings.platform();
+		return (platform != null)
+				? options.withAutopilot(Objects.requireNonNull(options.autopilot()).withCensus(() -> census(platform)))
+				: options;
+	}
+
+	private Set<Census.Instance> census(Platform platform) {
+		Set<Census.Instance> instances = new HashSet<>();
+		try {
+			probe(Set.copyOf(platform.instances(this.ownAddress)), "")
+				.forEach((address, result) -> instances.add(new Census.Instance(address,
+						(result instanceof ProbeResult.NoGroup it && !it.hasMemberId()) ? it.processId() : null)));
+			return instances;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new IllegalStateException("This instance is stopping", ex);
+		}
 	}
 
 	private synchronized Set<String> targets(List<String> answer) {

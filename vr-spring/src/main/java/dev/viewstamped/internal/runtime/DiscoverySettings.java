@@ -18,6 +18,14 @@ import org.jspecify.annotations.Nullable;
 public record DiscoverySettings(Callable<List<String>> lookup, @Nullable String address, Predicate<String> isOwn,
 		int minInstances, List<BootstrapGuard> guards) {
 
+	@Nullable Platform platform() {
+		return this.guards.stream()
+			.filter(Platform.class::isInstance)
+			.map(Platform.class::cast)
+			.findFirst()
+			.orElse(null);
+	}
+
 	public DiscoverySettings withGuards(List<BootstrapGuard> newGuards) {
 		return new DiscoverySettings(this.lookup, this.address, this.isOwn, this.minInstances, newGuards);
 	}

@@ -143,8 +143,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.discovery = (discoverySettings != null) ? new Discovery(discoverySettings, options,
 				this.transport.probes(), this.status::report, events, this.timeline, threads) : null;
 		MemberAddresses seeds = (join != null) ? join.seeds() : addresses;
-		ReplicaLoop handler = new ReplicaLoop(context, memberId, options, clientOptions, stateMachine, completions,
-				(this.discovery != null) ? this.discovery::ownAddress : address,
+		ReplicaLoop handler = new ReplicaLoop(context, memberId,
+				(this.discovery != null) ? this.discovery.withCensus(options) : options, clientOptions, stateMachine,
+				completions, (this.discovery != null) ? this.discovery::ownAddress : address,
 				(join != null || this.discovery != null)
 						? (found) -> joinTransport(transportSettings, seeds.plus(found), events, random, time, threads)
 						: null,

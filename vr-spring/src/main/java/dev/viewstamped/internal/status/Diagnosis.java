@@ -56,7 +56,7 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable,
 				.collect(Collectors.joining(", ", (code() == Code.NO_QUORUM) ? ": " : ". Unreachable: ", ""));
 		}
 		if (this.condition instanceof Condition.NoQuorum it && it.lasting()) {
-			message += ". " + text.ifMajorityIsGone();
+			message += ". " + text.ifMajorityIsGone(it.gone());
 		}
 		return new GroupCondition(code(),
 				this.unreachable.stream().filter((it) -> it.problem() != null).map(ConnectionReport::address).toList(),

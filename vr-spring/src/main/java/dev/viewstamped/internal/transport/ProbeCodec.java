@@ -39,6 +39,7 @@ final class ProbeCodec {
 		else {
 			ProbeResult.NoGroup it = (ProbeResult.NoGroup) result;
 			out.writeString(it.address());
+			out.writeUuid(it.processId());
 			out.writeBoolean(it.hasMemberId());
 			out.writeBoolean(it.refuses());
 			out.writeOptional(it.plan(), ByteWriter::writeUuid);
@@ -47,8 +48,8 @@ final class ProbeCodec {
 
 	static ProbeResult read(ByteReader in) throws MalformedDataException {
 		if (!in.readBoolean()) {
-			return new ProbeResult.NoGroup(ModelCodec.readAddress(in), in.readBoolean(), in.readBoolean(),
-					in.readOptional(ByteReader::readUuid));
+			return new ProbeResult.NoGroup(ModelCodec.readAddress(in), in.readUuid(), in.readBoolean(),
+					in.readBoolean(), in.readOptional(ByteReader::readUuid));
 		}
 		return new ProbeResult.InGroup(ModelCodec.readAddress(in), new GroupSummary(in.readUuid(),
 				in.readList(Lineage.MAX_GROUPS, ByteReader::readUuid), in.readNumber(), in.readBoolean(),

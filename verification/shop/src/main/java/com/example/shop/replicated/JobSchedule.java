@@ -7,7 +7,8 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Triggers the job on every instance. It numbers the tick before it asks for the lock, which can take until the next one.
+ * Triggers the job on every instance. It numbers the tick before it asks for the lock,
+ * which can take until the next one.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling

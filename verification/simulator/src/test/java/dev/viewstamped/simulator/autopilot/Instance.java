@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
@@ -67,7 +68,7 @@ final class Instance {
 		this.host = host;
 		this.settings = settings;
 		this.clock = clock;
-		this.discoverer = new Discoverer(fleet.options().members(), fleet.options().members());
+		this.discoverer = new Discoverer(fleet.options().members(), fleet.options().members(), Join.NO_PROCESS);
 		fleet.events().after(fleet.random().nextLong(TICK_NANOS), this::tick);
 	}
 

@@ -109,7 +109,8 @@ class CensusStoryTests {
 	@Test
 	void oneOfManyEqualSurvivorsContinuesAndTheOthersFollow() {
 		for (long seed = 1; seed <= 10; seed++) {
-			RecoveryOptions options = new RecoveryOptions(seed, 3, seed % 3 == 0, true, MemberKind.FULL, 1000, RecoveryOptions.TIMEOUT_NANOS / 2);
+			RecoveryOptions options = new RecoveryOptions(seed, 3, seed % 3 == 0, true, MemberKind.FULL, 1000,
+					RecoveryOptions.TIMEOUT_NANOS / 2);
 			new World(options, false).runOnPlatform((world, platform) -> {
 				IntStream.range(0, 5).forEach((standby) -> world.addStandby(A));
 				String token = world.commit(A);
@@ -128,7 +129,9 @@ class CensusStoryTests {
 			world.later(1);
 			world.lose(A, C);
 			world.later(40);
-			assertThat(world.running()).hasSize(2).allSatisfy((survivor) -> assertThat(survivor.report().condition()).isEqualTo(new Condition.NoQuorum(1, 3, true, List.of(A, C))));
+			assertThat(world.running()).hasSize(2)
+				.allSatisfy((survivor) -> assertThat(survivor.report().condition())
+					.isEqualTo(new Condition.NoQuorum(1, 3, true, List.of(A, C))));
 			world.recover(D, A, C);
 			world.converge(D);
 		});

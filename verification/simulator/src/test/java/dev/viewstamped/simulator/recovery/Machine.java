@@ -99,7 +99,8 @@ final class Machine implements SimulatedLoop.Host {
 
 	private ReplicaOptions settings() {
 		ReplicaOptions options = this.world.options()
-			.replicaOptions(this.memberId, this.world.randomId(), this.mayBootstrap).withAutopilot(this.world.autopilot());
+			.replicaOptions(this.memberId, this.world.randomId(), this.mayBootstrap)
+			.withAutopilot(this.world.autopilot());
 		this.mayBootstrap = false;
 		return (this.release != null) ? options.withUpgrades(this.release) : options;
 	}

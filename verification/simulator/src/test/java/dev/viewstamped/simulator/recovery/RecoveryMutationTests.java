@@ -99,18 +99,28 @@ class RecoveryMutationTests {
 							"this.voter.isLeaving()"),
 					"longestIntactPrefixIsRecoveredOnlyOnRequest", "S30-DAMAGE-IS-EXPLICIT"));
 
-static final List<Mutation> CENSUS_MUTATIONS = List.of(
-new Mutation("waits for replicas that no longer exist", NaiveRule.replace("this.occupied.contains(voter.address())", "true"), "continuesOnceTheOthersAreGoneAndNewPodsConsent", "STORY"),
-new Mutation("takes silence for proof", NaiveRule.replace("this.occupied.contains(voter.address())", "false"), "standbyWithTheMostRecentLogIsTheSurvivor", "S30-"),
-new Mutation("asks only the replicas that it knows", NaiveRule.replace("unknown.isEmpty() ? null : new Refused", "true ? null : new Refused"), "survivorThatWasReplacedWithoutKnowingItWaits", "S30-"),
-new Mutation("takes only one census", NaiveRule.replace("!Objects.equals(instances, current.instances)", "false"), "consentOfAnEarlierProcessDoesNotCount", "STORY"),
-new Mutation("remembers only its latest consent", NaiveRule.replace("!this.state.participants().isKnown(survivor)", "true"), "oneOfManyEqualSurvivorsContinuesAndTheOthersFollow", "L12-LIVENESS"));
+	static final List<Mutation> CENSUS_MUTATIONS = List.of(
+			new Mutation("waits for replicas that no longer exist",
+					NaiveRule.replace("this.occupied.contains(voter.address())", "true"),
+					"continuesOnceTheOthersAreGoneAndNewPodsConsent", "STORY"),
+			new Mutation("takes silence for proof",
+					NaiveRule.replace("this.occupied.contains(voter.address())", "false"),
+					"standbyWithTheMostRecentLogIsTheSurvivor", "S30-"),
+			new Mutation("asks only the replicas that it knows",
+					NaiveRule.replace("unknown.isEmpty() ? null : new Refused", "true ? null : new Refused"),
+					"survivorThatWasReplacedWithoutKnowingItWaits", "S30-"),
+			new Mutation("takes only one census",
+					NaiveRule.replace("!Objects.equals(instances, current.instances)", "false"),
+					"consentOfAnEarlierProcessDoesNotCount", "STORY"),
+			new Mutation("remembers only its latest consent",
+					NaiveRule.replace("!this.state.participants().isKnown(survivor)", "true"),
+					"oneOfManyEqualSurvivorsContinuesAndTheOthersFollow", "L12-LIVENESS"));
 
-@ParameterizedTest
-@FieldSource("CENSUS_MUTATIONS")
-void mutationOfTheCensusIsCaughtByItsStory(Mutation mutation) {
-mutation.rule().isCaughtBy(CensusStoryTests.class, mutation.story(), mutation.checks());
-}
+	@ParameterizedTest
+	@FieldSource("CENSUS_MUTATIONS")
+	void mutationOfTheCensusIsCaughtByItsStory(Mutation mutation) {
+		mutation.rule().isCaughtBy(CensusStoryTests.class, mutation.story(), mutation.checks());
+	}
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")

@@ -47,7 +47,10 @@ final class SimulatedPlatform implements Census {
 	@Override
 	public Set<Instance> take() {
 		Map<String, Instance> all = new TreeMap<>(this.pods);
-		this.world.running().stream().map((machine) -> RecoveryOptions.address(machine.memberId())).forEach((address) -> all.put(address, new Instance(address, null)));
+		this.world.running()
+			.stream()
+			.map((machine) -> RecoveryOptions.address(machine.memberId()))
+			.forEach((address) -> all.put(address, new Instance(address, null)));
 		this.afterCensus.run();
 		return Set.copyOf(all.values());
 	}

@@ -70,7 +70,7 @@ final class World {
 
 	private long lastToken;
 
-private @Nullable AutopilotOptions autopilot;
+	private @Nullable AutopilotOptions autopilot;
 
 	World(RecoveryOptions options, boolean printing) {
 		this.options = options;
@@ -99,18 +99,18 @@ private @Nullable AutopilotOptions autopilot;
 		}
 	}
 
-/**
- * Run a script with a group that manages its own members.
- */
-void runOnPlatform(BiConsumer<World, SimulatedPlatform> steps) {
-SimulatedPlatform platform = new SimulatedPlatform(this);
-this.autopilot = new AutopilotOptions(this.options.size(), 10 * RecoveryOptions.TIMEOUT_NANOS, platform);
-run((world) -> steps.accept(world, platform));
-}
+	/**
+	 * Run a script with a group that manages its own members.
+	 */
+	void runOnPlatform(BiConsumer<World, SimulatedPlatform> steps) {
+		SimulatedPlatform platform = new SimulatedPlatform(this);
+		this.autopilot = new AutopilotOptions(this.options.size(), 10 * RecoveryOptions.TIMEOUT_NANOS, platform);
+		run((world) -> steps.accept(world, platform));
+	}
 
-@Nullable AutopilotOptions autopilot() {
-return this.autopilot;
-}
+	@Nullable AutopilotOptions autopilot() {
+		return this.autopilot;
+	}
 
 	private Machine addMachine() {
 		Machine machine = new Machine(this, this.machines.size(), this.random.split(), this.time

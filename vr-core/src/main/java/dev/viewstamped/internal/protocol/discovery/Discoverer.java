@@ -31,6 +31,8 @@ public final class Discoverer {
 
 	private final FirstGroup firstGroup;
 
+	private final UUID processId;
+
 	private final Debounce<UUID> patience = new Debounce<>(PATIENCE_NANOS);
 
 	private final Set<String> callers = new TreeSet<>();
@@ -57,7 +59,8 @@ public final class Discoverer {
 	 * @param members the maximum number of founders
 	 * @param minInstances how many instances must take part in forming a group
 	 */
-	public Discoverer(int members, int minInstances) {
+	public Discoverer(int members, int minInstances, UUID processId) {
+		this.processId = processId;
 		this.firstGroup = new FirstGroup(members, minInstances);
 	}
 
@@ -100,8 +103,8 @@ public final class Discoverer {
 	 */
 	public ProbeResult answer(String ownAddress, @Nullable ReplicaReport report) {
 		GroupSummary group = summary(report);
-		return (group != null) ? new ProbeResult.InGroup(ownAddress, group)
-				: new ProbeResult.NoGroup(ownAddress, report != null, this.refuses, this.firstGroup.plan());
+		return (group != null) ? new ProbeResult.InGroup(ownAddress, group) : new ProbeResult.NoGroup(ownAddress,
+				this.processId, report != null, this.refuses, this.firstGroup.plan());
 	}
 
 	/**

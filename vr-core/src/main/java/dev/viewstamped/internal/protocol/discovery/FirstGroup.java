@@ -66,8 +66,9 @@ final class FirstGroup {
 		List<String> founders = participants.keySet().stream().limit(this.members).toList();
 		UUID seen = UUID.nameUUIDFromBytes((round.answer() + " " + founders).getBytes(StandardCharsets.UTF_8));
 		this.plan = this.stability.hasLasted(seen, nowNanos) ? seen : null;
-		List<String> unsettled = addresses(participants,
-				(it) -> !seen.equals(it.address().equals(round.ownAddress()) ? this.plan : it.plan()));
+		// The founders of an earlier plan may still complete their bootstrap
+		List<String> unsettled = addresses(participants, (it) -> (it.hasMemberId() && !founders.contains(it.address()))
+				|| !seen.equals(it.address().equals(round.ownAddress()) ? this.plan : it.plan()));
 		if (!unsettled.isEmpty()) {
 			return new Decision.Wait(new Discovering(true, Reason.UNSETTLED, unsettled));
 		}

@@ -23,13 +23,15 @@ public sealed interface ProbeResult {
 	 *
 	 * @param address the address at which its peers reach it, or an empty string if it
 	 * does not know that yet
+	 * @param processId changes with each restart
 	 * @param hasMemberId whether it runs a replica, and is not just discovering or
 	 * joining
 	 * @param refuses whether it refuses to form a new group
 	 * @param plan a digest of the addresses that it has seen for some seconds and of the
 	 * founders among them, or {@code null} if it is not ready to form a group
 	 */
-	record NoGroup(String address, boolean hasMemberId, boolean refuses, @Nullable UUID plan) implements ProbeResult {
+	record NoGroup(String address, UUID processId, boolean hasMemberId, boolean refuses,
+			@Nullable UUID plan) implements ProbeResult {
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.Objects;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.BootstrapStatus;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -111,14 +112,16 @@ final class Conditions {
 					this.state.kind().keepsState() ? this.state.commitNumber() : -1);
 		}
 		long lastingNanos = LASTING_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
-		long silent = this.state.configuration()
+		List<Integer> silent = this.state.configuration()
 			.members()
 			.stream()
 			.filter((member) -> member.memberId() != this.state.self()
 					&& this.protocols.failureDetector.silentNanos(member.memberId()) > lastingNanos)
-			.count();
+			.map(Member::memberId)
+			.toList();
 		return new Condition.NoQuorum(missing, this.state.configuration().size(),
-				silent >= missing && this.state.kind().keepsState());
+				silent.size() >= missing && this.state.kind().keepsState(),
+				this.state.hasAutopilot() ? silent : List.of());
 	}
 
 	private Condition recovering() {

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.discovery;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -51,6 +52,20 @@ class DiscovererTests {
 		assertThat(this.decisions.get("b")).isEqualTo(new Decision.Form(
 				new Configuration(0, List.of(new Member(0, "a"), new Member(1, "b"), new Member(2, "c"))), 1));
 		assertWaits("d", true, Reason.OTHERS_FORM, "a", "b", "c");
+	}
+
+	@Test
+	void founderOfAnEarlierPlanBlocksUntilItHasGivenUp() {
+		start("a", "b", "c");
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, null));
+		run(5);
+		UUID plan = ((ProbeResult.NoGroup) Objects.requireNonNull(this.instances.get("a")).answer("a", null)).plan();
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, plan));
+		run(1);
+		assertWaits("a", true, Reason.UNSETTLED, "d");
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, false, false, plan));
+		run(1);
+		assertThat(this.decisions.get("a")).isInstanceOf(Decision.Form.class);
 	}
 
 	@Test
@@ -141,11 +156,12 @@ class DiscovererTests {
 
 	@Test
 	void healthyGroupProbesOnlyOtherAddresses() {
-		assertThat(new Discoverer(3, 3).targets(List.of("a", "b", "x"), member(OLD, 2))).containsExactly("x");
+		assertThat(new Discoverer(3, 3, new UUID(0, 1)).targets(List.of("a", "b", "x"), member(OLD, 2)))
+			.containsExactly("x");
 	}
 
 	private void start(String... addresses) {
-		List.of(addresses).forEach((address) -> this.instances.put(address, new Discoverer(3, 3)));
+		List.of(addresses).forEach((address) -> this.instances.put(address, new Discoverer(3, 3, new UUID(0, 1))));
 	}
 
 	private void answer(String address, GroupSummary group) {

@@ -83,6 +83,7 @@ public final class GroupSettingsFactory {
 			logger.info("Discovery is off, because a test with a mock web environment has no port");
 			return create(true);
 		}
+		OnDeploymentCondition.check(this.environment, context.getClassLoader());
 		checkWeb("a replica that uses discovery", servletApplication);
 		if (SecretCheck.isLocalOnly(this.properties.transport())) {
 			throw StartupException.ofProperty("vr.transport.secret", null,

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
+import dev.viewstamped.internal.status.ControllerReport;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
@@ -33,10 +34,15 @@ public final class BootstrapMarker implements BootstrapGuard {
 
 	private final String name;
 
+	private final ReconcilerStatus status = new ReconcilerStatus("bootstrap-marker");
+
 	/** The group for which the marker needs no further change. */
 	private volatile @Nullable UUID settled;
 
 	private volatile @Nullable String refusal;
+
+	/** The marker that was read before all pods said that they have no group. */
+	private volatile @Nullable Marker replaceable;
 
 	/**
 	 * Create a marker.
@@ -83,6 +89,18 @@ public final class BootstrapMarker implements BootstrapGuard {
 	}
 
 	/**
+	 * Let a group that is formed from now on replace the present record, but no later
+	 * one.
+	 */
+	void allowReplacement() {
+		this.replaceable = this.store.readMarker();
+		if (this.replaceable == null) {
+			throw new IllegalStateException(
+					"There is no " + this.name + ". Create it without data, or remove vr.kubernetes.bootstrap-marker");
+		}
+	}
+
+	/**
 	 * {@inheritDoc} A replica that took part in bootstrapping the group may not accept
 	 * traffic until the marker records the bootstrap.
 	 */
@@ -123,13 +141,31 @@ public final class BootstrapMarker implements BootstrapGuard {
 			.stream()
 			.map(Header::format)
 			.anyMatch(marker.groupId()::equals);
-		if (marker.state() == State.FORMED && !succeeded) {
+		boolean unrelated = marker.state() == State.FORMED && !succeeded;
+		Marker earlier = this.replaceable;
+		if (unrelated && (earlier == null || !earlier.groupId().equals(marker.groupId()))) {
 			return new ReconcilerAction.Wait("marker-mismatch",
 					"The " + this.name + " records that group " + marker.groupId() + " was formed, but this is group "
 							+ groupId
 							+ ". If the earlier group was discarded on purpose, set the marker's state to NEW");
 		}
-		return node.status().isPrimary() ? recordBootstrap(marker, report.groupId()) : ReconcilerAction.NONE;
+		return node.status().isPrimary() ? recordBootstrap(marker, report.groupId(), unrelated) : ReconcilerAction.NONE;
+	}
+
+	/**
+	 * Advance the marker, and record the outcome.
+	 */
+	void reconcile(NodeReport node) {
+		try {
+			this.status.recordDecision(advance(node));
+		}
+		catch (RuntimeException ex) {
+			this.status.recordFailure("api-error", "The marker cannot be read or written: " + ex.getMessage());
+		}
+	}
+
+	ControllerReport report() {
+		return this.status.report();
 	}
 
 	private ReconcilerAction withoutGroup(@Nullable Condition condition) {
@@ -139,11 +175,14 @@ public final class BootstrapMarker implements BootstrapGuard {
 				: ReconcilerAction.NONE;
 	}
 
-	private ReconcilerAction recordBootstrap(Marker marker, UUID formed) {
+	private ReconcilerAction recordBootstrap(Marker marker, UUID formed, boolean stateLost) {
 		String groupId = Header.format(formed);
 		if (!this.store.writeMarker(new Marker(State.FORMED, groupId, marker.version()))) {
 			return new ReconcilerAction.Wait("marker-conflict",
 					"The " + this.name + " was modified concurrently; retrying");
+		}
+		if (stateLost) {
+			logger.warn("The state of group " + marker.groupId() + " is lost, because all of its pods have stopped");
 		}
 		logger.info("The " + this.name + " now records that group " + groupId + " was formed");
 		this.settled = formed;

@@ -43,8 +43,6 @@ final class ClusterReconciliation implements GroupControllers {
 
 	private final LongSupplier nanoTime;
 
-	private final ReconcilerStatus markerStatus = new ReconcilerStatus("bootstrap-marker");
-
 	private final ReconcilerStatus membershipStatus = new ReconcilerStatus("membership");
 
 	private final ReconcilerStatus rolloutStatus = new ReconcilerStatus("rollout");
@@ -77,7 +75,7 @@ final class ClusterReconciliation implements GroupControllers {
 	 * Run one reconciliation pass, which takes at most one step.
 	 */
 	void reconcile() {
-		advanceMarker();
+		this.marker.reconcile(this.node.report());
 		if (isRequestInFlight() || this.nanoTime.getAsLong() - this.notBeforeNanos < 0) {
 			return;
 		}
@@ -106,15 +104,6 @@ final class ClusterReconciliation implements GroupControllers {
 
 	private void backOff() {
 		this.notBeforeNanos = this.nanoTime.getAsLong() + RETRY_DELAY.toNanos();
-	}
-
-	private void advanceMarker() {
-		try {
-			this.markerStatus.recordDecision(this.marker.advance(this.node.report()));
-		}
-		catch (RuntimeException ex) {
-			this.markerStatus.recordFailure("api-error", "The marker cannot be read or written: " + ex.getMessage());
-		}
 	}
 
 	/**
@@ -192,7 +181,7 @@ final class ClusterReconciliation implements GroupControllers {
 
 	@Override
 	public List<ControllerReport> reports() {
-		return List.of(this.markerStatus.report(), this.membershipStatus.report(), this.rolloutStatus.report());
+		return List.of(this.marker.report(), this.membershipStatus.report(), this.rolloutStatus.report());
 	}
 
 	private record PendingRequest(ReconcilerStatus status, String action, CompletableFuture<OperatorReply> response) {

@@ -88,14 +88,14 @@ public final class KubernetesCluster implements Cluster {
 		return this.client.pods().inNamespace(this.namespace).withName(name).evict(eviction);
 	}
 
-@Override
-public @Nullable Marker readMarker() {
-return this.marker.readMarker();
-}
+	@Override
+	public @Nullable Marker readMarker() {
+		return this.marker.readMarker();
+	}
 
-@Override
-public boolean writeMarker(Marker marker) {
-return this.marker.writeMarker(marker);
-}
+	@Override
+	public boolean writeMarker(Marker marker) {
+		return this.marker.writeMarker(marker);
+	}
 
 }

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
 import java.time.Duration;
+import java.util.List;
 
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
@@ -18,12 +19,14 @@ public final class KubernetesExtension implements GroupExtension {
 
 	private static final Duration GRACE_PERIOD = Duration.ofMinutes(2);
 
-	private final ClusterReconciliation reconciliation;
+	private final Runnable pass;
+
+	private final GroupControllers controllers;
 
 	private final Worker worker;
 
 	/**
-	 * Create the extension.
+	 * Create the extension for a StatefulSet.
 	 * @param group the group, which must have a local replica
 	 * @param cluster the StatefulSet and its pods
 	 * @param marker records that the group was bootstrapped
@@ -34,13 +37,25 @@ public final class KubernetesExtension implements GroupExtension {
 			int maxLag) {
 		HealthThresholds thresholds = new HealthThresholds(group.settings().viewChangeTimeout().toNanos(), maxLag,
 				GRACE_PERIOD.toNanos());
-		this.reconciliation = new ClusterReconciliation(group.node(), cluster, marker, addresses, thresholds,
-				System::nanoTime);
+		ClusterReconciliation reconciliation = new ClusterReconciliation(group.node(), cluster, marker, addresses,
+				thresholds, System::nanoTime);
+		this.pass = reconciliation::reconcile;
+		this.controllers = reconciliation;
+		this.worker = new Worker(group.threads(), "kubernetes");
+	}
+
+	/**
+	 * Create the extension for a Deployment. Its group manages its own members, which
+	 * leaves only the marker.
+	 */
+	public KubernetesExtension(ReplicaGroup group, DeploymentPods pods) {
+		this.pass = () -> pods.marker().reconcile(group.node().report());
+		this.controllers = () -> List.of(pods.marker().report());
 		this.worker = new Worker(group.threads(), "kubernetes");
 	}
 
 	public GroupControllers controllers() {
-		return this.reconciliation;
+		return this.controllers;
 	}
 
 	@Override
@@ -51,7 +66,7 @@ public final class KubernetesExtension implements GroupExtension {
 	@Override
 	public void start() {
 		this.worker.startRepeating(() -> {
-			this.reconciliation.reconcile();
+			this.pass.run();
 			return RECONCILE_INTERVAL;
 		});
 	}

@@ -20,17 +20,17 @@ public final class MarkerConfigMap implements MarkerStore {
 
 	private static final String GROUP_ID = "groupId";
 
-private final KubernetesClient client;
+	private final KubernetesClient client;
 
-private final String namespace;
+	private final String namespace;
 
-private final String marker;
+	private final String marker;
 
-public MarkerConfigMap(KubernetesClient client, String namespace, String marker) {
-this.client = client;
-this.namespace = namespace;
-this.marker = marker;
-}
+	public MarkerConfigMap(KubernetesClient client, String namespace, String marker) {
+		this.client = client;
+		this.namespace = namespace;
+		this.marker = marker;
+	}
 
 	@Override
 	public @Nullable Marker readMarker() {

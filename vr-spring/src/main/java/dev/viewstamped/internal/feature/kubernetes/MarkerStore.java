@@ -3,7 +3,8 @@ package dev.viewstamped.internal.feature.kubernetes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the bootstrap marker. Each method throws a {@link RuntimeException} if the Kubernetes API does not respond.
+ * Holds the bootstrap marker. Each method throws a {@link RuntimeException} if the
+ * Kubernetes API does not respond.
  */
 public interface MarkerStore {
 

@@ -127,6 +127,20 @@ class BootstrapMarkerTests {
 		assertWaits(marker.advance(lost.node()), "marker-refuses", "set the marker's state to NEW");
 	}
 
+	@Test
+	void onlyOneNewGroupReplacesTheRecordOfALostOne() {
+		FakeCluster store = FakeCluster.with(new Marker(State.FORMED, "lost", "1"));
+		BootstrapMarker first = marker(store);
+		BootstrapMarker second = marker(store);
+		first.allowReplacement();
+		second.allowReplacement();
+		first.advance(Groups.of(3).node());
+		Groups other = Groups.of(3);
+		other.groupId = new UUID(0, 7);
+		assertWaits(second.advance(other.node()), "marker-mismatch", GROUP);
+		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
+	}
+
 	private static BootstrapMarker marker(FakeCluster store) {
 		return new BootstrapMarker(store, "ConfigMap 'vr-cluster'");
 	}

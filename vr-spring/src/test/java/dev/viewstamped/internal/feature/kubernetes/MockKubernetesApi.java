@@ -5,10 +5,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodIP;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -16,6 +19,7 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesCrudDispatcher;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.fabric8.mockwebserver.Context;
 import io.fabric8.mockwebserver.MockWebServer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A mock Kubernetes API server with a StatefulSet {@code vr} in the namespace {@code ns}.
@@ -90,6 +94,37 @@ public final class MockKubernetesApi implements AutoCloseable {
 				.withNamespace(NAMESPACE)
 				.endMetadata()
 				.withData(data)
+				.build())
+			.create();
+	}
+
+	public void createService(String name) {
+		this.client
+			.resource(new ServiceBuilder().withNewMetadata()
+				.withName(name)
+				.withNamespace(NAMESPACE)
+				.endMetadata()
+				.withNewSpec()
+				.withSelector(LABELS)
+				.endSpec()
+				.build())
+			.create();
+	}
+
+	public void createPod(String name, @Nullable String node, String phase, String... ips) {
+		this.client
+			.resource(new PodBuilder().withNewMetadata()
+				.withName(name)
+				.withNamespace(NAMESPACE)
+				.withLabels(LABELS)
+				.endMetadata()
+				.withNewSpec()
+				.withNodeName(node)
+				.endSpec()
+				.withNewStatus()
+				.withPhase(phase)
+				.withPodIPs(Stream.of(ips).map(PodIP::new).toList())
+				.endStatus()
 				.build())
 			.create();
 	}

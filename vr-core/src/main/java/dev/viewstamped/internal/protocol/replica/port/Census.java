@@ -6,7 +6,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists all instances that exist, according to the platform that runs them. Unlike an answer from DNS, the list proves that any other instance is gone.
+ * Lists all instances that exist, according to the platform that runs them. Unlike an
+ * answer from DNS, the list proves that any other instance is gone.
  */
 @FunctionalInterface
 public interface Census {
@@ -21,7 +22,8 @@ public interface Census {
 	 * An instance that may be running.
 	 *
 	 * @param address its address, or its name if it has no address yet
-	 * @param waitingProcess the ID of its process if that has just said that it has neither state nor a member ID, which is its consent to a forced recovery
+	 * @param waitingProcess the ID of its process if that has just said that it has
+	 * neither state nor a member ID, which is its consent to a forced recovery
 	 */
 	record Instance(String address, @Nullable UUID waitingProcess) {
 	}

@@ -35,11 +35,13 @@ public sealed interface Condition {
 	 * @param size the number of members
 	 * @param lasting whether the members have been silent for too long to be restarting,
 	 * and this replica could continue without them
+	 * @param gone the silent members that the offered recovery confirms to be gone. It
+	 * names none if they have fixed addresses, to which they may return
 	 */
-	record NoQuorum(int missing, int size, boolean lasting) implements Condition {
+	record NoQuorum(int missing, int size, boolean lasting, List<Integer> gone) implements Condition {
 
 		public NoQuorum(int missing, int size) {
-			this(missing, size, false);
+			this(missing, size, false, List.of());
 		}
 
 	}

@@ -29,6 +29,7 @@ import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.epoch.Readmission;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Census;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
@@ -54,7 +55,9 @@ import org.jspecify.annotations.Nullable;
  * A replica that consents to another's proposal abandons its own. Two survivors that
  * reach each other therefore never both continue.
  * <p>
- * If there is a {@link Census}, an automatic recovery takes one before the survey and one after it. They must be equal, or else the state could have moved to an instance that was not asked.
+ * If there is a {@link Census}, an automatic recovery takes one before the survey and one
+ * after it. They must be equal, or else the state could have moved to an instance that
+ * was not asked.
  */
 public final class ForcedRecovery {
 
@@ -125,9 +128,9 @@ public final class ForcedRecovery {
 		return this.attempt != null && this.attempt.founding;
 	}
 
-private boolean hasEndedSurvey() {
-return this.attempt != null && this.attempt.surveyed;
-}
+	private boolean hasEndedSurvey() {
+		return this.attempt != null && this.attempt.surveyed;
+	}
 
 	public RecoveryReport report() {
 		// A stopped replica no longer waits to continue by itself
@@ -200,9 +203,9 @@ return this.attempt != null && this.attempt.surveyed;
 		}
 		else if (this.voter.hasState()) {
 			takeCensus(started, (instances) -> {
-started.instances = instances;
-survey(started, this.checkpoints.captureWithLog());
-});
+				started.instances = instances;
+				survey(started, this.checkpoints.captureWithLog());
+			});
 		}
 		else if (this.state.durability().whyStateLost() == null) {
 			refuse(new Refused(Reason.NO_STATE));
@@ -217,19 +220,20 @@ survey(started, this.checkpoints.captureWithLog());
 		}
 	}
 
-/**
- * Continue with the result of a census, or at once with {@code null} if the attempt uses none.
- */
-private void takeCensus(Attempt current, Consumer<@Nullable Set<Census.Instance>> next) {
-AutopilotOptions autopilot = this.state.options().autopilot();
-Census census = (current.automatic && autopilot != null) ? autopilot.census() : null;
-if (census != null) {
-inBackground(current, Reason.NO_PROOF, census::take, next::accept);
-}
-else {
-next.accept(null);
-}
-}
+	/**
+	 * Continue with the result of a census, or at once with {@code null} if the attempt
+	 * uses none.
+	 */
+	private void takeCensus(Attempt current, Consumer<@Nullable Set<Census.Instance>> next) {
+		AutopilotOptions autopilot = this.state.options().autopilot();
+		Census census = (current.automatic && autopilot != null) ? autopilot.census() : null;
+		if (census != null) {
+			inBackground(current, Reason.NO_PROOF, census::take, next::accept);
+		}
+		else {
+			next.accept(null);
+		}
+	}
 
 	private void survey(Attempt current, SurvivingState surviving) {
 		if (!this.layout.isSelfContained(surviving.state())) {
@@ -262,7 +266,7 @@ next.accept(null);
 
 	private void proceed(Attempt current, Survey survey) {
 		if (survey.isComplete() || this.state.nowNanos() - current.deadlineNanos >= 0) {
-endSurvey(current, survey);
+			endSurvey(current, survey);
 		}
 		else if (this.state.nowNanos() - current.nextSendNanos >= 0) {
 			current.nextSendNanos = this.state.nowNanos() + this.state.timing().heartbeatIntervalNanos();
@@ -302,36 +306,36 @@ endSurvey(current, survey);
 		}
 	}
 
-private void endSurvey(Attempt current, Survey survey) {
-current.surveyed = true;
-if (refuses(survey)) {
-return;
-}
-takeCensus(current, (instances) -> {
-if (!Objects.equals(instances, current.instances)) {
-refuse(new Refused(Reason.BUSY));
-}
-else if (!refuses(survey)) {
-decide(current, survey);
-}
-});
-}
+	private void endSurvey(Attempt current, Survey survey) {
+		current.surveyed = true;
+		if (refuses(survey)) {
+			return;
+		}
+		takeCensus(current, (instances) -> {
+			if (!Objects.equals(instances, current.instances)) {
+				refuse(new Refused(Reason.BUSY));
+			}
+			else if (!refuses(survey)) {
+				decide(current, survey);
+			}
+		});
+	}
 
-/**
- * Renew this replica's own vote, and end the attempt if the votes forbid it.
- */
-private boolean refuses(Survey survey) {
-survey.add(this.voter.ownVote(survey.proposal().successor()));
-Refused refusal = survey.refusal();
-if (refusal != null) {
-refuse(refusal);
-}
-return refusal != null;
-}
+	/**
+	 * Renew this replica's own vote, and end the attempt if the votes forbid it.
+	 */
+	private boolean refuses(Survey survey) {
+		survey.add(this.voter.ownVote(survey.proposal().successor()));
+		Refused refusal = survey.refusal();
+		if (refusal != null) {
+			refuse(refusal);
+		}
+		return refusal != null;
+	}
 
 	private void decide(Attempt current, Survey survey) {
 		SurvivingState surviving = this.voter.hasState() ? this.checkpoints.captureWithLog() : current.salvaged;
-if (surviving == null
+		if (surviving == null
 				|| !survey.covers(configurations(current, surviving), surviving.lastMembership().standbys())) {
 			// The group has made progress during the survey
 			refuse(new Refused(Reason.BUSY));
@@ -375,10 +379,11 @@ if (surviving == null
 		Stream.concat(last.lineage().absent().stream(), latest.members().stream())
 			.forEach((member) -> absent.put(member.memberId(), member));
 		absent.remove(this.state.self());
-if (this.state.options().autopilot() != null) {
-// Their addresses do not return, and the group regains its size from any standbys
-absent.clear();
-}
+		if (this.state.options().autopilot() != null) {
+			// Their addresses do not return, and the group regains its size from any
+			// standbys
+			absent.clear();
+		}
 		Configuration alone = new Configuration(latest.epoch() + 1,
 				List.of(new Member(this.state.self(), ownAddress())));
 		return new Membership(alone, List.of(0L), null, new Viewstamp(latest.epoch(), 0, opNumber), List.of(),
@@ -434,10 +439,12 @@ absent.clear();
 
 		private long nextSendNanos;
 
-private @Nullable Set<Census.Instance> instances;
+		private @Nullable Set<Census.Instance> instances;
 
-/** Whether the survey has ended, after which this replica consents to no other. */
-private boolean surveyed;
+		/**
+		 * Whether the survey has ended, after which this replica consents to no other.
+		 */
+		private boolean surveyed;
 
 		/** Whether the survey has succeeded. */
 		private boolean founding;

@@ -60,7 +60,7 @@ public final class SuccessorVoter {
 	private final long startedNanos;
 
 	/** The latest proposal of each survivor to which this replica has consented. */
-private final Map<Integer, ProposeSuccessor> consented = new TreeMap<>();
+	private final Map<Integer, ProposeSuccessor> consented = new TreeMap<>();
 
 	/** The end of the readable log on a damaged disk, once it has been read. */
 	private @Nullable Viewstamp salvageable;
@@ -125,8 +125,8 @@ private final Map<Integer, ProposeSuccessor> consented = new TreeMap<>();
 		boolean consents = standing != Standing.SERVING && standing != Standing.BUSY
 				&& vote.position().compareTo(proposal.position()) <= 0;
 		if (consents && !this.consented.containsValue(proposal)) {
-this.consented.keySet().removeIf((survivor) -> !this.state.participants().isKnown(survivor));
-this.consented.put(proposal.header().from(), proposal);
+			this.consented.keySet().removeIf((survivor) -> !this.state.participants().isKnown(survivor));
+			this.consented.put(proposal.header().from(), proposal);
 			if (this.state.status() == Status.RECOVERING) {
 				this.recovery.startAttempt();
 			}
@@ -250,8 +250,10 @@ this.consented.put(proposal.header().from(), proposal);
 	}
 
 	private boolean hasConsentedTo(UUID successor) {
-		return this.leaving || this.consented.values().stream().anyMatch((proposal) -> proposal.successor().equals(successor)
-				&& position().compareTo(proposal.position()) <= 0);
+		return this.leaving || this.consented.values()
+			.stream()
+			.anyMatch((proposal) -> proposal.successor().equals(successor)
+					&& position().compareTo(proposal.position()) <= 0);
 	}
 
 }

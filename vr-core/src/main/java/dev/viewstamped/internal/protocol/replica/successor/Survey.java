@@ -38,7 +38,9 @@ import org.jspecify.annotations.Nullable;
  * survivor gives no new ones. The others that have a log must be too few to commit, and
  * too few to let a member recover.
  * <p>
- * With a {@link Census}, a replica that no longer exists need not consent. In return, every instance that does exist must, because the survivor may have been replaced without knowing it.
+ * With a {@link Census}, a replica that no longer exists need not consent. In return,
+ * every instance that does exist must, because the survivor may have been replaced
+ * without knowing it.
  */
 final class Survey {
 
@@ -56,8 +58,8 @@ final class Survey {
 
 	private final Set<Integer> gone;
 
-/** The addresses at which a replica may run, or {@code null} without a census. */
-private final @Nullable List<String> occupied;
+	/** The addresses at which a replica may run, or {@code null} without a census. */
+	private final @Nullable List<String> occupied;
 
 	private final Map<Integer, SuccessorVote> votes = new HashMap<>();
 
@@ -68,7 +70,7 @@ private final @Nullable List<String> occupied;
 	 * @param configurations the configurations in which that group may be
 	 * @param last the membership with which the survivor's log ends
 	 * @param gone the members that an operator has confirmed to be gone
- * @param instances the result of a census that preceded the round, if any
+	 * @param instances the result of a census that preceded the round, if any
 	 */
 	Survey(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations, Membership last,
 			Set<Integer> gone, @Nullable Set<Census.Instance> instances) {
@@ -76,7 +78,11 @@ private final @Nullable List<String> occupied;
 		this.groupId = groupId;
 		this.configurations = configurations;
 		this.gone = gone;
-this.occupied = (instances != null) ? instances.stream().filter((instance) -> instance.waitingProcess() == null).map(Census.Instance::address).sorted().toList() : null;
+		this.occupied = (instances != null) ? instances.stream()
+			.filter((instance) -> instance.waitingProcess() == null)
+			.map(Census.Instance::address)
+			.sorted()
+			.toList() : null;
 		this.lineage = last.lineage();
 		this.lineage.absent().forEach((member) -> this.voters.put(member.memberId(), member));
 		last.standbys()
@@ -134,8 +140,7 @@ this.occupied = (instances != null) ? instances.stream().filter((instance) -> in
 		if (this.proposal.automatic() && objection != null) {
 			return true;
 		}
-		return awaited().findAny().isEmpty()
-				&& (objection == null || objection.reason() != Reason.BUSY);
+		return awaited().findAny().isEmpty() && (objection == null || objection.reason() != Reason.BUSY);
 	}
 
 	/**
@@ -147,19 +152,20 @@ this.occupied = (instances != null) ? instances.stream().filter((instance) -> in
 			return objection;
 		}
 		return refusal(Reason.SILENT, awaited().filter((voter) -> !isExcused(voter)).toList());
-}
+	}
 
-/** Return the voters that have not voted, and are not proven to be gone. */
-private Stream<Member> awaited() {
-return voters().stream().filter((voter) -> !this.votes.containsKey(voter.memberId()))
-.filter((voter) -> this.occupied == null || this.occupied.contains(voter.address()));
-}
+	/** Return the voters that have not voted, and are not proven to be gone. */
+	private Stream<Member> awaited() {
+		return voters().stream()
+			.filter((voter) -> !this.votes.containsKey(voter.memberId()))
+			.filter((voter) -> this.occupied == null || this.occupied.contains(voter.address()));
+	}
 
-private @Nullable Refused unknownInstances() {
-List<String> unknown = new ArrayList<>(Objects.requireNonNullElse(this.occupied, List.of()));
-voters().forEach((voter) -> unknown.remove(voter.address()));
-return unknown.isEmpty() ? null : new Refused(Reason.UNKNOWN_INSTANCE, List.of(), unknown.toString());
-}
+	private @Nullable Refused unknownInstances() {
+		List<String> unknown = new ArrayList<>(Objects.requireNonNullElse(this.occupied, List.of()));
+		voters().forEach((voter) -> unknown.remove(voter.address()));
+		return unknown.isEmpty() ? null : new Refused(Reason.UNKNOWN_INSTANCE, List.of(), unknown.toString());
+	}
 
 	/** No quorum depends on a standby, so an operator need not vouch for it. */
 	private boolean isExcused(Member voter) {
@@ -181,7 +187,8 @@ return unknown.isEmpty() ? null : new Refused(Reason.UNKNOWN_INSTANCE, List.of()
 					refusal(Reason.MORE_RECENT_LOG,
 							with((vote) -> vote.header().from() != self()
 									&& vote.position().compareTo(this.proposal.position()) > 0)),
-					refusal(Reason.LATER_EPOCH, with((vote) -> vote.knownEpoch() > epoch && !isExcused(vote))), unknownInstances())
+					refusal(Reason.LATER_EPOCH, with((vote) -> vote.knownEpoch() > epoch && !isExcused(vote))),
+					unknownInstances())
 			.filter(Objects::nonNull)
 			.findFirst()
 			.orElse(null);

@@ -1,0 +1,49 @@
+package dev.viewstamped.internal.boot.config;
+
+import dev.viewstamped.internal.support.StartupException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.autoconfigure.condition.ConditionMessage;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * Condition that matches when a group with discovery is told to use the Kubernetes API.
+ * The client on the class path is not enough, because the pods may have no permissions,
+ * and an API that is merely down must not count as absent.
+ */
+public class OnDeploymentCondition extends SpringBootCondition {
+
+	private static final String MARKER = "vr.kubernetes.bootstrap-marker";
+
+	@Override
+	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+		boolean matches = isSet(context.getEnvironment(), MARKER)
+				&& isSet(context.getEnvironment(), "vr.discovery.dns");
+		return new ConditionOutcome(matches, ConditionMessage.forCondition("Pod of a Deployment")
+			.because("vr.discovery.dns and " + MARKER + " are " + (matches ? "" : "not ") + "both set"));
+	}
+
+	/**
+	 * Fail the start of a replica with discovery that would ignore its marker.
+	 */
+	static void check(Environment environment, @Nullable ClassLoader classLoader) {
+		if (isSet(environment, MARKER) && environment.getProperty("vr.kubernetes.enabled", Boolean.class, true)
+				&& !(isSet(environment, "vr.discovery.dns")
+						&& ClassUtils.isPresent("io.fabric8.kubernetes.client.KubernetesClient", classLoader))) {
+			throw StartupException.ofProperty(MARKER, environment.getProperty(MARKER),
+					"with discovery, a marker needs 'vr.discovery.dns' and the Kubernetes client",
+					"Add io.fabric8:kubernetes-client and set 'vr.discovery.dns' to the headless Service, or remove the property.");
+		}
+	}
+
+	private static boolean isSet(Environment environment, String property) {
+		return StringUtils.hasText(environment.getProperty(property));
+	}
+
+}
