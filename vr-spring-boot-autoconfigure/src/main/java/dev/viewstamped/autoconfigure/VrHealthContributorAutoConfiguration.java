@@ -3,6 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.internal.boot.actuate.Backlog;
+import dev.viewstamped.internal.boot.actuate.CatchUpReadiness;
 import dev.viewstamped.internal.boot.actuate.MapWarnings;
 import dev.viewstamped.internal.boot.actuate.ReadinessGroupMember;
 import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
@@ -13,6 +14,7 @@ import dev.viewstamped.internal.runtime.VrNode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
@@ -21,9 +23,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroupsPostProcessor;
+import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.AvailabilityProbesAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -53,6 +57,31 @@ public final class VrHealthContributorAutoConfiguration {
 		MapWarnings maps = (group != null && group.hasFullReplica()) ? new MapWarnings(group) : null;
 		return new VrHealthIndicator(node, guards.orderedStream().toList(), () -> obstacle(maps, ready),
 				(group != null && maps != null) ? List.of(new Backlog(group)::warnings, maps) : List.of());
+	}
+
+	/**
+	 * Takes the place of Spring Boot's indicator, wherever its conditions create that.
+	 */
+	@Bean
+	static BeanPostProcessor vrCatchUpReadiness(ObjectProvider<ReplicaGroup> groups,
+			ObjectProvider<ApplicationAvailability> availability) {
+		return new BeanPostProcessor() {
+
+			@Override
+			public Object postProcessAfterInitialization(Object bean, String name) {
+				ReplicaGroup group = (bean.getClass() == ReadinessStateHealthIndicator.class) ? groups.getIfAvailable()
+						: null;
+				if (group == null || !group.hasFullReplica()) {
+					return bean;
+				}
+				GroupReadyPublisher ready = group.extension(GroupReadyPublisher.class).orElseThrow();
+				MapWarnings maps = new MapWarnings(group);
+				return new CatchUpReadiness(availability.getObject(), group,
+						() -> (group.monitor().status().available() || ready.wasAvailable())
+								&& obstacle(maps, ready) == null);
+			}
+
+		};
 	}
 
 	private static @Nullable String obstacle(@Nullable MapWarnings maps, @Nullable GroupReadyPublisher ready) {

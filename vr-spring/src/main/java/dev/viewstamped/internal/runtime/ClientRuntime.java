@@ -43,9 +43,9 @@ public final class ClientRuntime implements NodeRuntime {
 
 	private final EventLoop loop;
 
-	private final LoopClient client;
+	private final VrClient client;
 
-	private final LoopClient secondClient;
+	private final VrClient secondClient;
 
 	private final StatusPublisher status;
 
@@ -77,11 +77,13 @@ public final class ClientRuntime implements NodeRuntime {
 		ClientSessions sessions = new ClientSessions(clientOptions, this.transport, loopTime, random);
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), null, -1, null, List.of(),
 				new TransportCounters(0, 0, 0, 0), null), (task) -> threads.newThread("status", task).start());
+		Outage outage = new Outage(time::monotonicNanos);
 		ClientLoop handler = new ClientLoop(transportSettings.group(), sessions, this.transport, completions,
-				time::monotonicNanos, gapNanos, this.status::publish);
+				time::monotonicNanos, gapNanos, outage.andThen(this.status::publish));
 		this.loop = new EventLoop("client-loop", mailbox, handler, loopTime, gapNanos, threads);
-		this.client = new LoopClient(this.loop, completions, loopTime, mailbox::onCall);
-		this.secondClient = this.client.withSecondSession();
+		LoopClient calls = new LoopClient(this.loop, completions, loopTime, mailbox::onCall);
+		this.client = outage.guard(calls);
+		this.secondClient = outage.guard(calls.withSecondSession());
 	}
 
 	@Override

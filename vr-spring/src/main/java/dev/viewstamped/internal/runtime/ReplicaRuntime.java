@@ -63,9 +63,13 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private final EventLoop loop;
 
-	private final LoopClient client;
+	private final LoopClient calls;
 
-	private final LoopClient secondClient;
+	private final Outage outage;
+
+	private final VrClient client;
+
+	private final VrClient secondClient;
 
 	private final long viewChangeTimeoutNanos;
 
@@ -114,6 +118,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 			GroupThreads threads, Runnable onFatalError) {
 		this.onFatalError = onFatalError;
 		this.timeline = new Timeline(time);
+		this.outage = new Outage(time::monotonicNanos);
 		int memberId = transportSettings.memberId();
 		this.viewChangeTimeoutNanos = options.timing().viewChangeTimeoutNanos();
 		this.nanoTime = time::monotonicNanos;
@@ -152,8 +157,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 				this.discovery);
 		this.loop = new EventLoop("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
 				threads);
-		this.client = new LoopClient(this.loop, completions, loopTime, events::onCall);
-		this.secondClient = this.client.withSecondSession();
+		this.calls = new LoopClient(this.loop, completions, loopTime, events::onCall);
+		this.client = this.outage.guard(this.calls);
+		this.secondClient = this.outage.guard(this.calls.withSecondSession());
 	}
 
 	/**
@@ -181,6 +187,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private void publish(NodeReport report) {
 		this.timeline.accept(report);
+		this.outage.accept(report);
 		this.status.publish(report);
 		ReplicaReport replica = report.replica();
 		if (replica != null && ReplicaReports.needsRestart(replica, report.storage() != null)) {
@@ -385,6 +392,10 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		return this.started && this.loop.isRunning();
 	}
 
+	public Outage outage() {
+		return this.outage;
+	}
+
 	@Override
 	public NodeReport report() {
 		return this.status.report();
@@ -413,7 +424,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	@Override
 	public CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
 			int replicationQuorumMax, Duration timeout) {
-		return this.client.operate(command, expectedEpoch, members, replicationQuorumMax, timeout);
+		return this.calls.operate(command, expectedEpoch, members, replicationQuorumMax, timeout);
 	}
 
 }

@@ -126,6 +126,13 @@ public final class GroupReadyPublisher implements GroupExtension {
 	}
 
 	/**
+	 * Return whether the group has been available to this instance at any time.
+	 */
+	public boolean wasAvailable() {
+		return this.available.getCount() == 0;
+	}
+
+	/**
 	 * Return whether the event is still to be published, or its listeners are running.
 	 * @return {@code false} once the listeners have returned
 	 */

@@ -1,0 +1,71 @@
+package dev.viewstamped.internal.boot.actuate;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.transport.ConnectionReport;
+
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.AvailabilityState;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
+
+/**
+ * The {@code readinessState} of an application that stays ready without its group. A new
+ * instance becomes ready only once it has caught up, or has found that there is nothing
+ * to catch up with. Otherwise a rollout would stop the replicas that have the state.
+ */
+public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
+
+	/** The time that fixed members get to respond, in view-change timeouts. */
+	private static final int RESPONSE_TIMEOUTS = 3;
+
+	private final ReplicaGroup group;
+
+	private final BooleanSupplier caughtUp;
+
+	private volatile boolean passed;
+
+	public CatchUpReadiness(ApplicationAvailability availability, ReplicaGroup group, BooleanSupplier caughtUp) {
+		super(availability);
+		this.group = group;
+		this.caughtUp = caughtUp;
+	}
+
+	@Override
+	protected AvailabilityState getState(ApplicationAvailability availability) {
+		if (!this.passed && (this.caughtUp.getAsBoolean() || hasNothingToFetch())) {
+			this.passed = true;
+		}
+		return this.passed ? super.getState(availability) : ReadinessState.REFUSING_TRAFFIC;
+	}
+
+	private boolean hasNothingToFetch() {
+		NodeReport report = this.group.node().report();
+		ReplicaReport replica = report.replica();
+		Condition condition = (report.diagnosis() != null) ? report.diagnosis().condition() : null;
+		if (condition instanceof Condition.Discovering discovering) {
+			return discovering.noGroup();
+		}
+		Duration responseTime = this.group.settings().viewChangeTimeout().multipliedBy(RESPONSE_TIMEOUTS);
+		if (replica == null || this.group.replica().outage().duration().compareTo(responseTime) < 0) {
+			return false;
+		}
+		if (condition instanceof Condition.Recovering it && it.phase() == Condition.Recovering.Phase.PROBING) {
+			// A member that is silent may have a group
+			return it.done() >= report.connections().stream().filter(CatchUpReadiness::mayRunReplica).count();
+		}
+		boolean restartedFromDisk = condition instanceof Condition.NoQuorum && report.storage() != null
+				&& replica.configuration().contains(replica.memberId());
+		return restartedFromDisk || condition instanceof Condition.BootstrapRefused;
+	}
+
+	private static boolean mayRunReplica(ConnectionReport connection) {
+		return connection.connected() || connection.silentSeconds() > 0;
+	}
+
+}
