@@ -1,0 +1,53 @@
+package com.example.ratelimit;
+
+import java.time.Duration;
+
+import dev.viewstamped.embedded.VrTest;
+import dev.viewstamped.embedded.VrTestClock;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.context.annotation.Import;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests the guide's rate limit.
+ */
+@VrTest
+class RateLimitTests {
+
+	@Autowired
+	private RateLimit limit;
+
+	@Test
+	void allowsABurstAndThenOneRequestPerInterval(@Autowired VrTestClock clock) {
+		assertAllows("ann", 10);
+		assertAllows("bob", 10);
+		clock.advance(Duration.ofMinutes(1));
+		assertAllows("ann", 1);
+		clock.advance(Duration.ofHours(1));
+		assertAllows("ann", 10);
+	}
+
+	private void assertAllows(String user, int requests) {
+		MockHttpServletRequest request = new MockHttpServletRequest();
+		request.setRemoteUser(user);
+		MockHttpServletResponse response = new MockHttpServletResponse();
+		for (int i = 0; i <= requests; i++) {
+			assertThat(new RateLimitInterceptor(this.limit).preHandle(request, response, this)).isEqualTo(i < requests);
+		}
+		assertThat(response.getStatus()).isEqualTo(429);
+		assertThat(response.getHeader("Retry-After")).asInt().isBetween(1, 61);
+	}
+
+	@SpringBootConfiguration
+	@Import(RateLimit.class)
+	static class Application {
+
+	}
+
+}
