@@ -28,7 +28,7 @@ public final class Layers {
 			below("internal.", "handler.failure", "handler", "handler.context", "map", "handler.execution"),
 			below("internal.shard.", "model", "routing", "member", "transaction", "move directory"),
 			below("internal.", "shard", "template", "group web template.validation", "template.proxy"),
-			below("internal.feature.", "event timer idempotency maintenance activity backup", "lock",
+			below("internal.feature.", "event timer idempotency maintenance activity backup cache", "lock",
 					"leader kubernetes session", "layout"),
 			below("", "integration shedlock"),
 			// vr-spring-boot-autoconfigure

@@ -24,6 +24,7 @@ import dev.viewstamped.internal.boot.context.HiddenMethods;
 import dev.viewstamped.internal.boot.context.LivenessReporter;
 import dev.viewstamped.internal.boot.web.WebFluxCheck;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
+import dev.viewstamped.internal.feature.cache.InvalidationLog;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.idempotency.IdempotencyExtension;
 import dev.viewstamped.internal.feature.idempotency.IdempotencySettings;
@@ -162,6 +163,7 @@ public final class VrAutoConfiguration {
 				.extension(UndeclaredMapsReporter::new)
 				.extension(this::locks)
 				.extension(this::events)
+				.extension((group) -> new InvalidationLog(group.maps()))
 				.extension(this::leaderElection)
 				.extension((group) -> new GroupReadyPublisher(group, this.context));
 		}

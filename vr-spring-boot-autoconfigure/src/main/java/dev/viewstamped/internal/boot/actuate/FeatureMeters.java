@@ -3,6 +3,8 @@ package dev.viewstamped.internal.boot.actuate;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.feature.backup.BackupExtension;
+import dev.viewstamped.internal.feature.cache.CacheExtension;
+import dev.viewstamped.internal.feature.cache.ReplicatedCaches;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
 import dev.viewstamped.internal.feature.idempotency.IdempotencyExtension;
@@ -18,8 +20,8 @@ import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
- * Binds the meters of timers, events, HTTP sessions, backups, partitions and the state
- * quota.
+ * Binds the meters of timers, events, HTTP sessions, caches, backups, partitions and the
+ * state quota.
  */
 public final class FeatureMeters implements MeterBinder {
 
@@ -39,6 +41,7 @@ public final class FeatureMeters implements MeterBinder {
 		if (this.group.maps().hasPartitioned() || !this.group.hasReplica()) {
 			PartitionMeters.bind(meters, this.group.partitioning());
 		}
+		this.group.extension(CacheExtension.class).ifPresent((cache) -> bindCaches(meters, cache.caches()));
 		ServiceStateMachine service = this.group.service();
 		Timers timers = this.group.extension(TimerExtension.class).orElseThrow().timers();
 		meters.counter("vr.timers.failed", "Attempts of timers that failed while this replica was the primary", timers,
@@ -62,6 +65,16 @@ public final class FeatureMeters implements MeterBinder {
 						"Anonymous HTTP sessions that the state quota evicted while this replica was the primary",
 						sessions, SessionStore::evictions));
 		}
+	}
+
+	private static void bindCaches(Meters meters, ReplicatedCaches caches) {
+		meters.gauge("vr.cache.entries", "Entries in the caches of this instance", () -> caches.statistics().entries());
+		meters.gauge("vr.cache.bypassed", "Whether the caches are bypassed, because the group does not respond",
+				() -> caches.statistics().bypassed() ? 1 : 0);
+		meters.counter("vr.cache.hits", "Lookups that found a value", caches, (it) -> it.statistics().hits());
+		meters.counter("vr.cache.misses", "Lookups that found no value", caches, (it) -> it.statistics().misses());
+		meters.counter("vr.cache.failures", "Invalidations that could not be replicated", caches,
+				(it) -> it.statistics().failedInvalidations());
 	}
 
 	private static void bindTimers(Meters meters, Timers timers, Backlog backlog) {

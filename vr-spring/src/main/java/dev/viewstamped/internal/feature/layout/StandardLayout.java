@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.layout;
 import java.util.List;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.feature.cache.InvalidationLog;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.lock.FencingTokens;
 import dev.viewstamped.internal.feature.lock.LockTable;
@@ -27,7 +28,7 @@ public final class StandardLayout {
 	public static StateLayout of(int sessionsPercent, int outboxPercent, int timersPercent) {
 		return new FeatureLayout(Stream
 			.of(SessionStore.maps(sessionsPercent), EventExtension.maps(outboxPercent), Timers.maps(timersPercent),
-					LockTable.maps())
+					LockTable.maps(), InvalidationLog.maps())
 			.flatMap(List::stream)
 			.toList(), FencingTokens::afterSkipping);
 	}

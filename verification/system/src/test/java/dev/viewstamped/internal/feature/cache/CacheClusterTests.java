@@ -1,0 +1,128 @@
+package dev.viewstamped.internal.feature.cache;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+
+import com.example.cache.CacheConfiguration;
+import dev.viewstamped.autoconfigure.VrAutoConfiguration;
+import dev.viewstamped.autoconfigure.VrCacheAutoConfiguration;
+import dev.viewstamped.embedded.EmbeddedVrCluster;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests the auto-configured cache manager.
+ */
+@Tag("slow")
+@Timeout(300)
+class CacheClusterTests {
+
+	private static final Map<Object, String> database = new ConcurrentHashMap<>();
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class, VrCacheAutoConfiguration.class));
+
+	private final ApplicationContextRunner enabled = this.runner.withPropertyValues("vr.cache.enabled=true");
+
+	@Test
+	void isOptInAndDisplacesNothing() {
+		this.runner.run((context) -> assertThat(context).doesNotHaveBean(CacheManager.class));
+		this.enabled.withPropertyValues("spring.cache.type=none")
+			.run((context) -> assertThat(context).doesNotHaveBean(CacheManager.class));
+		this.enabled.withBean(NoOpCacheManager.class)
+			.run((context) -> assertThat(context).getBean(CacheManager.class).isInstanceOf(NoOpCacheManager.class));
+	}
+
+	@Test
+	void mistakesFailTheStart() {
+		this.enabled.withClassLoader(new FilteredClassLoader("com.github.benmanes"))
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("caffeine:caffeine"));
+		this.enabled.withPropertyValues("vr.cache.max-staleness=5")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContaining("'vr.cache.max-staleness' has the value '5ms'"));
+	}
+
+	@Test
+	void raceOfLoadsAndEvictionsLeavesNoOldValueBeforeOrAfterAFailover() throws Exception {
+		ExecutorService threads = Executors.newCachedThreadPool();
+		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class)
+			.property("vr.cache.enabled", true)
+			.property("vr.cache.max-staleness", "10m")
+			.build()) {
+			cluster.start();
+			for (int key = 0; key < 200; key++) {
+				if (key == 150) {
+					cluster.kill(cluster.primary());
+				}
+				race(threads, catalogs(cluster), key);
+			}
+			await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> catalogs(cluster).forEach((catalog) -> {
+				int loads = catalog.loads();
+				database.forEach((key, value) -> assertThat(catalog.find(key)).isEqualTo(value));
+				assertThat(catalog.loads()).isEqualTo(loads);
+			}));
+		}
+		finally {
+			threads.shutdownNow();
+		}
+	}
+
+	private static List<Catalog> catalogs(EmbeddedVrCluster cluster) {
+		return cluster.runningMembers().stream().map((id) -> cluster.replica(id).getBean(Catalog.class)).toList();
+	}
+
+	private static void race(ExecutorService threads, List<Catalog> catalogs, int key) throws Exception {
+		Runnable delay = () -> LockSupport.parkNanos(key % 10 * 1_000_000L);
+		List<Callable<Object>> calls = new ArrayList<>();
+		for (Catalog catalog : catalogs) {
+			calls.add(Executors.callable((Runnable) () -> catalog.find(key, delay)));
+			calls.add(Executors.callable((Runnable) () -> catalog.findOnce(key, delay)));
+		}
+		calls.add(Executors.callable(() -> catalogs.get(key % catalogs.size()).change(key, "changed")));
+		if (key % 7 == 0) {
+			calls.add(() -> catalogs.get(0).save(key, "saved", delay));
+		}
+		for (Future<Object> call : threads.invokeAll(calls)) {
+			call.get();
+		}
+		await().pollDelay(Duration.ZERO)
+			.pollInterval(Duration.ofMillis(1))
+			.atMost(Duration.ofMinutes(1))
+			.untilAsserted(() -> catalogs.forEach((it) -> assertThat(it.find(key)).isEqualTo(database.get(key))));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@Import(CacheConfiguration.class)
+	static class Application {
+
+		@Bean
+		Catalog catalog() {
+			return new Catalog(database);
+		}
+
+	}
+
+}

@@ -1,0 +1,374 @@
+package dev.viewstamped.internal.feature.cache;
+
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.embedded.EmbeddedVrCluster;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static dev.viewstamped.internal.feature.cache.Catalog.NOTHING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link ReplicatedCaches} on a real group. The tests move the time, and decide
+ * when each instance polls.
+ */
+@Tag("slow")
+@Timeout(120)
+@SuppressWarnings("NullAway")
+class ReplicatedCachesTests {
+
+	private static final CacheSettings SETTINGS = new CacheSettings(Duration.ofMillis(9), 100, Duration.ofMillis(4));
+
+	private static final EmbeddedVrCluster cluster = group();
+
+	private final AtomicLong nanos = new AtomicLong();
+
+	private final Map<Object, String> database = new ConcurrentHashMap<>(Map.of("a", "old", "b", "old"));
+
+	private final TransactionTemplate transactions = new TransactionTemplate(
+			new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
+
+	private final Instance first = new Instance();
+
+	private final Instance second = new Instance();
+
+	private static EmbeddedVrCluster group() {
+		return EmbeddedVrCluster.of(Application.class).size(1).property("vr.timing.request-timeout", "60s").build();
+	}
+
+	@BeforeAll
+	static void start() {
+		cluster.start();
+	}
+
+	@AfterAll
+	static void stop() {
+		cluster.close();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3 })
+	void annotationsAndApiBehaveAsWithSpringsCaffeineCacheManager(int seed) {
+		assertThat(observe(this.first.caches, seed)).isEqualTo(observe(new CaffeineCacheManager(), seed));
+	}
+
+	private static List<String> observe(CacheManager caches, int seed) {
+		Random random = new Random(seed);
+		Catalog catalog = Catalog.cachedBy(caches, new ConcurrentHashMap<>());
+		List<Object> keys = List.of("1", 1, 1L, new SimpleKey("a", 1), Set.of(1));
+		List<String> seen = new ArrayList<>();
+		for (int step = 0; step < 600; step++) {
+			Object key = keys.get(random.nextInt(keys.size()));
+			String value = "v" + step;
+			String nullable = random.nextBoolean() ? value : null;
+			Runnable load = (random.nextInt(4) > 0) ? NOTHING : () -> {
+				throw new ArithmeticException();
+			};
+			Cache cache = caches.getCache("catalog");
+			List<Callable<?>> calls = List.of(() -> catalog.find(key, load), () -> catalog.findOnce(key, load),
+					() -> catalog.findExisting(key), () -> catalog.save(key, value, load),
+					call(() -> catalog.change(key, value)), call(catalog::deleteAll), () -> cache.get(key),
+					() -> cache.get(key, String.class), () -> cache.get(key, Long.class),
+					() -> cache.get(key, () -> nullable), () -> cache.get(key, call(load)),
+					call(() -> cache.put(key, nullable)), () -> cache.putIfAbsent(key, nullable),
+					() -> cache.evictIfPresent(key), cache::invalidate, () -> List.copyOf(caches.getCacheNames()));
+			int chosen = random.nextInt(calls.size());
+			seen.add(chosen + " " + key + ": " + outcome(calls.get(chosen)) + ", " + catalog.loads());
+		}
+		return seen;
+	}
+
+	private static Callable<?> call(Runnable action) {
+		return Executors.callable(action);
+	}
+
+	private static Object outcome(Callable<?> call) {
+		try {
+			return call.call();
+		}
+		catch (Exception ex) {
+			return List.of(ex.getClass(), NestedExceptionUtils.getMostSpecificCause(ex).getClass());
+		}
+	}
+
+	static Stream<BiConsumer<Catalog, Runnable>> loads() {
+		return Stream.of((catalog, then) -> catalog.find("a", then), (catalog, then) -> catalog.findOnce("a", then),
+				(catalog, then) -> catalog.findLater("a", then).join(),
+				(catalog, then) -> catalog.findOnceLater("a", then).join());
+	}
+
+	@ParameterizedTest
+	@MethodSource("loads")
+	void loadIsCachedAndInvalidatesNobody(BiConsumer<Catalog, Runnable> load) {
+		load.accept(this.first.catalog, NOTHING);
+		load.accept(this.second.catalog, NOTHING);
+		load.accept(this.first.poll(), NOTHING);
+		assertThat(this.first.catalog.loads()).isOne();
+	}
+
+	@ParameterizedTest
+	@MethodSource("loads")
+	void valueThatWasLoadedBeforeAnEvictionIsNotCachedAfterIt(BiConsumer<Catalog, Runnable> load) {
+		load.accept(this.first.catalog, () -> {
+			this.second.catalog.change("a", "new");
+			assertThat(this.first.poll().findOnce("a", NOTHING)).isEqualTo("new");
+		});
+		assertThat(this.first.catalog.find("a")).isEqualTo("new");
+	}
+
+	@Test
+	void handleThatIsKeptDoesNotCacheAnOutdatedLoadEither() {
+		Cache kept = this.first.caches.getCache("catalog");
+		kept.get("b");
+		kept.get("a");
+		this.first.catalog.change("a", "new");
+		kept.put("a", "old");
+		assertThat(kept.get("a")).isNull();
+	}
+
+	@Test
+	void putInvalidatesTheOthersEvenAfterAMissThatStoredNothing() {
+		this.second.catalog.find("c");
+		this.first.catalog.findExisting("c");
+		this.first.catalog.save("c", "new", NOTHING);
+		assertThat(this.second.poll().find("c")).isEqualTo("new");
+		assertThat(this.first.poll().find("c")).isEqualTo("new");
+		assertThat(this.first.catalog.loads()).isOne();
+	}
+
+	@Test
+	void overtakenPutIsNotCached() {
+		this.first.catalog.save("a", "earlier", () -> {
+			this.second.catalog.save("a", "later", NOTHING);
+			this.first.poll();
+		});
+		assertThat(this.first.catalog.find("a")).isEqualTo("later");
+	}
+
+	static Stream<Supplier<Object>> stableKeys() {
+		return Stream.of(() -> 7L, () -> DayOfWeek.MONDAY, () -> new Pair("a", new UUID(1, 2)), SimpleKey::new,
+				() -> new SimpleKey("a", null, new Pair(1, Locale.UK)), () -> Arrays.asList(1, 2));
+	}
+
+	@ParameterizedTest
+	@MethodSource("stableKeys")
+	void stableKeyIsEvictedAlone(Supplier<Object> key) {
+		assertThat(loadsAfterEvicting(key.get(), key.get())).isOne();
+	}
+
+	@Test
+	void keyWithoutStableEncodingClearsTheCache() {
+		assertThat(loadsAfterEvicting(new SimpleKey(1, Set.of(1)), new SimpleKey(1, Set.of(1)))).isEqualTo(2);
+		assertThat(loadsAfterEvicting(new Name("ann"), new Name("ANN"))).isEqualTo(2);
+	}
+
+	private int loadsAfterEvicting(Object cached, Object evicted) {
+		this.first.catalog.find(cached);
+		this.first.catalog.find("b");
+		int before = this.first.catalog.loads();
+		this.second.catalog.change(evicted, "new");
+		assertThat(this.first.poll().find(cached)).isEqualTo("new");
+		this.first.catalog.find("b");
+		return this.first.catalog.loads() - before;
+	}
+
+	@Test
+	void instanceThatHasMissedAnInvalidationClearsItsCaches() {
+		this.first.catalog.find("a");
+		this.second.catalog.change("a", "new");
+		IntStream.range(0, InvalidationLog.CAPACITY).forEach(this.second.caches.getCache("other")::evict);
+		assertThat(this.first.poll().find("a")).isEqualTo("new");
+	}
+
+	@Test
+	void instanceClearsItsCachesIfTheGroupIsReplaced() {
+		try (EmbeddedVrCluster one = group(); EmbeddedVrCluster successor = group()) {
+			one.start();
+			successor.start();
+			this.first.group = one;
+			this.first.poll().find("a");
+			this.database.put("a", "new");
+			this.first.group = successor;
+			assertThat(this.first.poll().find("a")).isEqualTo("new");
+		}
+	}
+
+	@Test
+	void cachesAreBypassedWithoutContactAndClearedAfterwards() {
+		this.first.catalog.find("a");
+		this.first.catalog.find("b");
+		this.database.replaceAll((key, value) -> "new");
+		this.first.group = null;
+		this.nanos.addAndGet(SETTINGS.maxStaleness().toNanos() - 1);
+		assertThat(this.first.poll().find("a")).isEqualTo("old");
+		this.nanos.incrementAndGet();
+		assertThat(this.first.poll().findOnce("a", NOTHING)).isEqualTo("new");
+		assertThat(this.first.caches.statistics().bypassed()).isTrue();
+		this.first.group = cluster;
+		assertThat(this.first.poll().find("b")).isEqualTo("new");
+		assertThat(this.first.caches.statistics().bypassed()).isFalse();
+	}
+
+	@Test
+	void timeToLiveBoundsALostEviction() {
+		this.first.catalog.find("a");
+		this.database.put("a", "new");
+		for (String expected : List.of("old", "old", "new")) {
+			this.nanos.addAndGet(SETTINGS.timeToLive().toNanos() / 3);
+			assertThat(this.first.poll().find("a")).isEqualTo(expected);
+		}
+	}
+
+	@Test
+	void failedEvictionIsReportedAndSentLater() {
+		this.first.catalog.find("a");
+		this.second.catalog.find("a");
+		this.first.group = null;
+		assertThatExceptionOfType(ReplicaUnavailableException.class)
+			.isThrownBy(() -> this.first.catalog.change("a", "new"));
+		assertThat(this.first.catalog.find("a")).isEqualTo("new");
+		this.first.group = cluster;
+		this.first.poll();
+		assertThat(this.second.poll().find("a")).isEqualTo("new");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void evictionIsRepeatedAfterItsTransaction(boolean decorated) {
+		Catalog catalog = decorated
+				? Catalog.cachedBy(new TransactionAwareCacheManagerProxy(this.first.caches), this.database)
+				: this.first.catalog;
+		this.transactions.executeWithoutResult((status) -> {
+			catalog.find("a");
+			catalog.change("a", "old");
+			CompletableFuture.runAsync(() -> List.of(catalog.find("a"), this.second.poll().find("a"))).join();
+			// Only now do other transactions see the change
+			this.database.put("a", "new");
+		});
+		assertThat(catalog.find("a")).isEqualTo("new");
+		assertThat(this.second.poll().find("a")).isEqualTo("new");
+	}
+
+	@Test
+	void putIsKeptOnlyIfItsTransactionCommits() {
+		this.transactions.executeWithoutResult((status) -> this.first.catalog.save("a", "new", NOTHING));
+		this.transactions.executeWithoutResult((status) -> {
+			this.first.catalog.save("b", "new", () -> this.database.put("b", "old"));
+			status.setRollbackOnly();
+		});
+		assertThat(Stream.of("a", "b").map(this.first.catalog::find)).containsExactly("new", "old");
+		assertThat(this.first.catalog.loads()).isOne();
+	}
+
+	@Test
+	void failureAfterTheTransactionReachesTheErrorHandler() {
+		this.transactions.executeWithoutResult((status) -> {
+			this.first.catalog.change("a", "new");
+			this.first.group = null;
+		});
+		assertThat(this.first.errors).containsExactly("handleCacheEvictError");
+	}
+
+	private final class Instance {
+
+		/** The group that this instance reaches, if any. */
+		private volatile EmbeddedVrCluster group = cluster;
+
+		private final List<String> errors = new ArrayList<>();
+
+		private final ReplicatedCaches caches;
+
+		private final Catalog catalog;
+
+		Instance() {
+			MethodInterceptor connection = (call) -> {
+				if (this.group == null) {
+					throw new ReplicaUnavailableException("partitioned");
+				}
+				return AopUtils.invokeJoinpointUsingReflection(this.group.replica(0).getBean(VrOperations.class),
+						call.getMethod(), call.getArguments());
+			};
+			MethodInterceptor recorder = (call) -> this.errors.add(call.getMethod().getName());
+			this.caches = new ReplicatedCaches(ProxyFactory.getProxy(VrOperations.class, connection), SETTINGS,
+					ReplicatedCachesTests.this.nanos::get, UUID.randomUUID(),
+					() -> ProxyFactory.getProxy(CacheErrorHandler.class, recorder));
+			this.catalog = Catalog.cachedBy(this.caches, ReplicatedCachesTests.this.database);
+			this.caches.invalidations().start();
+			poll();
+		}
+
+		Catalog poll() {
+			this.caches.invalidations().poll();
+			return this.catalog;
+		}
+
+	}
+
+	record Pair(Object first, Object second) {
+	}
+
+	record Name(String text) {
+
+		@Override
+		public boolean equals(Object other) {
+			return other instanceof Name name && name.text.equalsIgnoreCase(this.text);
+		}
+
+		@Override
+		public int hashCode() {
+			return this.text.length();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Application {
+
+	}
+
+}

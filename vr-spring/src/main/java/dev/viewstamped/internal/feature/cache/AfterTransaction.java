@@ -1,0 +1,60 @@
+package dev.viewstamped.internal.feature.cache;
+
+import java.util.function.Consumer;
+
+import dev.viewstamped.VrException;
+
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Repeats an invalidation when the caller's transaction has completed. Until then, other
+ * callers can still load the old value, and the transaction one that it then rolls back.
+ */
+final class AfterTransaction {
+
+	private static final boolean TRANSACTIONS_PRESENT = ClassUtils.isPresent(
+			"org.springframework.transaction.support.TransactionSynchronization",
+			AfterTransaction.class.getClassLoader());
+
+	private AfterTransaction() {
+	}
+
+	/**
+	 * Register an action if there is a transaction.
+	 * @param action receives whether the transaction has committed
+	 * @param onFailure receives its failure, which can no longer reach the caller
+	 */
+	static void run(Consumer<Boolean> action, Consumer<VrException> onFailure) {
+		if (TRANSACTIONS_PRESENT && TransactionSynchronizationManager.isSynchronizationActive()) {
+			new Synchronization(action, onFailure).register();
+		}
+	}
+
+	private record Synchronization(Consumer<Boolean> action,
+			Consumer<VrException> onFailure) implements TransactionSynchronization {
+
+		void register() {
+			TransactionSynchronizationManager.registerSynchronization(this);
+		}
+
+		/** Comes before the listeners of the transaction, which may read the cache. */
+		@Override
+		public int getOrder() {
+			return HIGHEST_PRECEDENCE;
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+			try {
+				this.action.accept(status == STATUS_COMMITTED);
+			}
+			catch (VrException ex) {
+				this.onFailure.accept(ex);
+			}
+		}
+
+	}
+
+}

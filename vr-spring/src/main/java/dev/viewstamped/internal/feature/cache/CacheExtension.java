@@ -1,0 +1,48 @@
+package dev.viewstamped.internal.feature.cache;
+
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.thread.Worker;
+
+import org.springframework.cache.interceptor.CacheErrorHandler;
+
+/**
+ * Adds {@link ReplicatedCaches} to a group, with the thread that keeps them current. A
+ * witness sends no calls, so it always bypasses them.
+ */
+public final class CacheExtension implements GroupExtension {
+
+	private final ReplicatedCaches caches;
+
+	private final Worker worker;
+
+	private final boolean witness;
+
+	public CacheExtension(ReplicaGroup group, CacheSettings settings, Supplier<CacheErrorHandler> errorHandler) {
+		this.caches = new ReplicatedCaches(group.operations(), settings, group.time()::monotonicNanos,
+				UUID.randomUUID(), errorHandler);
+		this.worker = new Worker(group.threads(), "cache");
+		this.witness = group.settings().isWitness();
+	}
+
+	public ReplicatedCaches caches() {
+		return this.caches;
+	}
+
+	@Override
+	public void start() {
+		if (!this.witness) {
+			this.caches.invalidations().start();
+			this.worker.startRepeating(this.caches.invalidations()::poll);
+		}
+	}
+
+	@Override
+	public void stop() {
+		this.worker.stop();
+	}
+
+}

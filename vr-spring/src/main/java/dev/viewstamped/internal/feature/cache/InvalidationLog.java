@@ -1,0 +1,100 @@
+package dev.viewstamped.internal.feature.cache;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.LongStream;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ReplicatedValue;
+import dev.viewstamped.UsesGlobalState;
+import dev.viewstamped.internal.group.FeatureLayout.Maps;
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.support.LongPoll;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest invalidations of all caches, numbered without gaps so that a reader knows
+ * whether it has missed one. Every replica has this log, so that a client or a newer
+ * release can enable the cache by itself.
+ */
+public final class InvalidationLog implements GroupExtension {
+
+	static final int CAPACITY = 1024;
+
+	private static final String MAP = "vr.cache.invalidations";
+
+	private final ReplicatedMap<Long, Invalidation> ring;
+
+	private final ReplicatedValue<Long> count;
+
+	public InvalidationLog(ReplicatedState state) {
+		this.ring = state.map(MAP, Long.class, Invalidation.class);
+		this.count = state.value("vr.cache.count", Long.class, 0L);
+	}
+
+	/**
+	 * Declare the maps. Their size is fixed, so the quota ignores them.
+	 */
+	public static List<Maps> maps() {
+		return List.of(new Maps("vr.cache.", null, false));
+	}
+
+	@Override
+	public List<Object> handlers() {
+		return List.of(this);
+	}
+
+	@ReplicatedCommand("vr.cache.invalidate")
+	void append(Invalidation invalidation) {
+		long number = this.count.get();
+		this.ring.put(number % CAPACITY, invalidation);
+		this.count.set(number + 1);
+	}
+
+	@ReplicatedQuery("vr.cache.poll")
+	Page read(Poll poll) {
+		long next = this.count.get();
+		if (poll.from() > next || poll.from() < next - CAPACITY) {
+			return new Page(next, true, List.of());
+		}
+		return new Page(next, false,
+				LongStream.range(poll.from(), next)
+					.mapToObj((number) -> Objects.requireNonNull(this.ring.get(number % CAPACITY)))
+					.toList());
+	}
+
+	/**
+	 * Tells the other instances to drop values.
+	 *
+	 * @param origin the sender, which has dropped its own
+	 * @param cache the hash code of the cache's name
+	 * @param key the {@link KeyHash}, or {@code null} for all keys
+	 */
+	@UsesGlobalState
+	record Invalidation(UUID origin, int cache, @Nullable Long key) implements Command<Void> {
+	}
+
+	@UsesGlobalState
+	record Poll(long from, long waitMillis) implements LongPoll<Page> {
+
+		@Override
+		public List<String> maps() {
+			return List.of(MAP);
+		}
+
+		@Override
+		public boolean isReady(Page page) {
+			return page.next() != this.from;
+		}
+
+	}
+
+	record Page(long next, boolean missed, List<Invalidation> invalidations) {
+	}
+
+}

@@ -1,0 +1,162 @@
+package dev.viewstamped.internal.feature.cache;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReadToken;
+import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.cache.InvalidationLog.Invalidation;
+import dev.viewstamped.internal.feature.cache.InvalidationLog.Page;
+import dev.viewstamped.internal.feature.cache.InvalidationLog.Poll;
+import dev.viewstamped.internal.thread.NonBlockingLog;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends this instance's invalidations, and applies those of the others. Each poll is
+ * linearizable, so its answer has every invalidation that was acknowledged before the
+ * poll began. The caches count as current for a limited time from that moment, which
+ * bounds their staleness on any network.
+ */
+final class Invalidations {
+
+	private static final Log logger = NonBlockingLog.of(Invalidations.class);
+
+	/** Two polls and a failover must fit into the maximum staleness. */
+	private static final int POLLS_PER_STALENESS = 5;
+
+	private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
+
+	private final VrOperations operations;
+
+	private final Map<String, LocalCache> caches;
+
+	private final Duration maxStaleness;
+
+	private final LongSupplier nanoTime;
+
+	private final UUID origin;
+
+	/** The caches with an invalidation that the other instances may not have. */
+	private final Set<String> unsent = ConcurrentHashMap.newKeySet();
+
+	private final LongAdder failures = new LongAdder();
+
+	private volatile boolean started;
+
+	private volatile long confirmedNanos;
+
+	private @Nullable UUID groupId;
+
+	private long next;
+
+	private boolean warned;
+
+	Invalidations(VrOperations operations, Map<String, LocalCache> caches, Duration maxStaleness, LongSupplier nanoTime,
+			UUID origin) {
+		this.operations = operations;
+		this.caches = caches;
+		this.maxStaleness = maxStaleness;
+		this.nanoTime = nanoTime;
+		this.origin = origin;
+	}
+
+	/**
+	 * Start with empty caches, which have missed nothing.
+	 */
+	void start() {
+		this.confirmedNanos = this.nanoTime.getAsLong();
+		this.caches.values().forEach(LocalCache::clear);
+		this.started = true;
+	}
+
+	boolean isCurrent() {
+		return this.started && this.nanoTime.getAsLong() - this.confirmedNanos < this.maxStaleness.toNanos();
+	}
+
+	long failures() {
+		return this.failures.sum();
+	}
+
+	/**
+	 * Replicate an invalidation. If that fails, or the application is still creating its
+	 * beans, the whole cache is invalidated as soon as the group responds.
+	 * @param key the hash of the key, or {@code null} for all keys
+	 */
+	void send(String cache, @Nullable Long key) {
+		if (!this.started) {
+			this.unsent.add(cache);
+			return;
+		}
+		try {
+			this.operations.execute(new Invalidation(this.origin, cache.hashCode(), key));
+		}
+		catch (RuntimeException ex) {
+			this.unsent.add(cache);
+			this.failures.increment();
+			throw ex;
+		}
+	}
+
+	/**
+	 * Wait for invalidations, apply them, and return the pause before the next poll.
+	 */
+	Duration poll() {
+		long beganNanos = this.nanoTime.getAsLong();
+		long waitMillis = isCurrent() ? this.maxStaleness.toMillis() / POLLS_PER_STALENESS : 0;
+		try {
+			apply(this.operations.queryForResult(new Poll(this.next, waitMillis), ReadOptions.linearizable()));
+			this.confirmedNanos = beganNanos;
+			this.warned = false;
+			for (String cache : List.copyOf(this.unsent)) {
+				this.unsent.remove(cache);
+				send(cache, null);
+			}
+			return Duration.ZERO;
+		}
+		catch (VrException ex) {
+			if (!this.warned && !isCurrent()) {
+				this.warned = true;
+				logger.warn("The caches are bypassed until the group responds again: " + ex.getMessage());
+			}
+			return RETRY_INTERVAL;
+		}
+	}
+
+	private void apply(QueryResult<Page> result) {
+		Page page = result.value();
+		UUID responding = ReadToken.parse(result.token()).groupId();
+		boolean otherGroup = this.groupId != null && !this.groupId.equals(responding);
+		// During an outage, evictions have failed on instances that may be gone by now
+		if (page.missed() || otherGroup || !isCurrent()) {
+			this.caches.values().forEach(LocalCache::clear);
+		}
+		page.invalidations().stream().filter((it) -> !it.origin().equals(this.origin)).forEach(this::apply);
+		this.groupId = responding;
+		this.next = page.next();
+	}
+
+	private void apply(Invalidation invalidation) {
+		this.caches.forEach((name, cache) -> {
+			if (name.hashCode() != invalidation.cache()) {
+				return;
+			}
+			if (invalidation.key() != null) {
+				cache.evict(invalidation.key());
+			}
+			else {
+				cache.clear();
+			}
+		});
+	}
+
+}
