@@ -5,13 +5,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.status.NodeReport;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +34,7 @@ public final class Outage implements Consumer<NodeReport> {
 
 	@Override
 	public void accept(NodeReport report) {
-		if (report.isAvailable() || mayReachQuorum(report.replica())) {
+		if (report.isAvailable() || (report.replica() != null && !lacksQuorum(report.replica()))) {
 			this.sinceNanos = null;
 		}
 		else if (this.sinceNanos == null) {
@@ -40,10 +42,16 @@ public final class Outage implements Consumer<NodeReport> {
 		}
 	}
 
-	/** A replica that has left its epoch no longer counts the members in contact. */
-	private static boolean mayReachQuorum(@Nullable ReplicaReport replica) {
-		return replica != null && (replica.quorum().hasQuorum() || replica.status() == Status.TRANSITIONING
-				|| replica.status() == Status.RETIRED);
+	/**
+	 * A replica that reads or fetches its state, or is between epochs, is only busy.
+	 */
+	private static boolean lacksQuorum(ReplicaReport replica) {
+		Condition condition = replica.condition();
+		if (condition instanceof Condition.Recovering it) {
+			return it.phase() == Phase.PROBING || it.phase() == Phase.AWAITING_RESPONSES;
+		}
+		boolean stateLost = condition != null && condition.code() == Code.STATE_LOST;
+		return stateLost || (replica.status().hasLog() && !replica.quorum().hasQuorum());
 	}
 
 	/**
