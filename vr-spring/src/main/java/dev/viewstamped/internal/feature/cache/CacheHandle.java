@@ -20,7 +20,7 @@ import org.springframework.util.Assert;
  * <p>
  * Spring calls {@link #put} both for a value that {@code @Cacheable} has loaded, which
  * concerns only this instance, and for one that {@code @CachePut} has changed. But it
- * asks for the cache anew for each operation of each call. A put is therefore a load if
+ * asks for the cache again for each operation of each call. A put is therefore a load if
  * all that its handle has done before is to miss that key. Any other put invalidates the
  * other instances, which is always safe.
  */

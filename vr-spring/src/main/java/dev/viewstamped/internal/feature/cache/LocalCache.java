@@ -72,7 +72,13 @@ final class LocalCache {
 		CompletableFuture<ValueWrapper> existing = this.current.getAsBoolean()
 				? valueOf(key, this.entries.asMap().get(key.slot())) : null;
 		if (existing == null) {
-			this.entries.put(key.slot(), new Entry(key, value));
+			Entry loading = new Entry(key, value);
+			this.entries.put(key.slot(), loading);
+			value.whenComplete((loaded, failure) -> {
+				if (failure != null) {
+					this.entries.asMap().remove(key.slot(), loading);
+				}
+			});
 		}
 		return existing;
 	}

@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 
-import com.example.cache.CacheConfiguration;
+import com.example.database.CacheConfiguration;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
 import dev.viewstamped.autoconfigure.VrCacheAutoConfiguration;
 import dev.viewstamped.embedded.EmbeddedVrCluster;

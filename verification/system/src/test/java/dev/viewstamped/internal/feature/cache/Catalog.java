@@ -88,6 +88,10 @@ class Catalog {
 		this.database.put(key, value);
 	}
 
+	@CacheEvict(key = "#p0", beforeInvocation = true)
+	public void prepareChange(Object key) {
+	}
+
 	@CacheEvict(allEntries = true)
 	public void deleteAll() {
 		this.database.clear();

@@ -284,7 +284,7 @@ class ReplicatedCachesTests {
 				: this.first.catalog;
 		this.transactions.executeWithoutResult((status) -> {
 			catalog.find("a");
-			catalog.change("a", "old");
+			catalog.prepareChange("a");
 			CompletableFuture.runAsync(() -> List.of(catalog.find("a"), this.second.poll().find("a"))).join();
 			// Only now do other transactions see the change
 			this.database.put("a", "new");

@@ -1,4 +1,4 @@
-package com.example.cache;
+package com.example.database;
 
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
