@@ -58,10 +58,11 @@ class CensusStoryTests {
 		tell((world, platform) -> {
 			world.isolate(C);
 			world.addStandby(A);
-			world.converge(A, B, D);
+			world.until("D votes", () -> world.membership(D).configuration().contains(D));
 			world.addStandby(A);
 			world.lose(B);
-			world.converge(A, D, E);
+			world.until("E votes", () -> world.membership(E).configuration().contains(E));
+			world.commit(E);
 			world.lose(A);
 			assertWaits(world, C, Reason.UNKNOWN_INSTANCE);
 			world.commit(D);
