@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.client.Joiner;
 import dev.viewstamped.internal.protocol.client.Joiner.Joined;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.status.Diagnosis;
 import dev.viewstamped.internal.status.ReplicaReports;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
@@ -72,7 +73,7 @@ final class JoiningMember implements EventLoop.Handler {
 		}
 		else {
 			event.reject("This replica has not joined group '" + this.publisher.group() + "' yet. "
-					+ this.joiner.waitingFor());
+					+ new Diagnosis(this.joiner.waitingFor()).describe(false).message());
 		}
 	}
 

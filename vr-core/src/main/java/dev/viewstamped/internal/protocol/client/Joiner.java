@@ -149,7 +149,8 @@ public final class Joiner {
 			this.nextRequestNanos = now;
 		}
 		else if (!found.groupId().equals(known.groupId())) {
-			if (now - this.foundNanos < FORGET_AFTER_NANOS) {
+			boolean successor = found.membership().lineage().predecessors().contains(known.groupId());
+			if (!successor && now - this.foundNanos < FORGET_AFTER_NANOS) {
 				return;
 			}
 			this.responders.clear();

@@ -6,12 +6,18 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 
 import dev.viewstamped.ConditionMessages;
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.client.ScriptedNetwork.Sent;
 import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.junit.jupiter.api.Test;
 
@@ -190,6 +196,17 @@ class JoinerTests {
 		advance(6000);
 		found(1, Groups.location(ClientFixture.OTHER_GROUP, 5, 0, 7, 8, 9));
 		assertThat(this.network.followed()).last().isEqualTo(List.of(7, 8, 9));
+	}
+
+	@Test
+	void successorIsFollowedAtOnce() {
+		advance(1);
+		found(0, Groups.location(GROUP, 0, 0, 0, 1, 2));
+		Configuration alone = new Configuration(1, List.of(new Member(0, "survivor:8080")));
+		Lineage lineage = Lineage.NONE.succeededBy(ClientFixture.OTHER_GROUP, GROUP, List.of());
+		found(0, new GroupLocation(ClientFixture.OTHER_GROUP, new Membership(alone, List.of(0L), null,
+				new Viewstamp(0, 0, 9), List.of(), 3, 0, Versions.FIRST, lineage), 0));
+		assertThat(this.network.followed()).last().isEqualTo(List.of(0));
 	}
 
 	private Joiner joiner(String address) {
