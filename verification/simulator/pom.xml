@@ -75,6 +75,7 @@
 								<include>**/simulator/search/${searches}.java</include>
 								<include>**/simulator/naive/MutationTests.java</include>
 								<include>**/simulator/recovery/Recovery*Tests.java</include>
+								<include>**/simulator/autopilot/Autopilot*Tests.java</include>
 							</includes>
 							<excludes combine.self="override"/>
 							<forkCount>2</forkCount>

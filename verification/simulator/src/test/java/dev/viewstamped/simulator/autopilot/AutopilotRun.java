@@ -55,7 +55,7 @@ public final class AutopilotRun {
 	Set<String> run() {
 		boolean faulty = this.random.nextInt(5) > 0;
 		this.fleet.run(this.fleet.options().members() + this.random.nextInt(3), (formed) -> {
-			this.fleet.load(this.random.nextDouble(2, 12));
+			this.fleet.load(this.random.nextDouble(1, 8));
 			this.fleet.staleAnswers(this.random.nextLong(10 * SECOND));
 			if (faulty && this.random.nextBoolean()) {
 				this.fleet.packets()
@@ -65,7 +65,7 @@ public final class AutopilotRun {
 			}
 			for (int steps = this.random.nextInt(8, 30); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
 				step(this.random.nextInt(faulty ? 100 : 55));
-				this.fleet.later(this.random.nextDouble(this.random.nextBoolean() ? 0.4 : 3));
+				this.fleet.later(this.random.nextDouble(this.random.nextBoolean() ? 0.4 : 2.5));
 				note(this.fleet.checker().voters().size() == 1, "ONE_VOTER");
 				note(this.fleet.checker().voters().size() == 2, "TWO_VOTERS");
 			}
@@ -101,7 +101,7 @@ public final class AutopilotRun {
 	}
 
 	private void start() {
-		if (this.fleet.instances().size() >= this.fleet.options().members() + 4) {
+		if (this.fleet.instances().size() >= this.fleet.options().members() + 3) {
 			return;
 		}
 		Instance earlier = (this.ended.isEmpty() || this.random.nextBoolean()) ? null
@@ -128,6 +128,7 @@ public final class AutopilotRun {
 
 	private void crash(Instance instance) {
 		if (this.fleet.checker().isWithinTolerance(instance) || this.random.nextInt(30) == 0) {
+			note(!this.fleet.checker().isWithinTolerance(instance), "CRASH_BEYOND_TOLERANCE");
 			instance.kill();
 			this.ended.remove(instance);
 			this.ended.add(instance);

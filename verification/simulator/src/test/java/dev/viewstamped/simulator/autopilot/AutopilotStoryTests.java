@@ -220,7 +220,8 @@ class AutopilotStoryTests {
 	@Test
 	void replicasWhosePeersAreAllGoneJoinAgain() {
 		this.fleet.run(5, (fleet) -> {
-			fleet.isolate(fleet.member(2), fleet.member(4));
+			fleet.isolate(fleet.member(2));
+			fleet.isolate(fleet.member(4));
 			fleet.later(40);
 			expect(fleet.withId(4) != null, "the standby keeps its state without proof");
 			for (int memberId : List.of(0, 1, 3)) {
@@ -249,11 +250,12 @@ class AutopilotStoryTests {
 		this.fleet.run(4, (fleet) -> {
 			fleet.settle();
 			fleet.isolate(fleet.member(0), fleet.member(3));
-			fleet.callers().write(fleet.member(3));
 			fleet.until("there is a new primary", () -> fleet.member(1).report().role() == Role.PRIMARY);
 			fleet.callers().write(fleet.member(1));
 			fleet.later(0.1);
 			fleet.callers().read(fleet.member(3), Consistency.LINEARIZABLE);
+			fleet.later(0.1);
+			fleet.callers().write(fleet.member(3));
 			fleet.awaitCalls();
 			expect(fleet.callers().failures() == 2, "both calls at the standby fail");
 		});
@@ -297,6 +299,19 @@ class AutopilotStoryTests {
 			expect(membership().versions().level() == 1, "the old standby holds the level back");
 			stop(fleet.member(2));
 			fleet.until("the level is raised", () -> membership().versions().level() == 2);
+		});
+	}
+
+	@Test
+	void formerMemberThatMissesItsDismissalJoinsAgain() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.deployNextRelease();
+			fleet.start();
+			fleet.until("member 2 is a standby", () -> membership().standby(2) != null && fleet.isSettled());
+			fleet.isolate(fleet.member(2));
+			fleet.until("it is dismissed", () -> membership().standbys().isEmpty());
+			fleet.packets().heal();
+			fleet.settle();
 		});
 	}
 

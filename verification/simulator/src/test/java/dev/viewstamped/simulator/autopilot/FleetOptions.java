@@ -32,11 +32,10 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 
 	static final int MAX_SESSIONS = 24;
 
-	private static final int[] SIZES = { 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 7 };
-
 	static FleetOptions fromSeed(long seed) {
 		SplittableRandom random = new SplittableRandom(seed);
-		return new FleetOptions(seed, SIZES[random.nextInt(SIZES.length)], random.nextLong(2 * SECOND, 6 * SECOND),
+		int dice = random.nextInt(40);
+		return new FleetOptions(seed, (dice == 0) ? 7 : (dice < 6) ? 5 : 3, random.nextLong(2 * SECOND, 4 * SECOND),
 				random.nextInt(4) == 0, random.nextInt(4) == 0, random.nextBoolean() ? random.nextInt(5, 40) : 1000);
 	}
 

@@ -109,6 +109,11 @@ final class HostedReplica implements SimulatedLoop.Host, Network, ClientNetwork 
 		this.fleet.log().step();
 		if (!this.changes.isUnchanged()) {
 			ReplicaReport report = this.changes.report();
+			if (report.condition() instanceof Condition.Outdated && !report.configuration().contains(this.memberId)) {
+				// It has joined too late for its release, so the platform removes it
+				later(this.instance::kill);
+				return;
+			}
 			check(report.status() != Status.STOPPED, "NOT-STOPPED", "%s stopped: %s", this.instance,
 					report.condition());
 			this.fleet.log().noteChange(this.last, report);

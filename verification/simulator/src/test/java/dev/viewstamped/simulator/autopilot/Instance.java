@@ -36,7 +36,7 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  */
 final class Instance {
 
-	private static final long TICK_NANOS = SECOND / 50;
+	private static final long TICK_NANOS = SECOND / 29;
 
 	private static final long DRAIN_TIMEOUT_NANOS = 20 * SECOND;
 

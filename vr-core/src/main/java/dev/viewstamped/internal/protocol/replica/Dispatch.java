@@ -190,6 +190,10 @@ final class Dispatch {
 		this.state.peer(header.from()).contactedInEpoch(header.epoch());
 		if (message instanceof Ping ping) {
 			this.protocols.failureDetector.recordBuild(ping);
+			if (sender == Sender.REPLACED && this.state.hasAutopilot()) {
+				// It may have stayed as a standby, and have missed its dismissal
+				this.protocols.epochs.announceTo(header.from());
+			}
 		}
 		if (header.epoch() < this.state.epoch()) {
 			this.protocols.epochs.announceTo(header.from());

@@ -179,7 +179,7 @@ final class RoutingTable {
 		row(ReadIndex.class,           ACTIVE,     MEMBERS,      CONTACT,  null,                   FROM_PRIMARY, (p, m) -> p.reads.learn(m)),
 
 		// Reconfiguration (§7). GetEpoch needs no handler: Dispatch answers any message from an earlier epoch.
-		row(StartEpoch.class,          WITH_STATE, NOT_EARLIER,  NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.epochs.on(m)),
+		row(StartEpoch.class,          WITH_STATE, NOT_EARLIER,  NOTHING,  null,                   ANY_VIEW,     RoutingTable::onStartEpoch),
 		row(StartEpoch.class,          RECOVERING, LATER,        NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.epochs.on(m)),
 		row(StartView.class,           INACTIVE,   NEXT,         NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.epochs.on(m)),
 		row(EpochStarted.class,        WITH_STATE, MEMBERS,      NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.epochs.on(m)),
@@ -235,6 +235,11 @@ final class RoutingTable {
 	private static void onPong(SubProtocols protocols, Pong pong) {
 		protocols.failureDetector.on(pong);
 		protocols.primaryLink.on(pong);
+	}
+
+	private static void onStartEpoch(SubProtocols protocols, StartEpoch start) {
+		protocols.epochs.on(start);
+		protocols.standbyLifecycle.applied(start.membership());
 	}
 
 	private static void onRecovery(SubProtocols protocols, Recovery request) {

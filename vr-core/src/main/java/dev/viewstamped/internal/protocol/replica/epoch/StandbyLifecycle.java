@@ -51,8 +51,9 @@ public final class StandbyLifecycle {
 	}
 
 	/**
-	 * Check the membership after an entry was applied. This standby has been dropped if
-	 * another standby displaced it, or if its address now belongs to a newer process.
+	 * Check a membership that this or another replica has applied. This standby has been
+	 * dropped if it was dismissed, if another standby displaced it, or if its address now
+	 * belongs to a newer process.
 	 */
 	public void applied(Membership membership) {
 		if (!this.state.isStandby()) {

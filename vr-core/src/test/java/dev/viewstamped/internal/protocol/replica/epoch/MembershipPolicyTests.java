@@ -1,0 +1,51 @@
+package dev.viewstamped.internal.protocol.replica.epoch;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MembershipDecision;
+import dev.viewstamped.internal.protocol.model.MembershipDecision.Reason;
+import dev.viewstamped.internal.protocol.replica.epoch.MembershipPolicy.Observed;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for a group whose size has been lowered. The simulator covers the other
+ * decisions.
+ */
+class MembershipPolicyTests {
+
+	@Test
+	void latestMemberGivesUpASurplusVote() {
+		assertThat(decide(0, 0, 0, 0, 0)).contains(new MembershipDecision(Reason.TOO_MANY, member(4), List.of()));
+		assertThat(decide(0, 0, 0)).isEmpty();
+	}
+
+	@Test
+	void silentMemberGivesUpASurplusVoteFirst() {
+		assertThat(decide(0, 50, 0, 0)).contains(new MembershipDecision(Reason.TOO_MANY, member(1), List.of()));
+	}
+
+	@Test
+	void nothingChangesWithoutAQuorum() {
+		assertThat(decide(0, 50, 50, 0)).isEmpty();
+	}
+
+	private static Optional<MembershipDecision> decide(long... silences) {
+		List<Observed> members = IntStream.range(0, silences.length)
+			.mapToObj((id) -> new Observed(member(id), silences[id], silences[id], -1, 100, true, false))
+			.toList();
+		return new MembershipPolicy(new AutopilotOptions(3, 100), new ReplicaTiming(1, 10, false), members, List.of())
+			.decide();
+	}
+
+	private static Member member(int id) {
+		return new Member(id, "host" + id + ":1");
+	}
+
+}
