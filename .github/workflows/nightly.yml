@@ -42,7 +42,7 @@ jobs:
           - { name: upgrade, tests: 'UpgradeVerification,WatchVerification' }
           - { name: locks, tests: 'LockVerification,ScheduleVerification' }
           - { name: state, tests: 'QuotaVerification,IdempotencyVerification,DeploymentVerification' }
-          - { name: members, tests: 'BackupVerification,WitnessVerification' }
+          - { name: members, tests: 'BackupVerification,WitnessVerification,AutopilotVerification' }
           - { name: passing-faults, tests: 'BlockedLogVerification,BrokenLinkVerification,ClockStepVerification' }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }

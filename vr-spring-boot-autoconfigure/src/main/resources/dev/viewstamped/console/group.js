@@ -34,7 +34,8 @@ export function witnessKeeps(node) {
 
 /** What the pages call the instance that answers. */
 export function nameOf(node) {
-	const name = isClient(node) ? 'Client' : (node.memberId === undefined) ? 'Joining replica' : `Member ${node.memberId}`;
+	const title = standbysOf(node).some((standby) => standby.self) ? 'Standby' : 'Member';
+	const name = isClient(node) ? 'Client' : (node.memberId === undefined) ? 'Joining replica' : `${title} ${node.memberId}`;
 	return witnessKeeps(node) ? `${name} (witness)` : name;
 }
 
@@ -105,8 +106,8 @@ export function healthOf(node) {
 		return health('warn', 'Retired: this replica has left the group', 'The console of a current member shows the state of the group.');
 	}
 	const members = membersOf(node);
-	if (!members.some((member) => member.self)) {
-		return health('info', 'Joining: this replica is not a member yet', 'It becomes a standby, copies the state, and waits until an operator adds it.');
+	if (!node.autopilot && !members.some((member) => member.self)) {
+		return health('info', 'Joining: this replica is not a member yet', 'It becomes a standby, copies the state, and waits until the group or an operator gives it a vote.');
 	}
 	const { size, available, replication, viewChange, needed, spare, spareBackups, serving, tone } = toleranceOf(node);
 	if (!serving) {

@@ -5,9 +5,12 @@ import { badge, card, dialog, el, emptyState, formatDuration, icon, time } from 
 
 const SHOWN = 4;
 
+const SHOWN_DECISIONS = 8;
+
 const TYPES = {
 	'view-change': { iconName: 'swap', tone: 'info' },
 	reconfiguration: { iconName: 'server', tone: 'info' },
+	decision: { iconName: 'server', tone: 'ok' },
 	upgrade: { iconName: 'upgrade', tone: 'info' },
 	'member-down': { iconName: 'close', tone: 'danger' },
 	'member-up': { iconName: 'check', tone: 'ok' },
@@ -43,10 +46,18 @@ export function timelineCard(feed) {
 		: el('.card-body', list(events.slice(0, SHOWN)))));
 }
 
+/** The latest decisions of a group that manages its own members. */
+export function decisionsCard(feed) {
+	return card({ title: 'Decisions', description: 'What the primary has changed since this instance joined, and why.' }, loaded(feed, ({ events }) => {
+		const decisions = events.filter((event) => event.type === 'decision').slice(0, SHOWN_DECISIONS);
+		return (decisions.length === 0) ? emptyState('history', 'No decisions yet') : el('.card-body', list(decisions));
+	}));
+}
+
 function list(events) {
 	return el('ol.timeline', events.map((event) => {
 		const { iconName, tone } = TYPES[event.type] ?? { iconName: 'info', tone: 'neutral' };
-		return el('li', { key: `${event.time} ${event.type}` }, el('span.marker', { class: tone }, icon(iconName)), el('div',
+		return el('li', { key: `${event.time} ${event.message}` }, el('span.marker', { class: tone }, icon(iconName)), el('div',
 			el('p', event.message),
 			el('.row.muted.small', time(event.time), event.type === 'view-change' && `View ${event.view}`,
 				event.pauseMillis !== undefined && badge(`Writes paused ${formatDuration(event.pauseMillis)}`, 'warn'))));

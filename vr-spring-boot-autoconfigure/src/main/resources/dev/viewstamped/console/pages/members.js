@@ -1,7 +1,8 @@
 import { write } from '../endpoint.js';
 import { isClient, membersOf, standbysOf, toleranceOf } from '../group.js';
+import { decisionsCard, pollTimeline } from '../overview/timeline.js';
 import { actionButton, confirmAndPerform, memberName, readOnlyNote, releaseOf, stateBadge, twoLines } from '../parts.js';
-import { banner, card, el, emptyState, formatCount, formatNumber, formatSize, icon, pageHeader, stats, table } from '../ui.js';
+import { banner, card, el, emptyState, formatCount, formatDuration, formatNumber, formatSize, icon, pageHeader, stats, table } from '../ui.js';
 import { clockWarnings, clocksCard } from './clocks.js';
 import { MIN_MEMBERS, changeMembers, joinInstructions, whyQuorumsAreFixed } from './reconfiguration.js';
 import { recoveryBanners } from './recovery.js';
@@ -11,8 +12,11 @@ const PHASES = { warming: 'Copying the state', committing: 'Committing', transit
 export default function members(page) {
 	page.followStatus();
 	const change = page.poll('reconfiguration', { intervalMillis: 1000 });
+	const timeline = pollTimeline(page);
 	return (node) => {
-		const description = 'The replicas that vote. The group keeps serving while you add, replace and remove them.';
+		const description = node.autopilot
+			? `The group keeps ${node.autopilot.members} voters by itself, and replaces one that is silent for ${formatDuration(node.autopilot.replaceAfterMillis)} if it has a standby.`
+			: 'The replicas that vote. The group keeps serving while you add, replace and remove them.';
 		if (!node.configuration) {
 			return [
 				pageHeader('Members', description),
@@ -27,8 +31,8 @@ export default function members(page) {
 		return [
 			pageHeader('Members', description,
 				actionButton('Transfer leadership', () => transferLeadership(node), { style: '', iconName: 'swap', refusal: whyNoTransfer(node) }),
-				actionButton('Change quorums', () => changeMembers(node, { onlyQuorums: true }), { style: '', refusal: refusal || whyQuorumsAreFixed(node, current.length) }),
-				actionButton('Add members', () => changeMembers(node), { style: 'primary', iconName: 'plus', refusal })),
+				!node.autopilot && actionButton('Change quorums', () => changeMembers(node, { onlyQuorums: true }), { style: '', refusal: refusal || whyQuorumsAreFixed(node, current.length) }),
+				!node.autopilot && actionButton('Add members', () => changeMembers(node), { style: 'primary', iconName: 'plus', refusal })),
 			readOnlyNote(),
 			node.condition?.code === 'diverged' && banner('danger', el('strong', 'This replica has diverged. '), node.condition.message,
 				el('.row', actionButton('Repair', () => repair(node)))),
@@ -38,8 +42,9 @@ export default function members(page) {
 			node.controllers?.map(controllerBanner),
 			clockWarnings(node),
 			figures(node),
-			change.data && change.data.state !== 'none' && progressCard(change.data),
+			change.data && (node.autopilot ? busy : change.data.state !== 'none') && progressCard(change.data),
 			card({ key: 'members' }, memberTable(node, current, refusal)),
+			node.autopilot && decisionsCard(timeline),
 			witnessFigures(node),
 			clocksCard(node),
 			standbysCard(node, change.data),
@@ -99,7 +104,7 @@ function memberTable(node, current, refusal) {
 			{ label: 'Member', cell: memberName },
 			{ label: 'State', cell: stateBadge },
 			{ label: 'Release', cell: releaseOf },
-			{ label: 'Actions', class: 'actions', cell: (member) => [
+			!node.autopilot && { label: 'Actions', class: 'actions', cell: (member) => [
 				actionButton('Replace', () => changeMembers(node, { leaving: member, replace: true }), { name: `Replace member ${member.memberId}`, refusal }),
 				actionButton('Remove', () => changeMembers(node, { leaving: member }), { style: 'small danger', name: `Remove member ${member.memberId}`, refusal: refusal || tooFew }),
 			] },
@@ -110,7 +115,8 @@ function memberTable(node, current, refusal) {
 function standbysCard(node, change) {
 	const standbys = standbysOf(node);
 	const lag = (standby) => change?.members.find((it) => it.memberId === standby.memberId)?.lag;
-	return card({ title: 'Standbys', description: 'A standby copies the state but does not vote. Every new member starts as one.' },
+	const description = `A standby ${node.autopilot ? 'serves the application' : 'copies the state'} but does not vote. Every new member starts as one.`;
+	return card({ title: 'Standbys', description },
 		standbys.length > 0 && table({
 			caption: 'Standbys', rows: standbys, key: (standby) => standby.memberId,
 			columns: [
@@ -119,7 +125,7 @@ function standbysCard(node, change) {
 				{ label: 'Lag', class: 'num', cell: (standby) => (lag(standby) === undefined) ? 'Unknown' : formatCount(lag(standby), 'op') },
 			],
 		}),
-		el('.card-body.stack.tight', joinInstructions(node)));
+		el('.card-body.stack.tight', node.autopilot ? el('p.muted', 'To get a standby, start another instance.') : joinInstructions(node)));
 }
 
 function progressCard({ epoch, state, members: progress, waitingFor }) {

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.runtime;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -76,6 +78,25 @@ class NodeStorageTests {
 		}
 		try (NodeStorage storage = storage()) {
 			assertThat(storage.storedMember()).isEqualTo(MemberLookup.NONE);
+		}
+	}
+
+	@Test
+	void onlyTheLatestOutdatedStateIsKept() throws IOException {
+		Path outdated = Files.createDirectory(this.path.resolve("outdated"));
+		Path earlier = Files.createFile(outdated.resolve("checkpoint-1-1"));
+		writeStandbyState();
+		try (NodeStorage storage = storage()) {
+			storage.setAside();
+			storage.setAside();
+			storage.openIn(location(GROUP, 0), 2);
+			assertThat(storage.readAhead()).isNull();
+			assertThat(storage.storage().whyStateLost()).isNull();
+		}
+		assertThat(earlier).doesNotExist();
+		this.path = outdated;
+		try (NodeStorage storage = storage()) {
+			assertThat(storage.readAhead()).isNotNull();
 		}
 	}
 

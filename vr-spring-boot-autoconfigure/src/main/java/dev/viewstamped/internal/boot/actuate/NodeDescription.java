@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
@@ -117,6 +118,8 @@ final class NodeDescription {
 					(it) -> new JsonObject().with("code", it.code().label()).with("message", it.message()))
 			.with("configuration", member, (it) -> members(it.configuration()))
 			.with("standbys", member, (it) -> standbys(it.membership().standbys()))
+			.with("autopilot", (member != null) ? member.membership().autopilot() : null, NodeDescription::autopilot)
+
 			.with("recovery", member, (it) -> RecoveryOperation.describe(it.membership().recovery()))
 			.with("quorum", member, NodeDescription::quorum)
 			.with("clock", member, ClockDescription::own)
@@ -179,6 +182,11 @@ final class NodeDescription {
 	 */
 	static boolean hasMemberId(ReplicaReport replica) {
 		return replica.memberId() >= 0;
+	}
+
+	private static JsonObject autopilot(AutopilotReport autopilot) {
+		return new JsonObject().with("members", autopilot.options().members())
+			.with("replaceAfterMillis", TimeUnit.NANOSECONDS.toMillis(autopilot.options().replaceAfterNanos()));
 	}
 
 	private static JsonObject build(Build build) {
