@@ -46,6 +46,7 @@ jobs:
           - { name: passing-faults, tests: 'BlockedLogVerification,BrokenLinkVerification,ClockStepVerification' }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }
+          - { name: discovery, tests: DiscoveryVerification, root: true }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -53,7 +54,9 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: mvn -B -ntp -Pprocesses verify -Dtest='${{ matrix.tests }}'
+      - if: matrix.root
+        run: sudo apt-get update && sudo apt-get install -y dnsmasq-base
+      - run: ${{ matrix.root && 'sudo -E env "PATH=$PATH"' || '' }} mvn -B -ntp -Pprocesses verify -Dtest='${{ matrix.tests }}'
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

@@ -141,6 +141,23 @@
 				</plugins>
 			</build>
 		</profile>
+		<profile>
+			<id>processes</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<configuration>
+							<skipTests>false</skipTests>
+							<includes combine.self="override">
+								<include>**/*Verification.java</include>
+							</includes>
+						</configuration>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 	</profiles>
 
 </project>

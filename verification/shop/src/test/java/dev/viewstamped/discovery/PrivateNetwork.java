@@ -1,0 +1,150 @@
+package dev.viewstamped.discovery;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A network of namespaces with a real DNS server. The test has address 1, the DNS server
+ * has address 2, and each further host has a namespace of its own. Needs root.
+ */
+final class PrivateNetwork {
+
+	static final int TEST = 1;
+
+	private static final int HUB = 2;
+
+	private static final String DOMAIN = "apps.test";
+
+	private final Path directory;
+
+	private final List<Integer> hosts = new ArrayList<>();
+
+	private @Nullable Process dns;
+
+	PrivateNetwork(Path directory) {
+		this.directory = directory;
+	}
+
+	static String address(int host) {
+		return "10.213.72." + host;
+	}
+
+	private static String name(int host) {
+		return "vrdns" + host;
+	}
+
+	void create() throws IOException, InterruptedException {
+		Files.writeString(this.directory.resolve("resolv.conf"),
+				"nameserver %s\nsearch other.test %s\noptions ndots:5\n".formatted(address(HUB), DOMAIN));
+		publish(Map.of());
+		addNamespace(HUB);
+		run(HUB, "ip link add hub type bridge");
+		configure(HUB, "hub");
+		connect(TEST);
+		startDns();
+	}
+
+	/**
+	 * Start a process on a new host.
+	 */
+	Process start(int host, List<String> command) throws IOException, InterruptedException {
+		addNamespace(host);
+		connect(host);
+		// The mount is visible only to this process
+		List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", name(host), "sh", "-c",
+				"mount --bind resolv.conf /etc/resolv.conf && exec \"$@\"", "sh"));
+		all.addAll(command);
+		return launch("host-" + host, all);
+	}
+
+	/**
+	 * Replace all DNS records.
+	 */
+	void publish(Map<String, Collection<Integer>> records) throws IOException, InterruptedException {
+		List<String> lines = new ArrayList<>();
+		records.forEach((name, all) -> all.forEach((host) -> lines.add(address(host) + " " + name + "." + DOMAIN)));
+		Files.write(this.directory.resolve("records"), lines);
+		if (this.dns != null) {
+			run(TEST, "kill -HUP " + this.dns.pid());
+		}
+	}
+
+	void startDns() throws IOException {
+		this.dns = launch("dnsmasq",
+				List.of("ip", "netns", "exec", name(HUB), "dnsmasq", "--no-daemon", "--conf-file=/dev/null",
+						"--no-resolv", "--no-hosts", "--local=/test/",
+						"--addn-hosts=" + this.directory.resolve("records")));
+		// Until then, SIGHUP would end it
+		Awaitility.await().until(() -> Files.readString(this.directory.resolve("dnsmasq.log")).contains("records"));
+	}
+
+	void stopDns() throws InterruptedException {
+		if (this.dns != null) {
+			this.dns.destroyForcibly().waitFor();
+			this.dns = null;
+		}
+	}
+
+	/**
+	 * Drop all packets of a host, except those that it exchanges with the test.
+	 */
+	void isolate(int host) throws IOException, InterruptedException {
+		run(host, "iptables -A INPUT -i vrdns ! -s " + address(TEST) + " -j DROP");
+		run(host, "iptables -A OUTPUT -o vrdns ! -d " + address(TEST) + " -j DROP");
+	}
+
+	void heal(int host) throws IOException, InterruptedException {
+		run(host, "iptables -F");
+	}
+
+	void delete() throws IOException, InterruptedException {
+		stopDns();
+		for (int host : this.hosts) {
+			run(TEST, "ip netns delete " + name(host));
+		}
+	}
+
+	private void addNamespace(int host) throws IOException, InterruptedException {
+		run(TEST, "ip netns add " + name(host));
+		this.hosts.add(host);
+		run(host, "ip link set lo up");
+	}
+
+	private void connect(int host) throws IOException, InterruptedException {
+		run(host, "ip link add vrdns type veth peer name " + name(host) + " netns " + name(HUB));
+		run(HUB, "ip link set " + name(host) + " master hub up");
+		configure(host, "vrdns");
+	}
+
+	private void configure(int host, String device) throws IOException, InterruptedException {
+		run(host, "ip address add " + address(host) + "/24 dev " + device);
+		// A bridge would otherwise change its hardware address as hosts are added
+		run(host, "ip link set %s address 02:00:00:00:00:%02x up".formatted(device, host));
+	}
+
+	private Process launch(String log, List<String> command) throws IOException {
+		return new ProcessBuilder(command).directory(this.directory.toFile())
+			.redirectErrorStream(true)
+			.redirectOutput(this.directory.resolve(log + ".log").toFile())
+			.start();
+	}
+
+	static void run(int host, String command) throws IOException, InterruptedException {
+		String line = ((host != TEST) ? "ip netns exec " + name(host) + " " : "") + command;
+		Process process = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).start();
+		String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+		assertThat(process.waitFor()).as("%s: %s", line, output).isZero();
+	}
+
+}
