@@ -20,13 +20,14 @@ import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Increments the counter at the instances in turn, as one logged-in customer. Each
- * acknowledged value must be new, and must exceed all that were acknowledged before its
- * request. A lost write breaks both rules.
+ * Increments the counter at all instances, as one logged-in customer. Each acknowledged
+ * value must be new, and must exceed all that were acknowledged before its request. A
+ * lost write breaks both rules.
  */
 final class CounterLoad {
 
-	private static final int WRITERS = 4;
+	/** Each keeps to one instance, so that a slow one does not hold up all of them. */
+	private static final int WRITERS = 7;
 
 	private final Customer customer;
 
@@ -44,6 +45,8 @@ final class CounterLoad {
 
 	private long longestPauseNanos;
 
+	private long slowestNanos;
+
 	private volatile boolean stopped;
 
 	CounterLoad(Customer customer, Collection<Integer> hosts) {
@@ -54,12 +57,12 @@ final class CounterLoad {
 	void start() {
 		this.lastNanos = System.nanoTime();
 		for (int i = 0; i < WRITERS; i++) {
-			int first = i;
+			int writer = i;
 			this.writers.add(this.executor.submit(() -> {
-				for (int turn = first; !this.stopped; turn++) {
+				while (!this.stopped) {
 					List<Integer> current = List.copyOf(this.hosts);
-					write(current.get(turn % current.size()));
-					Thread.sleep(40);
+					write(current.get(writer % current.size()));
+					Thread.sleep(80);
 				}
 				return null;
 			}));
@@ -68,10 +71,11 @@ final class CounterLoad {
 
 	private void write(int host) throws InterruptedException {
 		long before = highest();
+		long sentNanos = System.nanoTime();
 		try {
 			HttpResponse<String> response = this.customer.send(host, "POST", "/counter");
 			if (response.statusCode() == 200) {
-				acknowledge(Long.parseLong(response.body()), before);
+				acknowledge(Long.parseLong(response.body()), before, sentNanos);
 				return;
 			}
 			// A customer who was logged out gets 302 or 403
@@ -83,11 +87,12 @@ final class CounterLoad {
 		}
 	}
 
-	private synchronized void acknowledge(long value, long before) {
+	private synchronized void acknowledge(long value, long before, long sentNanos) {
 		assertThat(value).isGreaterThan(before);
 		assertThat(this.acknowledged.add(value)).as("%s is acknowledged once", value).isTrue();
 		long now = System.nanoTime();
 		this.longestPauseNanos = Math.max(this.longestPauseNanos, now - this.lastNanos);
+		this.slowestNanos = Math.max(this.slowestNanos, now - sentNanos);
 		this.lastNanos = now;
 	}
 
@@ -109,9 +114,12 @@ final class CounterLoad {
 			}
 		}
 		synchronized (this) {
-			System.out.printf("%s: longest write pause %d ms. So far %d writes acknowledged, %d failed%n", name,
-					TimeUnit.NANOSECONDS.toMillis(this.longestPauseNanos), this.acknowledged.size(), this.failed.get());
+			System.out.printf(
+					"%s: longest write pause %d ms, slowest write %d ms. So far %d writes acknowledged, %d failed%n",
+					name, TimeUnit.NANOSECONDS.toMillis(this.longestPauseNanos),
+					TimeUnit.NANOSECONDS.toMillis(this.slowestNanos), this.acknowledged.size(), this.failed.get());
 			this.longestPauseNanos = 0;
+			this.slowestNanos = 0;
 		}
 	}
 

@@ -35,8 +35,10 @@ public record GroupSummary(UUID id, List<UUID> predecessors, long epoch, boolean
 	 * @return the summary, or {@code null} if the replica has no state
 	 */
 	public static @Nullable GroupSummary of(ReplicaReport report) {
-		boolean emptyStandby = report.opNumber() == 0 && !report.configuration().contains(report.memberId());
-		if (report.status() == Status.RECOVERING || report.groupId().equals(Header.NO_GROUP) || emptyStandby) {
+		// A standby that is still catching up reports that it is recovering
+		boolean hasLog = report.configuration().contains(report.memberId()) ? report.status() != Status.RECOVERING
+				: report.opNumber() > 0;
+		if (!hasLog || report.groupId().equals(Header.NO_GROUP)) {
 			return null;
 		}
 		MembershipReport membership = report.membership();

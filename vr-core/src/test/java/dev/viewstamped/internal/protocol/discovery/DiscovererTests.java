@@ -155,6 +155,15 @@ class DiscovererTests {
 	}
 
 	@Test
+	void standbyThatIsCatchingUpKeepsItsLogWhenTheMembersAreGone() {
+		start("c");
+		this.report = new ReplicaReport(OLD, 2, Role.NONE, Status.RECOVERING, 0, 0, 9, 9, 1,
+				member(OLD, 0).configuration(), new QuorumReport(2, 0), null, List.of(), ReplicaStatistics.NONE, false);
+		run(60);
+		assertThat(this.decisions).isEmpty();
+	}
+
+	@Test
 	void healthyGroupProbesOnlyOtherAddresses() {
 		assertThat(new Discoverer(3, 3, new UUID(0, 1)).targets(List.of("a", "b", "x"), member(OLD, 2)))
 			.containsExactly("x");
