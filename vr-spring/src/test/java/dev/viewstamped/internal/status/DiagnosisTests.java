@@ -182,6 +182,11 @@ public class DiagnosisTests {
 		Stream.of(Phase.values()).forEach((phase) -> conditions.add(new Condition.Recovering(phase)));
 		Stream.of(Condition.Failed.Activity.values())
 			.forEach((activity) -> conditions.add(new Condition.Failed(activity, 1, new IllegalStateException())));
+		Stream.of(Condition.Discovering.Reason.values())
+			.forEach((reason) -> conditions.add(new Condition.Discovering(false, reason, List.of("a:1"))));
+		for (Condition.Yielded.Reason reason : Condition.Yielded.Reason.values()) {
+			conditions.add(new Condition.Yielded(new UUID(0, 1), new UUID(0, 2), List.of("a:1"), reason));
+		}
 		assertThat(conditions).<Class<?>>map(Object::getClass).contains(Condition.class.getPermittedSubclasses());
 		assertThat(conditions).map(new ConditionText(false, OperatorCommands.GENERIC)::of).doesNotHaveDuplicates();
 	}
