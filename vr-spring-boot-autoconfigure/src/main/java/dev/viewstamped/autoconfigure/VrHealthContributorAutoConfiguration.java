@@ -44,11 +44,11 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  */
 @AutoConfiguration(after = { AvailabilityProbesAutoConfiguration.class, VrAutoConfiguration.class })
 @ConditionalOnClass({ HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class })
-@ConditionalOnEnabledHealthIndicator("vr")
 @ConditionalOnBean(VrNode.class)
 public final class VrHealthContributorAutoConfiguration {
 
 	@Bean
+	@ConditionalOnEnabledHealthIndicator("vr")
 	@ConditionalOnMissingBean(name = "vrHealthIndicator")
 	VrHealthIndicator vrHealthIndicator(VrNode node, ObjectProvider<BootstrapGuard> guards,
 			ObjectProvider<ReplicaGroup> groups) {
@@ -93,6 +93,7 @@ public final class VrHealthContributorAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(HealthEndpointGroupsPostProcessor.class)
+	@ConditionalOnEnabledHealthIndicator("vr")
 	@Conditional(OnDefaultReadinessGroup.class)
 	static class ReadinessConfiguration {
 

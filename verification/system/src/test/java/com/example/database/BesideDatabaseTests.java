@@ -72,6 +72,7 @@ class BesideDatabaseTests {
 	void survivorStaysReadyAndFailsFastButANewInstanceWaitsForTheState() {
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class)
 			.property(READINESS, "readinessState")
+			.property("management.health.vr.enabled", false)
 			.build()) {
 			cluster.start();
 			ApplicationContext survivor = cluster.replica(0);

@@ -38,10 +38,13 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 
 	@Override
 	protected AvailabilityState getState(ApplicationAvailability availability) {
+		if (super.getState(availability) != ReadinessState.ACCEPTING_TRAFFIC) {
+			return ReadinessState.REFUSING_TRAFFIC;
+		}
 		if (!this.passed && (this.caughtUp.getAsBoolean() || hasNothingToFetch())) {
 			this.passed = true;
 		}
-		return this.passed ? super.getState(availability) : ReadinessState.REFUSING_TRAFFIC;
+		return this.passed ? ReadinessState.ACCEPTING_TRAFFIC : ReadinessState.REFUSING_TRAFFIC;
 	}
 
 	private boolean hasNothingToFetch() {
