@@ -32,8 +32,18 @@ final class AfterTransaction {
 		}
 	}
 
-	private record Synchronization(Consumer<Boolean> action,
-			Consumer<VrException> onFailure) implements TransactionSynchronization {
+	private static final class Synchronization implements TransactionSynchronization {
+
+		private final Consumer<Boolean> action;
+
+		private final Consumer<VrException> onFailure;
+
+		private boolean partlyRolledBack;
+
+		Synchronization(Consumer<Boolean> action, Consumer<VrException> onFailure) {
+			this.action = action;
+			this.onFailure = onFailure;
+		}
 
 		void register() {
 			TransactionSynchronizationManager.registerSynchronization(this);
@@ -46,9 +56,14 @@ final class AfterTransaction {
 		}
 
 		@Override
+		public void savepointRollback(Object savepoint) {
+			this.partlyRolledBack = true;
+		}
+
+		@Override
 		public void afterCompletion(int status) {
 			try {
-				this.action.accept(status == STATUS_COMMITTED);
+				this.action.accept(status == STATUS_COMMITTED && !this.partlyRolledBack);
 			}
 			catch (VrException ex) {
 				this.onFailure.accept(ex);

@@ -92,7 +92,7 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
-		CompletableFuture<ValueWrapper> own = new CompletableFuture<>();
+		Load own = new Load();
 		ValueWrapper existing = awaitOrAdd(new Key(key), own);
 		if (existing != null) {
 			return unwrap(existing);
@@ -106,6 +106,7 @@ final class CacheHandle implements Cache {
 			throw new ValueRetrievalException(key, loader, ex);
 		}
 		finally {
+			own.thread = null;
 			own.cancel(false);
 		}
 	}
@@ -115,6 +116,9 @@ final class CacheHandle implements Cache {
 	 */
 	private @Nullable ValueWrapper awaitOrAdd(Key key, CompletableFuture<ValueWrapper> own) {
 		for (CompletableFuture<ValueWrapper> other = findOrAdd(key, own); other != null; other = findOrAdd(key, own)) {
+			if (other instanceof Load load && load.thread == Thread.currentThread()) {
+				throw new IllegalStateException("The loader of a key in cache '" + this.name + "' asks for that key");
+			}
 			if (other.handle((value, failure) -> failure == null).join()) {
 				return other.join();
 			}
@@ -233,6 +237,13 @@ final class CacheHandle implements Cache {
 		this.firstMiss.set(null);
 		this.lastMiss.remove();
 		return !this.used.getAndSet(true);
+	}
+
+	private static final class Load extends CompletableFuture<ValueWrapper> {
+
+		/** The thread that is running the loader. */
+		private volatile @Nullable Thread thread = Thread.currentThread();
+
 	}
 
 	private record Miss(Object key, long version) {

@@ -101,7 +101,9 @@ final class Invalidations {
 			this.operations.execute(new Invalidation(this.origin, cache.hashCode(), key));
 		}
 		catch (RuntimeException ex) {
-			this.unsent.add(cache);
+			// The exception may keep Spring from the other evictions of the same method
+			this.caches.values().forEach(LocalCache::clear);
+			this.unsent.addAll(this.caches.keySet());
 			this.failures.increment();
 			throw ex;
 		}

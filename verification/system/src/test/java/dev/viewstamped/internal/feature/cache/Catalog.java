@@ -92,6 +92,11 @@ class Catalog {
 	public void prepareChange(Object key) {
 	}
 
+	@CacheEvict(cacheNames = { "other", "catalog" }, key = "#p0")
+	public void changeInTwoCaches(Object key, String value) {
+		change(key, value);
+	}
+
 	@CacheEvict(allEntries = true)
 	public void deleteAll() {
 		this.database.clear();

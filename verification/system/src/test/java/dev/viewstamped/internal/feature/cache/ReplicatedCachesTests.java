@@ -269,7 +269,7 @@ class ReplicatedCachesTests {
 		this.second.catalog.find("a");
 		this.first.group = null;
 		assertThatExceptionOfType(ReplicaUnavailableException.class)
-			.isThrownBy(() -> this.first.catalog.change("a", "new"));
+			.isThrownBy(() -> this.first.catalog.changeInTwoCaches("a", "new"));
 		assertThat(this.first.catalog.find("a")).isEqualTo("new");
 		this.first.group = cluster;
 		this.first.poll();
@@ -302,6 +302,23 @@ class ReplicatedCachesTests {
 		});
 		assertThat(Stream.of("a", "b").map(this.first.catalog::find)).containsExactly("new", "old");
 		assertThat(this.first.catalog.loads()).isOne();
+	}
+
+	@Test
+	void putIsDroppedWithItsSavepoint() {
+		TransactionTemplate nested = new TransactionTemplate(this.transactions.getTransactionManager());
+		nested.setPropagationBehavior(TransactionTemplate.PROPAGATION_NESTED);
+		this.transactions.executeWithoutResult((outer) -> nested.executeWithoutResult((status) -> {
+			this.first.caches.getCache("catalog").put("a", "new");
+			status.setRollbackOnly();
+		}));
+		assertThat(this.first.catalog.find("a")).isEqualTo("old");
+	}
+
+	@Test
+	void recursiveLoadFailsInsteadOfWaitingForItself() {
+		assertThatExceptionOfType(IllegalStateException.class)
+			.isThrownBy(() -> this.first.catalog.findOnce("a", () -> this.first.catalog.findOnce("a", NOTHING)));
 	}
 
 	@Test
