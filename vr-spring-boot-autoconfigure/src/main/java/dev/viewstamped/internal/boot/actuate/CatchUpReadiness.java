@@ -6,6 +6,7 @@ import java.util.function.BooleanSupplier;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 
@@ -38,13 +39,19 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 
 	@Override
 	protected AvailabilityState getState(ApplicationAvailability availability) {
-		if (super.getState(availability) != ReadinessState.ACCEPTING_TRAFFIC) {
+		if (super.getState(availability) != ReadinessState.ACCEPTING_TRAFFIC || hasStopped()) {
 			return ReadinessState.REFUSING_TRAFFIC;
 		}
 		if (!this.passed && (this.caughtUp.getAsBoolean() || hasNothingToFetch())) {
 			this.passed = true;
 		}
 		return this.passed ? ReadinessState.ACCEPTING_TRAFFIC : ReadinessState.REFUSING_TRAFFIC;
+	}
+
+	/** Unlike an outage, a stop does not pass, and other instances can serve instead. */
+	private boolean hasStopped() {
+		ReplicaReport replica = this.group.node().report().replica();
+		return replica != null && replica.status() == Status.STOPPED;
 	}
 
 	private boolean hasNothingToFetch() {
