@@ -75,6 +75,12 @@ def test_deployment_continues_by_itself(boot):
     print(f"\nThe shop served again after {shop.load.longest_pause(start):.1f} s.", end=" ")
     shop.verify()
 
+    # A backup may lack the latest writes, so it is the survivor only after the load has stopped
+    *lost, survivor = shop.members(next(iter(shop.pods())))
+    shop.kill(*lost)
+    await_new_group(shop)
+    assert shop.request(survivor, "/counter", headers=shop.load.login) >= shop.load.highest()
+
     # No pod is left that could have the state, so the marker allows a new group
     shop.kill(*shop.pods())
     await_new_group(shop)

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -26,6 +27,7 @@ import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Read;
 import dev.viewstamped.internal.feature.kubernetes.MockKubernetesApi;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.status.TimelineEvent;
 import dev.viewstamped.internal.transport.KeyStores;
@@ -272,6 +274,37 @@ class DiscoveryTests {
 			.havingRootCause()
 			.withMessageContaining("a marker needs 'vr.discovery.dns'");
 	}
+
+@Test
+@Tag("thorough")
+void survivorContinuesOnceTheOthersHaveRestartedAtTheirAddresses() {
+IntStream.range(0, 3).forEach((index) -> start(index, "--vr.on-state-loss=continue"));
+append(2, "a");
+kill(0);
+kill(1);
+start(0);
+start(1);
+assertThat(append(0, "b")).isEqualTo("ab");
+Awaitility.await().atMost(TIMEOUT).until(() -> replica(1).available() && replica(1).configuration().size() == 3);
+}
+
+@Test
+@Tag("thorough")
+void standbysThatOutliveAllMembersNeedOneCommand() {
+IntStream.range(0, 3).forEach(this::start);
+append(0, "a");
+this.answers = (index) -> List.of(0, 1, 2, 3, 4);
+start(3);
+start(4);
+append(3, "b");
+append(4, "c");
+IntStream.range(0, 3).forEach(this::kill);
+awaitCondition(4, "{\"gone\":[0,1,2]}");
+int survivor = (replica(3).opNumber() > replica(4).opNumber()) ? 3 : 4;
+assertThat(group(survivor).node().forceRecovery(Set.of(0, 1, 2)).join()).isInstanceOf(RecoveryOutcome.Recovered.class);
+append(3, "d");
+assertThat(append(4, "e")).isEqualTo("abcde");
+}
 
 	private String append(int index, String text) {
 		return Awaitility.await()

@@ -121,7 +121,7 @@ final class Conditions {
 			.toList();
 		return new Condition.NoQuorum(missing, this.state.configuration().size(),
 				silent.size() >= missing && this.state.kind().keepsState(),
-				this.state.hasAutopilot() ? silent : List.of());
+				this.state.hasAutopilot() ? silent.stream().filter((id) -> !blank.contains(id)).toList() : List.of());
 	}
 
 	private Condition recovering() {
