@@ -21,12 +21,19 @@ import org.apache.commons.logging.Log;
  * job runs on one instance at a time. Each lock belongs to a single run of a job. A run
  * that exceeds {@code lockAtMostFor} therefore cannot release or extend the lock of the
  * next run.
+ * <p>
+ * A request can wait for a failover, or for its replica to catch up. If that uses up half
+ * of {@code lockAtLeastFor}, the run is skipped, because another instance may have run
+ * the job and released the lock meanwhile.
  */
 public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 
 	private static final Log logger = NonBlockingLog.of(ReplicatedLockProvider.class);
 
 	private static final String PREFIX = "shedlock:";
+
+	/** A wait that even the shortest {@code lockAtLeastFor} allows. */
+	private static final Duration ORDINARY_WAIT = Duration.ofMillis(500);
 
 	private final ReplicatedLocks locks;
 
@@ -41,14 +48,29 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 	@Override
 	public Optional<SimpleLock> lock(LockConfiguration configuration) {
 		try {
+			Instant requested = ClockProvider.now();
 			HeldLock lock = this.locks.tryLock(PREFIX + configuration.getName(), Duration.ZERO,
 					configuration.getLockAtMostFor());
+			Duration waited = Duration.between(requested, ClockProvider.now());
+			if (lock != null && isTooLate(waited, configuration.getLockAtLeastFor())) {
+				lock.release();
+				logger.warn("Job '" + configuration.getName() + "' skips this run, because its lock took "
+						+ waited.toMillis()
+						+ " ms, and another instance may have run it meanwhile. Raise lockAtLeastFor ("
+						+ configuration.getLockAtLeastFor() + ") to allow a longer wait");
+				return Optional.empty();
+			}
 			return Optional.ofNullable(lock).map((held) -> new RunLock(configuration, held));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			return Optional.empty();
 		}
+	}
+
+	private static boolean isTooLate(Duration waited, Duration lockAtLeastFor) {
+		return !lockAtLeastFor.isZero() && waited.compareTo(ORDINARY_WAIT) > 0
+				&& waited.compareTo(lockAtLeastFor.dividedBy(2)) > 0;
 	}
 
 	/**
