@@ -244,7 +244,7 @@ class DiscoveryTests {
 
 	@Test
 	@Tag("thorough")
-	void kubernetesApiRulesOutAGroupThatDnsWouldAllow() {
+	void kubernetesApiRulesOutAGroupThatDnsWouldAllow() throws IOException {
 		try (MockKubernetesApi api = MockKubernetesApi.crud()) {
 			api.createService("localhost");
 			api.createPod("own", "node", "Running", "127.0.0.1");
@@ -258,6 +258,14 @@ class DiscoveryTests {
 			awaitCondition(0, "There is no ConfigMap 'vr-cluster'");
 			api.createMarker(Map.of("state", "FORMED", "groupId", "lost"));
 			awaitCondition(0, "127.0.0.2:" + this.firstPort);
+			HttpServer otherPath = HttpServer.create(new InetSocketAddress("127.0.0.2", this.firstPort), 0);
+			try {
+				otherPath.start();
+				awaitCondition(0, "may hold the group that the marker records");
+			}
+			finally {
+				otherPath.stop(0);
+			}
 			api.client().pods().inNamespace("ns").withName("hidden").delete();
 			assertThat(append(0, "a")).isEqualTo("a");
 			Awaitility.await()
@@ -275,36 +283,39 @@ class DiscoveryTests {
 			.withMessageContaining("a marker needs 'vr.discovery.dns'");
 	}
 
-@Test
-@Tag("thorough")
-void survivorContinuesOnceTheOthersHaveRestartedAtTheirAddresses() {
-IntStream.range(0, 3).forEach((index) -> start(index, "--vr.on-state-loss=continue"));
-append(2, "a");
-kill(0);
-kill(1);
-start(0);
-start(1);
-assertThat(append(0, "b")).isEqualTo("ab");
-Awaitility.await().atMost(TIMEOUT).until(() -> replica(1).available() && replica(1).configuration().size() == 3);
-}
+	@Test
+	@Tag("thorough")
+	void survivorContinuesOnceTheOthersHaveRestartedAtTheirAddresses() {
+		IntStream.range(0, 3).forEach((index) -> start(index, "--vr.on-state-loss=continue"));
+		append(2, "a");
+		kill(0);
+		kill(1);
+		start(0);
+		start(1);
+		assertThat(append(0, "b")).isEqualTo("ab");
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.until(() -> replica(1).available() && replica(1).configuration().size() == 3);
+	}
 
-@Test
-@Tag("thorough")
-void standbysThatOutliveAllMembersNeedOneCommand() {
-IntStream.range(0, 3).forEach(this::start);
-append(0, "a");
-this.answers = (index) -> List.of(0, 1, 2, 3, 4);
-start(3);
-start(4);
-append(3, "b");
-append(4, "c");
-IntStream.range(0, 3).forEach(this::kill);
-awaitCondition(4, "{\"gone\":[0,1,2]}");
-int survivor = (replica(3).opNumber() > replica(4).opNumber()) ? 3 : 4;
-assertThat(group(survivor).node().forceRecovery(Set.of(0, 1, 2)).join()).isInstanceOf(RecoveryOutcome.Recovered.class);
-append(3, "d");
-assertThat(append(4, "e")).isEqualTo("abcde");
-}
+	@Test
+	@Tag("thorough")
+	void standbysThatOutliveAllMembersNeedOneCommand() {
+		IntStream.range(0, 3).forEach(this::start);
+		append(0, "a");
+		this.answers = (index) -> List.of(0, 1, 2, 3, 4);
+		start(3);
+		start(4);
+		append(3, "b");
+		append(4, "c");
+		IntStream.range(0, 3).forEach(this::kill);
+		awaitCondition(4, "{\"gone\":[0,1,2]}");
+		int survivor = (replica(3).opNumber() > replica(4).opNumber()) ? 3 : 4;
+		assertThat(group(survivor).node().forceRecovery(Set.of(0, 1, 2)).join())
+			.isInstanceOf(RecoveryOutcome.Recovered.class);
+		append(3, "d");
+		assertThat(append(4, "e")).isEqualTo("abcde");
+	}
 
 	private String append(int index, String text) {
 		return Awaitility.await()

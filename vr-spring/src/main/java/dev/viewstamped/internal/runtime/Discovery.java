@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -49,6 +50,10 @@ final class Discovery {
 	private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
 
 	private static final int MAX_PARALLEL_PROBES = 32;
+
+	private static final ProbeResult OUT_OF_REACH = new ProbeResult.Unknown(
+			"may hold the group that the marker records, with another context path, vr.transport.path or TLS setting. If it runs a release without this library, set the marker's state to NEW",
+			false);
 
 	private static final Log logger = NonBlockingLog.of(Discovery.class);
 
@@ -92,7 +97,6 @@ final class Discovery {
 		this.timeline = timeline;
 		this.worker = new Worker(threads, "discovery");
 		this.probers = threads.fixedPool("discovery", MAX_PARALLEL_PROBES);
-		this.probers.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 		this.ownAddress = Objects.requireNonNullElse(settings.address(), "");
 	}
 
@@ -138,11 +142,15 @@ final class Discovery {
 	}
 
 	/**
-	 * Stop probing. Probes are still answered.
+	 * Stop the rounds. Probes are still answered, and a census still works.
 	 */
 	void stop() {
 		this.worker.stop();
-		this.probers.shutdownNow();
+	}
+
+	void close() {
+		stop();
+		this.probers.shutdownNow().forEach((probe) -> ((Future<?>) probe).cancel(false));
 	}
 
 	synchronized void onLeft() {
@@ -195,6 +203,10 @@ final class Discovery {
 		unasked.removeAll(round.results().keySet());
 		Map<String, ProbeResult> results = probe(unasked, "");
 		results.putAll(round.results());
+		if (platform.hasRecordedGroup()) {
+			results
+				.replaceAll((address, result) -> (result instanceof ProbeResult.OlderRelease) ? OUT_OF_REACH : result);
+		}
 		return new Round(instances, null, this.ownAddress, results);
 	}
 
@@ -211,9 +223,10 @@ final class Discovery {
 	private Set<Census.Instance> census(Platform platform) {
 		Set<Census.Instance> instances = new HashSet<>();
 		try {
-			probe(Set.copyOf(platform.instances(this.ownAddress)), "")
-				.forEach((address, result) -> instances.add(new Census.Instance(address,
-						(result instanceof ProbeResult.NoGroup it && !it.hasMemberId()) ? it.processId() : null)));
+			probe(Set.copyOf(platform.instances(this.ownAddress)), "").forEach((address,
+					result) -> instances.add(new Census.Instance(address,
+							(result instanceof ProbeResult.NoGroup it && !it.hasMemberId() && !it.moved())
+									? it.processId() : null)));
 			return instances;
 		}
 		catch (InterruptedException ex) {
@@ -228,7 +241,13 @@ final class Discovery {
 
 	private Map<String, ProbeResult> probe(Set<String> targets, String caller) throws InterruptedException {
 		Map<String, Future<ProbeResult>> pending = new HashMap<>();
-		targets.forEach((target) -> pending.put(target, this.probers.submit(() -> this.probes.ask(target, caller))));
+		try {
+			targets
+				.forEach((target) -> pending.put(target, this.probers.submit(() -> this.probes.ask(target, caller))));
+		}
+		catch (RejectedExecutionException ex) {
+			throw new InterruptedException("Discovery is closed");
+		}
 		Map<String, ProbeResult> results = new HashMap<>();
 		for (Map.Entry<String, Future<ProbeResult>> probe : pending.entrySet()) {
 			try {

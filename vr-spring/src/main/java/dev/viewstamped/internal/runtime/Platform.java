@@ -24,4 +24,9 @@ public interface Platform extends BootstrapGuard {
 	 */
 	List<String> prepareBootstrap(String ownAddress);
 
+	/**
+	 * Return whether the latest {@link #prepareBootstrap} found the record of a group.
+	 */
+	boolean hasRecordedGroup();
+
 }

@@ -234,7 +234,7 @@ final class ReplicaLoop implements EventLoop.Handler {
 		finally {
 			mailbox.drain((event) -> event.reject("This instance has stopped"));
 			if (this.discovery != null) {
-				this.discovery.stop();
+				this.discovery.close();
 			}
 			this.completions.close();
 			this.context.transport().close();

@@ -41,6 +41,7 @@ final class ProbeCodec {
 			out.writeString(it.address());
 			out.writeUuid(it.processId());
 			out.writeBoolean(it.hasMemberId());
+			out.writeBoolean(it.moved());
 			out.writeBoolean(it.refuses());
 			out.writeOptional(it.plan(), ByteWriter::writeUuid);
 		}
@@ -49,7 +50,7 @@ final class ProbeCodec {
 	static ProbeResult read(ByteReader in) throws MalformedDataException {
 		if (!in.readBoolean()) {
 			return new ProbeResult.NoGroup(ModelCodec.readAddress(in), in.readUuid(), in.readBoolean(),
-					in.readBoolean(), in.readOptional(ByteReader::readUuid));
+					in.readBoolean(), in.readBoolean(), in.readOptional(ByteReader::readUuid));
 		}
 		return new ProbeResult.InGroup(ModelCodec.readAddress(in), new GroupSummary(in.readUuid(),
 				in.readList(Lineage.MAX_GROUPS, ByteReader::readUuid), in.readNumber(), in.readBoolean(),

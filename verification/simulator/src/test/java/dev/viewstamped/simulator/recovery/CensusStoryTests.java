@@ -70,6 +70,21 @@ class CensusStoryTests {
 	}
 
 	@Test
+	void replacedMemberThatReturnsTooLateConsents() {
+		tell((world, platform) -> {
+			world.isolate(C);
+			world.addStandby(A);
+			world.until("D votes", () -> world.membership(D).configuration().contains(D));
+			String token = world.commit(D);
+			world.lose(A, B);
+			assertWaits(world, D, Reason.SILENT, C);
+			world.heal();
+			assertThat(world.converge(D)).contains(token);
+			world.until("C has left to join the successor", () -> !world.machine(C).isUp());
+		});
+	}
+
+	@Test
 	void consentOfAnEarlierProcessDoesNotCount() {
 		tell((world, platform) -> {
 			platform.afterEachCensus(() -> platform.addWaiting(D));

@@ -104,7 +104,7 @@ public final class Discoverer {
 	public ProbeResult answer(String ownAddress, @Nullable ReplicaReport report) {
 		GroupSummary group = summary(report);
 		return (group != null) ? new ProbeResult.InGroup(ownAddress, group) : new ProbeResult.NoGroup(ownAddress,
-				this.processId, report != null, this.refuses, this.firstGroup.plan());
+				this.processId, report != null, this.moved != null, this.refuses, this.firstGroup.plan());
 	}
 
 	/**

@@ -26,11 +26,12 @@ public sealed interface ProbeResult {
 	 * @param processId changes with each restart
 	 * @param hasMemberId whether it runs a replica, and is not just discovering or
 	 * joining
+	 * @param moved whether its disk has the state of a member with another address
 	 * @param refuses whether it refuses to form a new group
 	 * @param plan a digest of the addresses that it has seen for some seconds and of the
 	 * founders among them, or {@code null} if it is not ready to form a group
 	 */
-	record NoGroup(String address, UUID processId, boolean hasMemberId, boolean refuses,
+	record NoGroup(String address, UUID processId, boolean hasMemberId, boolean moved, boolean refuses,
 			@Nullable UUID plan) implements ProbeResult {
 	}
 

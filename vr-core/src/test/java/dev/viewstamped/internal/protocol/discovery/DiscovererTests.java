@@ -57,13 +57,13 @@ class DiscovererTests {
 	@Test
 	void founderOfAnEarlierPlanBlocksUntilItHasGivenUp() {
 		start("a", "b", "c");
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, null));
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, null));
 		run(5);
 		UUID plan = ((ProbeResult.NoGroup) Objects.requireNonNull(this.instances.get("a")).answer("a", null)).plan();
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, plan));
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, plan));
 		run(1);
 		assertWaits("a", true, Reason.UNSETTLED, "d");
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, false, false, plan));
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, false, false, false, plan));
 		run(1);
 		assertThat(this.decisions.get("a")).isInstanceOf(Decision.Form.class);
 	}

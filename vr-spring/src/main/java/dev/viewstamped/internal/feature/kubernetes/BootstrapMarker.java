@@ -164,6 +164,11 @@ public final class BootstrapMarker implements BootstrapGuard {
 		}
 	}
 
+	boolean wouldReplaceGroup() {
+		Marker marker = this.replaceable;
+		return marker != null && marker.state() == State.FORMED;
+	}
+
 	ControllerReport report() {
 		return this.status.report();
 	}

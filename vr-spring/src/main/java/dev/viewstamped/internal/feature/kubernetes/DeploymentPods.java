@@ -100,6 +100,11 @@ public final class DeploymentPods implements Platform {
 	}
 
 	@Override
+	public boolean hasRecordedGroup() {
+		return this.marker.wouldReplaceGroup();
+	}
+
+	@Override
 	public boolean admitsTraffic(ReplicaReport replica) {
 		return this.marker.admitsTraffic(replica);
 	}

@@ -90,6 +90,15 @@ final class Survey {
 					new Member(standby.memberId(), standby.address())));
 		configurations
 			.forEach((each) -> each.members().forEach((member) -> this.voters.put(member.memberId(), member)));
+		Configuration old = last.oldConfiguration();
+		if (old != null) {
+			// A replaced member cannot leave without a quorum, so it must be able to
+			// consent
+			old.members()
+				.stream()
+				.filter((member) -> unknownAddresses().contains(member.address()))
+				.forEach((member) -> this.voters.put(member.memberId(), member));
+		}
 		this.votes.put(self(), own);
 	}
 
@@ -161,9 +170,14 @@ final class Survey {
 			.filter((voter) -> this.occupied == null || this.occupied.contains(voter.address()));
 	}
 
-	private @Nullable Refused unknownInstances() {
+	private List<String> unknownAddresses() {
 		List<String> unknown = new ArrayList<>(Objects.requireNonNullElse(this.occupied, List.of()));
 		voters().forEach((voter) -> unknown.remove(voter.address()));
+		return unknown;
+	}
+
+	private @Nullable Refused unknownInstances() {
+		List<String> unknown = unknownAddresses();
 		return unknown.isEmpty() ? null : new Refused(Reason.UNKNOWN_INSTANCE, List.of(), unknown.toString());
 	}
 
