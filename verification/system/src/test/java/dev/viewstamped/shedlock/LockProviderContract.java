@@ -79,7 +79,12 @@ abstract class LockProviderContract {
 	@Test
 	void quickRunKeepsTheLockForLockAtLeastFor() {
 		Instant start = Instant.now();
-		lock(this.provider, LONG, Duration.ofMillis(200)).unlock();
+		// A slow grant is skipped
+		Awaitility.await()
+			.pollDelay(Duration.ZERO)
+			.until(() -> this.provider.lock(job(LONG, Duration.ofMillis(200))), Optional::isPresent)
+			.orElseThrow()
+			.unlock();
 		awaitNextRun().unlock();
 		assertThat(Duration.between(start, Instant.now())).isBetween(Duration.ofMillis(195), LONG.dividedBy(2));
 	}
