@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.embedded.DiscoveredInstances.Pages;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,10 @@ class AutopilotTests {
 	@Tag("thorough")
 	void recoveryOfTwoVotersLosesNothingAndTheGroupGrowsBack() throws IOException {
 		try (DiscoveredInstances instances = new DiscoveredInstances()) {
+			// What a fatal error in a handler does
+			instances.group(0).replica().transferLeadership();
+			await(() -> instances.report(1).primary() > 0);
+			assertThat(instances.report(1).peers()).hasSize(2).noneMatch(PeerReport::stopping);
 			instances.stop(0).join();
 			instances.increment(1);
 			instances.kill(1);

@@ -89,6 +89,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private boolean killed;
 
+	private final boolean managesMembers;
+
 	/**
 	 * Create a runtime that has not been started.
 	 * @param options the replica options. If the transport settings have no member ID,
@@ -117,6 +119,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 			RandomGenerator random, @Nullable JoinSettings join, @Nullable DiscoverySettings discoverySettings,
 			GroupThreads threads, Runnable onFatalError) {
 		this.onFatalError = onFatalError;
+		this.managesMembers = options.autopilot() != null;
 		this.timeline = new Timeline(time);
 		this.outage = new Outage(time::monotonicNanos);
 		int memberId = transportSettings.memberId();
@@ -333,7 +336,10 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 * not wait for the transfer.
 	 */
 	public void transferLeadership() {
-		this.mailbox.put(new LoopEvent.Stopping());
+		if (!this.managesMembers) {
+			// Otherwise a fault would shrink the group, although no exit may follow
+			this.mailbox.put(new LoopEvent.Stopping());
+		}
 		this.mailbox.put((LoopEvent.ForReplica) Replica::transferLeadership);
 	}
 
