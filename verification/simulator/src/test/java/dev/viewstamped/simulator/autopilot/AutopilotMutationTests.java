@@ -55,6 +55,8 @@ class AutopilotMutationTests {
 			new Mutation("does not tell a former member of its dismissal",
 					"sender == Sender.REPLACED && this.state.hasAutopilot()", "false",
 					"formerMemberThatMissesItsDismissalJoinsAgain", "L13-"),
+			new Mutation("takes silence for a stop of all", "stopping >= this.state.quorums().majority() &&", "",
+					"stoppingMemberThatIsCutOffWaits", "STORY"),
 			new Mutation("stays retired", "this.state.status() == Status.RETIRED && this.state.hasAutopilot()", "false",
 					"replacedMemberJoinsAgain", "STORY", "L13-"),
 			new Mutation("discards its state as a lonely standby", "isAbsent() || this.state.hasAutopilot()",

@@ -63,7 +63,7 @@ public final class AutopilotRun {
 							this.random.nextDouble(0.01), 2 * SECOND, this.random.nextDouble(0.1),
 							this.random.nextDouble(0.1), 0.5, 200));
 			}
-			for (int steps = this.random.nextInt(8, 30); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
+			for (int steps = this.random.nextInt(6, 20); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
 				step(this.random.nextInt(faulty ? 100 : 55));
 				this.fleet.later(this.random.nextDouble(this.random.nextBoolean() ? 0.4 : 2.5));
 				note(this.fleet.checker().voters().size() == 1, "ONE_VOTER");

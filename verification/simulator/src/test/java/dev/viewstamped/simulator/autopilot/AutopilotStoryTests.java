@@ -316,6 +316,20 @@ class AutopilotStoryTests {
 	}
 
 	@Test
+	void stoppingMemberThatIsCutOffWaits() {
+		this.fleet.run(3, (fleet) -> {
+			Instance cutOff = fleet.member(2);
+			fleet.isolate(cutOff);
+			cutOff.stop();
+			fleet.later(15);
+			expect(cutOff.isUp(), "it still runs");
+			fleet.packets().heal();
+			fleet.settle();
+			expectVoters(0, 1);
+		});
+	}
+
+	@Test
 	void quotaOfAStandbyCounts() {
 		this.fleet.run(3, (fleet) -> {
 			fleet.deployQuota(1 << 20);

@@ -69,11 +69,21 @@ public final class Leaving {
 		return announced ? Drain.RETIRED : Drain.UNANNOUNCED;
 	}
 
+	/**
+	 * Return whether a majority is stopping, and no other replica could take over.
+	 * Silence alone proves nothing, because this replica may be the one that is cut off.
+	 */
 	private boolean areAllOthersLeaving(AutopilotOptions options) {
 		Participants participants = this.state.participants();
 		// The others would wait for a replica that exits before it has told them
 		boolean hasPinged = stoppingNanos() > this.state.timing().heartbeatIntervalNanos();
-		return participants.others()
+		long stopping = this.state.configuration()
+			.members()
+			.stream()
+			.map(Member::memberId)
+			.filter((id) -> id == this.state.self() || this.failureDetector.isStopping(id))
+			.count();
+		return stopping >= this.state.quorums().majority() && participants.others()
 			.stream()
 			.map(Member::memberId)
 			.allMatch((id) -> participants.isReplaced(id) || (hasPinged && this.failureDetector.isStopping(id))
