@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -88,14 +89,19 @@ class AutopilotVerification {
 	private static double cpuMicrosPerCommand(DiscoveredInstances instances, int size, int callers) {
 		int primary = instances.report(0).primary();
 		long before = instances.increment(0);
-		long cpuNanos = instances.cpuNanos(primary);
+		Map<Thread, Long> earlier = instances.cpuNanos(primary);
 		long endNanos = System.nanoTime() + ROUND.toNanos();
 		IntStream.range(0, callers).mapToObj((caller) -> CompletableFuture.runAsync(() -> {
 			for (int turn = caller; System.nanoTime() - endNanos < 0; turn++) {
 				instances.increment(turn % size);
 			}
 		}, (task) -> new Thread(task).start())).toList().forEach(CompletableFuture::join);
-		return (instances.cpuNanos(primary) - cpuNanos) / 1000.0 / (instances.increment(0) - before);
+		long cpuNanos = instances.cpuNanos(primary)
+			.entrySet()
+			.stream()
+			.mapToLong((it) -> Math.max(0, it.getValue() - earlier.getOrDefault(it.getKey(), 0L)))
+			.sum();
+		return cpuNanos / 1000.0 / (instances.increment(0) - before);
 	}
 
 	@Test

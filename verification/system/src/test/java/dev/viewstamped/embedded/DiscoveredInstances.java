@@ -16,6 +16,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.Command;
@@ -124,12 +126,15 @@ final class DiscoveredInstances implements AutoCloseable {
 		return report.available() && report.configuration().contains(report.memberId());
 	}
 
-	long cpuNanos(int index) {
+	/**
+	 * Return the CPU time of each of the library's threads in an instance.
+	 */
+	Map<Thread, Long> cpuNanos(int index) {
 		Thread[] all = new Thread[1000];
 		return Arrays.stream(all, 0, Objects.requireNonNull(this.threads.get(index)).enumerate(all))
 			.filter((thread) -> thread.getName().startsWith("vr-"))
-			.mapToLong((thread) -> ManagementFactory.getThreadMXBean().getThreadCpuTime(idOf(thread)))
-			.sum();
+			.collect(Collectors.toMap(Function.identity(),
+					(thread) -> ManagementFactory.getThreadMXBean().getThreadCpuTime(idOf(thread))));
 	}
 
 	/** Its replacement needs Java 19. */

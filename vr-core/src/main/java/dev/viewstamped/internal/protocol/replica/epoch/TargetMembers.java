@@ -96,7 +96,7 @@ public final class TargetMembers {
 	@Nullable String whyImpossible() {
 		if (this.state.hasAutopilot()) {
 			return "This group manages its own members, and its quorums are majorities. Start or stop instances, "
-					+ "or change vr.discovery.members.";
+					+ "and the group follows.";
 		}
 		if (this.addresses.size() < MIN_MEMBERS) {
 			return "A group needs at least " + MIN_MEMBERS + " members to tolerate a failure, but the request lists "

@@ -51,6 +51,11 @@ public final class NormalCase {
 
 	private boolean acknowledgementDue;
 
+	/** When and up to where this replica last acknowledged entries in its view. */
+	private long acknowledgedNanos;
+
+	private long acknowledgedNumber;
+
 	private boolean silent;
 
 	public NormalCase(ReplicaState state, StateTransfer stateTransfer, LogApplier applier) {
@@ -74,6 +79,7 @@ public final class NormalCase {
 		this.silent = false;
 		this.primaryOpNumber = 0;
 		this.committedOnceStored = 0;
+		this.acknowledgedNumber = 0;
 
 		this.acknowledgementDue = this.state.isBackup();
 		advanceCommit();
@@ -358,8 +364,10 @@ public final class NormalCase {
 				sendPrepares();
 			}
 		}
-		else if (this.acknowledgementDue && this.state.isBackup()) {
+		else if (this.acknowledgementDue && this.state.isBackup() && !mayDeferAcknowledgement()) {
 			this.acknowledgementDue = false;
+			this.acknowledgedNanos = this.state.nowNanos();
+			this.acknowledgedNumber = this.state.log().opNumber();
 			this.state.send(this.state.primary(), new PrepareOk(this.state.header(), this.state.log().opNumber()));
 		}
 	}
@@ -389,6 +397,17 @@ public final class NormalCase {
 			this.state.commit(committed);
 			this.lastProgressNanos = this.state.nowNanos();
 		}
+	}
+
+	/**
+	 * The acknowledgements of a serving standby only report its lag, and each would cost
+	 * the primary as much as a request.
+	 */
+	private boolean mayDeferAcknowledgement() {
+		return this.state.hasAutopilot() && !this.state.isMember() && this.acknowledgedNumber > 0
+				&& this.state.nowNanos() - this.acknowledgedNanos < this.state.timing().heartbeatIntervalNanos()
+				&& this.state.log().opNumber() - this.acknowledgedNumber < this.state.limits().maxRequestsInFlight()
+						/ 4;
 	}
 
 	private long acknowledged(int memberId) {
