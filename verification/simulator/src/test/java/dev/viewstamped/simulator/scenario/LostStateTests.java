@@ -88,7 +88,7 @@ class LostStateTests {
 	 */
 	@Test
 	void reusingOldGroupIdIsCaught() {
-		NaiveRule.replace("UUID group = this.state.randomId();", "UUID group = new UUID(1, 1);")
+		NaiveRule.replace("UUID group = newGroupId();", "UUID group = new UUID(1, 1);")
 			.isCaughtBy(getClass(), "fullRestartBootstrapsNewGroup", "VIEW-HAS-COMMITTED");
 	}
 
