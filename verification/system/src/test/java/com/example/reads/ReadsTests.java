@@ -105,7 +105,7 @@ class ReadsTests {
 	}
 
 	/**
-	 * A standby has no vote, so it forwards every linearizable query.
+	 * A standby has no vote, so the primary confirms its reads with a quorum.
 	 */
 	@Test
 	@Tag("slow")

@@ -178,7 +178,7 @@ public class DiagnosisTests {
 				new Condition.DiskFailed("The disk is full", null), new Condition.UnderReplicated(2, 9, 5, List.of(1)),
 				new Condition.MissingEntries(6, 9, List.of(0)), new Condition.SeveralWitnesses(List.of(1, 2)),
 				new Condition.OtherKind(true), new Condition.OtherKind(false),
-				new Condition.GroupReplaced("The number is taken")));
+				new Condition.GroupReplaced("The number is taken"), new Condition.GroupFull(3, 16)));
 		Stream.of(Phase.values()).forEach((phase) -> conditions.add(new Condition.Recovering(phase)));
 		Stream.of(Condition.Failed.Activity.values())
 			.forEach((activity) -> conditions.add(new Condition.Failed(activity, 1, new IllegalStateException())));
