@@ -91,8 +91,8 @@ public final class ConditionText {
 			case BLOCKED ->
 				"No group forms until every discovered address has said that it has none. Waiting for " + subjects;
 			case REFUSED -> "No instance has the state, and a new group is refused by " + subjects
-					+ ". An instance refuses if vr.bootstrap=never is set, if a Kubernetes marker records an earlier "
-					+ "bootstrap, or if it has had state. To form a new group, reset the marker, and restart them with "
+					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. "
+					+ "To form a new group, restart them with "
 					+ "vr.bootstrap=auto and an empty vr.storage.directory. It is empty unless vr.restore.from is set";
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
 					+ ". Start more, or lower vr.discovery.min-instances";
