@@ -57,6 +57,8 @@ class AutopilotMutationTests {
 					"formerMemberThatMissesItsDismissalJoinsAgain", "L13-"),
 			new Mutation("takes silence for a stop of all", "stopping >= this.state.quorums().majority() &&", "",
 					"stoppingMemberThatIsCutOffWaits", "STORY"),
+			new Mutation("believes a delayed ping", "peer.stopping && !ping.stopping()", "false",
+					"delayedPingDoesNotPromoteAStoppedMember", "STORY"),
 			new Mutation("stays retired", "this.state.status() == Status.RETIRED && this.state.hasAutopilot()", "false",
 					"replacedMemberJoinsAgain", "STORY", "L13-"),
 			new Mutation("discards its state as a lonely standby", "isAbsent() || this.state.hasAutopilot()",

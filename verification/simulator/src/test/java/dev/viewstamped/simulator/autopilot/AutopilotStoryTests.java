@@ -330,6 +330,20 @@ class AutopilotStoryTests {
 	}
 
 	@Test
+	void delayedPingDoesNotPromoteAStoppedMember() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.later(2);
+			fleet.packets().setFilter((packet) -> (packet.message() instanceof Ping) ? Verdict.COPY : Verdict.PASS);
+			fleet.later(0.2);
+			fleet.packets().setFilter(null);
+			stop(fleet.member(2));
+			fleet.packets().release((packet) -> true);
+			fleet.later(2);
+			expectVoters(0, 1);
+		});
+	}
+
+	@Test
 	void quotaOfAStandbyCounts() {
 		this.fleet.run(3, (fleet) -> {
 			fleet.deployQuota(1 << 20);

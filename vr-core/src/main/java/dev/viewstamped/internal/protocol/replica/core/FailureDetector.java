@@ -191,6 +191,10 @@ public final class FailureDetector {
 		if (ping.stopping() && !peer.stopping) {
 			peer.stoppingNanos = this.state.nowNanos();
 		}
+		else if (peer.stopping && !ping.stopping()) {
+			// The peer has restarted, or this ping is a delayed one
+			peer.stableNanos = NEVER;
+		}
 		peer.pingNanos = this.state.nowNanos();
 		peer.stopping = ping.stopping();
 		peer.obstacle = ping.obstacle();
