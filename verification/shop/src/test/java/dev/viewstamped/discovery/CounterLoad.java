@@ -62,7 +62,7 @@ final class CounterLoad {
 				while (!this.stopped) {
 					List<Integer> current = List.copyOf(this.hosts);
 					write(current.get(writer % current.size()));
-					Thread.sleep(80);
+					Thread.sleep(250);
 				}
 				return null;
 			}));

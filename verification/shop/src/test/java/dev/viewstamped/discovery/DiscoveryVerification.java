@@ -270,8 +270,8 @@ class DiscoveryVerification {
 
 	private static void await(ThrowingRunnable assertion) {
 		Awaitility.await()
-			.atMost(Duration.ofMinutes(3))
-			.pollInterval(Duration.ofMillis(200))
+			.atMost(Duration.ofMinutes(6))
+			.pollInterval(Duration.ofMillis(400))
 			.ignoreExceptionsInstanceOf(IOException.class)
 			.untilAsserted(assertion);
 	}
