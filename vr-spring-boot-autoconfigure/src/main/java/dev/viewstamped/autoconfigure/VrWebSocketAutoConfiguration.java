@@ -87,7 +87,10 @@ public final class VrWebSocketAutoConfiguration {
 		FilterRegistrationBean<TransportFilter> registration = new FilterRegistrationBean<>(
 				new TransportFilter(endpoints::getObject));
 		registration.addUrlPatterns(TransportPath.of(environment, properties.transport()).withinContext() + "/*");
-		registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
+		// Adding the starter alone must not open a way around the application's security
+		boolean expectsNoPeer = SecretCheck.isLocalOnly(properties.transport()) && properties.members().isEmpty()
+				&& properties.join().isEmpty() && properties.memberId() == null;
+		registration.setOrder(expectsNoPeer ? Ordered.LOWEST_PRECEDENCE : Ordered.HIGHEST_PRECEDENCE);
 		return registration;
 	}
 

@@ -50,6 +50,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.Ordered;
 import org.springframework.web.socket.WebSocketHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -72,6 +73,15 @@ class VrReplicaAutoConfigurationTests {
 	private final ApplicationContextRunner plainRunner = new ApplicationContextRunner()
 		.withConfiguration(AUTO_CONFIGURATIONS)
 		.withBean(Adder.class);
+
+	@Test
+	void transportOfLoneReplicaPrecedesOtherFiltersOnlyWithSecret() {
+		this.webRunner.run((context) -> assertThat(context.getBean("vrTransportFilter", Ordered.class).getOrder())
+			.isEqualTo(Ordered.LOWEST_PRECEDENCE));
+		this.webRunner.withPropertyValues("vr.transport.secret=hush-hush-hush-hush")
+			.run((context) -> assertThat(context.getBean("vrTransportFilter", Ordered.class).getOrder())
+				.isEqualTo(Ordered.HIGHEST_PRECEDENCE));
+	}
 
 	@Test
 	void runHasReplicaEndpointsAndTemplate(CapturedOutput output) {

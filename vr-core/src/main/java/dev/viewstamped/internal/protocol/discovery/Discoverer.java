@@ -198,7 +198,7 @@ public final class Discoverer {
 
 	private Decision wanted(Round round, @Nullable GroupSummary found, long nowNanos) {
 		StoredMember stored = this.moved;
-		if (stored != null && (found == null || !found.hasQuorum() || !found.id().equals(stored.groupId()))) {
+		if (stored != null && (found == null || !found.hasQuorum() || !stored.isContinuedBy(found))) {
 			return new Decision.Wait(new Discovering(false, Reason.MOVED, List.of(stored.address())));
 		}
 		if (found == null || round.ownAddress().isEmpty()) {
@@ -221,6 +221,11 @@ public final class Discoverer {
 	}
 
 	private record StoredMember(UUID groupId, String address) {
+
+		boolean isContinuedBy(GroupSummary group) {
+			return group.id().equals(this.groupId) || group.predecessors().contains(this.groupId);
+		}
+
 	}
 
 }

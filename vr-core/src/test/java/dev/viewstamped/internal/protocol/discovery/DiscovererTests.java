@@ -164,6 +164,18 @@ class DiscovererTests {
 	}
 
 	@Test
+	void memberThatHasMovedJoinsOnlyItsGroupOrTheSuccessor() {
+		start("a");
+		this.instances.values().forEach((it) -> it.onMoved(OLD, "z"));
+		answer("x", group(YOUNG, true));
+		run(10);
+		assertWaits("a", false, Reason.MOVED, "z");
+		answer("x", group(YOUNG, true, OLD));
+		run(1);
+		assertThat(this.decisions.get("a")).isEqualTo(new Decision.Join(YOUNG, List.of("x")));
+	}
+
+	@Test
 	void healthyGroupProbesOnlyOtherAddresses() {
 		assertThat(new Discoverer(3, 3, new UUID(0, 1)).targets(List.of("a", "b", "x"), member(OLD, 2)))
 			.containsExactly("x");
