@@ -44,8 +44,8 @@ class JournalRecordTests {
 		PersistentState persistentState = new PersistentState(new UUID(7, 8), configuration, 2, -1, 3,
 				CrashVector.of(1, 3, 200), 5, Versions.OLDEST_PROTOCOL);
 		PersistentStateCodec.write(this.out, persistentState);
-		assertThat(hex()).isEqualTo(
-				"2e01000000000000000700000000000000080003" + "0003613a310104c3bc3a310203633a3100020003030103c8010501");
+		assertThat(hex()).isEqualTo("3101000000000000000700000000000000080003"
+				+ "0003613a310104c3bc3a310203633a3100020003030001010302c8010501");
 		assertThat(PersistentStateCodec.read(new ByteReader(this.out.toByteArray()))).isEqualTo(persistentState);
 	}
 
