@@ -103,7 +103,7 @@ class DiscoveryTests {
 
 	@Test
 	@Tag("thorough")
-	void youngerGroupYieldsAlthoughOnlyTheOlderOneDiscoversIt() {
+	void youngerGroupYieldsAlthoughOnlyTheOlderOneDiscoversIt() throws IOException {
 		this.answers = List::of;
 		start(1, ALONE);
 		append(1, "older");
@@ -113,7 +113,7 @@ class DiscoveryTests {
 		awaitCondition(0, "at " + address(1) + ", because it is younger");
 		assertThatExceptionOfType(ReplicaUnavailableException.class)
 			.isThrownBy(() -> group(0).operations().query(new Read(), ReadOptions.stale()));
-		assertThat(group(0).replica().captureState(0).join()).isPresent();
+		assertThat(staleBackup(0)).isNotEmptyFile();
 		Awaitility.await()
 			.atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(List.of(0, 1))
@@ -143,18 +143,10 @@ class DiscoveryTests {
 	@Test
 	@Tag("thorough")
 	void firstGroupRestoresBackup() throws IOException {
-		Path backup = this.directory.resolve("backup");
 		this.answers = List::of;
 		start(4, ALONE);
 		append(4, "a");
-		HttpURLConnection download = (HttpURLConnection) URI.create("http://" + address(4) + "/vr/operator/backup")
-			.toURL()
-			.openConnection();
-		download.setRequestMethod("POST");
-		download.setRequestProperty("VR-Secret", "hush-hush-hush-hush");
-		try (InputStream in = download.getInputStream()) {
-			Files.copy(in, backup);
-		}
+		Path backup = staleBackup(4);
 		kill(4);
 		this.answers = (index) -> List.of(0, 1, 2, 3);
 		IntStream.range(0, 4).forEach((index) -> start(index, "--vr.restore.from=" + backup));
@@ -315,6 +307,20 @@ class DiscoveryTests {
 			.isInstanceOf(RecoveryOutcome.Recovered.class);
 		append(3, "d");
 		assertThat(append(4, "e")).isEqualTo("abcde");
+	}
+
+	private Path staleBackup(int index) throws IOException {
+		Path backup = this.directory.resolve("backup");
+		HttpURLConnection download = (HttpURLConnection) URI
+			.create("http://" + address(index) + "/vr/operator/backup?consistency=stale")
+			.toURL()
+			.openConnection();
+		download.setRequestMethod("POST");
+		download.setRequestProperty("VR-Secret", "hush-hush-hush-hush");
+		try (InputStream in = download.getInputStream()) {
+			Files.copy(in, backup);
+		}
+		return backup;
 	}
 
 	private String append(int index, String text) {

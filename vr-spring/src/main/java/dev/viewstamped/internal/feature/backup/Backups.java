@@ -177,7 +177,8 @@ public final class Backups {
 		NodeReport report = this.group.node().report();
 		ReplicaReport replica = Objects.requireNonNull(report.replica());
 		if ((replica.status() != Status.STOPPED && replica.status() != Status.RECOVERING)
-				|| replica.condition() instanceof Condition.Succeeded) {
+				|| replica.condition() instanceof Condition.Succeeded
+				|| replica.condition() instanceof Condition.Yielded) {
 			return replica;
 		}
 		GroupCondition condition = report.condition();
