@@ -41,7 +41,8 @@ class ConfigurationMetadataTests {
 			"vr.console.home-url", "vr.console.notice", "vr.idempotency.retention", "vr.idempotency.max-size",
 			"vr.idempotency.scope-headers", "vr.kubernetes.enabled", "vr.kubernetes.namespace",
 			"vr.kubernetes.bootstrap-marker", "vr.groups.number", "vr.groups.first", "vr.embedded.groups",
-			"vr.discovery.dns", "vr.discovery.members", "vr.discovery.min-instances", "vr.discovery.replace-after");
+			"vr.discovery.dns", "vr.discovery.members", "vr.discovery.min-instances", "vr.discovery.replace-after",
+			"vr.cache.enabled", "vr.cache.time-to-live", "vr.cache.max-entries", "vr.cache.max-staleness");
 
 	@Test
 	void everyPropertyHasDescriptionAndDefault() throws IOException {

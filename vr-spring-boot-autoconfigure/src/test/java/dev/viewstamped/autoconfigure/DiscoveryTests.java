@@ -280,6 +280,7 @@ class DiscoveryTests {
 	void survivorContinuesOnceTheOthersHaveRestartedAtTheirAddresses() {
 		IntStream.range(0, 3).forEach((index) -> start(index, "--vr.on-state-loss=continue"));
 		append(2, "a");
+		awaitApplied(2, "a");
 		kill(0);
 		kill(1);
 		start(0);
@@ -300,6 +301,7 @@ class DiscoveryTests {
 		start(4);
 		append(3, "b");
 		append(4, "c");
+		awaitApplied(4, "abc");
 		IntStream.range(0, 3).forEach(this::kill);
 		awaitCondition(4, "{\"gone\":[0,1,2]}");
 		int survivor = (replica(3).opNumber() > replica(4).opNumber()) ? 3 : 4;
@@ -329,6 +331,13 @@ class DiscoveryTests {
 			.ignoreExceptionsInstanceOf(ReplicaUnavailableException.class)
 			.until(() -> group(index).node().report().isAvailable()
 					? group(index).operations().execute(new Append(text)) : "", (result) -> !result.isEmpty());
+	}
+
+	/** An acknowledged command is on a quorum, which need not include its caller. */
+	private void awaitApplied(int index, String text) {
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.until(() -> group(index).operations().query(new Read(), ReadOptions.stale()), text::equals);
 	}
 
 	private void awaitCondition(int index, String text) {
