@@ -44,13 +44,16 @@ class IncarnationMutationStoryTests {
 
 	/**
 	 * D does not learn of C's new incarnation, and sends its outdated crash vector to B,
-	 * which has.
+	 * which has. C restarts twice, because a vector omits incarnation 0.
 	 */
 	@Test
 	void earlierIncarnationDoesNotOverwriteLaterOne() {
 		Story.bootstrapped(5)
 			.write()
 			.succeeds()
+			.crash(C)
+			.restart(C)
+			.recovers(C)
 			.crash(C)
 			.separate(C, D)
 			.restart(C)
