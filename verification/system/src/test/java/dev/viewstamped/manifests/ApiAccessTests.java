@@ -13,12 +13,14 @@ import java.util.stream.Collectors;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import dev.viewstamped.LibraryClasses;
+import dev.viewstamped.internal.feature.kubernetes.DeploymentPods;
 import dev.viewstamped.internal.feature.kubernetes.KubernetesCluster;
 import dev.viewstamped.internal.feature.kubernetes.Marker;
 import dev.viewstamped.internal.feature.kubernetes.ObservedStatefulSet;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Verifies that {@link ApiAccess}, against which the manifests' permissions are checked,
@@ -46,8 +49,8 @@ class ApiAccessTests {
 	private static final Pattern PATH = Pattern.compile("/apis?/(?:(?<group>[a-z.]+)/)?v1/namespaces/" + NAMESPACE
 			+ "/(?<resource>[a-z]+)(?:/(?<name>[a-z0-9-]+))?(?:/(?<sub>[a-z]+))?");
 
-	/** The classes that call the API server. The test below exercises all of them. */
-	private static final Set<Class<?>> CALLERS = Set.of(KubernetesCluster.class);
+	/** The classes that call the API server. The tests below exercise all of them. */
+	private static final Set<String> CALLERS = Set.of("KubernetesCluster", "MarkerConfigMap", "DeploymentPods");
 
 	KubernetesMockServer server;
 
@@ -70,15 +73,35 @@ class ApiAccessTests {
 	}
 
 	@Test
+	void deploymentOnlyReadsItsServiceAndItsPods() throws InterruptedException {
+		this.client
+			.resource(new ServiceBuilder().withNewMetadata()
+				.withName("vr-peers")
+				.withNamespace(NAMESPACE)
+				.endMetadata()
+				.withNewSpec()
+				.addToSelector("app", "shop")
+				.endSpec()
+				.build())
+			.create();
+		takeRequests();
+		this.permissions.clear();
+		DeploymentPods pods = new DeploymentPods(this.client, NAMESPACE, "vr-peers", ApiAccess.MARKER);
+		assertThatIllegalStateException().isThrownBy(() -> pods.instances("deleted:8080"));
+		takeRequests();
+		assertThat(this.permissions).containsExactly("get on services vr-peers", "list on pods");
+	}
+
+	@Test
 	void coversAllApiServerCallers() {
 		Set<String> callers = LibraryClasses.ALL.stream()
 			.filter((type) -> type.getPackageName().equals("dev.viewstamped.internal.feature.kubernetes"))
 			.filter((type) -> type.getDirectDependenciesFromSelf()
 				.stream()
 				.anyMatch((dependency) -> dependency.getTargetClass().isEquivalentTo(KubernetesClient.class)))
-			.map(JavaClass::getName)
+			.map(JavaClass::getSimpleName)
 			.collect(Collectors.toSet());
-		assertThat(callers).containsExactlyInAnyOrderElementsOf(CALLERS.stream().map(Class::getName).toList());
+		assertThat(callers).containsExactlyInAnyOrderElementsOf(CALLERS);
 	}
 
 	private void prepare() {
