@@ -60,7 +60,7 @@ class ArchitectureTests {
 
 	/** The only auto-configuration classes that lower layers may access. */
 	private static final Pattern PROPERTIES = Pattern
-		.compile(ROOT + "\\.autoconfigure\\.Vr(\\w*Properties(\\$.+)?|ConnectionDetails)");
+		.compile(ROOT + "\\.autoconfigure\\.Vr(\\w*Properties(\\$.+)?|ConnectionDetails|Discovery)");
 
 	private static final JavaClasses CLASSES = LibraryClasses.ALL;
 
