@@ -47,7 +47,7 @@ class GroupsMutationTests {
 									this.state.groupId(), request.client(), entry.epoch(), entry.view(), request.requestNumber(), entry.viewstamp(),
 									dev.viewstamped.internal.protocol.message.Reply.Outcome.EXECUTED, call.reply()));
 									}"""),
-					"lockIsGrantedOnlyAfterItsCommit", 1, "S20-ATOMIC"),
+					"lockIsGrantedOnlyAfterItsCommit", 1, "S20-ATOMIC", "S20-ONE-OWNER"),
 			new Mutation("knows a lock by its ID alone",
 					NaiveRule.replace("holder == null || holder.opNumber() != commit.opNumber()", "holder == null"),
 					"repeatedCommitDoesNotMatchALateLock", 0, "S20-ATOMIC"),
