@@ -52,6 +52,8 @@ class AutopilotMutationTests {
 					"standbyThatIsNotStableOrBehindIsNotPromoted", "STORY"),
 			new Mutation("promotes a standby that is behind", "replica.caughtUp() &&", "",
 					"standbyThatIsNotStableOrBehindIsNotPromoted", "STORY"),
+			new Mutation("promotes a standby that has not applied its log", "|| warmingUp", "",
+					"standbyThatStillAppliesItsLogIsNotPromoted", "STORY"),
 			new Mutation("does not tell a former member of its dismissal",
 					"sender == Sender.REPLACED && this.state.hasAutopilot()", "false",
 					"formerMemberThatMissesItsDismissalJoinsAgain", "L13-"),

@@ -206,6 +206,24 @@ class AutopilotStoryTests {
 	}
 
 	@Test
+	void standbyThatStillAppliesItsLogIsNotPromoted() {
+		new Fleet(new FleetOptions(1, 3, 2 * SECOND, false, false, 10_000), false).run(3, (fleet) -> {
+			fleet.load(4000);
+			fleet.until("the log is long", () -> fleet.member(0).report().commitNumber() > 2100);
+			fleet.load(0);
+			fleet.member(2).kill();
+			fleet.later(2);
+			Instance slow = fleet.start();
+			for (int i = 0; i < 50_000 && slow.memberId() < 0; i++) {
+				fleet.later(0.00005);
+			}
+			slow.replica().loop().delayBacklog(3 * SECOND);
+			fleet.until("it has a vote", () -> fleet.checker().voters().contains(3));
+			expect(slow.report().appliedNumber() > 2100, "it has applied its log");
+		});
+	}
+
+	@Test
 	void replacedMemberJoinsAgain() {
 		this.fleet.run(4, (fleet) -> {
 			Instance cutOff = fleet.member(0);

@@ -149,6 +149,10 @@ final class HostedReplica implements SimulatedLoop.Host, Network, ClientNetwork 
 		return this.peers;
 	}
 
+	SimulatedLoop loop() {
+		return this.loop;
+	}
+
 	ClientSession client() {
 		return this.client;
 	}

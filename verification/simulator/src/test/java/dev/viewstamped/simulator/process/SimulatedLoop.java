@@ -36,6 +36,8 @@ public final class SimulatedLoop {
 
 	private long tickNanos = TICK_NANOS;
 
+	private long backlogDelayNanos;
+
 	private boolean paused;
 
 	private long pausedAtNanos;
@@ -67,6 +69,13 @@ public final class SimulatedLoop {
 	 */
 	public void tickEvery(long nanos) {
 		this.tickNanos = nanos;
+	}
+
+	/**
+	 * Let each further batch of a backlog take the given time, as on a slow machine.
+	 */
+	public void delayBacklog(long nanos) {
+		this.backlogDelayNanos = nanos;
 	}
 
 	/**
@@ -201,7 +210,7 @@ public final class SimulatedLoop {
 			}
 			this.flushScheduled = false;
 			if (!this.paused && this.process.replica().flush()) {
-				scheduleFlush(0);
+				scheduleFlush(this.backlogDelayNanos);
 			}
 			this.afterStep.run();
 		});

@@ -12,7 +12,7 @@ public enum Obstacle {
 	/** Its disk is slow, or its files are gone. */
 	DISK,
 
-	/** It is fetching a checkpoint. */
+	/** It is fetching a checkpoint, or is a standby that has yet to apply its log. */
 	STATE_TRANSFER,
 
 	/** It does not follow the primary. */

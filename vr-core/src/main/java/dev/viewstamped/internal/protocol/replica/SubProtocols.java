@@ -191,7 +191,8 @@ final class SubProtocols implements Transitions.Listener {
 		if (this.state.durability().condition() != null) {
 			return Obstacle.DISK;
 		}
-		if (this.stateTransfer.report() != null) {
+		boolean warmingUp = this.state.hasAutopilot() && this.state.isStandby() && !this.applier.hasCaughtUp();
+		if (this.stateTransfer.report() != null || warmingUp) {
 			return Obstacle.STATE_TRANSFER;
 		}
 		return this.primaryLink.isBroken() ? Obstacle.NO_PRIMARY : Obstacle.NONE;
