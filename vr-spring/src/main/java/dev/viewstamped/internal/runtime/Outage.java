@@ -43,15 +43,17 @@ public final class Outage implements Consumer<NodeReport> {
 	}
 
 	/**
-	 * A replica that reads or fetches its state, or is between epochs, is only busy.
+	 * A replica that reads or fetches its state, or is about to enter an epoch, is only
+	 * busy.
 	 */
 	private static boolean lacksQuorum(ReplicaReport replica) {
 		Condition condition = replica.condition();
 		if (condition instanceof Condition.Recovering it) {
 			return it.phase() == Phase.PROBING || it.phase() == Phase.AWAITING_RESPONSES;
 		}
-		boolean stateLost = condition != null && condition.code() == Code.STATE_LOST;
-		return stateLost || (replica.status().hasLog() && !replica.quorum().hasQuorum());
+		boolean lost = condition instanceof Condition.NoQuorum
+				|| (condition != null && condition.code() == Code.STATE_LOST);
+		return lost || (replica.status().hasLog() && !replica.quorum().hasQuorum());
 	}
 
 	/**

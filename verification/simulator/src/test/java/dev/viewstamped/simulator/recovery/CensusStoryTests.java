@@ -4,9 +4,14 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.internal.protocol.message.EpochStarted;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.recovery.ForcedRecoveryStoryTests.assertWaits;
@@ -136,6 +141,46 @@ class CensusStoryTests {
 				assertThat(world.converge(world.running().get(0).memberId())).contains(token);
 			});
 		}
+	}
+
+	@Test
+	void survivorThatLacksTheStartOfAnEpochNamesTheMembersToConfirm() {
+		new World(RecoveryOptions.of(3), false).runOnPlatform((world, platform) -> {
+			world.addStandby(A);
+			String token = world.commit(C);
+			for (int from : List.of(A, B, D)) {
+				world.drop(from, C, Prepare.class, NewState.class);
+			}
+			world.machine(B).input(Replica::stopping);
+			world.until("C is between epochs", () -> world.machine(C).report().status() == Status.TRANSITIONING);
+			world.lose(A, B, D);
+			world.later(10);
+			assertThat(world.machine(C).report().condition()).as("STORY")
+				.isEqualTo(new Condition.NoQuorum(1, 3, true, List.of(A, B, D)));
+			world.recover(C, A, B, D);
+			assertThat(world.converge(C)).contains(token);
+		});
+	}
+
+	@Test
+	void replacedSurvivorNamesTheMembersToConfirm() {
+		new World(RecoveryOptions.of(3), false).runOnPlatform((world, platform) -> {
+			String token = world.commit(C);
+			world.isolate(C);
+			world.addStandby(A);
+			world.until("D votes", () -> world.membership(D).configuration().contains(D));
+			world.heal();
+			for (int from : List.of(A, B, D)) {
+				world.drop(from, C, EpochStarted.class);
+			}
+			world.until("C is between epochs", () -> world.machine(C).report().status() == Status.TRANSITIONING);
+			world.lose(A, B, D);
+			world.later(10);
+			assertThat(world.machine(C).report().condition()).as("STORY")
+				.isEqualTo(new Condition.NoQuorum(2, 3, true, List.of(A, B, D)));
+			world.recover(C, A, B, D);
+			assertThat(world.converge(C)).contains(token);
+		});
 	}
 
 	@Test

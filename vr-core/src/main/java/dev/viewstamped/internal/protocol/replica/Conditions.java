@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.BootstrapStatus;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -45,7 +47,7 @@ final class Conditions {
 			return recovering();
 		}
 		if (this.state.status() == Status.TRANSITIONING || this.state.status() == Status.RETIRED) {
-			return betweenEpochs();
+			return Objects.requireNonNullElseGet(lostMajorityOfLatestEpoch(), this::betweenEpochs);
 		}
 		Condition disk = this.state.durability().condition();
 
@@ -77,6 +79,30 @@ final class Conditions {
 		}
 		boolean fetching = this.protocols.stateTransfer.isActive() || this.protocols.stateTransfer.report() != null;
 		return fetching ? progress(Code.STATE_TRANSFER) : this.state.witnesses().warning();
+	}
+
+	/**
+	 * With discovery, the members for which a replica between epochs waits may never
+	 * return. It can then be the only survivor.
+	 */
+	private @Nullable Condition lostMajorityOfLatestEpoch() {
+		if (!this.state.hasAutopilot() || this.state.status() == Status.RETIRED) {
+			return null;
+		}
+		Configuration own = this.state.configuration();
+		Configuration latest = Objects.requireNonNullElse(this.protocols.epochs.nextConfiguration(), own);
+		int missing = latest.majority() - (latest.size() - longSilent(latest).size());
+		List<Integer> gone = Stream.concat(longSilent(own).stream(), longSilent(latest).stream()).distinct().toList();
+		return (missing > 0) ? new Condition.NoQuorum(missing, latest.size(), true, gone) : null;
+	}
+
+	private List<Integer> longSilent(Configuration configuration) {
+		long lastingNanos = LASTING_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
+		return configuration.members()
+			.stream()
+			.map(Member::memberId)
+			.filter((id) -> id != this.state.self() && this.protocols.failureDetector.silentNanos(id) > lastingNanos)
+			.toList();
 	}
 
 	private Condition betweenEpochs() {
@@ -111,14 +137,7 @@ final class Conditions {
 			return new Condition.StateLost(blank, neededWithState(hasPrimary),
 					this.state.kind().keepsState() ? this.state.commitNumber() : -1);
 		}
-		long lastingNanos = LASTING_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
-		List<Integer> silent = this.state.configuration()
-			.members()
-			.stream()
-			.filter((member) -> member.memberId() != this.state.self()
-					&& this.protocols.failureDetector.silentNanos(member.memberId()) > lastingNanos)
-			.map(Member::memberId)
-			.toList();
+		List<Integer> silent = longSilent(this.state.configuration());
 		return new Condition.NoQuorum(missing, this.state.configuration().size(),
 				silent.size() >= missing && this.state.kind().keepsState(),
 				this.state.hasAutopilot() ? silent.stream().filter((id) -> !blank.contains(id)).toList() : List.of());
