@@ -109,6 +109,21 @@ final class AutopilotChecker {
 			.count() >= configuration.majority());
 	}
 
+	/**
+	 * Return whether more replicas have ended or are stopping than the group can spare.
+	 * Standbys count, because one may be promoted before its crash is noticed.
+	 */
+	boolean hasTooManyFailures() {
+		long failed = Stream
+			.concat(neededConfigurations().flatMap((it) -> it.members().stream()).map(Member::memberId),
+					Objects.requireNonNull(this.membership).standbys().stream().map(Standby::memberId))
+			.distinct()
+			.map(this.fleet::withId)
+			.filter((it) -> it == null || it.isStopping())
+			.count();
+		return neededConfigurations().anyMatch((it) -> failed > it.size() - it.majority());
+	}
+
 	private Stream<Configuration> neededConfigurations() {
 		Membership latest = Objects.requireNonNull(this.membership);
 		return (latest.checkedEpoch() < latest.epoch())

@@ -17,7 +17,8 @@ import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
 /**
  * A random run. Under load and with stale DNS answers, instances start and stop. In most
  * runs they also crash, reuse addresses and are cut off. Once that ends, the group must
- * return to its size, unless it has lost a majority.
+ * return to its size, unless it has lost a majority through more failures at a time than
+ * it tolerates.
  */
 public final class AutopilotRun {
 
@@ -28,6 +29,8 @@ public final class AutopilotRun {
 	private final List<Instance> ended = new ArrayList<>();
 
 	private final Set<String> seen = new TreeSet<>();
+
+	private boolean mayLoseMajority;
 
 	AutopilotRun(long seed, boolean printing) {
 		this.fleet = new Fleet(FleetOptions.fromSeed(seed), printing);
@@ -65,6 +68,7 @@ public final class AutopilotRun {
 			}
 			for (int steps = this.random.nextInt(6, 20); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
 				step(this.random.nextInt(faulty ? 100 : 55));
+				this.mayLoseMajority |= faulty && this.fleet.checker().hasTooManyFailures();
 				this.fleet.later(this.random.nextDouble(this.random.nextBoolean() ? 0.4 : 2.5));
 				note(this.fleet.checker().voters().size() == 1, "ONE_VOTER");
 				note(this.fleet.checker().voters().size() == 2, "TWO_VOTERS");
@@ -149,8 +153,8 @@ public final class AutopilotRun {
 		}
 		// Delayed messages still arrive, and a durable standby needs time to resume
 		this.fleet.later(2);
-		this.fleet.until("the group has its size",
-				() -> this.fleet.isSettled() || (faulty && !this.fleet.checker().isWithinTolerance(null)));
+		this.fleet.until("the group has its size", () -> this.fleet.isSettled()
+				|| (this.mayLoseMajority && !this.fleet.checker().isWithinTolerance(null)));
 		if (!this.fleet.isSettled()) {
 			this.seen.add("MAJORITY_LOST");
 			return;
