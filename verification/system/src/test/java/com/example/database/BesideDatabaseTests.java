@@ -1,12 +1,16 @@
 package com.example.database;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import javax.sql.DataSource;
 
+import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.autoconfigure.VrDiscovery;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -65,6 +70,24 @@ class BesideDatabaseTests {
 				"--vr.members=localhost:1,localhost:2,localhost:3", "--vr.member-id=2",
 				"--" + READINESS + "=readinessState")) {
 			await().atMost(PATIENCE).until(() -> isReady(first));
+		}
+	}
+
+	/** The closed port may belong to a member that listens on another one. */
+	@Test
+	void instanceIsNotReadyWhileADiscoveredAddressRefusesConnections() {
+		List<String> addresses = new CopyOnWriteArrayList<>(List.of("127.0.0.1:1"));
+		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
+			.initializers((it) -> it.getBeanFactory().registerSingleton("discovery", (VrDiscovery) () -> addresses))
+			.run("--server.port=0", "--vr.transport.trusted-network=true", "--" + READINESS + "=readinessState")) {
+			addresses.add("127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"));
+			await().atMost(PATIENCE)
+				.untilAsserted(() -> assertThat(context.getBean(GroupMonitor.class).status().condition()).asString()
+					.contains("Waiting for 127.0.0.1:1 ")
+					.doesNotContain("not asked yet", "is starting", "its own address"));
+			assertThat(isReady(context)).isFalse();
+			addresses.remove(0);
+			await().atMost(PATIENCE).until(() -> isReady(context));
 		}
 	}
 

@@ -52,8 +52,7 @@ final class Discovery {
 	private static final int MAX_PARALLEL_PROBES = 32;
 
 	private static final ProbeResult OUT_OF_REACH = new ProbeResult.Unknown(
-			"may hold the group that the marker records, with another context path, vr.transport.path or TLS setting. If it runs a release without this library, set the marker's state to NEW",
-			false);
+			"may hold the group that the marker records, with another context path, vr.transport.path or TLS setting. If it runs a release without this library, set the marker's state to NEW");
 
 	private static final Log logger = NonBlockingLog.of(Discovery.class);
 
@@ -254,7 +253,7 @@ final class Discovery {
 				results.put(probe.getKey(), probe.getValue().get());
 			}
 			catch (ExecutionException ex) {
-				results.put(probe.getKey(), new ProbeResult.Unknown(String.valueOf(ex.getCause()), false));
+				results.put(probe.getKey(), new ProbeResult.Unknown(String.valueOf(ex.getCause())));
 			}
 		}
 		return results;

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.transport;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -62,12 +61,11 @@ public final class Probes {
 				return exchange(socket.connect((int) this.settings.ioTimeout().toMillis()), endpoint, caller);
 			}
 			catch (IOException | IllegalArgumentException ex) {
-				return new ProbeResult.Unknown(String.valueOf(socket.explain("the probe", ex).getMessage()),
-						ex instanceof ConnectException);
+				return new ProbeResult.Unknown(String.valueOf(socket.explain("the probe", ex).getMessage()));
 			}
 		}
 		catch (IOException ex) {
-			return new ProbeResult.Unknown("cannot open a socket: " + ex.getMessage(), false);
+			return new ProbeResult.Unknown("cannot open a socket: " + ex.getMessage());
 		}
 	}
 
@@ -84,17 +82,16 @@ public final class Probes {
 		ResponseHead head = ResponseHead.read(socket::read);
 		int status = Integer.parseInt(head.status());
 		if (!head.headers().containsKey(MARK_HEADER)) {
-			return (status < 500) ? new ProbeResult.OlderRelease()
-					: new ProbeResult.Unknown("HTTP status " + status, false);
+			return (status < 500) ? new ProbeResult.OlderRelease() : new ProbeResult.Unknown("HTTP status " + status);
 		}
 		if (status != Response.OK) {
-			return new ProbeResult.Unknown(Response.describe(status), false);
+			return new ProbeResult.Unknown(Response.describe(status));
 		}
 		ByteReader in = new ByteReader(body(socket, head));
 		byte[] answer = in.readBytes();
 		return this.settings.secret().verify(in.readBytes(), ANSWER, request, answer)
 				? ProbeCodec.read(new ByteReader(answer))
-				: new ProbeResult.Unknown(Response.describe(Response.OTHER_SECRET), false);
+				: new ProbeResult.Unknown(Response.describe(Response.OTHER_SECRET));
 	}
 
 	private static byte[] body(ByteSocket socket, ResponseHead head) throws IOException {

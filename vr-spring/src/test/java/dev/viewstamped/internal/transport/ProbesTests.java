@@ -52,7 +52,7 @@ class ProbesTests {
 		serve(true, (request) -> probes(new SharedSecret("new", "old")).answer(request, (caller) -> ANSWER));
 		assertThat(ask("new")).isEqualTo(ANSWER);
 		assertThat(ask("old")).isEqualTo(ANSWER);
-		assertThat(ask("other")).isEqualTo(new ProbeResult.Unknown("has a different vr.transport.secret", false));
+		assertThat(ask("other")).isEqualTo(new ProbeResult.Unknown("has a different vr.transport.secret"));
 	}
 
 	@Test
@@ -79,7 +79,7 @@ class ProbesTests {
 		this.server.createContext("/vr/probe", (exchange) -> {
 		});
 		assertThat(probes(new SharedSecret("secret"), Duration.ofMillis(100)).ask(address(), ""))
-			.isEqualTo(new ProbeResult.Unknown("no answer", false));
+			.isEqualTo(new ProbeResult.Unknown("no answer"));
 	}
 
 	private void serve(boolean marked, Function<String, Probes.Response> responder) {

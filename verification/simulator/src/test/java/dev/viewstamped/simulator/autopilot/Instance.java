@@ -134,7 +134,7 @@ final class Instance {
 				other.discoverer.onProbedBy(address());
 			}
 			results.put(target, (other != null) ? other.discoverer.answer(target, other.reportIfAny())
-					: new ProbeResult.Unknown("no answer", false));
+					: new ProbeResult.Unknown("no answer"));
 		}
 		Decision decision = this.discoverer.decide(new Round(answer, null, address(), results), report,
 				!this.fleet.isFormed(), this.clock.monotonicNanos());

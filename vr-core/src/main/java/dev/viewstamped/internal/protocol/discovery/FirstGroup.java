@@ -92,10 +92,10 @@ final class FirstGroup {
 		boolean noGroup = listed;
 		List<String> blocking = new ArrayList<>();
 		for (String address : round.answer()) {
-			ProbeResult result = round.results().getOrDefault(address, new ProbeResult.Unknown("not asked yet", false));
+			ProbeResult result = round.results().getOrDefault(address, new ProbeResult.Unknown("not asked yet"));
 			if (result instanceof ProbeResult.Unknown it) {
 				blocking.add(address + " (" + it.problem() + ")");
-				noGroup &= it.portClosed();
+				noGroup = false;
 			}
 			else if (result instanceof ProbeResult.InGroup) {
 				blocking.add(address + " (has stopped with the state of a group)");

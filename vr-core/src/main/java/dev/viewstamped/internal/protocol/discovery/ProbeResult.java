@@ -42,12 +42,12 @@ public sealed interface ProbeResult {
 	}
 
 	/**
-	 * Silence, or any other answer. It blocks a new group.
+	 * Silence, a closed port or any other answer. It may hide a group, and blocks a new
+	 * one.
 	 *
 	 * @param problem a description for operators
-	 * @param portClosed whether the host has said that no process listens there
 	 */
-	record Unknown(String problem, boolean portClosed) implements ProbeResult {
+	record Unknown(String problem) implements ProbeResult {
 	}
 
 }

@@ -83,7 +83,7 @@ class DiscovererTests {
 	@Test
 	void silentAddressBlocksAndMayHideGroup() {
 		start("a", "b", "c");
-		this.others.put("x", new ProbeResult.Unknown("no answer", false));
+		this.others.put("x", new ProbeResult.Unknown("no answer"));
 		run(10);
 		assertWaits("a", false, Reason.BLOCKED, "x (no answer)");
 	}

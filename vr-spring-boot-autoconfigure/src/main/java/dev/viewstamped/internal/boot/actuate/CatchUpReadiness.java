@@ -39,19 +39,23 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 
 	@Override
 	protected AvailabilityState getState(ApplicationAvailability availability) {
-		if (super.getState(availability) != ReadinessState.ACCEPTING_TRAFFIC || hasStopped()) {
+		if (super.getState(availability) != ReadinessState.ACCEPTING_TRAFFIC) {
 			return ReadinessState.REFUSING_TRAFFIC;
 		}
-		if (!this.passed && (this.caughtUp.getAsBoolean() || hasNothingToFetch())) {
+		if (isOutOfTheGroup()) {
+			this.passed = false;
+		}
+		else if (!this.passed && (this.caughtUp.getAsBoolean() || hasNothingToFetch())) {
 			this.passed = true;
 		}
 		return this.passed ? ReadinessState.ACCEPTING_TRAFFIC : ReadinessState.REFUSING_TRAFFIC;
 	}
 
-	/** Unlike an outage, a stop does not pass, and other instances can serve instead. */
-	private boolean hasStopped() {
+	/** Unlike an outage, this does not pass, and other instances can serve instead. */
+	private boolean isOutOfTheGroup() {
 		ReplicaReport replica = this.group.node().report().replica();
-		return replica != null && replica.status() == Status.STOPPED;
+		return replica != null
+				&& (replica.status() == Status.STOPPED || replica.condition() instanceof Condition.GroupFull);
 	}
 
 	private boolean hasNothingToFetch() {

@@ -118,7 +118,6 @@ public final class CommitAnnouncements {
 	 * Return whether announcements follow {@link CommitRule#EARLY}.
 	 */
 	boolean isEarly() {
-
 		return this.rule == CommitRule.EARLY;
 	}
 
