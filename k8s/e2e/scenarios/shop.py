@@ -77,6 +77,7 @@ class Shop(Group):
         super().__init__(*arguments)
         self.steps = self.section("A Deployment")
         self.prices = itertools.count(100)
+        self.api = api
         if api:
             self.edit_overlay("# - ", "- ")
         patch = [{"op": "add", "path": "/spec/template/spec/containers/0/env/-", "value": {"name": name, "value": value}}

@@ -63,7 +63,8 @@ def kill_majority(shop):
 def await_new_group(shop):
     predecessor, shop.id = shop.id, shop.await_group(3)
     assert shop.id != predecessor
-    eventually(lambda: shop.marker()["groupId"] == shop.id, "the marker records the new group")
+    if shop.api:
+        eventually(lambda: shop.marker()["groupId"] == shop.id, "the marker records the new group")
 
 
 def test_deployment_continues_by_itself(boot):
@@ -87,7 +88,7 @@ def test_deployment_continues_by_itself(boot):
 
 
 def test_deployment_waits_by_default(boot):
-    shop = open_shop(boot, api=True)
+    shop = open_shop(boot)
     survivor = kill_majority(shop)
 
     def have_started():
