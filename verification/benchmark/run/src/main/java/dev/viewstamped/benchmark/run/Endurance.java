@@ -49,8 +49,9 @@ final class Endurance {
 	/**
 	 * Generate the load and observe the group.
 	 * @param threads runs the sampling of the disk
+	 * @return whether the backup returned before the load ended
 	 */
-	void run(ExecutorService threads, Figures figures) throws Exception {
+	boolean run(ExecutorService threads, Figures figures) throws Exception {
 		this.cluster.startLoad(CLIENTS, 0, this.seconds);
 		this.startNanos = System.nanoTime();
 		Future<Long> firstHalf = threads.submit(() -> maxDiskBytes(0, this.seconds / 2));
@@ -74,10 +75,8 @@ final class Endurance {
 			figures.add(mode + "disk, max MB", Math.max(first, second) / MEGABYTE, Limit.NONE);
 			figures.add(mode + "disk, max of second half over first", second / first, Limit.NONE);
 		}
-		if (returned > this.seconds) {
-			throw new IllegalStateException("A backup of '%s' returned only after the load, in %.0f s"
-				.formatted(this.row.name(), taken.seconds()));
-		}
+		figures.add(mode + "returned at second", returned, Limit.NONE);
+		return returned <= this.seconds;
 	}
 
 	/**

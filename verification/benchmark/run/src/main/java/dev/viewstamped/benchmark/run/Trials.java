@@ -206,7 +206,10 @@ final class Trials {
 					Endurance endurance = new Endurance(row, clusters.start(row, builds.get(build)),
 							this.enduranceSeconds);
 					runs.add(() -> {
-						endurance.run(threads, figures.apply(build));
+						if (!endurance.run(threads, figures.apply(build)) && build == Build.AFTER) {
+							throw new IllegalStateException(
+									"A backup of '" + row.name() + "' returned only after the load");
+						}
 						return null;
 					});
 				}
