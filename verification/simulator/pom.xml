@@ -14,8 +14,8 @@
 	<description>Runs whole groups deterministically in one thread, with faults of processes, links, disks and clocks. Mutations of the production code show that its checks can fail.</description>
 
 	<properties>
-		<!-- The exhaustive searches run only with -Psimulate. This class tests the search itself. -->
-		<searches>SearchTests</searches>
+		<!-- The exhaustive searches run only with -Psimulate. These classes test the search itself. -->
+		<searches>*SearchTests</searches>
 	</properties>
 
 	<dependencies>

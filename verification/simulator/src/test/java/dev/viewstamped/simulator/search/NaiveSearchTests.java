@@ -40,7 +40,7 @@ class NaiveSearchTests {
 	@Test
 	void findsRestartMistakenForFirstBoot() {
 		NaiveRule.replace(
-				"if (this.state.configuration().size() == 1) { if (allMayBootstrap(this.responses) && this.restore.agreesWith(List.of())) { this.founding = this.restore.build(this.restore.propose(List.of())); this.proposed = supported(); form(this.state.randomId());",
+				"if (this.state.configuration().size() == 1) { if (allMayBootstrap(this.responses) && this.restore.agreesWith(List.of())) { this.founding = this.restore.build(this.restore.propose(List.of())); this.proposed = supported(); form(newGroupId());",
 				"if (this.state.configuration().size() > 0) { if (true) { form(new UUID(0, 1));")
 			// A member that has asked no other has not read their clocks either
 			.and("awaitsUpgrade() || awaitsClocks()", "awaitsUpgrade()")
