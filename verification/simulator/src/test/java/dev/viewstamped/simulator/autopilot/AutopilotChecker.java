@@ -59,8 +59,9 @@ final class AutopilotChecker {
 		Configuration old = next.oldConfiguration();
 		if (old != null && next.epoch() > Objects.requireNonNull(this.membership).epoch()) {
 			check(next.checkedEpoch() >= old.epoch(), "S31-ONE-CHANGE", "%s follows an incomplete change", next);
-			check(next.configuration().size() <= this.fleet.options().members(), "S31-SIZE", "%s is too large", next);
-			check(next.configuration().size() >= old.size()
+			int size = this.fleet.options().members();
+			check(next.configuration().size() <= Math.max(size, old.size()), "S31-SIZE", "%s is too large", next);
+			check(next.configuration().size() >= Math.min(size, old.size())
 					|| old.members().stream().anyMatch((it) -> this.stopped.contains(it.memberId())), "S31-SIZE",
 					"%s shrinks although no member stops", old);
 		}

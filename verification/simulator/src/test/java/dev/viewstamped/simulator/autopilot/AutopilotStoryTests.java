@@ -224,6 +224,45 @@ class AutopilotStoryTests {
 	}
 
 	@Test
+	void stopWaitsForNoStandbyUntilItsDrainTimesOut() {
+		new Fleet(new FleetOptions(1, 3, 60 * SECOND, false, false, 1000), false).run(5, (fleet) -> {
+			Instance slow = fleet.start();
+			fleet.packets()
+				.setFilter((packet) -> (packet.from() == slow.host() && packet.message() instanceof PrepareOk)
+						? Verdict.DROP : Verdict.PASS);
+			fleet.later(1);
+			List<Instance> stopping = List.of(fleet.member(1), fleet.member(2));
+			stopping.forEach(Instance::stop);
+			fleet.until("both have exited", () -> stopping.stream().noneMatch(Instance::isUp));
+			expect(fleet.checker().isWithinTolerance(null), "the standbys have their votes");
+		});
+	}
+
+	@Test
+	void stopWaitsForNoCrashedMemberUntilItsDrainTimesOut() {
+		new Fleet(new FleetOptions(1, 3, 60 * SECOND, false, false, 1000), false).run(3, (fleet) -> {
+			Instance stopping = fleet.member(1);
+			fleet.member(2).kill();
+			stopping.stop();
+			fleet.until("it has exited", () -> !stopping.isUp());
+			expect(fleet.checker().voters().equals(List.of(0)), "the last member votes alone");
+		});
+	}
+
+	@Test
+	void releaseWithFewerMembersShrinksTheGroupOnce() {
+		new Fleet(FleetOptions.DEFAULTS.withMembers(5), false).run(5, (fleet) -> {
+			fleet.deployNextRelease();
+			fleet.deployMembers(3);
+			fleet.startReady();
+			fleet.until("three members vote", () -> fleet.checker().voters().size() == 3);
+			int decisions = fleet.checker().decisions().size();
+			fleet.later(5);
+			expect(fleet.checker().decisions().size() == decisions, "the members stay");
+		});
+	}
+
+	@Test
 	void replacedMemberJoinsAgain() {
 		this.fleet.run(4, (fleet) -> {
 			Instance cutOff = fleet.member(0);

@@ -50,7 +50,7 @@ final class Fleet {
 
 	private static final int LIVENESS_SECONDS = 90;
 
-	private final FleetOptions options;
+	private FleetOptions options;
 
 	private final SplittableRandom random;
 
@@ -171,6 +171,13 @@ final class Fleet {
 
 	void deployNextRelease() {
 		this.release++;
+	}
+
+	/**
+	 * Let the instances that start from now on aim at another number of members.
+	 */
+	void deployMembers(int members) {
+		this.options = this.options.withMembers(members);
 	}
 
 	void deployQuota(long bytes) {

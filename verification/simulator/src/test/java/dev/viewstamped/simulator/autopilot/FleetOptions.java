@@ -28,6 +28,8 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 
 	static final FleetOptions DEFAULTS = new FleetOptions(1, 3, 10 * SECOND, false, false, 10);
 
+	static final long DRAIN_TIMEOUT_NANOS = 20 * SECOND;
+
 	static final int MAX_REQUESTS = 32;
 
 	static final int MAX_SESSIONS = 24;
@@ -37,6 +39,11 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 		int dice = random.nextInt(40);
 		return new FleetOptions(seed, (dice == 0) ? 7 : (dice < 6) ? 5 : 3, random.nextLong(2 * SECOND, 4 * SECOND),
 				random.nextInt(4) == 0, random.nextInt(4) == 0, random.nextBoolean() ? random.nextInt(5, 40) : 1000);
+	}
+
+	FleetOptions withMembers(int count) {
+		return new FleetOptions(this.seed, count, this.replaceAfterNanos, this.durable, this.leases,
+				this.checkpointInterval);
 	}
 
 	/**
@@ -51,7 +58,7 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 						Long.MAX_VALUE))
 			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, release), release + ".0"),
 					2 * SECOND, true))
-			.withAutopilot(new AutopilotOptions(this.members, this.replaceAfterNanos));
+			.withAutopilot(new AutopilotOptions(this.members, this.replaceAfterNanos, DRAIN_TIMEOUT_NANOS));
 	}
 
 }

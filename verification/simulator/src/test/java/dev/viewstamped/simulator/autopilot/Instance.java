@@ -38,8 +38,6 @@ final class Instance {
 
 	private static final long TICK_NANOS = SECOND / 29;
 
-	private static final long DRAIN_TIMEOUT_NANOS = 20 * SECOND;
-
 	private final Fleet fleet;
 
 	private final int host;
@@ -212,7 +210,7 @@ final class Instance {
 				: Drain.RETIRED;
 		boolean done = drain == Drain.ALL_STOPPING
 				|| (drain == Drain.RETIRED && (this.replica == null || this.replica.client().pending() == 0));
-		if (done || this.fleet.nowNanos() - this.stoppingNanos > DRAIN_TIMEOUT_NANOS) {
+		if (done || this.fleet.nowNanos() - this.stoppingNanos > FleetOptions.DRAIN_TIMEOUT_NANOS) {
 			this.fleet.checker().exits(this, drain);
 			kill();
 		}

@@ -214,7 +214,8 @@ class NodeSettings {
 		VrProperties.Discovery discovery = this.properties.discovery();
 		return replica(List.of(new Member(0, "")), 0, processId, this.properties.bootstrap() == Bootstrap.AUTO)
 			.withBackup(backup())
-			.withAutopilot(new AutopilotOptions(discovery.members(), discovery.replaceAfter().toNanos()));
+			.withAutopilot(new AutopilotOptions(discovery.members(), discovery.replaceAfter().toNanos(),
+					this.properties.drain().timeout().toNanos()));
 	}
 
 	/**

@@ -47,17 +47,25 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	private Optional<MembershipDecision> replaceSilent() {
-		return candidates(1).isEmpty() ? Optional.empty() : removeSilent(candidates(1));
+		return candidates(1).isEmpty() ? Optional.empty()
+				: removeSilent(this.options.replaceAfterNanos(), candidates(1));
 	}
 
-	private Optional<MembershipDecision> removeSilent(List<Observed> promoted) {
+	private Optional<MembershipDecision> removeSilent(long afterNanos, List<Observed> promoted) {
 		return this.members.stream()
-			.filter(this::isOverdue)
+			.filter((member) -> member.missedNanos() >= afterNanos)
 			.findFirst()
 			.flatMap((silent) -> change(Reason.SILENT_MEMBER, silent, promoted));
 	}
 
+	/**
+	 * A member with a newer release is about to become the primary, and may aim at a
+	 * smaller size. Growing before that could undo its changes without end.
+	 */
 	private Optional<MembershipDecision> grow() {
+		if (this.members.stream().anyMatch((member) -> member.newer() && isReliable(member))) {
+			return Optional.empty();
+		}
 		List<Observed> promoted = candidates(Math.max(0, this.options.members() - this.members.size()));
 		return promoted.isEmpty() ? Optional.empty() : change(Reason.TOO_FEW, null, promoted);
 	}
@@ -70,9 +78,11 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	private Optional<MembershipDecision> relieve(Observed stopping) {
+		// The stopping member exits with its vote if its drain times out
+		long patienceNanos = Math.min(this.options.replaceAfterNanos(), this.options.drainTimeoutNanos() / 2);
 		// In a rollout, the earlier standbys are about to stop too
 		boolean latestIsUnready = latestFirst().limit(1).anyMatch((standby) -> !isCandidate(standby));
-		if (latestIsUnready && stopping.stoppingNanos() < this.options.replaceAfterNanos() / 2) {
+		if (latestIsUnready && stopping.stoppingNanos() < patienceNanos / 2) {
 			return Optional.empty();
 		}
 		if (!candidates(1).isEmpty()) {
@@ -82,7 +92,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 			return Optional.empty();
 		}
 		// If the rest would be no quorum, the stop would otherwise end the group
-		return change(Reason.STOPPING, stopping, List.of()).or(() -> removeSilent(List.of()));
+		return change(Reason.STOPPING, stopping, List.of()).or(() -> removeSilent(patienceNanos, List.of()));
 	}
 
 	/**
@@ -93,13 +103,12 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 		if (this.members.stream().anyMatch(Observed::isStopping)) {
 			return Optional.empty();
 		}
-		Observed dispensable = this.members.stream()
-			.filter((member) -> !isReliable(member))
-			.findFirst()
-			.orElse(this.members.get(this.members.size() - 1));
+		Optional<Observed> unreliable = this.members.stream().filter((member) -> !isReliable(member)).findFirst();
 		if (this.members.size() > this.options.members()) {
-			return change(Reason.TOO_MANY, dispensable, List.of());
+			// In a rollout, the earliest member still has the former settings
+			return change(Reason.TOO_MANY, unreliable.orElse(this.members.get(0)), List.of());
 		}
+		Observed dispensable = unreliable.orElse(this.members.get(this.members.size() - 1));
 		return latestFirst()
 			.filter((standby) -> standby.newer() && isCandidate(standby)
 					&& this.members.stream().noneMatch(Observed::newer))

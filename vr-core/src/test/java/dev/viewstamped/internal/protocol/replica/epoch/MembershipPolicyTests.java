@@ -21,8 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MembershipPolicyTests {
 
 	@Test
-	void latestMemberGivesUpASurplusVote() {
-		assertThat(decide(0, 0, 0, 0, 0)).contains(new MembershipDecision(Reason.TOO_MANY, member(4), List.of()));
+	void earliestMemberGivesUpASurplusVote() {
+		assertThat(decide(0, 0, 0, 0, 0)).contains(new MembershipDecision(Reason.TOO_MANY, member(0), List.of()));
 		assertThat(decide(0, 0, 0)).isEmpty();
 	}
 
@@ -40,7 +40,8 @@ class MembershipPolicyTests {
 		List<Observed> members = IntStream.range(0, silences.length)
 			.mapToObj((id) -> new Observed(member(id), silences[id], silences[id], -1, 100, true, false))
 			.toList();
-		return new MembershipPolicy(new AutopilotOptions(3, 100), new ReplicaTiming(1, 10, false), members, List.of())
+		return new MembershipPolicy(new AutopilotOptions(3, 100, 200), new ReplicaTiming(1, 10, false), members,
+				List.of())
 			.decide();
 	}
 
