@@ -16,6 +16,7 @@ import dev.viewstamped.internal.boot.config.ShutdownTimeout;
 import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
 import dev.viewstamped.internal.boot.context.DrainLifecycle;
 import dev.viewstamped.internal.boot.context.EagerBeansPostProcessor;
+import dev.viewstamped.internal.boot.context.ExecutorPhasePostProcessor;
 import dev.viewstamped.internal.boot.context.GroupEventPublisher;
 import dev.viewstamped.internal.boot.context.GroupLifecycle;
 import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
@@ -100,6 +101,11 @@ public final class VrAutoConfiguration {
 	@Bean
 	static EagerBeansPostProcessor vrEagerBeansPostProcessor() {
 		return new EagerBeansPostProcessor();
+	}
+
+	@Bean
+	static ExecutorPhasePostProcessor vrExecutorPhasePostProcessor() {
+		return new ExecutorPhasePostProcessor();
 	}
 
 	@Bean

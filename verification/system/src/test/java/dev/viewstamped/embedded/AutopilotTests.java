@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.embedded.DiscoveredInstances.Increment;
 import dev.viewstamped.embedded.DiscoveredInstances.Pages;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
@@ -15,6 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
 import static dev.viewstamped.embedded.DiscoveredInstances.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -55,6 +59,23 @@ class AutopilotTests {
 			assertThat(instances.get(3, "/actuator/vr/timeline").join())
 				.contains("Gave the vote of member 0 (%s) to standby 3 (%s), because the member is stopping"
 					.formatted(instances.address(0), instances.address(3)), "Shrank the group, because member 1");
+		}
+	}
+
+	@Test
+	void taskThatAShutdownWaitsForStillReachesTheGroup() throws IOException {
+		try (DiscoveredInstances instances = new DiscoveredInstances()) {
+			ThreadPoolTaskExecutor executor = instances.bean(2, ThreadPoolTaskExecutor.class);
+			VrOperations vr = instances.group(2).operations();
+			CompletableFuture<Boolean> entered = new CompletableFuture<>();
+			CompletableFuture<Long> task = executor.submitCompletable(() -> {
+				entered.complete(true);
+				await(() -> !executor.isRunning());
+				return vr.execute(new Increment());
+			});
+			entered.join();
+			instances.stop(2).join();
+			assertThat(task).isCompletedWithValue(1L);
 		}
 	}
 

@@ -8,9 +8,10 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Determines how long running work may take to finish on shutdown. Spring waits for its
- * executors only after the replica has stopped, when locks can no longer be released.
- * Work that needs the group is therefore awaited earlier, with the same timeout.
+ * Determines how long running work may take to finish on shutdown. An executor that
+ * awaits its termination does so only after the replica has stopped, when locks can no
+ * longer be released. Work that needs the group is therefore awaited earlier, with the
+ * same timeout.
  */
 public final class ShutdownTimeout {
 

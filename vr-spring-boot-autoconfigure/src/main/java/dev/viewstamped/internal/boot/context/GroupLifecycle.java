@@ -11,6 +11,12 @@ import org.springframework.context.SmartLifecycle;
  */
 public class GroupLifecycle implements SmartLifecycle {
 
+	/**
+	 * Starts once the web server is listening, and stops after the server has completed
+	 * its in-flight requests.
+	 */
+	static final int SERVICE_PHASE = WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE - 512;
+
 	private final ReplicaGroup group;
 
 	private final Stage stage;
@@ -23,9 +29,7 @@ public class GroupLifecycle implements SmartLifecycle {
 	@Override
 	public int getPhase() {
 		return switch (this.stage) {
-			// Starts once the web server is listening, and stops after the server has
-			// completed its in-flight requests
-			case SERVICE -> WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE - 512;
+			case SERVICE -> SERVICE_PHASE;
 			// Stops before the web server refuses requests
 			case TRAFFIC -> WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE + 512;
 			// Starts last and stops first
