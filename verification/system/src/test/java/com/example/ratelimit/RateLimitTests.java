@@ -11,6 +11,7 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.context.annotation.Import;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.web.servlet.handler.MappedInterceptor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,10 +22,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RateLimitTests {
 
 	@Autowired
-	private RateLimit limit;
+	private MappedInterceptor interceptor;
 
 	@Test
-	void allowsABurstAndThenOneRequestPerInterval(@Autowired VrTestClock clock) {
+	void allowsABurstAndThenOneRequestPerInterval(@Autowired VrTestClock clock) throws Exception {
 		assertAllows("ann", 10);
 		assertAllows("bob", 10);
 		clock.advance(Duration.ofMinutes(1));
@@ -33,19 +34,19 @@ class RateLimitTests {
 		assertAllows("ann", 10);
 	}
 
-	private void assertAllows(String user, int requests) {
+	private void assertAllows(String user, int requests) throws Exception {
 		MockHttpServletRequest request = new MockHttpServletRequest();
 		request.setRemoteUser(user);
 		MockHttpServletResponse response = new MockHttpServletResponse();
 		for (int i = 0; i <= requests; i++) {
-			assertThat(new RateLimitInterceptor(this.limit).preHandle(request, response, this)).isEqualTo(i < requests);
+			assertThat(this.interceptor.preHandle(request, response, this)).isEqualTo(i < requests);
 		}
 		assertThat(response.getStatus()).isEqualTo(429);
 		assertThat(response.getHeader("Retry-After")).asInt().isBetween(1, 61);
 	}
 
 	@SpringBootConfiguration
-	@Import(RateLimit.class)
+	@Import({ RateLimit.class, RateLimitConfiguration.class })
 	static class Application {
 
 	}
