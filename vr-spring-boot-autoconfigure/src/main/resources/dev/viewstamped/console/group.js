@@ -51,7 +51,10 @@ export function standbysOf(node) {
 function describe(node, member, standby) {
 	const self = member.memberId === node.memberId;
 	const peer = node.peers?.find((it) => it.memberId === member.memberId) ?? {};
-	const { status = 'normal', obstacle, build, clock } = self ? node : peer;
+	const { status = 'normal', obstacle: reported, build, clock } = self ? node : peer;
+	// A sole survivor has no primary either, but its vote is not what the group lacks
+	const alone = self && !node.peers?.some((it) => it.reachable && it.connected);
+	const obstacle = (alone && reported === 'no-primary') ? undefined : reported;
 	const reachable = self || Boolean(peer.reachable && peer.connected);
 	// A retired replica does not learn which member is the primary
 	const role = (node.status === 'retired') ? 'member' : member.witness ? 'witness'
@@ -112,7 +115,7 @@ export function healthOf(node) {
 	const { size, available, replication, viewChange, needed, spare, spareBackups, serving, tone } = toleranceOf(node);
 	if (!serving) {
 		return health(tone, 'No quorum: writes stopped',
-			`As this replica sees it, ${available} of ${size} members can vote, and the group needs ${needed}. Writes resume by themselves when enough are back.`);
+			`As this replica sees it, ${available} of ${size} members can vote, and the group needs ${needed}. Writes resume by themselves when enough are back with their state.`);
 	}
 	if (node.condition?.code === 'missing-entries') {
 		return health('danger', 'Commands are missing: writes stopped',

@@ -308,6 +308,9 @@ class ConsoleTests {
 		browser.awaitText("header", "at op 1,798,276,543,210,987");
 		showGroup(browser, 1, 1, "");
 		browser.awaitText("A group of one tolerates no failure");
+		showGroup(browser, 3, 1,
+				"body.peers.shift(); body.primary = body.configuration[2]; body.obstacle = 'no-primary'");
+		browser.awaitText("1 of 3 members can vote");
 		showGroup(browser, 4, 2, "body.condition = { code: 'no-quorum', message: 'Waiting for 1 more of 4 members' }");
 		browser.awaitText("h1", "No quorum: writes stopped");
 		browser.awaitText("Waiting for 1 more of 4 members");

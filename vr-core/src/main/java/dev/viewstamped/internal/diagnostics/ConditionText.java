@@ -57,10 +57,9 @@ public final class ConditionText {
 			return ((it.diskProblem() != null) ? it.diskProblem() + ". " : "") + phase(it);
 		}
 		if (condition instanceof Condition.Joining it) {
-			return ("Waiting for the group (epoch %s, members %s) to accept %s as a standby. Attempts so far: %s. "
-					+ "This requires a primary and a quorum")
-				.formatted(it.configuration().epoch(), addresses(it.configuration(), ", "), it.address(),
-						it.attempts());
+			return ("Waiting for the group (epoch %s, members %s) to accept %s as a standby. This requires a quorum. "
+					+ "If most members are gone, the condition of a surviving member says how to continue")
+				.formatted(it.configuration().epoch(), addresses(it.configuration(), ", "), it.address());
 		}
 		if (condition instanceof Condition.GroupFull it) {
 			return ("The group has %s members and its limit of %s standbys. This instance joins when another one leaves. "

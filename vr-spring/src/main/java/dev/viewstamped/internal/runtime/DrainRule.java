@@ -69,7 +69,8 @@ final class DrainRule {
 			case VOTING -> new Step(Kind.WAIT, "until it has given up its vote");
 			case TRANSITIONING -> new Step(Kind.WAIT, "until the new members have the state");
 			case RETIRED -> Step.done("the members do not need it");
-			case ALL_STOPPING -> Step.done("no instance remains that could take over");
+			case ALL_STOPPING ->
+				Step.done("no instance remains that could take over, so a state that is not on disk ends here");
 		};
 	}
 

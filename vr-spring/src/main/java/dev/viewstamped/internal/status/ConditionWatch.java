@@ -78,7 +78,9 @@ final class ConditionWatch {
 			write(severity, node, report, progress, now);
 		}
 		else if (!changed && !progress.equals(this.progress) && now - this.writtenNanos >= PROGRESS_NANOS) {
-			write(Severity.INFO, node, report, progress, now);
+			// The command that ends a loss of the quorum is known only later
+			write((diagnosis.code() == Code.NO_QUORUM) ? this.announcedSeverity : Severity.INFO, node, report, progress,
+					now);
 		}
 	}
 

@@ -163,7 +163,7 @@ public class DiagnosisTests {
 		Condition.Fetching fetching = new Condition.Fetching(Code.STATE_TRANSFER, null, 1, 2);
 		Digest digest = new Digest(1, 2, 3, 4);
 		List<Condition> conditions = new ArrayList<>(List.of(new Condition.NoQuorum(1, 3), new Condition.NoPrimary(0),
-				new Condition.PrimaryUnreachable(0), new Condition.Joining("b:1", members, 1), fetching,
+				new Condition.PrimaryUnreachable(0), new Condition.Joining("b:1", members), fetching,
 				new Condition.EnteringEpoch(2, fetching), new Condition.Standby(3, 1, 0, null),
 				new Condition.StateLost(List.of(1), 2, -1), new Condition.CannotRecover(2, 3),
 				new Condition.BootstrapRefused(List.of(1), null),

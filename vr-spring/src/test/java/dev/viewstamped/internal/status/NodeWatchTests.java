@@ -95,6 +95,14 @@ class NodeWatchTests {
 	}
 
 	@Test
+	void laterAdviceForALostQuorumIsAWarning(CapturedOutput output) {
+		this.watch.accept(report(3, NO_QUORUM), 0);
+		this.watch.accept(report(3, NO_QUORUM), 2 * SECOND);
+		this.watch.accept(report(3, new Condition.NoQuorum(1, 3, true, List.of(1, 2))), 5 * SECOND);
+		assertThat(lines(output, "gone for good")).singleElement().asString().contains("WARN");
+	}
+
+	@Test
 	void newConditionEndsPreviousOne(CapturedOutput output) {
 		this.watch.accept(report(3, RECOVERING), 0);
 		this.watch.accept(report(3, RECOVERING), SECOND);

@@ -116,7 +116,7 @@ public final class Joiner {
 				&& member(found.membership().configuration()) == null) {
 			return new Condition.GroupFull(found.membership().configuration().size(), Membership.MAX_STANDBYS);
 		}
-		return new Condition.Joining(this.address, found.membership().configuration(), this.joins);
+		return new Condition.Joining(this.address, found.membership().configuration());
 	}
 
 	/**

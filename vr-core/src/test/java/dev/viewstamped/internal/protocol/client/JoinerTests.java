@@ -72,7 +72,7 @@ class JoinerTests {
 		assertThat(sent.target()).isEqualTo(1);
 		assertThat(sent.message()).isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, Join.NO_PROCESS));
 		assertThat(ConditionMessages.of(this.joiner.waitingFor())).contains("epoch 0", "host0:9000", "accept new:9000",
-				"Attempts so far: 1");
+				"the condition of a surviving member");
 		assertThat(this.joiner.joined()).isNull();
 		GroupLocation location = Groups.location(GROUP, 0, 4, List.of(new Standby(3, ADDRESS, PROCESS_ID, 0)), 0, 1, 2);
 		found(1, location);

@@ -256,7 +256,7 @@ public final class GroupSettingsFactory {
 	private void warnOfSize(List<MemberEntry> members) {
 		if (this.settings.fromProperties() && this.properties.members().isEmpty()) {
 			logger.warn("'vr.members' is not set, so this replica forms a group of one, which cannot tolerate any "
-					+ "failure. List the addresses of all members (three are recommended) on every member");
+					+ "failure. To run three or more instances, set 'vr.discovery.dns' or 'vr.members' on each");
 		}
 		else if (members.size() % 2 == 0) {
 			logger.warn("The group has " + members.size()

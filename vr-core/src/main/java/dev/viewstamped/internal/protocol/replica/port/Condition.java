@@ -216,7 +216,7 @@ public sealed interface Condition {
 	/**
 	 * A joining replica is waiting to be accepted as a standby.
 	 */
-	record Joining(String address, Configuration configuration, int attempts) implements Condition {
+	record Joining(String address, Configuration configuration) implements Condition {
 	}
 
 	/**
