@@ -40,11 +40,12 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The following are omitted because they do not affect these worlds: the ports and the
  * settings; when a member was last seen without state (used only in condition messages);
- * when members were last alive and when the replica started (used only for standbys); how
- * long the replica has listened (no replica waits for unknown peers here); when the last
- * Ping was sent (there are no Pings here); the view change counts and records (only
- * reported); the cached header; and the lambda of a state transfer's target (determined
- * by the target's view).
+ * when members were last alive, when the replica started, and what it last acknowledged
+ * and when (used only for standbys); how long the replica has listened (no replica waits
+ * for unknown peers here); when the last Ping was sent (there are no Pings here); the
+ * view change counts and records (only reported); the cached header and session; the
+ * first commit number (used only for local reads); and the lambda of a state transfer's
+ * target (determined by the target's view).
  * <p>
  * Once a replica has state, its bootstrap and recovery state is omitted too, because each
  * happens at most once per incarnation. So is everything related to reconfiguration and
@@ -56,16 +57,18 @@ final class Fingerprint {
 			"Peer.aliveNanos", "Peer.wallClock", "Peer.clockRate", "ReplicaState.viewChanges", "ReplicaState.header",
 			"ReplicaState.nowNanos", "ReplicaState.clocks", "Conditions.startedNanos", "BootstrapConsent.tickedNanos",
 			"BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber", "ViewChange.recorder",
-			"StepDown.lastProgressNanos", "Durability.watch", "FailureDetector.ownObstacle");
+			"StepDown.lastProgressNanos", "Durability.watch", "FailureDetector.ownObstacle",
+			"NormalCase.acknowledgedNanos", "NormalCase.acknowledgedNumber", "InFlightRequests.lastSession",
+			"InFlightRequests.last", "LogApplier.firstCommitNumber");
 
 	/**
-	 * The classes for reconfiguration, forced recovery, upgrades, pings and local
-	 * callers.
+	 * The classes for reconfiguration, forced recovery, upgrades, pings, checkpoints and
+	 * local callers.
 	 */
 	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("Participants", "Epochs", "EpochAnnouncements",
 			"StandbyLifecycle", "LeadershipTransfer", "OperatorRequests", "Reconfiguration", "JoinRequests",
 			"PrimaryLink", "ForcedRecovery", "SuccessorVoter", "Readmission", "ReconfigurationProgress", "Restore",
-			"Upgrade", "UpgradeSuccession");
+			"Upgrade", "UpgradeSuccession", "CheckpointPolicy");
 
 	/** The classes that a replica no longer uses once it has state. */
 	private static final Set<String> WITHOUT_STATE = Set.of("Bootstrap", "CrashRecovery");

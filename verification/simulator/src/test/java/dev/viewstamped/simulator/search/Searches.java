@@ -29,12 +29,12 @@ final class Searches {
 
 	static SearchResult viewChangeWithRestart() {
 		return fromBootstrapped("view change with a restart",
-				Bounds.of(400_000).requests(1, 1).restarts(1).commonClock(0, 1).lastView(1));
+				Bounds.of(1_000_000).requests(1, 1).restarts(1).commonClock(0, 1).lastView(1));
 	}
 
 	static SearchResult viewChangeWithRestartAndIndependentClocks() {
 		return fromBootstrapped("view change with a restart and single clocks",
-				Bounds.of(400_000).requests(1, 1).restarts(1).clocks(0, 2).lastView(1));
+				Bounds.of(1_000_000).requests(1, 1).restarts(1).clocks(0, 2).lastView(1));
 	}
 
 	static SearchResult bootstrap() {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Searches that are small enough to run exhaustively in a regular build.
+ * Searches that are small enough to run exhaustively.
  */
 @Tag("slow")
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
