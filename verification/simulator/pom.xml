@@ -58,7 +58,7 @@
 				<configuration>
 					<!-- These run in the next execution -->
 					<excludes>
-						<exclude>%regex[dev/viewstamped/simulator/(SimulatorTests|search/.*|naive/MutationTests).class]</exclude>
+						<exclude>%regex[dev/viewstamped/simulator/(SimulatorTests|search/.*|naive/MutationTests|recovery/Recovery.*Tests|autopilot/Autopilot.*Tests).class]</exclude>
 					</excludes>
 				</configuration>
 				<executions>
