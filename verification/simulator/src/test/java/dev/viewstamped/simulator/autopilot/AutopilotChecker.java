@@ -111,8 +111,9 @@ final class AutopilotChecker {
 	}
 
 	/**
-	 * Return whether more replicas have ended or are stopping than the group can spare.
-	 * Standbys count, because one may be promoted before its crash is noticed.
+	 * Return whether more replicas have ended, are recovering or are stopping than the
+	 * group can spare. Standbys count, because one may be promoted before its crash is
+	 * noticed.
 	 */
 	boolean hasTooManyFailures() {
 		long failed = Stream
@@ -120,7 +121,7 @@ final class AutopilotChecker {
 					Objects.requireNonNull(this.membership).standbys().stream().map(Standby::memberId))
 			.distinct()
 			.map(this.fleet::withId)
-			.filter((it) -> it == null || it.isStopping())
+			.filter((it) -> it == null || it.isStopping() || !it.replica().hasState())
 			.count();
 		return neededConfigurations().anyMatch((it) -> failed > it.size() - it.majority());
 	}
