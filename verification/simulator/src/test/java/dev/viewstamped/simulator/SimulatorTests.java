@@ -79,8 +79,8 @@ class SimulatorTests {
 	/** Seeds that once failed in a way that the default seeds do not cover. */
 	@ParameterizedTest
 	@Tag("slow")
-	@ValueSource(longs = { 367, 1139, 1389, 1752, 2833, 3964, 4090, 4931, 4935, 9245, 10127, 10394, 11746, 18779, 19442,
-			774430, 15010921, 15018055 })
+	@ValueSource(longs = { 367, 1139, 1389, 1752, 2164, 2833, 3019, 3964, 4090, 4931, 4935, 9245, 10127, 10394, 11746,
+			18779, 19442, 774430, 15010921, 15018055 })
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	@Tag("thorough")
 	void previouslyFailingRunIsSafeAndConverges(long seed) {

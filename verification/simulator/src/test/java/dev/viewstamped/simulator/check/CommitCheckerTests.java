@@ -48,6 +48,19 @@ class CommitCheckerTests {
 		assertFails("S15-RECOVERED-LOG", next, next.append(0, 1).normal(0, 1));
 	}
 
+	/** For example, its release is too old for an entry that it fetched. */
+	@Test
+	void processThatStopsDuringRecoveryDoesNotCountAsRecovered() {
+		commitTwo();
+		this.checker.crashed(this.one.process());
+		FabricatedReplica stopped = replica(1, 2).append(0, 1);
+		observe(stopped, stopped.stopped(1));
+		this.checker.crashed(stopped.process());
+		observe(this.zero, this.zero.normal(0, 2));
+		FabricatedReplica next = replica(1, 3);
+		assertFails("S15-RECOVERED-LOG", next, next.append(0, 1).normal(0, 1));
+	}
+
 	@Test
 	void recoveredMemberMayLackEntriesCommittedInLaterView() {
 		this.one.append(0, 2);

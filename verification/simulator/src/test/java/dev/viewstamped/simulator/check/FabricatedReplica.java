@@ -153,6 +153,10 @@ public final class FabricatedReplica implements ReplicaInternals {
 		return report(Status.RETIRED, Role.NONE, 0, commitNumber);
 	}
 
+	ReplicaReport stopped(long commitNumber) {
+		return report(Status.STOPPED, Role.NONE, 0, commitNumber);
+	}
+
 	private ReplicaReport report(Status status, Role role, long view, long commit) {
 		return new ReplicaReport(GROUP, this.process.memberId(), role, status, view, this.configuration.primary(view),
 				opNumber(), commit, commit, this.configuration, new QuorumReport(this.configuration.size() / 2 + 1, 3),

@@ -160,12 +160,16 @@ final class LogChecker {
 	/**
 	 * Return whether two DoViewChange messages are equivalent. A process that resumes
 	 * from disk may have a lower commit-number and a newer crash vector than its
-	 * predecessor.
+	 * predecessor, and may have forgotten a different number of old epochs.
 	 */
 	private boolean same(DoViewChange before, DoViewChange doViewChange) {
 		return before.equals(doViewChange) || (this.disks.disk(doViewChange.header().from()) != null
-				&& before.history().equals(doViewChange.history())
+				&& sameLog(before.history(), doViewChange.history())
 				&& before.lastNormalView() == doViewChange.lastNormalView());
+	}
+
+	private static boolean sameLog(History one, History other) {
+		return one.opNumber() == other.opNumber() && one.commonWith(other) == one.opNumber();
 	}
 
 	private void acknowledged(@Nullable Incarnation process, View view, PrepareOk ok) {

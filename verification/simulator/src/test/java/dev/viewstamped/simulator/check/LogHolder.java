@@ -75,11 +75,20 @@ final class LogHolder {
 	 */
 	void onCrash() {
 		if (this.incarnation != null && this.inside != null && this.disk == null
-				&& this.incarnation.hadStateOf(this.inside.groupId())) {
+				&& hasRecovered(this.incarnation, this.inside.groupId())) {
 			this.lost = new LostLog(this.inside.groupId(), this.inside.history(), this.agreed);
 		}
 		this.incarnation = null;
 		this.inside = null;
+	}
+
+	/**
+	 * Return whether a process took over from its predecessor. One that stopped
+	 * permanently may have done so in the middle of its recovery.
+	 */
+	private boolean hasRecovered(Incarnation process, UUID groupId) {
+		boolean owesLog = this.lost != null && this.lost.groupId().equals(groupId);
+		return owesLog ? process.hasStateOf(groupId) : process.hadStateOf(groupId);
 	}
 
 	/**
