@@ -46,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @Timeout(240)
+@Tag("thorough")
 class JoinGroupTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

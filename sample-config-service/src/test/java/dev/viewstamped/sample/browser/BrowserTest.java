@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a class whose test methods take a {@link Browser} as a parameter. The class is
- * skipped unless {@code chromium} and {@code chromedriver} are on the {@code PATH}. A
- * test fails if a page has a script error or violates its content security policy.
- * <pre class="code">
+ * Marks a class whose test methods take a {@link Browser} as a parameter. The class runs
+ * with {@code -Dthorough}, and is skipped unless {@code chromium} and
+ * {@code chromedriver} are on the {@code PATH}. A test fails if a page has a script error
+ * or violates its content security policy. <pre class="code">
  * &#064;Test
  * void savesValue(Browser browser) {
  *     browser.open(url);
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("slow")
+@Tag("thorough")
 @ExtendWith(BrowserExtension.class)
 public @interface BrowserTest {
 

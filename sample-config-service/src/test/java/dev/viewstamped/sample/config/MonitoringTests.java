@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,6 +30,7 @@ class MonitoringTests {
 	private Path directory;
 
 	@Test
+	@Tag("thorough")
 	void alertsFireAsTheirTestsExpect() throws Exception {
 		Files.writeString(this.directory.resolve("rules.yaml"), Monitoring.rules().toString());
 		Files.copy(TESTS, this.directory.resolve("tests.yaml"));

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,7 +106,6 @@ class ConsoleTests {
 
 	@Test
 	@Order(2)
-	@Tag("thorough")
 	void survivorShowsFailoverWhilePageOfDeadReplicaSaysSoAndReconnects(Browser browser) {
 		open(browser, 0, "overview", HEALTHY);
 		browser.script("window.loadedOnce = true");
@@ -285,7 +283,6 @@ class ConsoleTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void groupsOfOtherSizesAndStatesAreExplained(Browser browser) {
 		open(browser, 0, "overview", HEALTHY);
 		answer(browser, "/vr/demo", "status = 404");

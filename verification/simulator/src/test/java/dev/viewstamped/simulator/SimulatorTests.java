@@ -98,6 +98,7 @@ class SimulatorTests {
 	@Test
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	@Tag("slow")
+	@Tag("thorough")
 	void sameSeedProducesSameRun() {
 		// Seed 50 has maps
 		for (long seed : new long[] { 3, 4, 5, 50 }) {

@@ -41,6 +41,7 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("slow")
 @Timeout(180)
+@Tag("thorough")
 class BesideDatabaseTests {
 
 	private static final String READINESS = "management.endpoint.health.group.readiness.include";

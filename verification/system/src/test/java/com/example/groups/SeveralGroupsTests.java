@@ -86,6 +86,7 @@ class SeveralGroupsTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void cacheReloadsMoreThanFitsIntoAReply() {
 		List<String> keys = Stream.concat(keysIn(0, 2).stream(), keysIn(1, 35).stream()).toList();
 		keys.forEach((key) -> bean(Notes.class).write(key, 500_000));

@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests of whole applications in a group that manages its own members.
  */
 @Timeout(300)
+@Tag("thorough")
 class AutopilotTests {
 
 	@Test
@@ -80,7 +81,6 @@ class AutopilotTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void replacedDurableMemberSetsItsStateAsideAndJoinsAgain(@TempDir Path directory) throws IOException {
 		try (DiscoveredInstances instances = new DiscoveredInstances("vr.discovery.replace-after=3s",
 				"vr.storage.mode=durable", "vr.storage.directory=" + directory + "/${server.port}")) {
@@ -100,7 +100,6 @@ class AutopilotTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void recoveryOfTwoVotersLosesNothingAndTheGroupGrowsBack() throws IOException {
 		try (DiscoveredInstances instances = new DiscoveredInstances()) {
 			// What a fatal error in a handler does

@@ -163,6 +163,7 @@ class BackupTests {
 
 	@Test
 	@Order(5)
+	@Tag("thorough")
 	void survivorOfALostMajorityGivesAStaleBackupAlsoAfterARestart() throws Exception {
 		int survivor = cluster.backup();
 		put("last", "value");

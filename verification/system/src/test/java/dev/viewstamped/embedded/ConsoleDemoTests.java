@@ -35,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("thorough")
 class ConsoleDemoTests {
 
 	private final Http http = new Http();
@@ -89,7 +90,6 @@ class ConsoleDemoTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void durableMembersCrashUntilOneIsLeftAndKeepTheirPortsAndDirectories(@TempDir Path directory) {
 		try (ConfigurableApplicationContext first = start("--vr.storage.mode=durable",
 				"--vr.storage.directory=" + directory + "/${server.port}", "--management.server.port=0")) {

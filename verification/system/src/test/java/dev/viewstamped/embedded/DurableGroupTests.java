@@ -43,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 @Tag("slow")
 @Timeout(180)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("thorough")
 class DurableGroupTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

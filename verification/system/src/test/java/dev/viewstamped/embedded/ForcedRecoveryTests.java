@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  */
 @Tag("slow")
 @Timeout(180)
+@Tag("thorough")
 class ForcedRecoveryTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -82,7 +83,6 @@ class ForcedRecoveryTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void oneOfSeveralGroupsIsToldToRestore() throws Exception {
 		try (EmbeddedVrCluster cluster = builder().size(1).groups(2).build()) {
 			cluster.start();

@@ -44,6 +44,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 @Timeout(180)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("thorough")
 class FullStateTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

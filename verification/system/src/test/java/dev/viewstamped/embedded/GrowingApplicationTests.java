@@ -63,6 +63,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("thorough")
 class GrowingApplicationTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

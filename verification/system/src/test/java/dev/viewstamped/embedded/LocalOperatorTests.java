@@ -44,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("thorough")
 class LocalOperatorTests {
 
 	/** Has a line break, as a long secret from openssl does. */

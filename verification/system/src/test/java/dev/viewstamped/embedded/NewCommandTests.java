@@ -37,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @Tag("slow")
 @Timeout(120)
+@Tag("thorough")
 class NewCommandTests {
 
 	private static final String NEW = "1.10";

@@ -50,6 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 @Tag("slow")
 @Timeout(180)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("thorough")
 class RepairTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -38,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @Timeout(180)
+@Tag("thorough")
 class RollingReleaseTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

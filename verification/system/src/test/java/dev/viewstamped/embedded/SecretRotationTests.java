@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * between accounts.
  */
 @Tag("slow")
+@Tag("thorough")
 class SecretRotationTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -54,7 +55,6 @@ class SecretRotationTests {
 	private final AtomicLong transfers = new AtomicLong();
 
 	@Test
-	@Tag("thorough")
 	void oneGroupRotatesWithoutAFailedCall() {
 		rotate(1, 3);
 	}
@@ -69,7 +69,6 @@ class SecretRotationTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void twoGroupsRotateWithoutAFailedCall() {
 		rotate(2, 3);
 	}

@@ -30,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the {@code vr.transport.customize-tomcat} property in a running group.
  */
 @Tag("slow")
+@Tag("thorough")
 class TomcatCustomizationTests {
 
 	@Test

@@ -42,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  */
 @EnableKubernetesMockClient(crud = true, https = false)
 @Tag("slow")
+@Tag("thorough")
 class ApiAccessTests {
 
 	private static final String NAMESPACE = "group";

@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Verifies that the overlays in {@code k8s/} meet the application's requirements.
  */
 @Tag("slow")
+@Tag("thorough")
 class OverlaysTests {
 
 	@TempDir

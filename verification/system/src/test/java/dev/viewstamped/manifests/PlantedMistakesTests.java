@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Verifies that the checks detect mistakes injected into a copy of {@code k8s/}.
  */
 @Tag("slow")
+@Tag("thorough")
 class PlantedMistakesTests {
 
 	@TempDir

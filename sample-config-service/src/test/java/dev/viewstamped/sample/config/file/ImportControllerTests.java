@@ -28,6 +28,7 @@ import dev.viewstamped.sample.config.store.EntryId;
 import dev.viewstamped.sample.config.store.FindEntries;
 import dev.viewstamped.sample.config.web.ApiException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -319,6 +320,7 @@ class ImportControllerTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void exportBeyondOneRevisionIsImportedInSeveral() throws Exception {
 		List<String> keys = List.of("c", "b", "a");
 		keys.forEach((key) -> this.http.put("/api/v1/configs/i-large/prod/" + key, key.repeat(400_000)));

@@ -17,7 +17,6 @@ import dev.viewstamped.sample.browser.Browser;
 import dev.viewstamped.sample.browser.BrowserTest;
 import dev.viewstamped.sample.config.Http;
 import dev.viewstamped.sample.config.ServiceTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -118,7 +117,6 @@ class PagesTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void editSurvivesClosedDialogDeadReplicaExpiredSessionAndLostAnswer(Browser browser) {
 		put("survival", Map.of("timeout", "10s"));
 		open(browser, "editor", "configs/survival/prod");
@@ -182,7 +180,6 @@ class PagesTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void directoryIsImportedAndExported(Browser browser, @TempDir Path directory) throws IOException {
 		Path archive = directory.resolve("upload.zip");
 		try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
@@ -205,7 +202,6 @@ class PagesTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void rollbackRestoreAndUndoAreNewRevisions(Browser browser) {
 		long first = put("rollback", Map.of("timeout", "10s"));
 		put("rollback", Map.of("timeout", "20s"));
@@ -324,7 +320,6 @@ class PagesTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void largeSourceIsPagedAndFiltered(Browser browser) {
 		put("large",
 				IntStream.range(0, 250)

@@ -15,6 +15,7 @@ import dev.viewstamped.sample.config.watch.WatchClient.Event;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -151,6 +152,7 @@ class WatchControllerTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void stalledWatcherDelaysNoOtherAndCatchesUp() throws IOException {
 		WatchClient client = watch("", null);
 		try (StalledWatcher stalled = new StalledWatcher("http://localhost:" + this.port)) {

@@ -40,6 +40,7 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  * A schedule for each rule of a group that manages its own members.
  */
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("thorough")
 class AutopilotStoryTests {
 
 	private final Fleet fleet = new Fleet(FleetOptions.DEFAULTS, false);
@@ -458,7 +459,6 @@ class AutopilotStoryTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void aThousandReplacementsLeaveNothingBehind() {
 		churn(1000);
 	}

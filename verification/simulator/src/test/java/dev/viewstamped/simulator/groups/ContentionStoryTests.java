@@ -22,6 +22,7 @@ import dev.viewstamped.simulator.groups.GroupsStory.Hold;
 import dev.viewstamped.simulator.groups.Ledger.Access;
 import dev.viewstamped.simulator.groups.Ledger.Ending;
 import dev.viewstamped.simulator.groups.Ledger.Update;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@link GroupsMutationTests} runs the stories with simpler rules.
  */
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("thorough")
 class ContentionStoryTests {
 
 	private static final String LOCK = "vr.group.lock";

@@ -8,6 +8,7 @@ import dev.viewstamped.QueryResult;
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.simulator.groups.GroupsStory.Hold;
 import dev.viewstamped.simulator.groups.Ledger.Seen;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * story with a simpler rule.
  */
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("thorough")
 class ExpiryStoryTests {
 
 	private static final List<Integer> SINGLE = List.of(1, 1);

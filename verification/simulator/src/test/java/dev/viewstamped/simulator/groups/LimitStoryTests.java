@@ -18,6 +18,7 @@ import dev.viewstamped.simulator.groups.Blobs.ListBlobs;
 import dev.viewstamped.simulator.groups.Blobs.PutBlob;
 import dev.viewstamped.simulator.groups.GroupsStory.Hold;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * and however many calls overlap.
  */
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("thorough")
 class LimitStoryTests {
 
 	private static final List<Integer> SINGLE = List.of(1, 1);

@@ -22,6 +22,7 @@ import dev.viewstamped.simulator.groups.Prices.GetPrice;
 import dev.viewstamped.simulator.groups.Prices.SchedulePrice;
 import dev.viewstamped.simulator.groups.Prices.SetPrice;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * {@link GroupsMutationTests} runs each story with a simpler rule.
  */
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("thorough")
 class ReleaseStoryTests {
 
 	private static final String COMMIT = "vr.group.commit";

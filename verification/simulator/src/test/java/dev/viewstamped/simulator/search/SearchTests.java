@@ -44,6 +44,7 @@ class SearchTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void replayMatchesSearchDuringViewChange() {
 		Search search = new Search("view change", VIEW_CHANGE);
 		search.fromBootstrapped();
@@ -51,6 +52,7 @@ class SearchTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void replayMatchesSearchDuringBootstrap() {
 		Search search = new Search("bootstrap", BOOTSTRAP);
 		search.fromStart();

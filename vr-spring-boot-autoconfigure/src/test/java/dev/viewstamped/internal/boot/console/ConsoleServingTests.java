@@ -32,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("thorough")
 class ConsoleServingTests {
 
 	private final Http http = new Http();

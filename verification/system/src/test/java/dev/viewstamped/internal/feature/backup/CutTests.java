@@ -80,6 +80,7 @@ import static org.assertj.core.api.Assertions.fail;
 @Tag("slow")
 @Timeout(300)
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("thorough")
 class CutTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -47,6 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("thorough")
 class PlannedStopTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -48,6 +48,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @Tag("slow")
 @Timeout(180)
+@Tag("thorough")
 class ReplicatedEventsTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

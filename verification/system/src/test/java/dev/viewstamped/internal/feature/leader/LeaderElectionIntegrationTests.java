@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for leadership transfer among three application instances.
  */
 @Tag("slow")
+@Tag("thorough")
 class LeaderElectionIntegrationTests {
 
 	private static final BlockingQueue<Event> EVENTS = new LinkedBlockingQueue<>();
