@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.discovery.Decision;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
@@ -411,6 +412,29 @@ class AutopilotStoryTests {
 			stop(small);
 			fleet.settle();
 			expect(fleet.member(0).report().statistics().quota().quotaBytes() > 1 << 20, "its quota has left");
+		});
+	}
+
+	/**
+	 * Found by seed 880300 of the main simulator.
+	 */
+	@Test
+	void memberThatLearnsOfAStandbyFromACheckpointAnswersIt() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.load(50);
+			fleet.later(2);
+			int lagging = fleet.member(1).host();
+			fleet.packets()
+				.setFilter((packet) -> (packet.to() == lagging && !(packet.message() instanceof Ping
+						|| packet.message() instanceof Pong || packet.message() instanceof Commit)) ? Verdict.DROP
+								: Verdict.PASS);
+			Instance standby = fleet.startReady();
+			fleet.later(3);
+			fleet.packets().setFilter(null);
+			fleet.later(2);
+			expect(fleet.member(1).replica().peers().contains(standby.memberId()), "it connects to the standby");
+			fleet.member(0).kill();
+			fleet.settle();
 		});
 	}
 

@@ -48,6 +48,9 @@ public final class Participants {
 
 	private @Nullable Membership othersOf;
 
+	/** Whether the network may have yet to be told of the {@link #others()}. */
+	private boolean othersChanged;
+
 	private boolean dropped;
 
 	/** The replicas that the network was last asked to connect to. */
@@ -131,7 +134,8 @@ public final class Participants {
 			this.protocol = required;
 			this.state.network().require(required);
 		}
-		if (this.othersOf != membership()) {
+		others();
+		if (this.othersChanged) {
 			updatePeers();
 		}
 	}
@@ -141,6 +145,7 @@ public final class Participants {
 	 */
 	public void updatePeers() {
 		List<Member> peers = others();
+		this.othersChanged = false;
 		peers.forEach((other) -> this.state.peer(other.memberId()).monitor(this.state.nowNanos()));
 		Set<Integer> replaced = membership().replaced();
 		if (!peers.equals(this.exchanged) || !replaced.equals(this.former)) {
@@ -160,6 +165,7 @@ public final class Participants {
 		if (this.othersOf != membership()) {
 			Membership current = membership();
 			this.othersOf = current;
+			this.othersChanged = true;
 			Map<Integer, Member> byId = new TreeMap<>();
 			addMembers(current, byId);
 			addMembers(this.moving, byId);
