@@ -21,7 +21,7 @@ public final class Layers {
 	public static final List<List<String>> ALL = Stream.of(
 			// vr-core
 			DATA, below("internal.protocol.", "replica", "client discovery"),
-			below("internal.", "thread diagnostics", "storage wire"),
+			below("internal.", "thread diagnostics", "storage wire", "node"),
 			// vr-spring
 			below("internal.", "transport.websocket", "transport.tomcat", "transport", "status", "runtime", "support"),
 			below("internal.", "json.check", "json.mapper", "json.direct", "json", "map.key"),

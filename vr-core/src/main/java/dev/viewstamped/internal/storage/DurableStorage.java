@@ -145,6 +145,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	 * was written by an incompatible version of this library. The replica must not start
 	 * in that case, and no data is lost
 	 */
+	@Override
 	public @Nullable StoredState readAhead() {
 		if (this.worker == null) {
 			StateLoader.Loaded loaded = new StateLoader(this.context, new CheckpointFiles(this.directory),

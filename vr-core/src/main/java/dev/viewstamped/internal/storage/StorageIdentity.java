@@ -42,13 +42,14 @@ public record StorageIdentity(String groupName, int memberId) {
 	}
 
 	/**
-	 * Return whether a directory holds a state, or has held one that is now lost.
+	 * Return the owner of a directory that holds a state, or has held one that is now
+	 * lost.
 	 * @throws StorageException if the directory cannot be read or has an unsupported
 	 * format
 	 */
-	public static boolean hasHeldState(StorageDirectory directory) {
+	public static @Nullable StorageIdentity peekFormer(StorageDirectory directory) {
 		Superblock superblock = read(directory, DirectoryFormat.NEWEST);
-		return superblock != null && superblock.state() != Superblock.State.EMPTY;
+		return (superblock != null && superblock.state() != Superblock.State.EMPTY) ? superblock.identity() : null;
 	}
 
 	/**

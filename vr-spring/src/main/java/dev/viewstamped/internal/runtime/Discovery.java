@@ -15,13 +15,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-import dev.viewstamped.internal.protocol.discovery.Decision;
+import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.protocol.discovery.Discoverer;
 import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Census;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -39,8 +38,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Does the I/O for a replica's {@link Discoverer}. Its thread looks up and probes the
  * addresses, the event loop decides on each round, and the web server's threads answer
- * the probes of others. The monitor of this object guards the discoverer, and is never
- * held during I/O.
+ * the probes of others.
  */
 final class Discovery {
 
@@ -107,31 +105,25 @@ final class Discovery {
 		return this.ownAddress;
 	}
 
+	Discoverer discoverer() {
+		return this.discoverer;
+	}
+
 	/**
 	 * Adopt the address of the member on disk if it still leads here. This needs no
 	 * lookup, so a durable group restarts while DNS is down.
-	 * @return whether this instance can resume as that member
 	 */
-	boolean resumeAs(UUID groupId, Member stored) {
-		if (this.ownAddress.isEmpty() && this.settings.isOwn().test(stored.address())) {
-			this.ownAddress = stored.address();
+	boolean adoptAddress(String stored) {
+		if (this.ownAddress.isEmpty() && this.settings.isOwn().test(stored)) {
+			this.ownAddress = stored;
 		}
-		if (this.ownAddress.equals(stored.address())) {
-			return true;
-		}
-		synchronized (this) {
-			this.discoverer.onMoved(groupId, stored.address());
-		}
-		return false;
+		return this.ownAddress.equals(stored);
 	}
 
 	/**
 	 * Start probing and answering, once the first report shows what the disk holds.
 	 */
-	synchronized void start(boolean hadState) {
-		if (hadState) {
-			this.discoverer.onState();
-		}
+	void start() {
 		this.started = true;
 		this.worker.startRepeating(() -> {
 			this.mailbox.put(round());
@@ -152,8 +144,7 @@ final class Discovery {
 		this.probers.shutdownNow().forEach((probe) -> ((Future<?>) probe).cancel(false));
 	}
 
-	synchronized void onLeft() {
-		this.discoverer.onLeft();
+	void startRoundSoon() {
 		this.worker.unpark();
 	}
 
@@ -162,7 +153,7 @@ final class Discovery {
 				: new Probes.Response(Probes.Response.STARTING);
 	}
 
-	private synchronized ProbeResult answerTo(String caller) {
+	private ProbeResult answerTo(String caller) {
 		if (!caller.isEmpty()) {
 			this.discoverer.onProbedBy(caller);
 		}
@@ -183,8 +174,10 @@ final class Discovery {
 			round = withAllInstances(round, platform);
 		}
 		boolean groupExists = hasState || !round.groups().values().stream().allMatch(GroupSummary::stopped);
-		return new LoopEvent.Discovered(round, this.mayBootstrap && !groupExists
-				&& this.settings.guards().stream().allMatch(BootstrapGuard::mayBootstrap));
+		boolean allowed = this.mayBootstrap && !groupExists
+				&& this.settings.guards().stream().allMatch(BootstrapGuard::mayBootstrap);
+		Round finished = round;
+		return new LoopEvent.Discovered((node) -> decide(node, finished, allowed));
 	}
 
 	/**
@@ -234,7 +227,7 @@ final class Discovery {
 		}
 	}
 
-	private synchronized Set<String> targets(List<String> answer) {
+	private Set<String> targets(List<String> answer) {
 		return this.discoverer.targets(answer, replica());
 	}
 
@@ -260,14 +253,14 @@ final class Discovery {
 	}
 
 	/**
-	 * Decide on a round. Called on the event loop.
+	 * Pass a round to the node. Called on the event loop.
 	 */
-	synchronized @Nullable Decision decide(LoopEvent.Discovered event, long nowNanos) {
+	private void decide(Node node, Round round, boolean allowed) {
 		ReplicaReport replica = replica();
 		if (replica != null && hasState()) {
-			reportOtherGroups(event.round(), replica);
+			reportOtherGroups(round, replica);
 		}
-		return this.discoverer.decide(event.round(), replica, event.mayBootstrap(), nowNanos);
+		node.onRound(round, allowed);
 	}
 
 	private void reportOtherGroups(Round round, ReplicaReport replica) {
@@ -292,7 +285,7 @@ final class Discovery {
 
 	private @Nullable ReplicaReport replica() {
 		ReplicaReport replica = this.reports.get().replica();
-		return (replica != null && replica.memberId() != MemberLookup.NONE) ? replica : null;
+		return (replica != null && replica.memberId() != Node.NO_MEMBER) ? replica : null;
 	}
 
 }

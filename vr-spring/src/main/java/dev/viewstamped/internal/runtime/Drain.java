@@ -1,13 +1,15 @@
 package dev.viewstamped.internal.runtime;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-import dev.viewstamped.internal.runtime.DrainRule.Kind;
-import dev.viewstamped.internal.runtime.DrainRule.Step;
+import dev.viewstamped.internal.node.DrainRule;
+import dev.viewstamped.internal.node.DrainRule.Kind;
+import dev.viewstamped.internal.node.DrainRule.Step;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.NodeWatch;
 import dev.viewstamped.internal.thread.NonBlockingLog;
@@ -63,7 +65,8 @@ final class Drain {
 		String announced = "";
 		for (;;) {
 			long now = this.nanoTime.getAsLong();
-			Step step = this.rule.next(this.reports.get());
+			NodeReport report = this.reports.get();
+			Step step = this.rule.next(Objects.requireNonNull(report.replica()), report::isConnected);
 			if (step.kind() == Kind.DONE) {
 				logger.info(name() + " is stopping after draining for "
 						+ TimeUnit.NANOSECONDS.toMillis(now - startNanos) + " ms: " + step.reason());

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
+import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.protocol.client.ClientSession;
-import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Message;
@@ -194,20 +194,26 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * Notification that the storage has failed.
-	 *
-	 * @param message a description of the failure and its remedy
+	 * An event for the node, whether or not it runs a replica.
 	 */
-	record StorageFailed(String message) implements LoopEvent {
+	@FunctionalInterface
+	non-sealed interface ForNode extends LoopEvent {
+
+		void handle(Node node);
 
 	}
 
 	/**
-	 * Notification that a newer process has taken over this member ID.
+	 * Notification that the storage has failed.
 	 *
-	 * @param reason a description of what was detected
+	 * @param message a description of the failure and its remedy
 	 */
-	record Superseded(String reason) implements LoopEvent {
+	record StorageFailed(String message) implements ForNode {
+
+		@Override
+		public void handle(Node node) {
+			node.stop(new Condition.DiskFailed(this.message, null));
+		}
 
 	}
 
@@ -254,19 +260,16 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * An operator's request that a stopped replica discard its state and recover.
-	 */
-	record Repair() implements LoopEvent {
-
-	}
-
-	/**
-	 * A finished round of discovery.
+	 * A finished round of discovery. A pause of the loop makes it outdated.
 	 *
-	 * @param round what it has found
-	 * @param mayBootstrap whether the settings and the guards allow a new group
+	 * @param task passes the round to the node
 	 */
-	record Discovered(Round round, boolean mayBootstrap) implements LoopEvent {
+	record Discovered(Consumer<Node> task) implements ForNode {
+
+		@Override
+		public void handle(Node node) {
+			this.task.accept(node);
+		}
 
 		@Override
 		public boolean survivesGap() {
@@ -281,14 +284,6 @@ sealed interface LoopEvent {
 	 * @param task the task
 	 */
 	record Task(Runnable task) implements LoopEvent {
-	}
-
-	/**
-	 * A request that the replica stop for good.
-	 *
-	 * @param condition the reason
-	 */
-	record Stop(Condition condition) implements LoopEvent {
 	}
 
 	/**
@@ -342,18 +337,6 @@ sealed interface LoopEvent {
 		 */
 		@Override
 		void reject(String reason);
-
-	}
-
-	/**
-	 * The application is about to stop. This also holds for later incarnations.
-	 */
-	record Stopping() implements ForReplica {
-
-		@Override
-		public void handle(Replica replica) {
-			replica.stopping();
-		}
 
 	}
 

@@ -8,9 +8,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.transport.Backlog;
 import dev.viewstamped.internal.transport.ClientTransportListener;
 import dev.viewstamped.internal.transport.SocketSelector;
@@ -103,7 +105,7 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 
 	@Override
 	public void onSuperseded(String why) {
-		put(new LoopEvent.Superseded(why));
+		put((LoopEvent.ForNode) (node) -> node.stop(new Condition.ConnectionRefused(Code.SUPERSEDED, why)));
 	}
 
 	@Override

@@ -1,10 +1,12 @@
 package dev.viewstamped.internal.runtime;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -41,7 +43,7 @@ final class NodePublisher {
 
 	private final ReplicaTransport transport;
 
-	private final NodeStorage storage;
+	private final ReplicaDisk storage;
 
 	private final Time time;
 
@@ -71,7 +73,7 @@ final class NodePublisher {
 	 * @param initial the replica's report before it has started
 	 * @param publisher the consumer of the reports
 	 */
-	NodePublisher(String group, ReplicaTransport transport, NodeStorage storage, Time time, long viewChangeTimeoutNanos,
+	NodePublisher(String group, ReplicaTransport transport, ReplicaDisk storage, Time time, long viewChangeTimeoutNanos,
 			OperatorCommands commands, ReplicaReport initial, Consumer<NodeReport> publisher) {
 		this.group = group;
 		this.transport = transport;
@@ -125,6 +127,13 @@ final class NodePublisher {
 	}
 
 	/**
+	 * Publish the status of the replica, with the addresses that are currently in use.
+	 */
+	void publish(ReplicaReport report, String ownAddress) {
+		publish(withAddresses(report, ownAddress, this.transport.connections()));
+	}
+
+	/**
 	 * Publish the status of the replica.
 	 * @param report the replica's report
 	 */
@@ -165,6 +174,30 @@ final class NodePublisher {
 		this.healthy = diagnosis == null && node.isAvailable();
 		this.publisher.accept(node);
 		this.watch.accept(node, now);
+	}
+
+	/**
+	 * Return a copy of a report with the addresses that are currently in use.
+	 * @param report the original report
+	 * @param ownAddress the replica's own address
+	 * @param connections the replica's connections
+	 */
+	private static ReplicaReport withAddresses(ReplicaReport report, String ownAddress,
+			List<ConnectionReport> connections) {
+		List<Member> members = new ArrayList<>();
+		for (Member member : report.configuration().members()) {
+			String address = member.address();
+			if (member.memberId() == report.memberId()) {
+				address = ownAddress;
+			}
+			for (ConnectionReport connection : connections) {
+				if (connection.memberId() == member.memberId() && !connection.address().isEmpty()) {
+					address = connection.address();
+				}
+			}
+			members.add(new Member(member.memberId(), address));
+		}
+		return report.withConfiguration(report.configuration().withMembers(members));
 	}
 
 }

@@ -3,41 +3,44 @@ package dev.viewstamped.internal.runtime;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
-import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeHost;
+import dev.viewstamped.internal.node.ReplicaReports;
+import dev.viewstamped.internal.node.Transition;
+import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
-import dev.viewstamped.internal.protocol.client.Joiner;
-import dev.viewstamped.internal.protocol.discovery.Decision;
-import dev.viewstamped.internal.protocol.model.Configuration;
-import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
-import dev.viewstamped.internal.protocol.replica.port.StoredState;
-import dev.viewstamped.internal.protocol.replica.port.Successor;
-import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
-import dev.viewstamped.internal.status.ReplicaReports;
-import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.status.Diagnosis;
+import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.ClientTransport;
-import dev.viewstamped.internal.transport.ReplicaTransport;
+import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Event handler that passes events to the replica's current incarnation, which is either
- * in the group or joining it, and starts the next incarnation when the current one ends.
- * The first incarnation resumes from any state that an earlier process left behind. Later
- * ones obtain all state from the other members.
+ * The host of a {@link Node} in production. It passes the events of the loop to the node
+ * and its replica, carries out the node's decisions on real connections and threads, and
+ * publishes its reports.
  */
-final class ReplicaLoop implements EventLoop.Handler {
+final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 
-	private final Context context;
+	private static final Log logger = NonBlockingLog.of(ReplicaRuntime.class);
+
+	private final LoopContext context;
+
+	private final NodePublisher publisher;
 
 	private final ClientOptions clientOptions;
 
@@ -47,176 +50,157 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	private final Supplier<String> address;
 
-	private final @Nullable Function<List<String>, ClientTransport> joinTransport;
+	private final Function<List<String>, ClientTransport> joinTransport;
 
 	private final @Nullable Discovery discovery;
 
-	private ReplicaOptions options;
+	private final Node node;
 
-	private int memberId;
+	/** The latest incarnation, which may have ended. */
+	private @Nullable RunningReplica running;
 
-	private boolean used;
+	private @Nullable ClientTransport joining;
 
-	private boolean stopping;
-
-	private EventLoop.@Nullable Handler current;
-
-	private @Nullable Supplier<EventLoop.Handler> next = this::firstIncarnation;
+	/** Whether the listener of ticks needs the next one soon. */
+	private boolean needsTicks;
 
 	/**
 	 * Create a handler for a loop that has not been started.
-	 * @param context the resources that the incarnations share
-	 * @param memberId the configured member ID, or {@link MemberLookup#NONE} if this
-	 * process must locate its group first
-	 * @param options the replica options
+	 * @param node creates the node for this host
 	 * @param clientOptions the options of the client in the same process
 	 * @param stateMachine the service
-	 * @param threads completes the calls of this application
+	 * @param completions completes the calls of this application
 	 * @param address supplies the address at which peers connect to this process
-	 * @param joinTransport creates the transport used to locate the group from any
-	 * discovered addresses, or {@code null} if this process never asks to join on its own
+	 * @param joinTransport creates the connections to any discovered addresses and the
+	 * configured ones
 	 * @param discovery finds the group, or {@code null} if its addresses are configured
 	 */
-	ReplicaLoop(Context context, int memberId, ReplicaOptions options, ClientOptions clientOptions,
+	ReplicaLoop(LoopContext context, Function<NodeHost, Node> node, ClientOptions clientOptions,
 			StateMachine stateMachine, CompletionThreads completions, Supplier<String> address,
-			@Nullable Function<List<String>, ClientTransport> joinTransport, @Nullable Discovery discovery) {
-		this.discovery = discovery;
+			Function<List<String>, ClientTransport> joinTransport, @Nullable Discovery discovery) {
 		this.context = context;
-		this.memberId = memberId;
-		this.options = options;
+		this.publisher = context.publisher();
 		this.clientOptions = clientOptions;
 		this.stateMachine = stateMachine;
-
 		this.completions = completions;
 		this.address = address;
 		this.joinTransport = joinTransport;
+		this.discovery = discovery;
+		this.node = node.apply(this);
 	}
 
 	@Override
 	public void start() {
-		boolean hadState = this.discovery != null && this.context.storage().hasHeldState();
-		startNext();
+		this.node.start();
+		proceed();
 		if (this.discovery != null) {
-			this.discovery.start(hadState);
+			this.discovery.start();
 		}
-	}
-
-	private EventLoop.Handler current() {
-		return Objects.requireNonNull(this.current, "The event loop has not started");
-	}
-
-	/**
-	 * Start the next incarnation if the current one has ended. This must happen before
-	 * the next event is dequeued, so that events for the old incarnation can be dropped
-	 * from the mailbox.
-	 * @return whether a new incarnation was started
-	 */
-	private boolean startNext() {
-		boolean started = false;
-		while (this.next != null) {
-			Supplier<EventLoop.Handler> create = this.next;
-			this.next = null;
-			this.current = create.get();
-			this.current.start();
-			if (this.stopping) {
-				this.current.handle(new LoopEvent.Stopping());
-			}
-			started = true;
-		}
-		return started;
 	}
 
 	@Override
 	public void handle(LoopEvent event) {
-		this.stopping |= event instanceof LoopEvent.Stopping;
-		if (event instanceof LoopEvent.Discovered discovered) {
-			// Publishes any change of status, so that the decision is about the present
-			tick();
-			follow(Objects.requireNonNull(this.discovery).decide(discovered, this.context.time().monotonicNanos()));
+		Replica replica = this.node.replica();
+		if (event instanceof LoopEvent.ForReplica forReplica && replica != null) {
+			forReplica.handle(replica);
+		}
+		else if (event instanceof LoopEvent.Call call && isRunning()) {
+			running().sessions().dispatch(call);
+		}
+		else if (event instanceof LoopEvent.Task task && isRunning()) {
+			task.task().run();
+		}
+		else if (event instanceof LoopEvent.ForNode forNode) {
+			forNode.handle(this.node);
+		}
+		else if (event instanceof LoopEvent.FromMember member) {
+			this.node.onReply(member.target(), member.message());
 		}
 		else {
-			current().handle(event);
+			event.reject(whyUnavailable());
 		}
-		startNext();
+		proceed();
 	}
 
-	private void follow(@Nullable Decision decision) {
-		if (decision instanceof Decision.Yield it) {
-			((RunningReplica) current()).yieldTo(it.condition());
-		}
-		else if (decision instanceof Decision.Wait it) {
-			leaveFor("it finds no group", () -> waiting(it.condition()));
-		}
-		else if (decision instanceof Decision.Join it) {
-			leaveFor("the group at " + it.seeds() + " does not list it", () -> joining(newProcessId(), it.seeds()));
-		}
-		else if (decision instanceof Decision.Form it) {
-			leaveFor("the founders have changed", () -> founder(it));
-		}
-	}
-
-	private void leaveFor(String reason, Supplier<EventLoop.Handler> create) {
-		Supplier<EventLoop.Handler> withoutIdentity = () -> {
-			dropIdentity();
-			return create.get();
+	private String whyUnavailable() {
+		return switch (this.node.state()) {
+			case DISCOVERING -> "This instance has not found group '" + this.publisher.group() + "' yet";
+			case JOINING -> "This replica has not joined group '" + this.publisher.group() + "' yet. "
+					+ new Diagnosis(Objects.requireNonNull(this.node.report().condition())).describe(false).message();
+			default -> "This instance has stopped";
 		};
-		if (current() instanceof RunningReplica running) {
-			running.endIncarnation(reason, () -> replaceWith(withoutIdentity));
+	}
+
+	private void proceed() {
+		if (this.node.replica() != null) {
+			running().deliver();
 		}
-		else {
-			current().onStop(this.context.mailbox(), null);
-			this.next = create;
-		}
-	}
-
-	private EventLoop.Handler waiting(Condition.Discovering condition) {
-		dropIdentity();
-		return new WaitingInstance(this.context.publisher(),
-				ReplicaReports.notJoined(this.address.get(), condition, this.options));
-	}
-
-	private EventLoop.Handler founder(Decision.Form form) {
-		this.context.storage().openEmpty(form.memberId());
-		return among(form.founders(), form.memberId(), newProcessId(), true);
-	}
-
-	private EventLoop.Handler among(Configuration members, int id, UUID processId, boolean founder) {
-		assumeMemberId(id, processId);
-		this.context.transport()
-			.setPeers(members.members().stream().filter((member) -> member.memberId() != id).toList());
-		return replica(this.options.among(members, id, processId, founder));
+		this.node.proceed();
 	}
 
 	@Override
 	public void tick() {
-		current().tick();
-		startNext();
+		this.node.tick();
+		if (isRunning()) {
+			running().sessions().tick();
+			this.needsTicks = this.context.tickListener().getAsBoolean();
+		}
+		proceed();
+		Replica replica = this.node.replica();
+		if (this.publisher.isDue() || (replica != null && replica.differsFrom(this.publisher.last()))) {
+			publish();
+		}
 		this.completions.tick();
 	}
 
 	@Override
 	public long idleNanos() {
-		return this.completions.isIdle() ? current().idleNanos() : 0;
+		if (!this.completions.isIdle()) {
+			return 0;
+		}
+		if (this.node.state() == Node.State.DISCOVERING) {
+			return Discovery.SEARCH_INTERVAL.toNanos();
+		}
+		return (isRunning() && !this.needsTicks && this.publisher.isHealthy()) ? running().idleNanos() : 0;
 	}
 
 	@Override
 	public boolean flush() {
-		boolean more = current().flush();
+		Replica replica = this.node.replica();
+		boolean more = replica != null && replica.flush();
+		proceed();
+		this.context.transport().flush();
+		if (this.joining != null) {
+			this.joining.flush();
+		}
 		this.completions.flush();
-		return startNext() || more;
+		return more || replica != this.node.replica() || (replica != null && running().hasUndelivered());
 	}
 
 	@Override
 	public void onGap(Mailbox mailbox, long nanos) {
-		current().onGap(mailbox, nanos);
-		startNext();
+		if (this.node.state() != Node.State.DISCOVERING) {
+			logger.warn(this.publisher.name() + " was paused for about " + TimeUnit.NANOSECONDS.toMillis(nanos)
+					+ " ms and is reopening its connections. If this happens repeatedly, check for long garbage "
+					+ "collections, slow handlers or a stalling machine");
+		}
+		if (this.joining != null) {
+			this.joining.reset();
+		}
+		resetConnections();
+		Replica replica = this.node.replica();
+		if (replica != null) {
+			replica.onGap();
+		}
+		proceed();
+		publish();
 	}
 
 	@Override
 	public void onStop(Mailbox mailbox, @Nullable Throwable failure) {
 		try {
 			if (failure != null) {
-				this.context.publisher().publishStopped(ReplicaReports.failure(failure));
+				this.publisher.publishStopped(ReplicaReports.failure(failure));
 			}
 		}
 		finally {
@@ -227,9 +211,15 @@ final class ReplicaLoop implements EventLoop.Handler {
 
 	private void close(Mailbox mailbox, @Nullable Throwable failure) {
 		try {
-			if (this.current != null) {
-				this.current.onStop(mailbox, failure);
+			Replica replica = this.node.replica();
+			if (replica != null) {
+				if (failure != null) {
+					replica.stop(ReplicaReports.failure(failure));
+				}
+				this.context.disk().onLoopStopped(() -> replica.captureState(0));
+				closeReplica();
 			}
+			disconnect();
 		}
 		finally {
 			mailbox.drain((event) -> event.reject("This instance has stopped"));
@@ -241,179 +231,103 @@ final class ReplicaLoop implements EventLoop.Handler {
 		}
 	}
 
-	private EventLoop.Handler firstIncarnation() {
-		if (this.memberId != MemberLookup.NONE) {
-			return replica(this.options);
+	private boolean isRunning() {
+		return this.node.state() == Node.State.RUNNING;
+	}
+
+	private RunningReplica running() {
+		return Objects.requireNonNull(this.running);
+	}
+
+	private void publish() {
+		if (this.joining != null) {
+			this.publisher.publish(this.node.report(), this.joining);
 		}
-		NodeStorage storage = this.context.storage();
-		int stored = storage.storedMember();
-		if (stored != MemberLookup.NONE) {
-			StoredState state = storage.readAhead();
-			if (state != null && canResume(state.persistentState(), stored)) {
-				return among(state.persistentState().configuration(), stored, this.options.processId(), false);
-			}
-			storage.closeCurrent();
-		}
-		return locating(this.options.processId());
-	}
-
-	private boolean canResume(PersistentState state, int stored) {
-		Member member = state.configuration().member(stored);
-		return member != null && (this.discovery == null || this.discovery.resumeAs(state.groupId(), member));
-	}
-
-	private EventLoop.Handler locating(UUID processId) {
-		if (this.discovery == null) {
-			return joining(processId, List.of());
-		}
-		this.discovery.onLeft();
-		return waiting(Condition.Discovering.STARTED);
-	}
-
-	/**
-	 * Return whether this process requests to join the group when it is not part of it.
-	 */
-	boolean mayJoin() {
-		return this.joinTransport != null;
-	}
-
-	/**
-	 * Replace the current incarnation with one that requests to join the group.
-	 */
-	void rejoin() {
-		replaceWith(() -> locating(newProcessId()));
-	}
-
-	/**
-	 * Replace the current incarnation with one at the group's new location.
-	 * @param location the group's current location
-	 * @param newMemberId the replica's ID there, as a member or standby
-	 */
-	void moveTo(GroupLocation location, int newMemberId) {
-		replaceWith(() -> inGroup(location, newMemberId, newProcessId()));
-	}
-
-	/**
-	 * Replace the current incarnation with a standby of the same ID in its group's
-	 * successor.
-	 */
-	void returnTo(GroupLocation successor) {
-		moveTo(successor, this.memberId);
-	}
-
-	/**
-	 * Replace the current incarnation with the founder of its group's successor. The
-	 * storage stays as it is, because it has the only durable copy until the founder has
-	 * written its own.
-	 */
-	void found(Successor successor) {
-		this.next = () -> {
-			this.context.publisher().newIncarnation();
-			RunningReplica founder = replica(this.options.inGroup(successor.location(), this.memberId, newProcessId()));
-			founder.found(successor);
-			return founder;
-		};
-	}
-
-	/**
-	 * Replace the current incarnation with one that has the same member ID and no state.
-	 * To the other members, it looks like a restarted process. It never takes part in a
-	 * bootstrap, since the group already exists.
-	 */
-	void startOver() {
-		if (this.discovery != null) {
-			// Its group may have yielded to another
-			rejoin();
-			return;
-		}
-		replaceWith(() -> {
-			this.context.storage().open(this.memberId);
-			this.context.publisher().newIncarnation();
-			return replica(this.options.forNextIncarnation(newProcessId()));
-		});
-	}
-
-	private void replaceWith(Supplier<EventLoop.Handler> create) {
-		this.next = () -> {
-			if (this.options.autopilot() != null) {
-				this.context.storage().setAside();
-			}
-			// Durably discard the old incarnation's state, and the messages sent to it
-			this.context.storage().discard();
-			this.context.transport().reset();
-			this.context.mailbox().dropOutdated();
-			return create.get();
-		};
-	}
-
-	private EventLoop.Handler joining(UUID processId, List<String> discovered) {
-		ClientTransport transport = Objects
-			.requireNonNull(this.joinTransport, "This instance is not configured to join a group")
-			.apply(discovered);
-
-		String own = this.address.get();
-		Joiner joiner = new Joiner(transport, this.context.time(), this.context.random(), own, processId);
-		return new JoiningMember(this.context.publisher(), transport, joiner, own, this.options,
-				(joined) -> this.next = () -> inGroup(joined.location(), joined.memberId(), processId),
-				this.context.threads());
-	}
-
-	private EventLoop.Handler inGroup(GroupLocation location, int newMemberId, UUID processId) {
-		if (this.options.autopilot() != null && this.context.storage().storedMember() != newMemberId) {
-			this.context.storage().setAside();
-		}
-		this.context.storage().openIn(location, newMemberId);
-		assumeMemberId(newMemberId, processId);
-		this.context.transport().setPeers(MemberLookup.others(location.membership(), newMemberId));
-		this.context.publisher().newIncarnation();
-		return replica(this.options.inGroup(location, newMemberId, processId));
-	}
-
-	/**
-	 * Forget the member ID and the peers, because the next group may use the same IDs.
-	 */
-	private void dropIdentity() {
-		assumeMemberId(MemberLookup.NONE, newProcessId());
-		this.context.transport().setPeers(List.of());
-	}
-
-	private void assumeMemberId(int newMemberId, UUID processId) {
-		if (this.memberId != newMemberId) {
-			this.memberId = newMemberId;
-			this.context.transport().assumeIdentity(newMemberId, this.address.get(), processId);
+		else {
+			this.publisher.publish(this.node.report(), address());
 		}
 	}
 
-	private RunningReplica replica(ReplicaOptions newOptions) {
-		if (this.used) {
+	@Override
+	public String address() {
+		return this.address.get();
+	}
+
+	@Override
+	public boolean adoptAddress(String stored) {
+		return Objects.requireNonNull(this.discovery).adoptAddress(stored);
+	}
+
+	@Override
+	public void assumeIdentity(int memberId, UUID processId) {
+		this.context.transport().assumeIdentity(memberId, address(), processId);
+	}
+
+	@Override
+	public void setPeers(List<Member> peers) {
+		this.context.transport().setPeers(peers);
+	}
+
+	@Override
+	public void resetConnections() {
+		this.context.transport().reset();
+		this.context.mailbox().dropOutdated();
+	}
+
+	@Override
+	public ClientNetwork connect(List<String> discovered) {
+		ClientTransport transport = this.joinTransport.apply(discovered);
+		this.joining = transport;
+		transport.start();
+		return transport;
+	}
+
+	@Override
+	public void disconnect() {
+		if (this.joining != null) {
+			// Closing may wait for the peers
+			this.context.threads().newThread("join-closer", this.joining::close).start();
+			this.joining = null;
+		}
+	}
+
+	@Override
+	public Replica openReplica(ReplicaOptions options, Storage storage) {
+		if (this.running != null) {
 			this.stateMachine.restore(0, Snapshot.EMPTY);
 		}
-		this.used = true;
-		this.options = newOptions;
-		return new RunningReplica(this.context, this, newOptions, this.clientOptions, this.stateMachine,
-				this.address.get());
+		this.publisher.newIncarnation();
+		this.running = new RunningReplica(this.context, options, this.clientOptions, this.stateMachine, storage);
+		return this.running.replica();
 	}
 
-	private UUID newProcessId() {
-		return new UUID(this.context.random().nextLong(), this.context.random().nextLong());
+	@Override
+	public void closeReplica() {
+		running().close();
 	}
 
-	/**
-	 * The resources that successive incarnations of a replica share.
-	 *
-	 * @param transport the replica's connections
-	 * @param mailbox the loop's queue
-	 * @param storage the replica's persistent state
-	 * @param publisher publishes the replica's status
-	 * @param time the clocks
-	 * @param random the source of identities
-	 * @param stopRequest stops the loop
-	 * @param tickListener called at each tick of a running replica, and returns whether
-	 * it needs the next one soon
-	 * @param threads creates the threads
-	 */
-	record Context(ReplicaTransport transport, Mailbox mailbox, NodeStorage storage, NodePublisher publisher, Time time,
-			RandomGenerator random, Runnable stopRequest, BooleanSupplier tickListener, GroupThreads threads) {
+	@Override
+	public void onLeaving(Transition transition) {
+		ReplicaReport last = this.publisher.last();
+		if (transition == Transition.REPAIRED) {
+			logger.warn(this.publisher.name() + " is being repaired: it discards its state up to op "
+					+ last.appliedNumber() + " and recovers from the other members");
+			return;
+		}
+		logger.info(this.publisher.name() + " is starting a new incarnation because " + transition.reason());
+		this.publisher.publish(last.outOfGroup(Status.RECOVERING, last.quorum().reachable(),
+				new Condition.Recovering(Phase.NEW_INCARNATION)));
+	}
+
+	@Override
+	public void onEntered(Node.State state) {
+		publish();
+		if (state == Node.State.STOPPED) {
+			this.context.stopRequest().run();
+		}
+		else if (state == Node.State.DISCOVERING && this.discovery != null) {
+			this.discovery.startRoundSoon();
+		}
 	}
 
 }

@@ -14,6 +14,10 @@ import java.util.random.RandomGenerator;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.internal.node.DrainRule;
+import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeStorage;
+import dev.viewstamped.internal.node.ReplicaReports;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
@@ -31,7 +35,6 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.status.Diagnosis;
 import dev.viewstamped.internal.status.NodeReport;
-import dev.viewstamped.internal.status.ReplicaReports;
 import dev.viewstamped.internal.status.StatusPublisher;
 import dev.viewstamped.internal.status.Timeline;
 import dev.viewstamped.internal.status.TimelineEvent;
@@ -56,6 +59,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	private final ReplicaTransport transport;
 
 	private final Mailbox mailbox;
+
+	private final ReplicaDisk disk;
 
 	private final NodeStorage storage;
 
@@ -130,10 +135,12 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		CompletionThreads completions = new CompletionThreads(threads, this.mailbox::wakeIfNotEmpty,
 				time::monotonicNanos);
 		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
-		if (memberId == TransportSettings.NO_MEMBER && join == null && discoverySettings == null) {
+		boolean mayJoin = join != null || discoverySettings != null;
+		if (memberId == TransportSettings.NO_MEMBER && !mayJoin) {
 			throw new IllegalArgumentException("A replica without a member ID requires settings for joining a group");
 		}
-		this.storage = new NodeStorage(storageSettings, memberId, events, threads);
+		this.disk = new ReplicaDisk(storageSettings, events, threads);
+		this.storage = this.disk.storageOf(memberId);
 		// The transport schedules a task, so nothing that can fail may follow it
 		this.transport = new ReplicaTransport(transportSettings, addresses, events, events.selector(), random,
 				time::monotonicNanos, threads);
@@ -141,23 +148,23 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 				: ReplicaReports.notJoined(address(options), ReplicaReports.NOT_STARTED, options);
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), initial, initial.primary(),
 				new Diagnosis(ReplicaReports.NOT_STARTED), List.of(), new TransportCounters(0, 0, 0, 0),
-				this.storage.report()), (task) -> threads.newThread("status", task).start());
-		this.publisher = new NodePublisher(transportSettings.group(), this.transport, this.storage, time,
+				this.disk.report()), (task) -> threads.newThread("status", task).start());
+		this.publisher = new NodePublisher(transportSettings.group(), this.transport, this.disk, time,
 				options.timing().viewChangeTimeoutNanos(), options.advice().commands(), initial, this::publish);
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 
-		ReplicaLoop.Context context = new ReplicaLoop.Context(this.transport, events, this.storage, this.publisher,
-				loopTime, random, this::requestStop, () -> this.tickListener.getAsBoolean(), threads);
+		LoopContext context = new LoopContext(this.transport, events, this.disk, this.publisher, loopTime, random,
+				this::requestStop, () -> this.tickListener.getAsBoolean(), threads);
 		this.discovery = (discoverySettings != null) ? new Discovery(discoverySettings, options,
 				this.transport.probes(), this.status::report, events, this.timeline, threads) : null;
 		MemberAddresses seeds = (join != null) ? join.seeds() : addresses;
-		ReplicaLoop handler = new ReplicaLoop(context, memberId,
-				(this.discovery != null) ? this.discovery.withCensus(options) : options, clientOptions, stateMachine,
-				completions, (this.discovery != null) ? this.discovery::ownAddress : address,
-				(join != null || this.discovery != null)
-						? (found) -> joinTransport(transportSettings, seeds.plus(found), events, random, time, threads)
-						: null,
-				this.discovery);
+		Discovery found = this.discovery;
+		ReplicaLoop handler = new ReplicaLoop(context,
+				(host) -> new Node((found != null) ? found.withCensus(options) : options, memberId, mayJoin,
+						(found != null) ? found.discoverer() : null, this.storage, host, loopTime, random),
+				clientOptions, stateMachine, completions, (found != null) ? found::ownAddress : address,
+				(discovered) -> joinTransport(transportSettings, seeds.plus(discovered), events, random, time, threads),
+				found);
 		this.loop = new EventLoop("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
 				threads);
 		this.calls = new LoopClient(this.loop, completions, loopTime, events::onCall);
@@ -208,7 +215,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		if (replica == null || !ReplicaReports.isRepairable(replica) || !this.loop.isRunning()) {
 			return new RepairResult(false, refusal(report()));
 		}
-		this.mailbox.put(new LoopEvent.Repair());
+		this.mailbox.put((LoopEvent.ForNode) Node::repair);
 		return new RepairResult(true, "Member " + replica.memberId() + " is discarding its state up to op "
 				+ replica.appliedNumber() + " and will recover from the other members");
 	}
@@ -273,7 +280,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 * @param condition the reason, which the replica reports from then on
 	 */
 	public void fail(Condition condition) {
-		this.mailbox.put(new LoopEvent.Stop(condition));
+		this.mailbox.put((LoopEvent.ForNode) (node) -> node.stop(condition));
 	}
 
 	/**
@@ -297,10 +304,10 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 			throw new IllegalStateException("A stopped replica cannot be restarted because its connections and "
 					+ "storage are closed. Close this application context and start a new one");
 		}
-		if (this.storage.report() != null) {
+		if (this.disk.report() != null) {
 			this.publisher.publish(this.publisher.last().withCondition(new Condition.Recovering(Phase.READING_DISK)));
 			// Not on the loop, so that an error fails the start of the application
-			this.storage.readAhead();
+			this.storage.current().readAhead();
 		}
 		this.started = true;
 		this.transport.start();
@@ -324,8 +331,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		if (!isRunning() || timeout.isZero() || timeout.isNegative()) {
 			return true;
 		}
-		this.mailbox.put(new LoopEvent.Stopping());
-		DrainRule rule = new DrainRule(this.viewChangeTimeoutNanos, departure);
+		this.mailbox.put((LoopEvent.ForNode) Node::stopping);
+		DrainRule rule = new DrainRule(this.viewChangeTimeoutNanos, departure::isExpected);
 		Drain drain = new Drain(this::report, this::transferLeadership, rule, this.loop::isRunning, this.nanoTime);
 		return drain.await(timeout);
 	}
@@ -338,7 +345,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	public void transferLeadership() {
 		if (!this.managesMembers) {
 			// Otherwise a fault would shrink the group, although no exit may follow
-			this.mailbox.put(new LoopEvent.Stopping());
+			this.mailbox.put((LoopEvent.ForNode) Node::stopping);
 		}
 		this.mailbox.put((LoopEvent.ForReplica) Replica::transferLeadership);
 	}
@@ -360,9 +367,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		}
 		ReplicaReport replica = report().replica();
 		if (stopped && replica != null && replica.status() != Status.STOPPED) {
-			this.storage.finish(timeout);
+			this.disk.finish(timeout);
 		}
-		this.storage.close();
+		this.disk.unlock();
 		this.status.stop(timeout);
 	}
 
@@ -378,7 +385,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.loop.requestStop();
 		interruptHandler.run();
 		this.loop.stop(timeout);
-		this.storage.close();
+		this.disk.unlock();
 		this.status.stop(Duration.ZERO);
 	}
 

@@ -54,8 +54,15 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	 * @return {@code true} if the member is reachable, although it may be recovering
 	 */
 	public boolean reaches(PeerReport peer) {
-		return peer.status() != null && this.connections.stream()
-			.anyMatch((connection) -> connection.memberId() == peer.memberId() && connection.connected());
+		return peer.status() != null && isConnected(peer.memberId());
+	}
+
+	/**
+	 * Return whether messages can be sent to a member.
+	 */
+	public boolean isConnected(int memberId) {
+		return this.connections.stream()
+			.anyMatch((connection) -> connection.memberId() == memberId && connection.connected());
 	}
 
 	/**

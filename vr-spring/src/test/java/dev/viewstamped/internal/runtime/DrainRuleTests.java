@@ -7,6 +7,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.internal.node.DrainRule;
+import dev.viewstamped.internal.node.DrainRule.Kind;
+import dev.viewstamped.internal.node.DrainRule.Step;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
@@ -24,8 +27,6 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
-import dev.viewstamped.internal.runtime.DrainRule.Kind;
-import dev.viewstamped.internal.runtime.DrainRule.Step;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import dev.viewstamped.internal.transport.TransportCounters;
@@ -43,21 +44,21 @@ class DrainRuleTests {
 
 	@Test
 	void backupStopsImmediatelyWhenOthersFormQuorum() {
-		assertThat(this.rule.next(report(Role.BACKUP, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report(Role.BACKUP, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
 	void primaryTransfersLeadershipFirst() {
-		assertThat(this.rule.next(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind())
+		assertThat(next(this.rule, report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind())
 			.isEqualTo(Kind.TRANSFER_LEADERSHIP);
-		assertThat(this.rule.next(report(Role.NONE, Status.VIEW_CHANGE, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report(Role.NONE, Status.VIEW_CHANGE, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@ParameterizedTest
 	@EnumSource(names = { "PRIMARY", "BACKUP" })
 	void loneMemberDoesNotWait(Role role) {
-		assertThat(this.rule.next(report(role, Status.NORMAL, 1, -1, -1)).kind()).isEqualTo(Kind.DONE);
-		assertThat(this.rule.next(report(role, Status.NORMAL, 1, 9 * SECOND, 9 * SECOND)).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report(role, Status.NORMAL, 1, -1, -1)).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report(role, Status.NORMAL, 1, 9 * SECOND, 9 * SECOND)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@ParameterizedTest
@@ -92,12 +93,12 @@ class DrainRuleTests {
 	void lastMemberDoesNotWaitForOneThatStoppedAMomentAgo() {
 		List<PeerReport> peers = List.of(peer(1, SECOND / 2, true), peer(2, -1, false));
 		NodeReport report = report(0, group(), Role.BACKUP, Status.NORMAL, 2, peers, List.of());
-		assertThat(this.rule.next(report).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
 	void backupWaitsForUnreachableMemberAndNamesIt() {
-		Step step = this.rule.next(report(Role.BACKUP, Status.NORMAL, 2, 0, 2 * SECOND));
+		Step step = next(this.rule, report(Role.BACKUP, Status.NORMAL, 2, 0, 2 * SECOND));
 		assertThat(step.kind()).isEqualTo(Kind.WAIT);
 		assertThat(step.reason())
 			.isEqualTo("until 2 other members are in normal status (currently 1, missing: host2:8080)");
@@ -109,80 +110,80 @@ class DrainRuleTests {
 				Obstacle.DISK);
 		NodeReport report = report(0, group("localhost", 3), Role.BACKUP, Status.NORMAL, 3,
 				List.of(peer(1, 0, false), hanging));
-		assertThat(this.rule.next(report)).isEqualTo(new Step(Kind.WAIT,
+		assertThat(next(this.rule, report)).isEqualTo(new Step(Kind.WAIT,
 				"until 2 other members are in normal status (currently 1, missing: member 2, because of its disk)"));
 	}
 
 	@Test
 	void reachableMemberWithoutStateDoesNotCount() {
-		assertThat(this.rule.next(report(Role.BACKUP, Status.NORMAL, 2, 0, 0)).kind()).isEqualTo(Kind.WAIT);
+		assertThat(next(this.rule, report(Role.BACKUP, Status.NORMAL, 2, 0, 0)).kind()).isEqualTo(Kind.WAIT);
 	}
 
 	@Test
 	void membersThatStopTogetherDoNotWaitForEachOther() {
 		NodeReport initial = report(Role.PRIMARY, Status.NORMAL, 3, 0, 0);
 		NodeReport othersGone = report(Role.NONE, Status.VIEW_CHANGE, 1, 0, 0);
-		assertThat(this.rule.next(initial).kind()).isEqualTo(Kind.TRANSFER_LEADERSHIP);
-		assertThat(this.rule.next(othersGone).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, initial).kind()).isEqualTo(Kind.TRANSFER_LEADERSHIP);
+		assertThat(next(this.rule, othersGone).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
 	void memberDoesNotWaitWhenAllRemainingMembersAreStopping() {
 		NodeReport report = report(0, group(), Role.PRIMARY, Status.NORMAL, 2,
 				List.of(peer(1, 0, true), peer(2, -1, false)));
-		assertThat(this.rule.next(report).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
 	void memberOfGroupOfTwoNeedsOnlyTheOther() {
 		Configuration two = new Configuration(0, List.of(new Member(0, "host0:8080"), new Member(1, "host1:8080")));
-		assertThat(this.rule.next(report(0, two, Role.BACKUP, Status.NORMAL, 1)).kind()).isEqualTo(Kind.WAIT);
-		assertThat(this.rule.next(report(0, two, Role.BACKUP, Status.NORMAL, 2, 0)).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report(0, two, Role.BACKUP, Status.NORMAL, 1)).kind()).isEqualTo(Kind.WAIT);
+		assertThat(next(this.rule, report(0, two, Role.BACKUP, Status.NORMAL, 2, 0)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
 	void primaryWithoutBackupsDoesNotTransferLeadership() {
-		assertThat(this.rule.next(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind())
+		assertThat(next(this.rule, report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind())
 			.isEqualTo(Kind.TRANSFER_LEADERSHIP);
-		assertThat(this.rule.next(report(Role.PRIMARY, Status.NORMAL, 1, -1, -1)).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report(Role.PRIMARY, Status.NORMAL, 1, -1, -1)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@ParameterizedTest
 	@EnumSource(names = { "RECOVERING", "STOPPED", "RETIRED" })
 	void nonParticipatingReplicaStopsImmediately(Status status) {
-		assertThat(this.rule.next(report(Role.NONE, status, 1, -1, -1)).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report(Role.NONE, status, 1, -1, -1)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
 	void replicaThatIsReplacedWaitsUntilItIsRetired() {
-		assertThat(this.rule.next(report(Role.NONE, Status.TRANSITIONING, 3, 0, 0)))
+		assertThat(next(this.rule, report(Role.NONE, Status.TRANSITIONING, 3, 0, 0)))
 			.isEqualTo(new Step(Kind.WAIT, "until the group has removed it"));
-		assertThat(this.rule.next(report(Role.NONE, Status.RETIRED, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report(Role.NONE, Status.RETIRED, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
 	void departingReplicaTransfersLeadershipAndWaitsUntilRetired() {
 		DrainRule departing = new DrainRule(SECOND, () -> true);
-		assertThat(departing.next(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind())
+		assertThat(next(departing, report(Role.PRIMARY, Status.NORMAL, 3, 0, 0)).kind())
 			.isEqualTo(Kind.TRANSFER_LEADERSHIP);
-		assertThat(departing.next(report(Role.BACKUP, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.WAIT);
-		assertThat(departing.next(report(Role.NONE, Status.RETIRED, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(departing, report(Role.BACKUP, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.WAIT);
+		assertThat(next(departing, report(Role.NONE, Status.RETIRED, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
 	void singleMemberAndStandbyStopImmediately() {
 		Configuration one = new Configuration(0, List.of(new Member(0, "host0:8080")));
-		assertThat(this.rule.next(report(0, one, Role.PRIMARY, Status.NORMAL, 1)).kind()).isEqualTo(Kind.DONE);
-		assertThat(this.rule.next(report(5, group(), Role.NONE, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report(0, one, Role.PRIMARY, Status.NORMAL, 1)).kind()).isEqualTo(Kind.DONE);
+		assertThat(next(this.rule, report(5, group(), Role.NONE, Status.NORMAL, 3, 0, 0)).kind()).isEqualTo(Kind.DONE);
 	}
 
 	@Test
 	void primaryDoesNotTakeTheWitnessForASuccessor() {
-		assertThat(this.rule.next(besideWitness(report(Role.PRIMARY, Status.NORMAL, 2, -1, 0), false)).kind())
+		assertThat(next(this.rule, besideWitness(report(Role.PRIMARY, Status.NORMAL, 2, -1, 0), false)).kind())
 			.isEqualTo(Kind.WAIT);
-		assertThat(this.rule.next(besideWitness(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0), false)).kind())
+		assertThat(next(this.rule, besideWitness(report(Role.PRIMARY, Status.NORMAL, 3, 0, 0), false)).kind())
 			.isEqualTo(Kind.TRANSFER_LEADERSHIP);
-		assertThat(this.rule.next(besideWitness(report(Role.PRIMARY, Status.NORMAL, 2, -1, 0), false)).kind())
+		assertThat(next(this.rule, besideWitness(report(Role.PRIMARY, Status.NORMAL, 2, -1, 0), false)).kind())
 			.isEqualTo(Kind.DONE);
 	}
 
@@ -190,9 +191,9 @@ class DrainRuleTests {
 	@EnumSource(names = { "PRIMARY", "BACKUP" })
 	void memberWaitsWhileTheGroupIsUnderReplicated(Role role) {
 		NodeReport all = report(role, Status.NORMAL, 3, 0, 0);
-		assertThat(this.rule.next(besideWitness(all, true)))
+		assertThat(next(this.rule, besideWitness(all, true)))
 			.isEqualTo(new Step(Kind.WAIT, "until the group is no longer under-replicated"));
-		assertThat(this.rule.next(besideWitness(all, false)).kind()).isNotEqualTo(Kind.WAIT);
+		assertThat(next(this.rule, besideWitness(all, false)).kind()).isNotEqualTo(Kind.WAIT);
 	}
 
 	/**
@@ -222,8 +223,8 @@ class DrainRuleTests {
 	}
 
 	private static Kind next(Configuration configuration, Role role, int reachable, long... silentNanos) {
-		return new DrainRule(SECOND, () -> false)
-			.next(report(0, configuration, role, Status.NORMAL, reachable, silentNanos))
+		return next(new DrainRule(SECOND, () -> false),
+				report(0, configuration, role, Status.NORMAL, reachable, silentNanos))
 			.kind();
 	}
 
@@ -260,6 +261,10 @@ class DrainRuleTests {
 						reachable, status == Status.NORMAL),
 				null, peers, ReplicaStatistics.NONE, false);
 		return new NodeReport("test", replica, -1, null, connections, new TransportCounters(0, 0, 0, 0), null);
+	}
+
+	private static Step next(DrainRule rule, NodeReport report) {
+		return rule.next(Objects.requireNonNull(report.replica()), report::isConnected);
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
+import dev.viewstamped.internal.node.DrainRule;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.status.DiagnosisTests;
@@ -69,8 +70,9 @@ class DrainTests {
 	}
 
 	private Drain drain(Departure departure) {
-		return new Drain(this::report, this.leadershipTransfers::incrementAndGet, new DrainRule(1, departure),
-				() -> this.running, () -> this.nanos.addAndGet(Duration.ofSeconds(1).toNanos()));
+		return new Drain(this::report, this.leadershipTransfers::incrementAndGet,
+				new DrainRule(1, departure::isExpected), () -> this.running,
+				() -> this.nanos.addAndGet(Duration.ofSeconds(1).toNanos()));
 	}
 
 	private NodeReport report() {

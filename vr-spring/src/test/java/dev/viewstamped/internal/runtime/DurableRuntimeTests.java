@@ -23,6 +23,7 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Checkpointing;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -176,11 +177,12 @@ class DurableRuntimeTests {
 			long stored = (long) get(before, "storedSequence");
 			CountDownLatch done = new CountDownLatch(1);
 			Object[] found = new Object[2];
-			mailbox.put((LoopEvent.ForReplica) (replica) -> {
-				// Restart as repair() and moveTo() do, then deliver a late notification
-				// from the disk
-				handler.startOver();
+			mailbox.put((LoopEvent.ForNode) (node) -> {
+				node.stop(new Condition.LogMismatch(0, 1));
+				node.proceed();
+				// A late notification from the disk
 				mailbox.put(new LoopEvent.Stored(stored));
+				node.repair();
 				mailbox.put((LoopEvent.ForReplica) (next) -> {
 					found[0] = durability(handler);
 					found[1] = get(found[0], "storedSequence");
@@ -195,7 +197,7 @@ class DurableRuntimeTests {
 	}
 
 	private static Object durability(ReplicaLoop handler) {
-		return get(get(get(get(handler, "current"), "replica"), "state"), "durability");
+		return get(get(get(get(handler, "running"), "replica"), "state"), "durability");
 	}
 
 	private static Object get(Object target, String name) {

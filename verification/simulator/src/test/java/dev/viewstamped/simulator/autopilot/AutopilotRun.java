@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 import dev.viewstamped.simulator.SimulationFailure;
@@ -27,10 +26,6 @@ public final class AutopilotRun {
 	private final SplittableRandom random;
 
 	private final List<Instance> ended = new ArrayList<>();
-
-	private final Set<String> seen = new TreeSet<>();
-
-	private boolean mayLoseMajority;
 
 	AutopilotRun(long seed, boolean printing) {
 		this.fleet = new Fleet(FleetOptions.fromSeed(seed), printing);
@@ -68,16 +63,16 @@ public final class AutopilotRun {
 			}
 			for (int steps = this.random.nextInt(6, 20); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
 				step(this.random.nextInt(faulty ? 100 : 55));
-				this.mayLoseMajority |= faulty && this.fleet.checker().hasTooManyFailures();
+
 				this.fleet.later(this.random.nextDouble(this.random.nextBoolean() ? 0.4 : 2.5));
 				note(this.fleet.checker().voters().size() == 1, "ONE_VOTER");
 				note(this.fleet.checker().voters().size() == 2, "TWO_VOTERS");
 			}
 			settle(faulty);
 		});
-		this.fleet.checker().decisions().forEach((decision) -> this.seen.add(decision.reason().name()));
+		this.fleet.checker().decisions().forEach((decision) -> this.fleet.note(decision.reason().name()));
 		note(this.fleet.checker().rejoins() > 0, "REJOINED");
-		return this.seen;
+		return this.fleet.seen();
 	}
 
 	private void step(int dice) {
@@ -100,7 +95,7 @@ public final class AutopilotRun {
 			this.fleet.isolate(direction, instance, this.random.nextBoolean() ? instance : this.fleet.any());
 		}
 		else {
-			heal();
+			this.fleet.heal();
 		}
 	}
 
@@ -114,10 +109,12 @@ public final class AutopilotRun {
 			this.fleet.start();
 			return;
 		}
-		this.seen.add("ADDRESS_REUSED");
-		Instance next = this.fleet.startAt(earlier.host());
+		this.fleet.note("ADDRESS_REUSED");
 		if (this.random.nextInt(4) > 0) {
-			next.mountVolumeOf(earlier);
+			this.fleet.resumeAt(earlier.host());
+		}
+		else {
+			this.fleet.startAt(earlier.host());
 		}
 	}
 
@@ -139,13 +136,8 @@ public final class AutopilotRun {
 		}
 	}
 
-	private void heal() {
-		this.fleet.log().note("the network heals");
-		this.fleet.packets().heal();
-	}
-
 	private void settle(boolean faulty) {
-		heal();
+		this.fleet.heal();
 		this.fleet.packets().setOptions(PacketOptions.reliable());
 		while (this.fleet.instances().stream().filter((it) -> !it.isStopping()).count() < this.fleet.options()
 			.members()) {
@@ -153,22 +145,22 @@ public final class AutopilotRun {
 		}
 		// Delayed messages still arrive, and a durable standby needs time to resume
 		this.fleet.later(2);
-		this.fleet.until("the group has its size", () -> this.fleet.isSettled()
-				|| (this.mayLoseMajority && !this.fleet.checker().isWithinTolerance(null)));
+		this.fleet.until("the group has its size",
+				() -> this.fleet.isSettled() || !this.fleet.checker().isWithinTolerance(null));
 		if (!this.fleet.isSettled()) {
-			this.seen.add("MAJORITY_LOST");
+
 			return;
 		}
 		this.fleet.settle();
-		this.seen.add("SIZE_RESTORED");
+		this.fleet.note("SIZE_RESTORED");
 		if (!faulty) {
-			this.fleet.checker().checkSeamless();
+			this.fleet.checkSeamless();
 		}
 	}
 
 	private void note(boolean happened, String situation) {
 		if (happened) {
-			this.seen.add(situation);
+			this.fleet.note(situation);
 		}
 	}
 

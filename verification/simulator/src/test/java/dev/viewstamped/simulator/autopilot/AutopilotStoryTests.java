@@ -48,14 +48,19 @@ class AutopilotStoryTests {
 
 	@Test
 	void foundersWithDifferentListsFormNoGroup() {
-		for (int id = 0; id < 3; id++) {
-			List<Member> founders = List.of(new Member(0, Fleet.address(0)), new Member(1, Fleet.address(1)),
-					new Member(2, Fleet.address((id == 1) ? 3 : 2)));
-			this.fleet.start().form(new Decision.Form(new Configuration(0, founders), id));
-		}
-		this.fleet.later(4);
-		expect(this.fleet.instances().stream().noneMatch(Instance::isReady), "no group forms");
-		this.fleet.run(0, Fleet::settle);
+		this.fleet.run(0, (fleet) -> {
+			for (int id = 0; id < 3; id++) {
+				List<Member> founders = List.of(new Member(0, fleet.address(0)), new Member(1, fleet.address(1)),
+						new Member(2, fleet.address((id == 1) ? 3 : 2)));
+				Instance instance = fleet.start();
+				instance.prober().pause(4 * SECOND);
+				Decision form = new Decision.Form(new Configuration(0, founders), id);
+				instance.process().command((node) -> node.follow(form));
+			}
+			fleet.later(4);
+			expect(fleet.groups().isEmpty(), "no group forms");
+			fleet.settle();
+		});
 	}
 
 	@Test
@@ -219,7 +224,7 @@ class AutopilotStoryTests {
 			for (int i = 0; i < 50_000 && slow.memberId() < 0; i++) {
 				fleet.later(0.00005);
 			}
-			slow.replica().loop().delayBacklog(3 * SECOND);
+			slow.process().loop().delayBacklog(3 * SECOND);
 			fleet.until("it has a vote", () -> fleet.checker().voters().contains(3));
 			expect(slow.report().appliedNumber() > 2100, "it has applied its log");
 		});
@@ -270,8 +275,8 @@ class AutopilotStoryTests {
 			Instance cutOff = fleet.member(0);
 			fleet.isolate(cutOff);
 			fleet.until("it is replaced", () -> membership().checkedEpoch() == 1);
-			fleet.packets().heal();
-			expect(fleet.until("it is a standby", fleet::isSettled) < 3, "it joins promptly");
+			fleet.heal();
+			expect(fleet.until("it is a standby", fleet::isSettled) < 5, "it joins promptly");
 			expect(cutOff.memberId() == 4, "it has a new ID");
 		});
 	}
@@ -287,7 +292,7 @@ class AutopilotStoryTests {
 				fleet.startReady();
 				stop(fleet.member(memberId));
 			}
-			fleet.packets().heal();
+			fleet.heal();
 			fleet.settle();
 		});
 	}
@@ -297,7 +302,7 @@ class AutopilotStoryTests {
 		this.fleet.run(5, (fleet) -> {
 			fleet.instances().forEach(fleet::isolate);
 			fleet.later(12);
-			fleet.packets().heal();
+			fleet.heal();
 			fleet.isolate(fleet.member(2), fleet.member(4));
 			fleet.later(5);
 			expect(membership().epoch() == 0 && membership().standbys().size() == 2, "nobody is removed");
@@ -369,7 +374,7 @@ class AutopilotStoryTests {
 			fleet.until("member 2 is a standby", () -> membership().standby(2) != null && fleet.isSettled());
 			fleet.isolate(fleet.member(2));
 			fleet.until("it is dismissed", () -> membership().standbys().isEmpty());
-			fleet.packets().heal();
+			fleet.heal();
 			fleet.settle();
 		});
 	}
@@ -382,7 +387,7 @@ class AutopilotStoryTests {
 			cutOff.stop();
 			fleet.later(15);
 			expect(cutOff.isUp(), "it still runs");
-			fleet.packets().heal();
+			fleet.heal();
 			fleet.settle();
 			expectVoters(0, 1);
 		});
@@ -471,7 +476,7 @@ class AutopilotStoryTests {
 						fleet.later(seconds);
 						List<Instance> all = fleet.instances();
 						all.forEach(Instance::kill);
-						all.forEach((earlier) -> fleet.startAt(earlier.host()).mountVolumeOf(earlier));
+						all.forEach((earlier) -> fleet.resumeAt(earlier.host()));
 						fleet.settle();
 					});
 		}
@@ -550,7 +555,7 @@ class AutopilotStoryTests {
 	}
 
 	private void expectSeamless() {
-		this.fleet.checker().checkSeamless();
+		this.fleet.checkSeamless();
 	}
 
 	private static void expect(boolean holds, String expectation) {

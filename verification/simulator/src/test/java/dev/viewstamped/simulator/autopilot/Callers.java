@@ -30,7 +30,7 @@ final class Callers {
 
 	Callers(Fleet fleet) {
 		this.fleet = fleet;
-		this.history = new HistoryChecker((groupId) -> fleet.safety().canon(groupId), null);
+		this.history = new HistoryChecker((groupId) -> fleet.group(groupId).safety().canon(groupId), null);
 	}
 
 	void write(Instance at) {
@@ -46,7 +46,7 @@ final class Callers {
 	void read(Instance at, Consistency consistency) {
 		String text = "get key";
 		Invocation call = this.history.invoke(0, text, consistency, 0);
-		Source source = new Source(at.memberId(), at.replica().incarnation());
+		Source source = new Source(at.memberId(), at.replica().number());
 		at.replica()
 			.client()
 			.query(text.getBytes(StandardCharsets.UTF_8), consistency, 0, TIMEOUT_NANOS,

@@ -1,34 +1,38 @@
 package dev.viewstamped.simulator.autopilot;
 
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.discovery.Discoverer;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.EventLog;
 import dev.viewstamped.simulator.EventQueue;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.check.InvariantViolation;
-import dev.viewstamped.simulator.check.StateChecker;
-import dev.viewstamped.simulator.disk.MemberDirectory;
 import dev.viewstamped.simulator.network.Packet;
 import dev.viewstamped.simulator.network.PacketCounts;
 import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.PacketSimulator;
-import dev.viewstamped.simulator.workload.Ballast;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
@@ -41,10 +45,6 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 final class Fleet {
 
 	static final int HOSTS = 24;
-
-	private static final List<String> ADDRESSES = IntStream.range(0, HOSTS)
-		.mapToObj((host) -> "10.0.0." + (10 + host) + ":8080")
-		.toList();
 
 	private static final long STEP_NANOS = SECOND / 10;
 
@@ -64,15 +64,17 @@ final class Fleet {
 
 	private final Callers callers = new Callers(this);
 
-	private final StateChecker safety = new StateChecker(this.callers.history(),
-			new StateChecker.Limits(FleetOptions.MAX_REQUESTS, FleetOptions.MAX_SESSIONS), Ballast.NONE);
+	private final Map<UUID, GroupChecker> groups = new LinkedHashMap<>();
 
-	private final AutopilotChecker checker = new AutopilotChecker(this);
+	/** The situations that the run has reached. */
+	private final Set<String> seen = new TreeSet<>();
 
 	/** The running instances, oldest first. */
-	private final List<Instance> instances = new ArrayList<>();
+	private List<Instance> instances = List.of();
 
-	private final Map<Integer, MemberDirectory> directories = new HashMap<>();
+	private final List<String> addresses;
+
+	private final Map<Integer, Volume> volumes = new HashMap<>();
 
 	/** The addresses of the DNS name, by the time since which it has had them. */
 	private final TreeMap<Long, List<String>> records = new TreeMap<>(Map.of(Long.MIN_VALUE, List.of()));
@@ -89,26 +91,37 @@ final class Fleet {
 
 	private int lastHost = -1;
 
-	private boolean formed;
+	private long maxProbeNanos = SECOND / 100;
+
+	private boolean partitioned;
+
+	private int exits;
+
+	private int timedOutDrains;
+
+	private @Nullable GroupChecker latestGroup;
 
 	Fleet(FleetOptions options, boolean printing) {
 		this.options = options;
 		this.random = new SplittableRandom(options.seed() ^ 0xF1EE7);
+		this.addresses = IntStream.range(0, HOSTS).mapToObj((host) -> "host" + (10 + host) + ":8080").toList();
 		this.log = new EventLog(this.time, printing);
 		this.packets = new PacketSimulator(PacketOptions.reliable(), this.events, this.random.split(), this.log);
 	}
 
 	/**
-	 * Let instances form a group, and run a script. If that fails, add the preceding
+	 * Let any instances form a group, and run a script. If that fails, add the preceding
 	 * events to the failure.
 	 */
 	void run(int count, Consumer<Fleet> steps) {
 		try {
-			IntStream.range(0, count).forEach((index) -> start());
 			reportUnknownPeers();
 			call();
-			until("the group is formed", this::isSettled);
-			this.formed = true;
+			checkConditions();
+			IntStream.range(0, count).forEach((index) -> start());
+			if (count > 0) {
+				until("the group is formed", this::isSettled);
+			}
 			steps.accept(this);
 		}
 		catch (AssertionError | RuntimeException ex) {
@@ -128,12 +141,27 @@ final class Fleet {
 		return startAt(this.lastHost);
 	}
 
+	/**
+	 * Start an instance with an empty volume.
+	 */
 	Instance startAt(int host) {
+		if (this.volumes.containsKey(host)) {
+			volume(host).machine().loseDisk();
+		}
+		return resumeAt(host);
+	}
+
+	/**
+	 * Start an instance with the volume that an earlier one has left at the address.
+	 */
+	Instance resumeAt(int host) {
 		this.log.note("a process of release " + this.release + " starts at host " + host);
-		Instance instance = new Instance(this, host, this.options.replicaOptions(this.release, this.quotaBytes),
-				this.time.clock(this.random.nextLong(1L << 40), this.random.nextLong(STEP_NANOS), 0));
-		this.instances.add(instance);
+		Instance instance = new Instance(this, host,
+				this.time.clock(this.random.nextLong(1L << 40), this.random.nextLong(STEP_NANOS), 0),
+				new Discoverer(this.options.members(), this.options.members(), randomId()));
+		this.instances = Stream.concat(this.instances.stream(), Stream.of(instance)).toList();
 		updateRecords();
+		instance.start(this.options.replicaOptions(this.release, this.quotaBytes));
 		return instance;
 	}
 
@@ -143,8 +171,10 @@ final class Fleet {
 		return instance;
 	}
 
-	void ended(Instance instance) {
-		this.instances.remove(instance);
+	void ended(Instance instance, Instance.Exit exit) {
+		this.instances = this.instances.stream().filter((it) -> it != instance).toList();
+		this.exits++;
+		this.timedOutDrains += (exit == Instance.Exit.TIMED_OUT) ? 1 : 0;
 		updateRecords();
 	}
 
@@ -167,6 +197,17 @@ final class Fleet {
 	 */
 	void staleAnswers(long maxAgeNanos) {
 		this.maxRecordAgeNanos = maxAgeNanos;
+	}
+
+	/**
+	 * Let each probe take a random time up to the given one.
+	 */
+	void slowProbes(long maxNanos) {
+		this.maxProbeNanos = maxNanos;
+	}
+
+	long probeNanos() {
+		return this.random.nextLong(this.maxProbeNanos);
 	}
 
 	void deployNextRelease() {
@@ -206,16 +247,54 @@ final class Fleet {
 	}
 
 	private void reportUnknownPeers() {
-		List<Instance> replicas = this.instances.stream().filter((it) -> it.memberId() >= 0).toList();
-		for (Instance from : replicas) {
-			for (Instance to : replicas) {
-				if (from.replica().peers().contains(to.memberId()) && !to.replica().peers().contains(from.memberId())
-						&& reach(from, to.address()) != null) {
-					to.replica().input((it) -> it.onUnknownPeer(new Member(from.memberId(), from.address())));
+		for (Instance from : this.instances) {
+			for (int memberId : List.copyOf(from.process().peers())) {
+				Instance to = connect(from, Objects.requireNonNull(from.process().peer(memberId)));
+				if (from.memberId() >= 0 && to != null && to.memberId() == memberId
+						&& to.process().peer(from.memberId()) == null) {
+					this.events.after(0, () -> to.process()
+						.input((it) -> it.onUnknownPeer(new Member(from.memberId(), from.address()))));
 				}
 			}
 		}
 		this.events.after(2 * SECOND, this::reportUnknownPeers);
+	}
+
+	/**
+	 * Check that nobody reports a loss before any process has ended.
+	 */
+	private void checkConditions() {
+		if (this.exits == 0) {
+			for (Instance instance : this.instances) {
+				Condition condition = instance.condition();
+				check(condition == null || condition.code() != Code.STATE_LOST, "S33-FALSE-LOSS", "%s reports %s",
+						instance, condition);
+			}
+			this.events.after(STEP_NANOS, this::checkConditions);
+		}
+	}
+
+	/**
+	 * Return the instance that gets a replica's messages for an ID. It has connected to
+	 * the sender's address, and if several claim the ID, it is the one at the expected
+	 * address.
+	 */
+	@Nullable Instance receiver(Instance from, int memberId) {
+		Instance found = null;
+		for (Instance other : this.instances) {
+			if (other.memberId() == memberId && from.address().equals(other.process().peer(from.memberId()))
+					&& (found == null || other.address().equals(from.process().peer(memberId)))) {
+				found = other;
+			}
+		}
+		return found;
+	}
+
+	/**
+	 * Return the instance at an address, if a handshake with it succeeds.
+	 */
+	@Nullable Instance connect(Instance from, String address) {
+		return reach(from, address);
 	}
 
 	void send(Instance from, Instance to, Message message, Runnable delivery) {
@@ -237,12 +316,7 @@ final class Fleet {
 	}
 
 	@Nullable Instance withId(int memberId) {
-		for (Instance instance : this.instances) {
-			if (instance.memberId() == memberId) {
-				return instance;
-			}
-		}
-		return null;
+		return this.instances.stream().filter((it) -> it.memberId() == memberId).findFirst().orElse(null);
 	}
 
 	Instance member(int memberId) {
@@ -260,8 +334,34 @@ final class Fleet {
 	void isolate(PacketSimulator.Direction direction, Instance... some) {
 		List<Integer> hosts = Stream.of(some).map(Instance::host).toList();
 		this.log.note("hosts " + hosts + " are cut off, " + direction);
+		this.partitioned = true;
 		this.packets.partition(hosts,
 				IntStream.range(0, HOSTS).boxed().filter((host) -> !hosts.contains(host)).toList(), direction);
+	}
+
+	void heal() {
+		this.log.note("the network heals");
+		this.partitioned = false;
+		this.packets.heal();
+	}
+
+	/**
+	 * Return whether the network is partitioned, or a member is missing.
+	 */
+	boolean hasFaults() {
+		return this.partitioned || this.groups.values()
+			.stream()
+			.anyMatch((group) -> this.instances.stream().anyMatch((it) -> it.group() == group)
+					&& group.isMissingAMember());
+	}
+
+	/**
+	 * Check that the callers have barely noticed the starts and stops so far.
+	 */
+	void checkSeamless() {
+		check(this.callers.failures() == 0 && this.callers.longestNanos() <= SECOND / 2 && this.timedOutDrains == 0,
+				"L13-LIVENESS-SEAMLESS", "%d calls failed, one took %d ms, and %d drains timed out",
+				this.callers.failures(), this.callers.longestNanos() / 1_000_000, this.timedOutDrains);
 	}
 
 	/**
@@ -269,7 +369,7 @@ final class Fleet {
 	 * of them are ready. Silent members may remain only as long as there is no standby.
 	 */
 	boolean isSettled() {
-		Membership membership = this.checker.membership();
+		Membership membership = (this.groups.isEmpty()) ? null : checker().membership();
 		if (membership == null || membership.checkedEpoch() < membership.epoch()) {
 			return false;
 		}
@@ -279,7 +379,8 @@ final class Fleet {
 		return voters == Math.min(this.options.members(), this.instances.size())
 				&& membership.standbys().size() == this.instances.size() - voters
 				&& this.instances.stream()
-					.allMatch((it) -> !it.isStopping() && membership.incarnation(it.memberId()) >= 0
+					.allMatch((it) -> !it.isStopping() && it.group() == checker()
+							&& membership.incarnation(it.memberId()) >= 0
 							&& it.replica().inside().epoch() == membership.epoch() && it.isReady());
 	}
 
@@ -312,8 +413,8 @@ final class Fleet {
 		while (!condition.getAsBoolean()) {
 			if (nowNanos() - startNanos > LIVENESS_SECONDS * SECOND) {
 				throw new InvariantViolation("L13-LIVENESS-SIZE",
-						"not in time: " + goal + "; voters " + this.checker.voters() + "; "
-								+ this.instances.stream().map((it) -> it + " " + it.condition()).toList());
+						"not in time: " + goal + "; voters " + (this.groups.isEmpty() ? List.of() : checker().voters())
+								+ "; " + this.instances.stream().map((it) -> it + " " + it.condition()).toList());
 			}
 			later((double) STEP_NANOS / SECOND);
 		}
@@ -328,25 +429,32 @@ final class Fleet {
 		}
 	}
 
-	MemberDirectory directory(int memberId) {
-		return this.directories.computeIfAbsent(memberId,
-				(id) -> new MemberDirectory(id, this.events, this.random.split(), this.safety));
+	Volume volume(int host) {
+		return this.volumes.computeIfAbsent(host, (it) -> new Volume(this, host));
 	}
 
-	static String address(int host) {
-		return ADDRESSES.get(host);
+	GroupChecker group(UUID groupId) {
+		return this.groups.computeIfAbsent(groupId, (it) -> new GroupChecker(this, groupId));
+	}
+
+	Collection<GroupChecker> groups() {
+		return this.groups.values();
+	}
+
+	void note(String situation) {
+		this.seen.add(situation);
+	}
+
+	Set<String> seen() {
+		return this.seen;
+	}
+
+	String address(int host) {
+		return this.addresses.get(host);
 	}
 
 	List<Instance> instances() {
-		return List.copyOf(this.instances);
-	}
-
-	/**
-	 * Return whether the first group exists. Like the bootstrap marker, that forbids
-	 * another.
-	 */
-	boolean isFormed() {
-		return this.formed;
+		return this.instances;
 	}
 
 	int nextNumber() {
@@ -385,12 +493,18 @@ final class Fleet {
 		return this.callers;
 	}
 
-	StateChecker safety() {
-		return this.safety;
-	}
-
-	AutopilotChecker checker() {
-		return this.checker;
+	/**
+	 * Return the checker of the latest group in which an instance serves, or has last
+	 * served.
+	 */
+	GroupChecker checker() {
+		for (GroupChecker group : this.groups.values()) {
+			if (this.latestGroup == null || this.instances.stream()
+				.anyMatch((it) -> it.group() == group && it.replica().inside().status() == Status.NORMAL)) {
+				this.latestGroup = group;
+			}
+		}
+		return Objects.requireNonNull(this.latestGroup, "No group has formed");
 	}
 
 }

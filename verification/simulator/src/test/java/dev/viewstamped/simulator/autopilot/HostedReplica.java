@@ -3,27 +3,28 @@ package dev.viewstamped.simulator.autopilot;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
 
+import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.ClientSession;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaChangeDetector;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Ending;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
-import dev.viewstamped.simulator.SimulatedTime;
-import dev.viewstamped.simulator.process.SimulatedBackground;
-import dev.viewstamped.simulator.process.SimulatedLoop;
+import dev.viewstamped.simulator.process.SimulatedNode;
 import dev.viewstamped.simulator.workload.Ballast;
 import dev.viewstamped.simulator.workload.RecordingStateMachine;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  * One incarnation of a replica in an {@link Instance}, with its connections and the
  * application's client. The checkers see each of its steps.
  */
-final class HostedReplica implements SimulatedLoop.Host, Network, ClientNetwork {
+final class HostedReplica implements Network, ClientNetwork {
 
 	private final Fleet fleet;
 
@@ -47,7 +48,7 @@ final class HostedReplica implements SimulatedLoop.Host, Network, ClientNetwork 
 
 	private final RecordingStateMachine service;
 
-	private final SimulatedLoop loop;
+	private final SimulatedNode process;
 
 	private final Replica replica;
 
@@ -57,78 +58,109 @@ final class HostedReplica implements SimulatedLoop.Host, Network, ClientNetwork 
 
 	private final ClientSession client;
 
-	/**
-	 * The replicas whose messages arrive. It is the receiver that opens the connection.
-	 */
-	private final Set<Integer> peers = new TreeSet<>();
+	private @Nullable GroupChecker group;
+
+	/** Since when the replica has been in that group. */
+	private long sinceNanos;
 
 	private @Nullable ReplicaReport last;
 
 	private boolean up = true;
 
-	HostedReplica(Fleet fleet, Instance instance, ReplicaOptions options, SimulatedTime.Clock clock) {
+	HostedReplica(Fleet fleet, Instance instance, ReplicaOptions options, Storage storage) {
 		SplittableRandom random = fleet.random();
 		this.fleet = fleet;
 		this.instance = instance;
+		this.process = instance.process();
 		this.memberId = options.memberId();
 		this.number = fleet.nextNumber();
 		this.service = new RecordingStateMachine(Ballast.NONE, false, true, random.split());
-		this.loop = new SimulatedLoop(this, fleet.events(), fleet.log(), SECOND, random.split(), clock,
-				this::afterStep);
-		Storage storage = fleet.options().durable()
-				? fleet.directory(this.memberId).open((sequence) -> later(() -> replica().onStored(sequence)))
-				: Storage.NONE;
-		this.replica = new Replica(options, this, clock, random.split(), this.service,
-				new SimulatedBackground(fleet.events(), random.split(), SECOND / 500, this.loop::result), storage);
+		this.replica = new Replica(options, this, this.process.clock(), random.split(), this.service,
+				this.process.background(SECOND / 500), storage);
 		this.inside = ReplicaInternals.of(this.replica);
 		this.changes = new ReplicaChangeDetector(this.replica);
-		this.client = new ClientSession(new ClientOptions(8, 100, 100, SECOND / 8, 10 * SECOND, SECOND), this, clock,
-				random.split(), random.split());
+		this.client = new ClientSession(new ClientOptions(8, 100, 100, SECOND / 8, 10 * SECOND, SECOND), this,
+				this.process.clock(), random.split(), random.split());
 		this.service.afterEachEntry(this.inside::onApplied);
 		this.service.checkSpeculativeStateWith(this.inside::unappliedCommands);
-		options.configuration().members().forEach(this::listenTo);
 	}
 
-	void start(long tickNanos) {
-		this.fleet.log().note(name() + " starts an incarnation");
-		this.fleet.safety().started(this.memberId, this.number, this.inside);
-		this.loop.tickEvery(tickNanos);
-		this.loop.run(this.replica::start);
+	/**
+	 * Return the checker of the replica's group, once it has one.
+	 */
+	@Nullable GroupChecker group() {
+		UUID groupId = this.inside.groupId();
+		if (this.up && !groupId.equals(Header.NO_GROUP) && (this.group == null || !this.group.id().equals(groupId))) {
+			if (this.group != null) {
+				this.group.safety().crashed(this.memberId);
+			}
+			this.group = this.fleet.group(groupId);
+			this.sinceNanos = this.fleet.nowNanos();
+			if (this.fleet.options().durable()) {
+				this.fleet.volume(this.instance.host()).onWrittenBy(this, this.group);
+			}
+			this.group.started(this.instance, this);
+		}
+		return this.group;
 	}
 
-	void end() {
-		this.up = false;
-		this.client.close();
-		this.fleet.safety().crashed(this.memberId);
-		if (this.fleet.options().durable()) {
-			this.fleet.directory(this.memberId).crash();
+	void leave(Transition transition) {
+		if (this.replica.ending() instanceof Ending.Recovered recovered) {
+			this.fleet.group(recovered.successor().outcome().predecessor())
+				.continueAs(recovered.successor(), this.instance);
+		}
+		else if (this.group != null) {
+			this.group.discards(this, transition);
+		}
+		end();
+	}
+
+	void exit(Instance.Exit exit) {
+		end();
+		if (this.group != null) {
+			this.group.exited(this.memberId, exit);
 		}
 	}
 
-	private void afterStep() {
+	private void end() {
+		this.up = false;
+		this.client.close();
+		if (this.group != null) {
+			this.group.safety().crashed(this.memberId);
+		}
+	}
+
+	void observe() {
 		this.fleet.log().step();
-		if (!this.changes.isUnchanged()) {
-			ReplicaReport report = this.changes.report();
-			if (report.condition() instanceof Condition.Outdated && !report.configuration().contains(this.memberId)) {
-				// It has joined too late for its release, so the platform removes it
-				later(this.instance::kill);
-				return;
-			}
-			check(report.status() != Status.STOPPED, "NOT-STOPPED", "%s stopped: %s", this.instance,
-					report.condition());
-			this.fleet.log().noteChange(this.last, report);
-			this.last = report;
-			this.fleet.safety().observe(this.memberId, this.number, report, this.service.appliedHistory());
-			this.fleet.checker().observe(this.inside, report);
+		if (this.changes.isUnchanged()) {
+			return;
+		}
+		ReplicaReport report = this.changes.report();
+		if (report.condition() instanceof Condition.Outdated) {
+			// It has joined too late for its release, so the platform removes it
+			later(this.instance::kill);
+			return;
+		}
+		check(report.status() != Status.STOPPED || report.condition() instanceof Condition.Yielded
+				|| report.condition() instanceof Condition.Succeeded, "NOT-STOPPED", "%s stopped: %s", this.instance,
+				report.condition());
+		this.fleet.log().noteChange(this.last, report);
+		this.last = report;
+		GroupChecker current = group();
+		if (current != null) {
+			current.safety().observe(this.memberId, this.number, report, this.service.appliedHistory());
+			current.observe(this.inside, report);
 		}
 	}
 
 	void input(Consumer<Replica> action) {
-		this.loop.input(() -> action.accept(this.replica));
+		if (this.up) {
+			this.process.input(action);
+		}
 	}
 
 	private void later(Runnable task) {
-		this.fleet.events().after(1000, () -> this.loop.input(task));
+		this.fleet.events().after(1000, () -> input((it) -> task.run()));
 	}
 
 	/**
@@ -145,12 +177,16 @@ final class HostedReplica implements SimulatedLoop.Host, Network, ClientNetwork 
 		return this.memberId;
 	}
 
-	Set<Integer> peers() {
-		return this.peers;
+	int number() {
+		return this.number;
 	}
 
-	SimulatedLoop loop() {
-		return this.loop;
+	long sinceNanos() {
+		return this.sinceNanos;
+	}
+
+	Set<Integer> peers() {
+		return this.process.peers();
 	}
 
 	ClientSession client() {
@@ -163,12 +199,24 @@ final class HostedReplica implements SimulatedLoop.Host, Network, ClientNetwork 
 
 	@Override
 	public void send(int to, PeerMessage message) {
-		this.fleet.safety().sent(message);
-		Instance other = this.fleet.withId(to);
-		if (other != null && other.replica().peers.contains(this.memberId)) {
+		GroupChecker own = group();
+		if (own != null) {
+			own.safety().sent(message);
+		}
+		Instance other = this.fleet.receiver(this.instance, to);
+		if (other != null) {
 			HostedReplica receiver = other.replica();
-			this.fleet.send(this.instance, other, message, () -> receiver
-				.input((it) -> this.fleet.safety().deliver(to, message, () -> it.onMessage(message))));
+			this.fleet.send(this.instance, other, message, () -> receiver.input((it) -> receiver.deliver(message)));
+		}
+	}
+
+	private void deliver(PeerMessage message) {
+		if (this.group != null && this.group.id().equals(message.header().groupId())) {
+			this.group.heard(message.header().from());
+			this.group.safety().deliver(this.memberId, message, () -> this.replica.onMessage(message));
+		}
+		else {
+			this.replica.onMessage(message);
 		}
 	}
 
@@ -178,7 +226,7 @@ final class HostedReplica implements SimulatedLoop.Host, Network, ClientNetwork 
 			later(() -> this.client.onMessage(0, message));
 			return;
 		}
-		Instance other = this.fleet.reach(this.instance, Fleet.address((int) origin - 1));
+		Instance other = this.fleet.reach(this.instance, this.fleet.address((int) origin - 1));
 		if (other != null) {
 			this.fleet.send(this.instance, other, message, () -> other.receive(this.instance.host(), message));
 		}
@@ -191,13 +239,12 @@ final class HostedReplica implements SimulatedLoop.Host, Network, ClientNetwork 
 
 	@Override
 	public void exchangeWith(List<Member> others, Set<Integer> former) {
-		this.peers.clear();
-		others.forEach(this::listenTo);
+		this.process.setPeers(others);
 	}
 
 	@Override
 	public void listenTo(Member peer) {
-		this.peers.add(peer.memberId());
+		this.process.listenTo(peer);
 	}
 
 	@Override
@@ -221,29 +268,8 @@ final class HostedReplica implements SimulatedLoop.Host, Network, ClientNetwork 
 		return -1;
 	}
 
-	@Override
-	public String name() {
-		return this.instance.toString();
-	}
-
-	@Override
-	public boolean isUp() {
-		return this.up;
-	}
-
-	@Override
-	public int incarnation() {
-		return this.number;
-	}
-
-	@Override
-	public Replica replica() {
+	Replica replica() {
 		return this.replica;
-	}
-
-	@Override
-	public void closeConnections() {
-		// The only client is in the process
 	}
 
 }

@@ -1,40 +1,35 @@
 package dev.viewstamped.simulator.autopilot;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 
+import dev.viewstamped.internal.node.DrainRule;
+import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
-import dev.viewstamped.internal.protocol.client.Joiner;
-import dev.viewstamped.internal.protocol.discovery.Decision;
 import dev.viewstamped.internal.protocol.discovery.Discoverer;
-import dev.viewstamped.internal.protocol.discovery.GroupSummary;
-import dev.viewstamped.internal.protocol.discovery.ProbeResult;
-import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
-import dev.viewstamped.internal.protocol.message.Join;
-import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
-import dev.viewstamped.internal.protocol.replica.port.AutopilotReport.Drain;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotReport.Drain;
 import dev.viewstamped.simulator.SimulatedTime;
+import dev.viewstamped.simulator.disk.SimulatedMachine;
+import dev.viewstamped.simulator.process.SimulatedNode;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
-import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**
- * One process of the application. Like the runtime, it discovers its group, joins it,
- * runs one incarnation after the other, and drains before it exits.
+ * One process of the application, with its connections and its probes. It drains before
+ * it exits.
  */
-final class Instance {
+final class Instance implements SimulatedNode.Environment {
 
 	private static final long TICK_NANOS = SECOND / 29;
 
@@ -42,150 +37,84 @@ final class Instance {
 
 	private final int host;
 
-	private final ReplicaOptions settings;
+	private final SimulatedNode process;
 
-	private final SimulatedTime.Clock clock;
+	private final Prober prober;
 
-	private final Discoverer discoverer;
+	private final DrainRule drainRule = new DrainRule(SECOND, () -> false);
 
 	private @Nullable HostedReplica replica;
 
 	private @Nullable Joining joining;
 
-	/** The member whose directory is on the volume, or -1. */
-	private int storedMember = -1;
-
 	private long stoppingNanos = -1;
 
-	private long nextRoundNanos;
+	/** Whether a fault has been active since the drain began. */
+	private boolean drainDisturbed;
 
-	private boolean up = true;
-
-	Instance(Fleet fleet, int host, ReplicaOptions settings, SimulatedTime.Clock clock) {
+	Instance(Fleet fleet, int host, SimulatedTime.Clock clock, Discoverer discoverer) {
 		this.fleet = fleet;
 		this.host = host;
-		this.settings = settings;
-		this.clock = clock;
-		this.discoverer = new Discoverer(fleet.options().members(), fleet.options().members(), Join.NO_PROCESS);
-		fleet.events().after(fleet.random().nextLong(TICK_NANOS), this::tick);
+		this.process = new SimulatedNode(this, fleet.events(), fleet.log(), SECOND, clock, fleet.random().split(),
+				fleet.random().split());
+		this.prober = new Prober(fleet, this, discoverer);
 	}
 
-	/**
-	 * Take over the volume of an earlier process at this address.
-	 */
-	void mountVolumeOf(Instance earlier) {
-		this.storedMember = earlier.storedMember;
-		PersistentState stored = stored();
-		if (stored != null && stored.configuration().contains(this.storedMember)) {
-			run(this.settings.among(stored.configuration(), this.storedMember, this.fleet.randomId(), false));
-		}
-	}
-
-	private @Nullable PersistentState stored() {
-		return (this.storedMember >= 0) ? this.fleet.directory(this.storedMember).stored() : null;
+	void start(ReplicaOptions settings) {
+		this.process.loop().tickEvery(TICK_NANOS);
+		this.process.startWithoutId(settings, this.prober.discoverer());
+		this.fleet.events().after(this.fleet.random().nextLong(TICK_NANOS), this::tick);
 	}
 
 	private void tick() {
-		if (!this.up) {
+		if (!isUp()) {
 			return;
-		}
-		if (this.joining != null) {
-			this.joining.joiner.tick();
-			this.joining.checkJoined();
 		}
 		if (this.replica != null) {
 			this.replica.client().tick();
-			relocate(this.replica.replica().relocation());
-		}
-		if (this.fleet.nowNanos() >= this.nextRoundNanos) {
-			discover();
 		}
 		if (isStopping()) {
 			drain();
 		}
+		else {
+			this.prober.tick();
+		}
 		this.fleet.events().after(TICK_NANOS, this::tick);
 	}
 
-	private void relocate(@Nullable GroupLocation location) {
-		if (location != null) {
-			leave();
-			location.membership()
-				.configuration()
-				.members()
-				.stream()
-				.filter((member) -> member.address().equals(address()))
-				.findFirst()
-				.ifPresentOrElse((member) -> runIn(location, member.memberId(), this.fleet.randomId()),
-						this.discoverer::onLeft);
-		}
+	@Override
+	public Replica openReplica(ReplicaOptions options, Storage storage) {
+		this.fleet.log().note("member " + options.memberId() + " starts an incarnation at host " + this.host);
+		this.replica = new HostedReplica(this.fleet, this, options, storage);
+		return this.replica.replica();
 	}
 
-	private void discover() {
-		ReplicaReport report = reportIfAny();
-		boolean hasState = report != null && GroupSummary.of(report) != null;
-		this.nextRoundNanos = this.fleet.nowNanos() + (hasState ? 2 * SECOND : SECOND / 2);
-		List<String> answer = this.fleet.lookUp();
-		Map<String, ProbeResult> results = new HashMap<>();
-		for (String target : this.discoverer.targets(answer, report)) {
-			Instance other = this.fleet.reach(this, target);
-			if (other != null && hasState) {
-				other.discoverer.onProbedBy(address());
-			}
-			results.put(target, (other != null) ? other.discoverer.answer(target, other.reportIfAny())
-					: new ProbeResult.Unknown("no answer"));
-		}
-		Decision decision = this.discoverer.decide(new Round(answer, null, address(), results), report,
-				!this.fleet.isFormed(), this.clock.monotonicNanos());
-		check(!(decision instanceof Decision.Yield), "S12-ONE-GROUP", "%s decides %s", this, decision);
-		if (decision != null) {
-			leave();
-		}
-		if (decision instanceof Decision.Join join) {
-			this.joining = new Joining(join.seeds());
-		}
-		else if (decision instanceof Decision.Form form) {
-			form(form);
-		}
+	@Override
+	public void observe() {
+		replica().observe();
 	}
 
-	void form(Decision.Form form) {
-		run(this.settings.among(form.founders(), form.memberId(), this.fleet.randomId(), true));
-	}
-
-	private void runIn(GroupLocation location, int memberId, UUID processId) {
-		PersistentState stored = (this.storedMember == memberId) ? stored() : null;
-		if (this.fleet.options().durable() && (stored == null || !stored.isOfIncarnationIn(location, memberId))) {
-			this.fleet.directory(memberId).clear();
-		}
-		run(this.settings.inGroup(location, memberId, processId));
-	}
-
-	private void run(ReplicaOptions options) {
-		this.joining = null;
-		this.storedMember = this.fleet.options().durable() ? options.memberId() : -1;
-		this.replica = new HostedReplica(this.fleet, this, options, this.clock);
-		this.replica.start(TICK_NANOS);
-		if (isStopping()) {
-			announceStop();
-		}
-	}
-
-	/**
-	 * Give up the current incarnation and its state.
-	 */
-	private void leave() {
-		if (this.replica != null) {
-			this.fleet.checker().discardsState(this);
-			this.storedMember = -1;
-		}
-		end();
-	}
-
-	private void end() {
-		if (this.replica != null) {
-			this.replica.end();
-		}
+	@Override
+	public void onLeaving(Transition transition) {
+		replica().leave(transition);
 		this.replica = null;
+	}
+
+	@Override
+	public void onEntered(Node.State state) {
+		if (state == Node.State.DISCOVERING) {
+			this.prober.hurry();
+		}
+	}
+
+	@Override
+	public ClientNetwork connect(List<String> discovered) {
+		this.joining = new Joining(discovered);
+		return this.joining;
+	}
+
+	@Override
+	public void disconnect() {
 		this.joining = null;
 	}
 
@@ -195,43 +124,54 @@ final class Instance {
 	void stop() {
 		this.fleet.log().note(this + " is stopping");
 		this.stoppingNanos = this.fleet.nowNanos();
-		if (this.replica != null) {
-			announceStop();
-		}
-	}
-
-	private void announceStop() {
-		this.fleet.checker().stops(memberId());
-		replica().input(Replica::stopping);
+		this.process.command(Node::stopping);
 	}
 
 	private void drain() {
-		Drain drain = (this.replica != null) ? Objects.requireNonNull(report().membership().autopilot()).drain()
-				: Drain.RETIRED;
-		boolean done = drain == Drain.ALL_STOPPING
-				|| (drain == Drain.RETIRED && (this.replica == null || this.replica.client().pending() == 0));
-		if (done || this.fleet.nowNanos() - this.stoppingNanos > FleetOptions.DRAIN_TIMEOUT_NANOS) {
-			this.fleet.checker().exits(this, drain);
-			kill();
+		ReplicaReport report = report();
+		boolean hasCalls = this.replica != null && this.replica.client().pending() > 0;
+		AutopilotReport autopilot = report.membership().autopilot();
+		Drain drain = (autopilot != null) ? autopilot.drain() : Drain.RETIRED;
+		this.drainDisturbed |= this.fleet.hasFaults();
+		if (this.drainRule.next(report, (memberId) -> true).kind() == DrainRule.Kind.DONE
+				&& !(hasCalls && drain == Drain.RETIRED)) {
+			end((drain == Drain.RETIRED) ? Exit.RETIRED : Exit.WITH_ALL);
+		}
+		else if (this.fleet.nowNanos() - this.stoppingNanos > FleetOptions.DRAIN_TIMEOUT_NANOS) {
+			end(this.drainDisturbed ? Exit.FAULT : Exit.TIMED_OUT);
 		}
 	}
 
+	/**
+	 * Crash the process with its machine, so that its address falls silent.
+	 */
 	void kill() {
-		this.fleet.log().note(this + " ends");
-		this.up = false;
-		end();
-		this.fleet.ended(this);
+		end(Exit.FAULT);
+	}
+
+	private void end(Exit exit) {
+		this.fleet.log().note(this + " ends: " + exit);
+		this.process.end();
+		SimulatedMachine machine = machine();
+		if (machine != null) {
+			machine.crash();
+		}
+		this.fleet.ended(this, exit);
+		if (this.replica != null) {
+			this.replica.exit(exit);
+		}
+		this.replica = null;
 	}
 
 	void receive(int fromHost, ClientMessage message) {
-		if (this.joining != null && this.joining.addresses.contains(Fleet.address(fromHost))) {
-			this.joining.joiner.onMessage(this.joining.addresses.indexOf(Fleet.address(fromHost)), message);
-			this.joining.checkJoined();
+		int target = (this.joining != null) ? this.joining.addresses.indexOf(this.fleet.address(fromHost)) : -1;
+		if (target >= 0) {
+			this.process.command((node) -> node.onReply(target, message));
 		}
 	}
 
 	boolean isUp() {
-		return this.up;
+		return this.process.isUp();
 	}
 
 	boolean isStopping() {
@@ -246,8 +186,22 @@ final class Instance {
 		return this.host;
 	}
 
-	String address() {
-		return Fleet.address(this.host);
+	@Override
+	public String address() {
+		return this.fleet.address(this.host);
+	}
+
+	@Override
+	public @Nullable SimulatedMachine machine() {
+		return this.fleet.options().durable() ? this.fleet.volume(this.host).machine() : null;
+	}
+
+	SimulatedNode process() {
+		return this.process;
+	}
+
+	Prober prober() {
+		return this.prober;
 	}
 
 	/**
@@ -261,47 +215,61 @@ final class Instance {
 		return Objects.requireNonNull(this.replica, "The process runs no replica");
 	}
 
-	ReplicaReport report() {
-		return replica().replica().report();
+	/**
+	 * Return the checker of the group that the replica is in, if any.
+	 */
+	@Nullable GroupChecker group() {
+		return (this.replica != null) ? this.replica.group() : null;
 	}
 
-	private @Nullable ReplicaReport reportIfAny() {
-		return (this.replica != null) ? report() : null;
+	ReplicaReport report() {
+		return this.process.node().report();
 	}
 
 	@Nullable Condition condition() {
-		return (this.joining != null) ? this.joining.joiner.waitingFor()
-				: (this.replica != null) ? report().condition() : Condition.Discovering.STARTED;
+		return report().condition();
+	}
+
+	@Override
+	public String name() {
+		return "member " + memberId() + " at host " + this.host;
 	}
 
 	@Override
 	public String toString() {
-		return "member " + memberId() + " at host " + this.host;
+		return name();
 	}
 
 	/**
-	 * An attempt to join, with its connections.
+	 * The ways in which a process ends.
+	 */
+	enum Exit {
+
+		/** Its drain has found that the group does not need it. */
+		RETIRED,
+
+		/** Its drain has found that nobody can take over. */
+		WITH_ALL,
+
+		/** Its drain has timed out, although nothing was wrong. */
+		TIMED_OUT,
+
+		/** It has crashed, or its drain has timed out because of a fault. */
+		FAULT
+
+	}
+
+	/**
+	 * The connections of an attempt to join.
 	 */
 	private final class Joining implements ClientNetwork {
 
 		private final Fleet fleet = Instance.this.fleet;
 
-		private final UUID processId = this.fleet.randomId();
-
-		private final Joiner joiner = new Joiner(this, Instance.this.clock, this.fleet.random().split(), address(),
-				this.processId);
-
 		private final List<String> addresses;
 
 		Joining(List<String> seeds) {
 			this.addresses = new ArrayList<>(seeds);
-		}
-
-		void checkJoined() {
-			Joiner.Joined joined = this.joiner.joined();
-			if (joined != null) {
-				runIn(joined.location(), joined.memberId(), this.processId);
-			}
 		}
 
 		@Override
@@ -330,16 +298,13 @@ final class Instance {
 		@Override
 		public boolean send(int target, ClientMessage message) {
 			Instance other = Objects.requireNonNull(at(target));
-			this.fleet.send(Instance.this, other, message, () -> {
-				if (other.replica != null) {
-					other.replica.input((it) -> it.onClientMessage(1 + host(), message));
-				}
-			});
+			this.fleet.send(Instance.this, other, message,
+					() -> other.process.input((it) -> it.onClientMessage(1 + host(), message)));
 			return true;
 		}
 
 		private @Nullable Instance at(int target) {
-			return this.fleet.reach(Instance.this, this.addresses.get(target));
+			return this.fleet.connect(Instance.this, this.addresses.get(target));
 		}
 
 	}

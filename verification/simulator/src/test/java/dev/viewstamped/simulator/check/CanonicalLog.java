@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator.check;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -88,6 +89,13 @@ public final class CanonicalLog {
 	public long floor(long opNumber) {
 		Long floor = this.commands.floorKey(opNumber);
 		return (floor != null) ? floor : 0;
+	}
+
+	/**
+	 * Return the commands up to an op-number.
+	 */
+	public Collection<Applied> upTo(long opNumber) {
+		return this.commands.headMap(opNumber, true).values();
 	}
 
 	public int size() {

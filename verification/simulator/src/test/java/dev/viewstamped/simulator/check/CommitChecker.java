@@ -93,7 +93,8 @@ final class CommitChecker {
 		CommittedLog canon = canon(groupId);
 		RestoreReport restored = report.membership().restoredFrom();
 		if (restored != null) {
-			canon.foundedAt(groupId, restored.founding());
+			canon.foundedAt(groupId, Operation.ACKNOWLEDGE, 0, restored.founding().opNumber(),
+					restored.founding().timestampNanos());
 		}
 		boolean grown = commit(holder, Objects.requireNonNull(holder.inside()), report, canon);
 		holder.checkRecovery(report, canon);

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.protocol.model.Founding;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.simulator.check.CommitChecker.Committed;
 import dev.viewstamped.simulator.check.ViewLog.View;
@@ -24,16 +23,18 @@ public final class CommittedLog {
 	private @Nullable Committed founding;
 
 	/**
-	 * Record where a founder started a restored group.
+	 * Record where a founder started a restored or recovered group.
+	 * @param firstEntry the kind of entry for which the founding checkpoint stands
 	 */
-	void foundedAt(UUID groupId, Founding start) {
+	void foundedAt(UUID groupId, Operation firstEntry, long epoch, long opNumber, long timestampNanos) {
 		if (this.founding == null) {
-			this.founding = new Committed(new Entry(0, 0, start.opNumber(), start.timestampNanos(),
-					Operation.ACKNOWLEDGE, groupId, 0, 0, 0, new byte[0]), new View(groupId, 0, 0));
+			this.founding = new Committed(
+					new Entry(epoch, 0, opNumber, timestampNanos, firstEntry, groupId, 0, 0, 0, new byte[0]),
+					new View(groupId, epoch, 0));
 		}
 		Entry known = this.founding.entry();
-		check(known.opNumber() == start.opNumber() && known.timestampNanos() == start.timestampNanos(),
-				"S26-ONE-FOUNDING", "one founder started with %s, and another with %s", known, start);
+		check(known.opNumber() == opNumber && known.timestampNanos() == timestampNanos, "S26-ONE-FOUNDING",
+				"one founder started with %s, and another with op %d at %d", known, opNumber, timestampNanos);
 	}
 
 	/**

@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
@@ -54,6 +55,16 @@ public final class GroupEpochs {
 		if (configuration.epoch() == 0 && this.configurations.putIfAbsent(0L, configuration) == null) {
 			configuration.members().forEach((member) -> this.everMembers.add(member.memberId()));
 		}
+	}
+
+	/**
+	 * Record the first epoch of a group that a forced recovery has built.
+	 */
+	void foundedWith(Membership first) {
+		this.configurations.put(first.epoch(), first.configuration());
+		this.incarnations.put(first.epoch(), first.incarnations());
+		this.starts.put(first.epoch(), first.epochStart().opNumber());
+		first.configuration().members().forEach((member) -> this.everMembers.add(member.memberId()));
 	}
 
 	/**

@@ -1,11 +1,9 @@
 package dev.viewstamped.simulator.check;
 
-import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.replica.ReplicaChangeDetector;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.process.Cluster;
-import dev.viewstamped.simulator.process.Placement;
 import dev.viewstamped.simulator.process.SimulatedReplica;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class Observation {
 
 	private final SimulatedReplica process;
-
-	private final Placement placement;
 
 	private final Cluster cluster;
 
@@ -31,9 +27,9 @@ public final class Observation {
 
 	private int restored;
 
-	public Observation(SimulatedReplica process, Placement placement, Cluster cluster) {
+	public Observation(SimulatedReplica process, Cluster cluster) {
 		this.process = process;
-		this.placement = placement;
+
 		this.cluster = cluster;
 	}
 
@@ -91,7 +87,6 @@ public final class Observation {
 			changed();
 		}
 		this.cluster.onStep(this.process);
-		follow();
 	}
 
 	private void changed() {
@@ -111,18 +106,6 @@ public final class Observation {
 		}
 		this.cluster.checker().observe(this.process.memberId(), incarnation, report, history);
 		this.cluster.witnessChecker().observe(this.process, before, report);
-	}
-
-	private void follow() {
-		GroupLocation relocation = this.process.replica().relocation();
-		if (relocation != null) {
-			int incarnation = this.process.incarnation();
-			this.cluster.events().after(0, () -> {
-				if (this.process.isUp() && this.process.incarnation() == incarnation) {
-					this.placement.follow(relocation);
-				}
-			});
-		}
 	}
 
 }

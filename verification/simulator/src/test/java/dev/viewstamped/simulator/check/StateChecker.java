@@ -8,9 +8,12 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.IncarnationResponse;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Successor;
 import dev.viewstamped.simulator.check.ViewLog.View;
 import dev.viewstamped.simulator.disk.DiskContents;
 import dev.viewstamped.simulator.workload.Ballast;
@@ -69,6 +72,20 @@ public final class StateChecker {
 	 */
 	public void inherit(List<Applied> commands) {
 		this.executions.inherit(commands);
+	}
+
+	/**
+	 * Expect the group to be the result of a forced recovery.
+	 * @param commands the commands in the survivor's state and log
+	 */
+	public void inherit(Successor successor, List<Applied> commands) {
+		Membership first = successor.location().membership();
+		UUID groupId = successor.location().groupId();
+		this.executions.inherit(commands);
+		this.commits.canon(groupId)
+			.foundedAt(groupId, Operation.RECONFIGURE, first.epoch() - 1, first.epochStart().opNumber(),
+					successor.outcome().lastTimestampNanos());
+		this.epochs.of(groupId).foundedWith(first);
 	}
 
 	/**

@@ -22,7 +22,7 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  */
 public final class DiskContents {
 
-	private final int memberId;
+	private final String owner;
 
 	/**
 	 * The viewstamps from op-number 1, with {@code null} for entries that a checkpoint
@@ -39,8 +39,8 @@ public final class DiskContents {
 
 	private long agreed;
 
-	DiskContents(int memberId) {
-		this.memberId = memberId;
+	DiskContents(String owner) {
+		this.owner = owner;
 	}
 
 	public @Nullable PersistentState persistentState() {
@@ -87,8 +87,8 @@ public final class DiskContents {
 	}
 
 	void append(Entry entry) {
-		check(entry.opNumber() == opNumber() + 1, "S8-NO-GAP-ON-DISK", "member %d stores op %d after op %d",
-				this.memberId, entry.opNumber(), opNumber());
+		check(entry.opNumber() == opNumber() + 1, "S8-NO-GAP-ON-DISK", "%s stores op %d after op %d", this.owner,
+				entry.opNumber(), opNumber());
 		if (entry.operation() == Operation.UPGRADE) {
 			checkProtocolPersisted(ReplicaInternals.versions(entry));
 		}
@@ -97,24 +97,24 @@ public final class DiskContents {
 
 	private void checkProtocolPersisted(Versions versions) {
 		check(this.persistentState != null && this.persistentState.protocol() >= versions.protocol(),
-				"S4-PROTOCOL-ON-DISK", "member %d stores data of %s while its persistent state is %s", this.memberId,
-				versions, this.persistentState);
+				"S4-PROTOCOL-ON-DISK", "%s stores data of %s while its persistent state is %s", this.owner, versions,
+				this.persistentState);
 	}
 
 	void persist(PersistentState next) {
 		PersistentState before = this.persistentState;
 		if (before != null && before.groupId().equals(next.groupId())) {
 			check(!View.of(next).isBefore(View.of(before)) && !View.ofLog(next).isBefore(View.ofLog(before))
-					&& next.incarnation() >= before.incarnation(), "S4-MONOTONE-ON-DISK",
-					"member %d stores %s after %s", this.memberId, next, before);
+					&& next.incarnation() >= before.incarnation(), "S4-MONOTONE-ON-DISK", "%s stores %s after %s",
+					this.owner, next, before);
 		}
-		check(next.lastNormalView() <= next.view(), "S4-LOG-VIEW", "member %d stores %s", this.memberId, next);
+		check(next.lastNormalView() <= next.view(), "S4-LOG-VIEW", "%s stores %s", this.owner, next);
 		this.persistentState = next;
 	}
 
 	void replace(long keep, List<Entry> suffix, PersistentState next) {
-		check(keep <= opNumber(), "S8-NO-GAP-ON-DISK", "member %d retains op %d, but its log ends at op %d",
-				this.memberId, keep, opNumber());
+		check(keep <= opNumber(), "S8-NO-GAP-ON-DISK", "%s retains op %d, but its log ends at op %d", this.owner, keep,
+				opNumber());
 		truncate(keep);
 		persist(next);
 		suffix.forEach(this::append);

@@ -29,7 +29,7 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  */
 public final class DiskModel {
 
-	private final int memberId;
+	private final String owner;
 
 	/** Calls that may or may not have taken effect. */
 	private final Deque<Consumer<DiskContents>> pending = new ArrayDeque<>();
@@ -65,9 +65,9 @@ public final class DiskModel {
 
 	private boolean resumed;
 
-	DiskModel(int memberId) {
-		this.memberId = memberId;
-		this.contents = new DiskContents(memberId);
+	DiskModel(String owner) {
+		this.owner = owner;
+		this.contents = new DiskContents(owner);
 	}
 
 	/**
@@ -192,7 +192,7 @@ public final class DiskModel {
 		this.vanished = false;
 		if (state == null) {
 			check(this.damaged || !isUsed(), "S4-DISK-REMEMBERS",
-					"member %d lost %s and a log up to op %d, although both were durable", this.memberId,
+					"%s lost %s and a log up to op %d, although both were durable", this.owner,
 					this.contents.persistentState(), this.contents.opNumber());
 			DiskContents previous = reset();
 			if (previous.persistentState() != null) {
@@ -205,8 +205,8 @@ public final class DiskModel {
 			applyNext();
 			difference = difference(state);
 		}
-		check(difference == null, "S4-DISK-REMEMBERS", "member %d has %s, which matches no prefix of its writes: %s",
-				this.memberId, describe(state), difference);
+		check(difference == null, "S4-DISK-REMEMBERS", "%s has %s, which matches no prefix of its writes: %s",
+				this.owner, describe(state), difference);
 		forgetPending();
 		Checkpoint checkpoint = state.checkpoint();
 		this.lastCheckpoint = (checkpoint != null) ? checkpoint.opNumber() : 0;
@@ -221,7 +221,7 @@ public final class DiskModel {
 		DiskContents previous = this.contents;
 		this.changes++;
 		this.versions = Versions.FIRST;
-		this.contents = new DiskContents(this.memberId);
+		this.contents = new DiskContents(this.owner);
 		forgetPending();
 		this.checkpoints.clear();
 		this.givenCheckpoint = 0;
@@ -314,6 +314,11 @@ public final class DiskModel {
 				this.onResume.run();
 			}
 			return state;
+		}
+
+		@Override
+		public @Nullable StoredState readAhead() {
+			return this.storage.readAhead();
 		}
 
 		@Override

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class DiskModelTests {
 
-	private final DiskModel disk = new DiskModel(1);
+	private final DiskModel disk = new DiskModel("member 1");
 
 	private final FakeStorage storage = new FakeStorage();
 
@@ -37,7 +37,7 @@ class DiskModelTests {
 	@Test
 	void storedEntriesPlusAnyPrefixOfTheRestAreAccepted() {
 		for (int more = 0; more <= 2; more++) {
-			DiskModel model = new DiskModel(1);
+			DiskModel model = new DiskModel("member 1");
 			Storage watched = write(model);
 			watched.append(entry(3));
 			watched.append(entry(4));

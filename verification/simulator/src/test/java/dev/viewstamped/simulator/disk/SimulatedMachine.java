@@ -8,14 +8,14 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
-import dev.viewstamped.internal.storage.DurableOptions;
 import dev.viewstamped.internal.storage.DurableStorage;
 import dev.viewstamped.internal.storage.StorageException;
 import dev.viewstamped.internal.storage.StorageIdentity;
 import dev.viewstamped.internal.storage.StorageListener;
+import dev.viewstamped.simulator.EventLog;
+import dev.viewstamped.simulator.EventQueue;
 import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.check.Progress;
-import dev.viewstamped.simulator.process.Cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +24,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedMachine {
 
-	private final int memberId;
+	private final String name;
 
-	private final Cluster cluster;
+	private final DiskOptions options;
+
+	private final EventQueue events;
+
+	private final EventLog log;
+
+	private final Listener listener;
 
 	private final SplittableRandom random;
 
@@ -45,30 +51,56 @@ public final class SimulatedMachine {
 	/** The read of the next start that fails, or 0 for none. */
 	private int failingRead;
 
-	public SimulatedMachine(int memberId, Cluster cluster) {
-		this.memberId = memberId;
-		this.cluster = cluster;
-		this.random = new SplittableRandom(cluster.options().seed() * 41 + memberId);
+	public SimulatedMachine(String name, DiskOptions options, EventQueue events, EventLog log, SplittableRandom random,
+			Listener listener) {
+		this.name = name;
+		this.options = options;
+		this.events = events;
+		this.log = log;
+		this.listener = listener;
+		this.random = random;
 		this.disk = new SimulatedStorage(StorageOptions.reliable(), this.random.split());
-		this.model = new DiskModel(memberId);
-		cluster.checker().disks().watch(memberId, this.model);
+		this.model = new DiskModel(name);
+	}
+
+	public DiskModel model() {
+		return this.model;
+	}
+
+	/**
+	 * Return a view of the disk for a process that has no storage open.
+	 */
+	public SimulatedDirectory directory() {
+		return new SimulatedDirectory(this.disk, "the disk of " + this.name);
+	}
+
+	/**
+	 * Close the storage of a process that goes on running.
+	 */
+	public void closeStorage() {
+		used().close();
+		this.lanes = null;
+		this.directory = null;
+		this.disk.repair();
+		this.failing = false;
+		this.hanging = false;
 	}
 
 	/**
 	 * Open the storage for a process.
 	 * @param process runs a due task unless the process has died
 	 * @param stored called when a flush is durable
-	 * @param onFailure called when the disk fails
+	 * @param failed called when the disk fails
 	 */
-	public Storage open(Consumer<Runnable> process, LongConsumer stored, Consumer<String> failed) {
-		SimulatedDirectory opened = new SimulatedDirectory(this.disk, "disk" + this.memberId);
-		SimulatedLanes threads = new SimulatedLanes(this.cluster.events(), this.random.split(),
-				Objects.requireNonNull(this.cluster.options().disk()).meanNanos(), process);
+	public Storage open(StorageIdentity identity, Consumer<Runnable> process, LongConsumer stored,
+			Consumer<String> failed) {
+		SimulatedDirectory opened = directory();
+		SimulatedLanes threads = new SimulatedLanes(this.events, this.random.split(), this.options.meanNanos(),
+				process);
 		this.directory = opened;
 		this.lanes = threads;
-		DurableOptions options = Objects.requireNonNull(this.cluster.options().disk()).options();
-		StorageIdentity identity = new StorageIdentity("group", this.memberId);
-		Supplier<DurableStorage> open = () -> DurableStorage.open(opened, identity, options, threads,
+
+		Supplier<DurableStorage> open = () -> DurableStorage.open(opened, identity, this.options.options(), threads,
 				new StorageListener() {
 
 					@Override
@@ -92,11 +124,10 @@ public final class SimulatedMachine {
 					}
 
 				});
-		return this.model.watch(start(opened, open),
-				() -> this.cluster.progress().count(Progress.Kind.RESUMED_FROM_DISK, 1),
-				() -> this.cluster.progress().count(Progress.Kind.STATE_REWRITTEN, 1), (previous) -> {
-					this.cluster.progress().count(Progress.Kind.DISK_NOT_TRUSTED, 1);
-					this.cluster.checker().diskLost(this.memberId, previous);
+		return this.model.watch(start(opened, open), () -> this.listener.count(Progress.Kind.RESUMED_FROM_DISK),
+				() -> this.listener.count(Progress.Kind.STATE_REWRITTEN), (previous) -> {
+					this.listener.count(Progress.Kind.DISK_NOT_TRUSTED);
+					this.listener.onLost(previous);
 				});
 	}
 
@@ -115,9 +146,9 @@ public final class SimulatedMachine {
 			}
 			catch (StorageException ex) {
 				note("fails to start: " + ex.getMessage());
-				this.cluster.progress().count(Progress.Kind.START_FAILED_ON_READ, 1);
+				this.listener.count(Progress.Kind.START_FAILED_ON_READ);
 				InvariantViolation.check(!opened.isChanged(), "S4-READ-ERROR-CHANGES-NOTHING",
-						"member %d changed its disk in a start that failed", this.memberId);
+						"%s changed its disk in a start that failed", this.name);
 			}
 			finally {
 				opened.failRead(0);
@@ -184,13 +215,12 @@ public final class SimulatedMachine {
 	}
 
 	/**
-	 * Clear the storage for a new incarnation. No process may be running.
+	 * Record that the process has given up the state on the disk.
 	 */
-	public void clearStorage() {
-		this.disk.replace();
+	public void onDiscarded() {
 		DiskContents previous = this.model.reset();
 		if (previous.persistentState() != null) {
-			this.cluster.checker().diskLost(this.memberId, previous);
+			this.listener.onLost(previous);
 		}
 	}
 
@@ -310,7 +340,22 @@ public final class SimulatedMachine {
 	}
 
 	private void note(String message) {
-		this.cluster.log().note("member " + this.memberId + " " + message);
+		this.log.note(this.name + " " + message);
+	}
+
+	/**
+	 * Receives what happens to the disk.
+	 */
+	public interface Listener {
+
+		/**
+		 * Called when the contents of the disk are gone.
+		 */
+		void onLost(DiskContents contents);
+
+		default void count(Progress.Kind event) {
+		}
+
 	}
 
 }

@@ -13,7 +13,7 @@ import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.Partition;
 import dev.viewstamped.simulator.network.Partition.Shape;
 import dev.viewstamped.simulator.process.Cluster;
-import dev.viewstamped.simulator.process.Newcomer;
+import dev.viewstamped.simulator.process.ClusterProcess;
 import dev.viewstamped.simulator.process.SimulatedReplica;
 import dev.viewstamped.simulator.workload.SimulatedClient;
 import dev.viewstamped.simulator.workload.Workload;
@@ -99,11 +99,7 @@ public final class FaultInjector {
 		if (wasActive) {
 			this.remainder.choose();
 		}
-		for (Newcomer newcomer : this.cluster.newcomers()) {
-			if (!newcomer.isUp()) {
-				newcomer.start();
-			}
-		}
+		List.copyOf(this.cluster.newcomers()).forEach(ClusterProcess::restart);
 		for (SimulatedReplica replica : List.copyOf(this.cluster.healed().core())) {
 			if (!replica.isUp()) {
 				restart(replica);
@@ -133,12 +129,11 @@ public final class FaultInjector {
 	}
 
 	/**
-	 * Restart a replica unless it is already starting. If the group was reconfigured and
-	 * the replica's disk does not record it as a member, the replica has to locate the
-	 * group and join. If all initial members have lost their state, they are not
-	 * restarted as initial members unless the current members can reach them in time to
-	 * stop them from bootstrapping a second group. In production, this is the operator's
-	 * responsibility.
+	 * Restart a replica unless it is already starting. A replica that has joined is
+	 * configured to join again. If all initial members have lost their state, they are
+	 * not restarted as initial members unless the current members can reach them in time
+	 * to stop them from bootstrapping a second group. In production, this is the
+	 * operator's responsibility.
 	 */
 	public void restart(SimulatedReplica replica) {
 		if (replica.isGone() || this.cluster.at(replica.address()) != null
@@ -154,11 +149,8 @@ public final class FaultInjector {
 	}
 
 	private boolean mustJoin(SimulatedReplica replica) {
-		if (replica.memberState().isOnDisk()) {
-			return !replica.isInitialMember() && !replica.memberState().isMemberOnDisk();
-		}
-		if (!replica.isInitialMember()) {
-			return true;
+		if (!replica.isInitialMember() || replica.memberState().isOnDisk()) {
+			return !replica.isInitialMember();
 		}
 		boolean found = !this.active && this.cluster.members().contains(replica)
 				&& this.cluster.healed().core().contains(replica);
@@ -189,7 +181,7 @@ public final class FaultInjector {
 
 	private void crash() {
 		List<SimulatedReplica> up = up();
-		List<Newcomer> newcomers = this.cluster.newcomers().stream().filter(Newcomer::isUp).toList();
+		List<ClusterProcess> newcomers = this.cluster.newcomers().stream().filter(ClusterProcess::isUp).toList();
 		if (!newcomers.isEmpty() && this.random.nextInt(3) == 0) {
 			crash(newcomers.get(this.random.nextInt(newcomers.size())));
 			return;
@@ -211,13 +203,9 @@ public final class FaultInjector {
 		restartLater(victim);
 	}
 
-	private void crash(Newcomer newcomer) {
+	private void crash(ClusterProcess newcomer) {
 		newcomer.crash();
-		after(() -> {
-			if (!newcomer.isUp() && this.cluster.newcomers().contains(newcomer)) {
-				newcomer.start();
-			}
-		});
+		after(newcomer::restart);
 	}
 
 	/**

@@ -270,9 +270,28 @@ final class SimulatedMember implements SimulatedLoop.Host {
 		return this.incarnation;
 	}
 
-	@Override
-	public Replica replica() {
+	Replica replica() {
 		return running().replica;
+	}
+
+	@Override
+	public void tick() {
+		replica().tick();
+	}
+
+	@Override
+	public long idleNanos() {
+		return replica().idleNanos();
+	}
+
+	@Override
+	public boolean flush() {
+		return replica().flush();
+	}
+
+	@Override
+	public void onGap() {
+		replica().onGap();
 	}
 
 	Application application() {

@@ -103,7 +103,7 @@ public final class ClientConnections {
 
 	private static void deliverLocally(SimulatedReplica replica, ClientMessage message) {
 		if (message instanceof Request) {
-			replica.loop().input(() -> replica.replica().onClientMessage(Network.LOCAL_ORIGIN, message));
+			replica.input(() -> replica.replica().onClientMessage(Network.LOCAL_ORIGIN, message));
 		}
 		else {
 			replica.onClientMessage(Network.LOCAL_ORIGIN, message);

@@ -2,7 +2,6 @@ package dev.viewstamped.simulator.network;
 
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
@@ -11,6 +10,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.process.Cluster;
+import dev.viewstamped.simulator.process.SimulatedNode;
 import dev.viewstamped.simulator.process.SimulatedReplica;
 
 /**
@@ -22,13 +22,10 @@ public final class SimulatedNetwork implements Network {
 
 	private final Cluster cluster;
 
-	/**
-	 * The members whose messages are delivered. It is the receiver that opens the
-	 * connection.
-	 */
-	private final Set<Integer> others = new TreeSet<>();
+	private final SimulatedNode process;
 
-	public SimulatedNetwork(int memberId, Cluster cluster) {
+	public SimulatedNetwork(int memberId, Cluster cluster, SimulatedNode process) {
+		this.process = process;
 		this.memberId = memberId;
 		this.cluster = cluster;
 	}
@@ -56,9 +53,7 @@ public final class SimulatedNetwork implements Network {
 
 	@Override
 	public void exchangeWith(List<Member> members, Set<Integer> former) {
-		this.others.clear();
-		members.forEach((member) -> this.others.add(member.memberId()));
-		this.others.remove(this.memberId);
+		this.process.setPeers(members);
 	}
 
 	@Override
@@ -69,14 +64,7 @@ public final class SimulatedNetwork implements Network {
 
 	@Override
 	public void listenTo(Member unknownPeer) {
-		this.others.add(unknownPeer.memberId());
-	}
-
-	/**
-	 * Return whether messages from the given replica are delivered.
-	 */
-	public boolean exchanges(int other) {
-		return this.others.contains(other);
+		this.process.listenTo(unknownPeer);
 	}
 
 	@Override

@@ -64,7 +64,7 @@ public final class Cluster {
 
 	private final Map<Integer, SimulatedReplica> byId = new TreeMap<>();
 
-	private final List<Newcomer> newcomers = new ArrayList<>();
+	private final List<ClusterProcess> newcomers = new ArrayList<>();
 
 	private final Map<Long, Long> views = new TreeMap<>();
 
@@ -195,9 +195,8 @@ public final class Cluster {
 	SimulatedReplica assigned(int memberId, String address) {
 		SimulatedReplica known = find(memberId);
 		if (known == null) {
-			long skew = this.newcomerRandom.nextLong(this.options.maxClockSkewNanos() + 1);
-			known = new SimulatedReplica(memberId, address, this, this.newcomerRandom.split(),
-					this.time.clock(this.newcomerRandom.nextLong(1L << 40), skew, 0));
+
+			known = new SimulatedReplica(memberId, address, this, this.newcomerRandom.split(), newClock());
 			add(known);
 		}
 		InvariantViolation.check(known.address().equals(address), "S12-ID-REUSED",
@@ -216,26 +215,28 @@ public final class Cluster {
 	}
 
 	/**
-	 * Start a process that joins the group.
+	 * Start a process that is configured to join the group. If a replica has run at the
+	 * address and is not gone, the process has its machine.
 	 */
-	public Newcomer join(String address) {
-		Newcomer newcomer = new Newcomer(address, this, this.newcomerRandom.split());
-		this.newcomers.add(newcomer);
-		newcomer.start();
-		return newcomer;
+	public void join(String address) {
+		SimulatedReplica earlier = present().stream()
+			.filter((replica) -> replica.address().equals(address))
+			.reduce((one, other) -> other)
+			.orElse(null);
+		SimulatedTime.Clock clock = (earlier != null) ? earlier.clock() : newClock();
+		new ClusterProcess(this, address, earlier, clock, this.newcomerRandom.split(), this.newcomerRandom.split())
+			.startWithoutId();
 	}
 
-	/**
-	 * Create a clock without skew or drift.
-	 */
-	SimulatedTime.Clock newClock() {
-		return this.time.clock(this.newcomerRandom.nextLong(1L << 40), 0, 0);
+	private SimulatedTime.Clock newClock() {
+		return this.time.clock(this.newcomerRandom.nextLong(1L << 40),
+				this.newcomerRandom.nextLong(this.options.maxClockSkewNanos() + 1), 0);
 	}
 
 	/**
 	 * Return the processes that are about to join.
 	 */
-	public List<Newcomer> newcomers() {
+	public List<ClusterProcess> newcomers() {
 		return this.newcomers;
 	}
 

@@ -103,14 +103,6 @@ public final class MemberState {
 	}
 
 	/**
-	 * Return whether the disk records the replica as a member of the group.
-	 */
-	public boolean isMemberOnDisk() {
-		PersistentState persistentState = persistentState();
-		return persistentState != null && persistentState.configuration().contains(this.replica.memberId());
-	}
-
-	/**
 	 * Return whether the disk holds the incarnation that the group expects.
 	 * @param found the location of the group
 	 */

@@ -2,7 +2,6 @@ package dev.viewstamped.simulator.process;
 
 import java.util.random.RandomGenerator;
 
-import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.simulator.EventLog;
 import dev.viewstamped.simulator.EventQueue;
 import dev.viewstamped.simulator.SimulatedTime;
@@ -127,9 +126,16 @@ public final class SimulatedLoop {
 		if (noticed && gapNanos > this.viewChangeTimeoutNanos) {
 			this.waiting.dropMessages();
 			this.process.closeConnections();
-			step(() -> this.process.replica().onGap());
+			step(this.process::onGap);
 		}
 		this.waiting.run(this.process::isUp);
+	}
+
+	/**
+	 * Drop the messages that have arrived during a pause.
+	 */
+	void dropMessages() {
+		this.waiting.dropMessages();
 	}
 
 	public boolean isPaused() {
@@ -185,10 +191,9 @@ public final class SimulatedLoop {
 	private void tick() {
 		long nowNanos = this.events.nowNanos();
 		if (nowNanos >= this.idleUntilNanos) {
-			Replica replica = this.process.replica();
-			replica.tick();
+			this.process.tick();
 			// The replica's clock may be faster than the simulator's
-			this.idleUntilNanos = nowNanos + Math.min(replica.idleNanos() / 2, this.viewChangeTimeoutNanos / 8);
+			this.idleUntilNanos = nowNanos + Math.min(this.process.idleNanos() / 2, this.viewChangeTimeoutNanos / 8);
 		}
 	}
 
@@ -209,7 +214,7 @@ public final class SimulatedLoop {
 				return;
 			}
 			this.flushScheduled = false;
-			if (!this.paused && this.process.replica().flush()) {
+			if (!this.paused && this.process.flush()) {
 				scheduleFlush(this.backlogDelayNanos);
 			}
 			this.afterStep.run();
@@ -249,7 +254,17 @@ public final class SimulatedLoop {
 		 */
 		int incarnation();
 
-		Replica replica();
+		void tick();
+
+		long idleNanos();
+
+		/**
+		 * Finish a batch of inputs.
+		 * @return whether work remains
+		 */
+		boolean flush();
+
+		void onGap();
 
 		/**
 		 * Close the connections from clients.

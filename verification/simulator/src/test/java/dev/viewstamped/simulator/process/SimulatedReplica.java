@@ -1,9 +1,7 @@
 package dev.viewstamped.simulator.process;
 
 import java.util.Objects;
-import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.ReadOptions.Consistency;
@@ -15,13 +13,14 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.check.Observation;
 import dev.viewstamped.simulator.check.Progress;
+import dev.viewstamped.simulator.disk.DiskContents;
 import dev.viewstamped.simulator.disk.SimulatedMachine;
 import dev.viewstamped.simulator.network.SimulatedNetwork;
 import dev.viewstamped.simulator.workload.MixedStateMachine;
@@ -30,10 +29,10 @@ import dev.viewstamped.simulator.workload.SimulatedClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated member of the group. It runs a sequence of processes, each with a new
- * replica that starts without in-memory state.
+ * A simulated member of the group. One incarnation after the other runs under its ID,
+ * each in a {@link ClusterProcess}.
  */
-public final class SimulatedReplica implements SimulatedLoop.Host {
+public final class SimulatedReplica {
 
 	private final int memberId;
 
@@ -41,19 +40,20 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 
 	private final RandomGenerator random;
 
-	private final SimulatedTime.Clock clock;
+	private final String address;
 
 	private final @Nullable SimulatedMachine machine;
-
-	private final SimulatedLoop loop;
-
-	private final Placement placement;
 
 	private final Observation observation;
 
 	private final MemberState memberState;
 
 	private final RandomGenerator backgroundRandom;
+
+	private SimulatedTime.Clock clock;
+
+	/** The process that is, or has last been, this replica. */
+	private @Nullable SimulatedNode process;
 
 	private @Nullable Replica replica;
 
@@ -67,89 +67,83 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 
 	private boolean gone;
 
-	private SimulatedNetwork network;
+	private boolean mayBootstrap = true;
 
 	private MemberKind kind;
 
 	SimulatedReplica(int memberId, String address, Cluster cluster, RandomGenerator random, SimulatedTime.Clock clock) {
 		this.memberId = memberId;
-		this.network = new SimulatedNetwork(memberId, cluster);
+		this.address = address;
 		this.cluster = cluster;
 		this.kind = cluster.witnesses().kindAt(address);
 		this.random = random;
 		this.clock = clock;
 
-		this.placement = new Placement(this, address, cluster);
-		this.observation = new Observation(this, this.placement, cluster);
-		this.loop = new SimulatedLoop(this, cluster.events(), cluster.log(), cluster.options().viewChangeTimeoutNanos(),
-				random, clock, this.observation::onStep);
+		this.observation = new Observation(this, cluster);
+
 		this.backgroundRandom = new SplittableRandom(cluster.options().seed() * 37 + memberId);
-		this.machine = cluster.options().isDurable(memberId) ? new SimulatedMachine(memberId, cluster) : null;
+		this.machine = cluster.options().isDurable(memberId) ? newMachine() : null;
 		this.memberState = new MemberState(this, cluster, this.machine);
 	}
 
+	private SimulatedMachine newMachine() {
+		SimulatedMachine created = new SimulatedMachine(name(), Objects.requireNonNull(this.cluster.options().disk()),
+				this.cluster.events(), this.cluster.log(),
+				new SplittableRandom(this.cluster.options().seed() * 41 + this.memberId),
+				new SimulatedMachine.Listener() {
+
+					@Override
+					public void onLost(DiskContents contents) {
+						SimulatedReplica.this.cluster.checker().diskLost(memberId(), contents);
+					}
+
+					@Override
+					public void count(Progress.Kind event) {
+						SimulatedReplica.this.cluster.progress().count(event, 1);
+					}
+
+				});
+		this.cluster.checker().disks().watch(this.memberId, created.model());
+		return created;
+	}
+
 	/**
-	 * Start a process with the initial configuration, or with the group location that an
-	 * earlier process started with.
+	 * Start a process of an initial member, with the initial configuration. Only the very
+	 * first one can be sure that it has not missed a bootstrap.
 	 */
 	public void start() {
-		startIncarnation(this.placement.options(newProcessId()));
-		this.memberState.setNeedsRecovery(this.incarnation > 1);
+		ClusterProcess started = new ClusterProcess(this.cluster, address(), this, this.clock, this.random,
+				this.backgroundRandom);
+		ReplicaOptions options = started.options(this.memberId, this.mayBootstrap)
+			.withBootstrapDelay((this.incarnation > 0) ? 3 * this.cluster.options().viewChangeTimeoutNanos() / 4 : 0);
+		started.startAsMember(this.cluster.options().restores()
+				? options.withBackup(this.cluster.backup().source(this.memberId)) : options);
 	}
 
 	/**
-	 * Start a process, or a new incarnation in the same process, as a member or standby
-	 * of a located group. It resumes from its disk only if the disk holds the incarnation
-	 * that the group expects.
-	 * @param found the location of the group
-	 * @param processId the process ID
+	 * Create the incarnation that the node of a process has asked for.
 	 */
-	void startIn(GroupLocation found, UUID processId) {
-		boolean resumes = this.memberState.isOfIncarnationIn(found);
-		if (this.machine != null && !resumes) {
-			this.machine.clearStorage();
-		}
+	Replica open(SimulatedNode host, ReplicaOptions options, Storage storage) {
+		this.process = host;
+		this.clock = host.clock();
 		// A standby that was removed may be assigned the same ID again
 		this.gone = false;
-		startIncarnation(this.placement.options(found, processId));
-		this.memberState.setNeedsRecovery(!resumes && found.membership().configuration().contains(this.memberId));
-	}
-
-	/**
-	 * Stop this incarnation and its process, as the replica does on its own initiative.
-	 */
-	void leave() {
-		stopIncarnation("ends its incarnation");
-		this.cluster.processes().crashed(this);
-		if (this.machine != null) {
-			this.machine.killProcess();
-		}
-	}
-
-	UUID newProcessId() {
-		return new UUID(this.random.nextLong(), this.random.nextLong());
-	}
-
-	private void startIncarnation(ReplicaOptions options) {
 		this.incarnation++;
-		this.kind = this.cluster.witnesses().kindAt(address());
+		this.kind = options.kind();
 		this.memberState.onStart();
 		this.broken = false;
-		this.loop.reset();
+
 		this.observation.reset();
 		this.stateMachine = new RecordingStateMachine(this.cluster.options().ballast(), this.cluster.options().leases(),
 				this.cluster.options().commandsOffTheLoop(),
 				new SplittableRandom(this.cluster.options().seed() * 41 + this.memberId * 1000L + this.incarnation));
-		this.network = new SimulatedNetwork(this.memberId, this.cluster);
-		this.network.exchangeWith(options.configuration().members(), Set.of());
-
-		ProcessThreads threads = new ProcessThreads(this, this.cluster, this.backgroundRandom);
-		this.replica = new Replica(
-				this.cluster.releases().start(this.cluster.witnesses().configure(options, this.kind), this.machine),
-				this.network, this.clock, this.cluster.splitRandom(),
-				MixedStateMachine.of(this, this.stateMachine, this.cluster), threads.background(),
-				threads.storage(this.machine, (sequence) -> replica().onStored(sequence),
-						(message) -> replica().stop(new Condition.DiskFailed(message, null))));
+		GroupLocation located = options.located();
+		this.memberState.setNeedsRecovery((located != null) ? !this.memberState.isOfIncarnationIn(located)
+				&& located.membership().configuration().contains(this.memberId) : this.incarnation > 1);
+		this.replica = new Replica(this.cluster.releases().start(options, this.machine),
+				new SimulatedNetwork(this.memberId, this.cluster, host), this.clock, this.cluster.splitRandom(),
+				MixedStateMachine.of(this, this.stateMachine, this.cluster),
+				host.background(this.cluster.options().backgroundNanos()), storage);
 		ReplicaInternals.OfReplica inside = ReplicaInternals.of(this.replica);
 		this.stateMachine.afterEachEntry(inside::onApplied);
 		this.stateMachine.checkSpeculativeStateWith(() -> MixedStateMachine.recorded(inside.unappliedCommands()));
@@ -158,7 +152,7 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 		this.stateMachine.countWith((kind) -> this.cluster.progress().count(kind, 1));
 		this.cluster.log().note("member " + this.memberId + " starts incarnation " + this.incarnation);
 		this.cluster.checker().started(this.memberId, this.incarnation, inside);
-		this.loop.run(this.replica::start);
+		return this.replica;
 	}
 
 	/**
@@ -187,7 +181,7 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 	 * Return whether this replica was a member of the initial configuration.
 	 */
 	public boolean isInitialMember() {
-		return this.placement.isInitialMember();
+		return this.memberId < this.cluster.options().replicas();
 	}
 
 	/**
@@ -206,7 +200,7 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 	}
 
 	public String address() {
-		return this.placement.address();
+		return isInitialMember() ? this.cluster.address(this.memberId) : this.address;
 	}
 
 	/**
@@ -214,28 +208,28 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 	 * @param other the ID of the other replica
 	 */
 	public boolean exchangesWith(int other) {
-		return this.network.exchanges(other);
+		return this.process != null && this.process.peer(other) != null;
 	}
 
 	/**
 	 * Handle an unexpected connection from another replica.
 	 */
 	public void onUnknownPeer(SimulatedReplica other) {
-		this.loop.input(() -> replica().onUnknownPeer(new Member(other.memberId(), other.address())));
+		input(() -> replica().onUnknownPeer(new Member(other.memberId(), other.address())));
 	}
 
 	/**
 	 * Ask the primary to transfer leadership.
 	 */
 	public void transferLeadership() {
-		this.loop.input(() -> replica().transferLeadership());
+		input(() -> replica().transferLeadership());
 	}
 
 	/**
 	 * Prevent future processes of this member from bootstrapping a group.
 	 */
 	public void forbidBootstrap() {
-		this.placement.forbidBootstrap();
+		this.mayBootstrap = false;
 	}
 
 	/**
@@ -243,7 +237,7 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 	 * stays on the disk for the next process, unless the disk is lost.
 	 */
 	public void crash() {
-		stopIncarnation("crashes");
+		endProcess("crashes");
 		if (this.machine != null) {
 			this.machine.crash();
 		}
@@ -253,25 +247,47 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 	 * Kill the process but not its machine, so all written data survives.
 	 */
 	public void kill() {
-		stopIncarnation("is killed");
+		endProcess("is killed");
 		if (this.machine != null) {
 			this.machine.killProcess();
 		}
 	}
 
-	private void stopIncarnation(String how) {
+	private void endProcess(String how) {
 		this.cluster.log().note("member " + this.memberId + " " + how);
+		if (isUp()) {
+			Objects.requireNonNull(this.process).end();
+		}
+		onEnded();
+	}
+
+	/**
+	 * Record that the incarnation has ended, with or without its process.
+	 */
+	void onEnded() {
 		this.replica = null;
-		this.loop.stop();
 		this.cluster.checker().crashed(this.memberId);
 		this.cluster.connections().closeAll(this);
+	}
+
+	void observe() {
+		this.observation.onStep();
+	}
+
+	/**
+	 * Pass an input from outside the process to the current incarnation.
+	 */
+	public void input(Runnable action) {
+		if (isUp()) {
+			loop().input(action);
+		}
 	}
 
 	/**
 	 * Pause the process without its knowledge. Its clocks keep running.
 	 */
 	public void pause() {
-		this.loop.pause();
+		loop().pause();
 	}
 
 	/**
@@ -279,7 +295,7 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 	 * gap when it resumes.
 	 */
 	public void suspend() {
-		this.loop.suspend();
+		loop().suspend();
 	}
 
 	/**
@@ -287,7 +303,7 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 	 * it.
 	 */
 	public void resume() {
-		this.loop.resume();
+		loop().resume();
 	}
 
 	/**
@@ -299,14 +315,14 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 	}
 
 	public void onMessage(PeerMessage message) {
-		if (this.network.exchanges(message.header().from())) {
-			this.loop.input(() -> this.cluster.checker()
+		if (exchangesWith(message.header().from())) {
+			input(() -> this.cluster.checker()
 				.deliver(this.memberId, message, () -> this.cluster.releases().deliver(this, message)));
 		}
 	}
 
 	public void onClientMessage(long origin, ClientMessage message) {
-		this.loop.input(() -> {
+		input(() -> {
 			if (message instanceof QueryRequest query && query.consistency() == Consistency.LEASE && hasLease()) {
 				this.cluster.progress().count(Progress.Kind.READ_UNDER_LEASE, 1);
 			}
@@ -315,11 +331,11 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 	}
 
 	public void onPeerGone(int member) {
-		this.loop.input(() -> replica().onPeerGone(member));
+		input(() -> replica().onPeerGone(member));
 	}
 
 	public void onClientClosed(long origin) {
-		this.loop.input(() -> replica().onClientClosed(origin));
+		input(() -> replica().onClientClosed(origin));
 	}
 
 	/**
@@ -327,19 +343,13 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 	 */
 	public void onReply(ClientMessage message) {
 		int current = this.incarnation;
-		this.loop.input(() -> {
+		input(() -> {
 			if (this.localClient != null && this.incarnation == current) {
 				this.localClient.onMessage(this, message);
 			}
 		});
 	}
 
-	@Override
-	public void closeConnections() {
-		this.cluster.connections().closeAll(this);
-	}
-
-	@Override
 	public String name() {
 		return "member " + this.memberId;
 	}
@@ -348,22 +358,20 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 		return this.memberId;
 	}
 
-	@Override
 	public int incarnation() {
 		return this.incarnation;
 	}
 
-	@Override
 	public boolean isUp() {
 		return this.replica != null;
 	}
 
 	public boolean isPaused() {
-		return this.loop.isPaused();
+		return isUp() && loop().isPaused();
 	}
 
 	public SimulatedLoop loop() {
-		return this.loop;
+		return Objects.requireNonNull(this.process).loop();
 	}
 
 	/**
@@ -439,7 +447,6 @@ public final class SimulatedReplica implements SimulatedLoop.Host {
 		this.localClient = localClient;
 	}
 
-	@Override
 	public Replica replica() {
 		Replica current = this.replica;
 		if (current == null) {

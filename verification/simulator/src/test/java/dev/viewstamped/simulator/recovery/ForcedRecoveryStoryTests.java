@@ -252,7 +252,7 @@ class ForcedRecoveryStoryTests {
 			world.checker().operatorIsMisinformed();
 			world.later(1);
 			world.isolate(C);
-			world.machine(C).lanes().hang();
+			world.machine(C).hangDisk();
 			assertRecovered(world.recover(C, A, B));
 			world.heal();
 			world.later(2);

@@ -4,49 +4,46 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Consumer;
 
+import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.ClientSession;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Build;
-import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
+import dev.viewstamped.internal.protocol.replica.port.Ending;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
-import dev.viewstamped.internal.protocol.replica.port.Successor;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.storage.DurableOptions;
-import dev.viewstamped.internal.storage.DurableStorage;
-import dev.viewstamped.internal.storage.StorageIdentity;
-import dev.viewstamped.internal.storage.StorageListener;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.check.InvariantViolation;
-import dev.viewstamped.simulator.disk.SimulatedDirectory;
-import dev.viewstamped.simulator.disk.SimulatedLanes;
-import dev.viewstamped.simulator.disk.SimulatedStorage;
-import dev.viewstamped.simulator.disk.StorageOptions;
-import dev.viewstamped.simulator.process.SimulatedBackground;
-import dev.viewstamped.simulator.process.SimulatedLoop;
+import dev.viewstamped.simulator.disk.DiskOptions;
+import dev.viewstamped.simulator.disk.SimulatedMachine;
+import dev.viewstamped.simulator.process.SimulatedNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member or standby, with its disk. It starts one incarnation after the other, as the
- * runtime does, and each has a client.
+ * A member or standby, with its disk and the process that runs on it. Each incarnation
+ * has a client.
  */
-final class Machine implements SimulatedLoop.Host {
+final class Machine implements SimulatedNode.Environment {
 
-	private static final DurableOptions DISK = new DurableOptions(1 << 12, 1 << 10, 1 << 11, 1 << 22, 1 << 22);
+	private static final DiskOptions DISK = new DiskOptions(500_000,
+			new DurableOptions(1 << 12, 1 << 10, 1 << 11, 1 << 22, 1 << 22), 0, 0, 0, 0, 0, true);
+
+	/** Added to the ID of a machine that joins, to give the origin of its connection. */
+	private static final int JOINING_ORIGIN = 100;
 
 	private final World world;
 
@@ -56,33 +53,28 @@ final class Machine implements SimulatedLoop.Host {
 
 	private final SimulatedTime.Clock clock;
 
-	private final SimulatedLoop loop;
-
-	private final SimulatedStorage disk;
-
-	/**
-	 * The replicas whose messages arrive. It is the receiver that opens the connection.
-	 */
-	private final Set<Integer> peers = new TreeSet<>();
-
-	private int incarnation;
+	private final SimulatedMachine disk;
 
 	private boolean mayBootstrap = true;
 
 	private @Nullable UpgradeOptions release;
 
+	private @Nullable SimulatedNode process;
+
 	private @Nullable Running running;
 
-	private @Nullable OpenDisk open;
+	/**
+	 * The member that the process can reach in order to join, which it does only once.
+	 */
+	private @Nullable Machine sponsor;
 
 	Machine(World world, int memberId, SplittableRandom random, SimulatedTime.Clock clock) {
 		this.world = world;
 		this.memberId = memberId;
 		this.random = random;
 		this.clock = clock;
-		this.disk = new SimulatedStorage(StorageOptions.reliable(), random.split());
-		this.loop = new SimulatedLoop(this, world.events(), world.log(), RecoveryOptions.TIMEOUT_NANOS, random.split(),
-				clock, this::afterStep);
+		this.disk = new SimulatedMachine(name(), DISK, world.events(), world.log(), random.split(),
+				(lost) -> world.log().note(name() + " has no state on its disk"));
 	}
 
 	/**
@@ -90,11 +82,21 @@ final class Machine implements SimulatedLoop.Host {
 	 * bootstrap.
 	 */
 	void start() {
-		start(settings(), null);
+		newProcess().startAsMember(settings());
 	}
 
-	void startIn(GroupLocation location, UUID processId) {
-		start(settings().inGroup(location, this.memberId, processId), null);
+	/**
+	 * Start a process that asks a member for admission.
+	 */
+	void join(Machine member) {
+		this.sponsor = member;
+		newProcess().startWithoutId(settings(), null);
+	}
+
+	private SimulatedNode newProcess() {
+		this.process = new SimulatedNode(this, this.world.events(), this.world.log(), RecoveryOptions.TIMEOUT_NANOS,
+				this.clock, this.random.split(), this.random.split());
+		return this.process;
 	}
 
 	private ReplicaOptions settings() {
@@ -117,66 +119,48 @@ final class Machine implements SimulatedLoop.Host {
 				RecoveryOptions.TIMEOUT_NANOS);
 	}
 
-	private void start(ReplicaOptions options, @Nullable Successor successor) {
-		int started = ++this.incarnation;
-		this.world.log().note(name() + " starts incarnation " + started);
-		this.loop.reset();
-		this.peers.clear();
-		options.configuration().members().forEach((member) -> this.peers.add(member.memberId()));
+	@Override
+	public Replica openReplica(ReplicaOptions options, Storage storage) {
+		InvariantViolation.check(options.memberId() == this.memberId, "STORY", "%s has got the ID %d", name(),
+				options.memberId());
+		this.world.log().note(name() + " starts an incarnation");
+		this.sponsor = null;
 		Links links = new Links();
 		Tokens tokens = new Tokens();
-		Replica replica = new Replica(options, links, this.clock, this.random.split(), tokens,
-				new SimulatedBackground(this.world.events(), this.random.split(),
-						this.world.options().backgroundNanos(), (result) -> onLoop(started, result)),
-				storage());
 		long timeoutNanos = RecoveryOptions.TIMEOUT_NANOS;
-		this.running = new Running(replica, tokens,
+		this.running = new Running(links, tokens,
 				new ClientSession(new ClientOptions(8, 20, 100, timeoutNanos / 4, timeoutNanos, timeoutNanos), links,
 						this.clock, this.random.split(), this.random.split()));
-		this.loop.run((successor != null) ? () -> replica.start(successor) : replica::start);
+		return new Replica(options, links, this.clock, this.random.split(), tokens,
+				process().background(this.world.options().backgroundNanos()), storage);
 	}
 
-	private Storage storage() {
-		if (this.open == null && this.world.options().durable()) {
-			this.open = new OpenDisk();
-		}
-		return (this.open != null) ? this.open.storage : Storage.NONE;
-	}
-
-	private void onLoop(int ofIncarnation, Runnable task) {
-		if (isUp() && this.incarnation == ofIncarnation) {
-			this.loop.result(task);
-		}
-	}
-
-	private void afterStep() {
+	@Override
+	public void observe() {
 		this.world.log().step();
-		Replica replica = replica();
 		this.world.checker().observe(this);
-		if (replica.successor() != null || replica.readmission() != null || replica.relocation() != null) {
+		SimulatedNode current = process();
+		if (current.node().isRemoved()) {
+			// An operator stops it
 			this.world.events().after(0, () -> {
-				if (isUp() && replica() == replica) {
-					switchIncarnation(replica);
+				if (current.isUp()) {
+					loseState();
 				}
 			});
 		}
 	}
 
-	private void switchIncarnation(Replica replica) {
-		Successor successor = replica.successor();
-		GroupLocation location = (replica.readmission() != null) ? replica.readmission() : replica.relocation();
-		if (successor != null) {
-			this.world.checker().founds(this, successor);
-			start(settings().inGroup(successor.location(), this.memberId, this.world.randomId()), successor);
+	@Override
+	public void onLeaving(Transition transition) {
+		if (replica().ending() instanceof Ending.Recovered recovered) {
+			this.world.checker().founds(this, recovered.successor());
 		}
-		else if (location != null
-				&& (replica.readmission() != null || location.membership().configuration().contains(this.memberId))) {
-			loseState();
-			startIn(location, this.world.randomId());
-		}
-		else if (location != null) {
-			loseState();
-		}
+		this.running = null;
+	}
+
+	@Override
+	public ClientNetwork connect(List<String> discovered) {
+		return new Sponsor();
 	}
 
 	/**
@@ -197,34 +181,45 @@ final class Machine implements SimulatedLoop.Host {
 
 	private void kill() {
 		this.world.log().note(name() + " crashes");
-		OpenDisk before = this.open;
 		this.running = null;
-		this.open = null;
-		this.loop.stop();
-		if (before != null) {
-			before.lanes.die(before.directory);
-		}
+		process().end();
+		this.disk.killProcess();
 	}
 
 	void loseState() {
 		crash();
-		this.disk.replace();
+		this.disk.loseDisk();
+	}
+
+	/**
+	 * Ask for a repair, as an operator would.
+	 * @return whether the replica was awaiting one
+	 */
+	boolean repair() {
+		boolean awaited = process().node().state() == Node.State.AWAITING_REPAIR;
+		process().command(Node::repair);
+		return awaited;
 	}
 
 	SimulatedTime.Clock clock() {
 		return this.clock;
 	}
 
-	SimulatedLanes lanes() {
-		return Objects.requireNonNull(this.open).lanes;
+	@Override
+	public @Nullable SimulatedMachine machine() {
+		return this.world.options().durable() ? this.disk : null;
+	}
+
+	void hangDisk() {
+		this.disk.hang();
 	}
 
 	void input(Consumer<Replica> action) {
-		this.loop.input(() -> action.accept(replica()));
+		process().input(action);
 	}
 
 	boolean listensTo(int other) {
-		return this.peers.contains(other);
+		return isUp() && process().peer(other) != null;
 	}
 
 	ClientSession client() {
@@ -260,73 +255,36 @@ final class Machine implements SimulatedLoop.Host {
 	}
 
 	@Override
-	public boolean isUp() {
+	public String address() {
+		return RecoveryOptions.address(this.memberId);
+	}
+
+	/**
+	 * Return whether a replica runs here.
+	 */
+	boolean isUp() {
 		return this.running != null;
 	}
 
-	@Override
-	public int incarnation() {
-		return this.incarnation;
+	Replica replica() {
+		return process().replica();
 	}
 
-	@Override
-	public Replica replica() {
-		return running().replica();
-	}
-
-	@Override
-	public void closeConnections() {
-		// The only client is in the process
+	private SimulatedNode process() {
+		return Objects.requireNonNull(this.process, "No process has been started");
 	}
 
 	private Running running() {
 		return Objects.requireNonNull(this.running, "The member is down");
 	}
 
-	private record Running(Replica replica, Tokens tokens, ClientSession client) {
+	private record Running(Links links, Tokens tokens, ClientSession client) {
 	}
 
 	/**
-	 * The storage of a process, which a founder takes over from its previous incarnation.
+	 * The connections of one incarnation and of its client.
 	 */
-	private final class OpenDisk implements StorageListener {
-
-		private final SimulatedDirectory directory = new SimulatedDirectory(Machine.this.disk, "disk" + memberId());
-
-		private final SimulatedLanes lanes = new SimulatedLanes(Machine.this.world.events(),
-				Machine.this.random.split(), 500_000, this::ifOpen);
-
-		private final Storage storage = DurableStorage.open(this.directory, new StorageIdentity("group", memberId()),
-				DISK, this.lanes, this);
-
-		private void ifOpen(Runnable task) {
-			if (Machine.this.open == this) {
-				task.run();
-			}
-		}
-
-		@Override
-		public void stored(long sequence) {
-			Machine.this.world.events().after(0, () -> ifOpen(() -> input((replica) -> replica.onStored(sequence))));
-		}
-
-		@Override
-		public void onFailure(String message) {
-			ifOpen(() -> {
-				throw new InvariantViolation("NOT-STOPPED", name() + ": " + message);
-			});
-		}
-
-		@Override
-		public void onNotice(String message) {
-			Machine.this.world.log().note(name() + ": " + message);
-		}
-
-	}
-
 	private final class Links implements Network, ClientNetwork {
-
-		private final int owner = incarnation();
 
 		@Override
 		public void send(int to, PeerMessage message) {
@@ -335,30 +293,37 @@ final class Machine implements SimulatedLoop.Host {
 
 		@Override
 		public void exchangeWith(List<Member> others, Set<Integer> former) {
-			Machine.this.peers.clear();
-			others.forEach(this::listenTo);
+			process().setPeers(others);
 		}
 
 		@Override
 		public void listenTo(Member peer) {
-			Machine.this.peers.add(peer.memberId());
+			process().listenTo(peer);
 		}
 
 		@Override
 		public void reply(long origin, ClientMessage message) {
 			if (origin == LOCAL_ORIGIN) {
-				later(() -> client().onMessage(0, message));
+				later((replica) -> client().onMessage(0, message));
+			}
+			else if (origin >= JOINING_ORIGIN) {
+				SimulatedNode joining = Machine.this.world.machine((int) origin - JOINING_ORIGIN).process();
+				Machine.this.world.events().after(1000, () -> joining.command((node) -> node.onReply(0, message)));
 			}
 		}
 
 		@Override
 		public boolean send(int target, ClientMessage message) {
-			later(() -> replica().onClientMessage(LOCAL_ORIGIN, message));
+			later((replica) -> replica.onClientMessage(LOCAL_ORIGIN, message));
 			return true;
 		}
 
-		private void later(Runnable task) {
-			Machine.this.world.events().after(1000, () -> onLoop(this.owner, task));
+		private void later(Consumer<Replica> action) {
+			Machine.this.world.events().after(1000, () -> {
+				if (isUp() && running().links() == this) {
+					input(action);
+				}
+			});
 		}
 
 		@Override
@@ -374,6 +339,35 @@ final class Machine implements SimulatedLoop.Host {
 		@Override
 		public int memberId(int target) {
 			return -1;
+		}
+
+	}
+
+	/**
+	 * The connection of a process that joins.
+	 */
+	private final class Sponsor implements ClientNetwork {
+
+		@Override
+		public int targets() {
+			return 1;
+		}
+
+		@Override
+		public boolean isConnected(int target) {
+			return Machine.this.sponsor != null;
+		}
+
+		@Override
+		public int memberId(int target) {
+			return Objects.requireNonNull(Machine.this.sponsor).memberId;
+		}
+
+		@Override
+		public boolean send(int target, ClientMessage message) {
+			Objects.requireNonNull(Machine.this.sponsor)
+				.input((replica) -> replica.onClientMessage(JOINING_ORIGIN + Machine.this.memberId, message));
+			return true;
 		}
 
 	}

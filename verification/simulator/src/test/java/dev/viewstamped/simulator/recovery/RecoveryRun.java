@@ -261,7 +261,9 @@ public final class RecoveryRun {
 		for (Machine machine : this.world.running()) {
 			if (machine.report().status() == Status.STOPPED && machine.memberId() < this.options.size()) {
 				this.seen.add(Situation.PREDECESSOR_STOPPED);
-				this.world.wipe(machine.memberId());
+				if (this.random.nextBoolean() || !machine.repair()) {
+					this.world.wipe(machine.memberId());
+				}
 			}
 		}
 	}

@@ -20,7 +20,6 @@ import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
@@ -152,13 +151,8 @@ final class World {
 	 */
 	void addStandby(int at) {
 		Machine standby = addMachine();
-		UUID processId = randomId();
-		until("the standby is admitted", () -> {
-			askToJoin(at, standby.memberId(), processId, Join.NO_PROCESS);
-			return membership(at).standby(standby.memberId()) != null;
-		});
-		standby.startIn(new GroupLocation(groupId(at), membership(at), machine(at).report().view()), processId);
-		until("the standby has the state", () -> !standby.applied().isEmpty());
+		standby.join(machine(at));
+		until("the standby has the state", () -> standby.isUp() && !standby.applied().isEmpty());
 	}
 
 	void askToJoin(int at, int memberId, UUID processId, UUID replaced) {

@@ -100,6 +100,10 @@ public final class Joiner {
 		return this.joined;
 	}
 
+	public UUID processId() {
+		return this.processId;
+	}
+
 	/**
 	 * Describe what the process is waiting for before it can join.
 	 * @return the condition that prevents joining

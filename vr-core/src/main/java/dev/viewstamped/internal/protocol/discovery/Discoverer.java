@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * a replica with state acts only on what another replica has said, never on silence or a
  * missing address.
  * <p>
- * There is one for each process. It is deterministic, and not thread-safe. Where a method
- * takes a report, {@code null} stands for a process that runs no replica.
+ * There is one for each process. It is deterministic, and thread-safe because probes are
+ * sent and answered off the loop. Where a method takes a report, {@code null} stands for
+ * a process that runs no replica.
  */
 public final class Discoverer {
 
@@ -68,7 +69,7 @@ public final class Discoverer {
 	 * Record that this process or its disk has had state, so that it never forms a new
 	 * group.
 	 */
-	public void onState() {
+	public synchronized void onState() {
 		this.hadState = true;
 		this.refuses = true;
 	}
@@ -77,14 +78,14 @@ public final class Discoverer {
 	 * Record that the disk has the state of a member with another address. Joining gives
 	 * up that state, so the instance waits until that group has a quorum without it.
 	 */
-	public void onMoved(UUID groupId, String formerAddress) {
+	public synchronized void onMoved(UUID groupId, String formerAddress) {
 		this.moved = new StoredMember(groupId, formerAddress);
 	}
 
 	/**
 	 * Record that the replica has left its group by itself, and waits for a decision.
 	 */
-	public void onLeft() {
+	public synchronized void onLeft() {
 		this.attempt = null;
 	}
 
@@ -92,7 +93,7 @@ public final class Discoverer {
 	 * Record a probe by a replica with state. It is probed in return, so two groups find
 	 * each other even if only one is in the other's answer.
 	 */
-	public void onProbedBy(String address) {
+	public synchronized void onProbedBy(String address) {
 		if (this.callers.size() < MAX_CALLERS) {
 			this.callers.add(address);
 		}
@@ -101,7 +102,7 @@ public final class Discoverer {
 	/**
 	 * Return this instance's answer to a probe.
 	 */
-	public ProbeResult answer(String ownAddress, @Nullable ReplicaReport report) {
+	public synchronized ProbeResult answer(String ownAddress, @Nullable ReplicaReport report) {
 		GroupSummary group = summary(report);
 		return (group != null) ? new ProbeResult.InGroup(ownAddress, group) : new ProbeResult.NoGroup(ownAddress,
 				this.processId, report != null, this.moved != null, this.refuses, this.firstGroup.plan());
@@ -111,7 +112,7 @@ public final class Discoverer {
 	 * Start a round, and return the addresses to probe. A replica with a quorum leaves
 	 * out its own group, so a group normally sends no probes.
 	 */
-	public Set<String> targets(List<String> answer, @Nullable ReplicaReport report) {
+	public synchronized Set<String> targets(List<String> answer, @Nullable ReplicaReport report) {
 		Set<String> targets = new TreeSet<>(answer);
 		targets.addAll(this.callers);
 		targets.addAll(this.named);
@@ -134,7 +135,8 @@ public final class Discoverer {
 	 * @param mayBootstrap whether the settings and any external record allow a new group
 	 * @return the decision, or {@code null} to carry on
 	 */
-	public @Nullable Decision decide(Round round, @Nullable ReplicaReport report, boolean mayBootstrap, long nowNanos) {
+	public synchronized @Nullable Decision decide(Round round, @Nullable ReplicaReport report, boolean mayBootstrap,
+			long nowNanos) {
 		this.named = round.groups().values().stream().flatMap((group) -> group.addresses().stream()).toList();
 		this.refuses = this.hadState || !mayBootstrap;
 		GroupSummary own = summary(report);

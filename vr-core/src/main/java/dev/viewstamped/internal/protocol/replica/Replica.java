@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Ending;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
@@ -102,7 +103,8 @@ public final class Replica {
 	 * Start the replica as the only member of the group that its previous incarnation has
 	 * built. The storage must be that incarnation's, still open. One atomic write
 	 * replaces its contents, so a crash leaves either group.
-	 * @param successor the {@link #successor()} of the previous incarnation
+	 * @param successor what the previous incarnation has {@linkplain Ending.Recovered
+	 * built}
 	 */
 	public void start(Successor successor) {
 		this.state.readClock();
@@ -354,29 +356,37 @@ public final class Replica {
 	}
 
 	/**
-	 * Return the group's current location if this incarnation cannot take part in the
-	 * latest epoch, either because the epoch started with a different incarnation or
-	 * because this one has no state.
-	 * <p>
-	 * The runtime checks this after every input. If the local address is still a member,
-	 * it stops this replica and starts a new incarnation with
-	 * {@link ReplicaOptions#inGroup}.
-	 * @return the location, or {@code null} if this incarnation can continue
+	 * Return why this incarnation has to give way to another one.
+	 * @return the ending, or {@code null} if this incarnation can continue
 	 */
-	public @Nullable GroupLocation relocation() {
-		GroupLocation location = this.protocols.epochs.relocation();
+	public @Nullable Ending ending() {
+		Successor successor = this.protocols.forcedRecovery.successor();
+		if (successor != null && this.state.status() != Status.STOPPED) {
+			return new Ending.Recovered(successor);
+		}
+		GroupLocation location = this.protocols.successorVoter.readmission();
+		if (location != null) {
+			return new Ending.Readmitted(location);
+		}
+		location = this.protocols.epochs.relocation();
 		location = (location != null) ? location : this.protocols.successorVoter.relocation();
 		location = (location != null) ? location : this.protocols.leaving.relocation();
-		return (location != null) ? location : this.protocols.standbyLifecycle.relocation();
+		location = (location != null) ? location : this.protocols.standbyLifecycle.relocation();
+		return (location != null) ? new Ending.Relocated(location) : null;
 	}
 
 	/**
-	 * Return the location of the successor of this replica's group, once that has
-	 * admitted this process as a standby under the same ID. The runtime then starts a new
-	 * incarnation there, as it does for a {@link #relocation()}.
+	 * Return the status in the protocol, which costs less than a {@link #report()}.
 	 */
-	public @Nullable GroupLocation readmission() {
-		return this.protocols.successorVoter.readmission();
+	public Status status() {
+		return this.state.status();
+	}
+
+	/**
+	 * Return whether this replica has a vote in its epoch.
+	 */
+	public boolean isMember() {
+		return this.state.isMember();
 	}
 
 	/**
@@ -386,7 +396,7 @@ public final class Replica {
 	 * silent
 	 * @param requester receives the outcome on the loop, within about two view-change
 	 * timeouts and the time to build the state. The recovery is durable only once the
-	 * {@link #successor()} has committed its first entry
+	 * successor has committed its first entry
 	 */
 	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
 		if (this.state.status() == Status.STOPPED) {
@@ -396,15 +406,6 @@ public final class Replica {
 			this.state.readClock();
 			this.protocols.forcedRecovery.request(gone, requester);
 		}
-	}
-
-	/**
-	 * Return the group that a forced recovery has built, if any. The runtime then stops
-	 * this replica, and {@linkplain #start(Successor) starts} a new incarnation in that
-	 * group.
-	 */
-	public @Nullable Successor successor() {
-		return (this.state.status() != Status.STOPPED) ? this.protocols.forcedRecovery.successor() : null;
 	}
 
 	/**

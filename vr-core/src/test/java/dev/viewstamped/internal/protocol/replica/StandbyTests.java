@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Ending;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -111,13 +112,13 @@ class StandbyTests {
 		this.group.send(0, new Join(stale, "h3:1", stale, standby()));
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(this.group.report(0).membership().standbys()).extracting(Standby::processId).doesNotContain(stale);
-		assertThat(this.group.replica(3).relocation()).isNull();
+		assertThat(this.group.replica(3).ending()).isNull();
 	}
 
 	@Test
 	void standbyRelocatesWhenLaterEpochOmitsIt() {
 		startEpochWith(List.of());
-		assertThat(this.group.replica(3).relocation()).isNotNull();
+		assertThat(this.group.replica(3).ending()).isNotNull();
 	}
 
 	/**
@@ -128,7 +129,7 @@ class StandbyTests {
 	void standbyRelocatesWhenLaterEpochListsAnotherIncarnation() {
 		startEpochWith(List.of(new Standby(3, "h3:1", new UUID(9, 9), 1)));
 		assertThat(this.group.report(3).status()).isNotEqualTo(Status.STOPPED);
-		assertThat(this.group.replica(3).relocation()).isNotNull();
+		assertThat(this.group.replica(3).ending()).isNotNull();
 	}
 
 	private void startEpochWith(List<Standby> standbys) {
@@ -152,10 +153,10 @@ class StandbyTests {
 		this.group.run(3 * ChangingGroup.TIMEOUT_NANOS);
 		UUID later = new UUID(9, 9);
 		this.group.send(0, new Join(later, "h3:1", later, standby()));
-		this.group.runUntil(() -> this.group.replica(3).relocation() != null);
-		assertThat(Objects.requireNonNull(this.group.replica(3).relocation()).membership().standbys())
-			.extracting(Standby::processId)
-			.containsExactly(later);
+		this.group.runUntil(() -> this.group.replica(3).ending() != null);
+		assertThat(((Ending.Relocated) Objects.requireNonNull(this.group.replica(3).ending())).location()
+			.membership()
+			.standbys()).extracting(Standby::processId).containsExactly(later);
 	}
 
 	/**
@@ -195,9 +196,9 @@ class StandbyTests {
 		this.group.warmStandbys(3);
 		this.group.isolate(3);
 		this.group.run(20 * ChangingGroup.TIMEOUT_NANOS);
-		assertThat(this.group.replica(3).relocation()).isNull();
+		assertThat(this.group.replica(3).ending()).isNull();
 		this.group.run(20 * ChangingGroup.TIMEOUT_NANOS);
-		assertThat(this.group.replica(3).relocation()).isNotNull();
+		assertThat(this.group.replica(3).ending()).isNotNull();
 	}
 
 	@Test

@@ -39,6 +39,13 @@ public interface Storage {
 	@Nullable StoredState load();
 
 	/**
+	 * Return what {@link #load()} will return. May block.
+	 */
+	default @Nullable StoredState readAhead() {
+		return null;
+	}
+
+	/**
 	 * Return why the state that an earlier process left cannot be trusted, as long as no
 	 * new state has replaced it. Such a member is not new and must not bootstrap a group.
 	 * The result is available once the state has been read.

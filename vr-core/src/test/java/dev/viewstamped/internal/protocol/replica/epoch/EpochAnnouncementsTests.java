@@ -5,6 +5,7 @@ import java.util.Objects;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.replica.ChangingGroup;
+import dev.viewstamped.internal.protocol.replica.port.Ending;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +20,8 @@ class EpochAnnouncementsTests {
 	private static void restart(ChangingGroup group, int id) {
 		group.crash(id);
 		group.restart(id);
-		group.runUntil(() -> group.replica(id).relocation() != null);
-		group.restartIn(Objects.requireNonNull(group.replica(id).relocation()), id);
+		group.runUntil(() -> group.replica(id).ending() != null);
+		group.restartIn(((Ending.Relocated) Objects.requireNonNull(group.replica(id).ending())).location(), id);
 		group.runUntil(() -> group.report(id).status() == Status.NORMAL);
 	}
 

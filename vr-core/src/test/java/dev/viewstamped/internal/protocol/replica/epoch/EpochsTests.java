@@ -27,6 +27,7 @@ import dev.viewstamped.internal.protocol.replica.ChangingGroup;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.port.Ending;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.junit.jupiter.api.Test;
 
@@ -344,7 +345,7 @@ class EpochsTests {
 		group.deliverOnly((from, to, message) -> !(message instanceof EpochStarted));
 		group.runUntil(() -> group.epoch(1) == 1);
 		group.run(SETTLE_NANOS);
-		assertThat(group.replica(1).relocation()).isNull();
+		assertThat(group.replica(1).ending()).isNull();
 		assertThat(group.report(1).status()).isEqualTo(Status.TRANSITIONING);
 		group.heal();
 		awaitRelocation(group, 1);
@@ -384,8 +385,8 @@ class EpochsTests {
 	}
 
 	private static GroupLocation awaitRelocation(ChangingGroup group, int id) {
-		group.runUntil(() -> group.replica(id).relocation() != null);
-		return Objects.requireNonNull(group.replica(id).relocation());
+		group.runUntil(() -> group.replica(id).ending() != null);
+		return ((Ending.Relocated) Objects.requireNonNull(group.replica(id).ending())).location();
 	}
 
 }

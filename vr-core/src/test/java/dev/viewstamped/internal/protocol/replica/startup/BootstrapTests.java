@@ -74,7 +74,7 @@ class BootstrapTests {
 		this.member.receive(new StartEpoch(new Header(DurableReplica.GROUP, 1, 0, 4, 0),
 				new Membership(next, List.of(0L), null, start, List.of(), 5, 0, Versions.FIRST, Lineage.NONE),
 				new History(start, List.of())));
-		assertThat(this.member.replica.relocation()).isNotNull();
+		assertThat(this.member.replica.ending()).isNotNull();
 		run(10 * HEARTBEATS);
 		assertThat(this.member.report().status()).isEqualTo(Status.RECOVERING);
 	}

@@ -1,9 +1,8 @@
-package dev.viewstamped.internal.runtime;
+package dev.viewstamped.internal.node;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -18,10 +17,6 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
-import dev.viewstamped.internal.storage.DurableOptions;
-import dev.viewstamped.internal.storage.FileDirectory;
-import dev.viewstamped.internal.thread.GroupThreads;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,40 +40,41 @@ class NodeStorageTests {
 	@Test
 	void stateOfIncarnationThatBecameMemberIsRetained() {
 		writeStandbyState();
-		try (NodeStorage storage = storage()) {
+		TestDisk.use(this.path, (storage, disk) -> {
 			storage.openIn(location(GROUP, 0), 1);
-			assertThat(Objects.requireNonNull(storage.readAhead()).persistentState().configuration()).isEqualTo(FIRST);
-		}
+			assertThat(Objects.requireNonNull(storage.current().readAhead()).persistentState().configuration())
+				.isEqualTo(FIRST);
+		});
 	}
 
 	@Test
 	void stateOfEarlierIncarnationIsDiscarded() {
 		writeStandbyState();
-		try (NodeStorage storage = storage()) {
+		TestDisk.use(this.path, (storage, disk) -> {
 			storage.openIn(location(GROUP, 1), 1);
-			assertThat(storage.readAhead()).isNull();
-		}
+			assertThat(storage.current().readAhead()).isNull();
+		});
 	}
 
 	@Test
 	void stateOfAnotherGroupIsDiscarded() {
 		writeStandbyState();
-		try (NodeStorage storage = storage()) {
+		TestDisk.use(this.path, (storage, disk) -> {
 			storage.openIn(location(new UUID(3, 4), 0), 1);
-			assertThat(storage.readAhead()).isNull();
-		}
+			assertThat(storage.current().readAhead()).isNull();
+		});
 	}
 
 	@Test
 	void stateOfAnotherMemberIsDiscarded() {
 		writeStandbyState();
-		try (NodeStorage storage = storage()) {
+		TestDisk.use(this.path, (storage, disk) -> {
 			storage.openIn(location(GROUP, 0), 2);
-			assertThat(storage.readAhead()).isNull();
-		}
-		try (NodeStorage storage = storage()) {
-			assertThat(storage.storedMember()).isEqualTo(MemberLookup.NONE);
-		}
+			assertThat(storage.current().readAhead()).isNull();
+		});
+		TestDisk.use(this.path, (storage, disk) -> {
+			assertThat(storage.storedMember()).isEqualTo(Node.NO_MEMBER);
+		});
 	}
 
 	@Test
@@ -86,51 +82,43 @@ class NodeStorageTests {
 		Path outdated = Files.createDirectory(this.path.resolve("outdated"));
 		Path earlier = Files.createFile(outdated.resolve("checkpoint-1-1"));
 		writeStandbyState();
-		try (NodeStorage storage = storage()) {
+		TestDisk.use(this.path, (storage, disk) -> {
 			storage.setAside();
 			storage.setAside();
 			storage.openIn(location(GROUP, 0), 2);
-			assertThat(storage.readAhead()).isNull();
-			assertThat(storage.storage().whyStateLost()).isNull();
-		}
+			assertThat(storage.current().readAhead()).isNull();
+			assertThat(storage.current().whyStateLost()).isNull();
+		});
 		assertThat(earlier).doesNotExist();
 		this.path = outdated;
-		try (NodeStorage storage = storage()) {
-			assertThat(storage.readAhead()).isNotNull();
-		}
+		TestDisk.use(this.path, (storage, disk) -> {
+			assertThat(storage.current().readAhead()).isNotNull();
+		});
 	}
 
 	@Test
 	void discardedStateIsReportedAsLost() {
 		writeStandbyState();
-		try (NodeStorage storage = storage()) {
+		TestDisk.use(this.path, (storage, disk) -> {
 			storage.open(1);
 			storage.discard();
-			assertThat(storage.storedMember()).isEqualTo(MemberLookup.NONE);
+			assertThat(storage.storedMember()).isEqualTo(Node.NO_MEMBER);
 			storage.openIn(location(GROUP, 0), 1);
-			assertThat(storage.storage().load()).isNull();
-			assertThat(storage.storage().whyStateLost()).isNotNull();
-		}
+			assertThat(storage.current().load()).isNull();
+			assertThat(storage.current().whyStateLost()).isNotNull();
+		});
 	}
 
 	private void writeStandbyState() {
-		try (NodeStorage storage = storage()) {
+		TestDisk.use(this.path, (storage, disk) -> {
 			storage.open(1);
-			assertThat(storage.readAhead()).isNull();
-			storage.storage().load();
-			storage.storage()
+			assertThat(storage.current().readAhead()).isNull();
+			storage.current().load();
+			storage.current()
 				.persist(new PersistentState(GROUP, FIRST, 0, 0, 0, CrashVector.of(0, 0), 0, Versions.OLDEST_PROTOCOL));
-			storage.storage().flush();
-			Awaitility.await()
-				.atMost(Duration.ofSeconds(20))
-				.until(() -> Objects.requireNonNull(storage.report()).syncCount() > 0);
-		}
-	}
-
-	private NodeStorage storage() {
-		return new NodeStorage(
-				new StorageSettings("test", () -> FileDirectory.open(this.path), DurableOptions.defaults()),
-				MemberLookup.NONE, new Mailbox(1 << 20), new GroupThreads());
+			storage.current().flush();
+			disk.awaitStored();
+		});
 	}
 
 	/**

@@ -1,6 +1,5 @@
-package dev.viewstamped.internal.status;
+package dev.viewstamped.internal.node;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -25,11 +24,10 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
 import dev.viewstamped.internal.storage.StorageException;
-import dev.viewstamped.internal.transport.ConnectionReport;
 
 /**
  * Static helpers for replica status reports. They build reports for a replica that is not
- * running, fill in current addresses, and classify why a replica has stopped.
+ * running, and classify why a replica has stopped.
  */
 public final class ReplicaReports {
 
@@ -111,30 +109,6 @@ public final class ReplicaReports {
 			return new Condition.DiskFailed(ex.getMessage() + ". " + ex.getRemedy(), ex);
 		}
 		return new Condition.Failed(Activity.EVENT_LOOP, 0, failure);
-	}
-
-	/**
-	 * Return a copy of a report with the addresses that are currently in use.
-	 * @param report the original report
-	 * @param ownAddress the replica's own address
-	 * @param connections the replica's connections
-	 */
-	public static ReplicaReport withAddresses(ReplicaReport report, String ownAddress,
-			List<ConnectionReport> connections) {
-		List<Member> members = new ArrayList<>();
-		for (Member member : report.configuration().members()) {
-			String address = member.address();
-			if (member.memberId() == report.memberId()) {
-				address = ownAddress;
-			}
-			for (ConnectionReport connection : connections) {
-				if (connection.memberId() == member.memberId() && !connection.address().isEmpty()) {
-					address = connection.address();
-				}
-			}
-			members.add(new Member(member.memberId(), address));
-		}
-		return report.withConfiguration(report.configuration().withMembers(members));
 	}
 
 }

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.status;
+package dev.viewstamped.internal.node;
 
 import java.util.List;
 import java.util.UUID;

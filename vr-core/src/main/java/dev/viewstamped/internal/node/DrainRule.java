@@ -1,7 +1,9 @@
-package dev.viewstamped.internal.runtime;
+package dev.viewstamped.internal.node;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -12,18 +14,17 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
-import dev.viewstamped.internal.status.NodeReport;
 
 /**
  * Graceful shutdown policy. Decides whether a stopping replica must transfer leadership,
  * must wait for other members, or may exit. It waits for a view-change quorum, because
  * the others must be able to replace their primary without it.
  */
-final class DrainRule {
+public final class DrainRule {
 
 	private final long viewChangeTimeoutNanos;
 
-	private final Departure departure;
+	private final BooleanSupplier departure;
 
 	private boolean othersSuffice;
 
@@ -33,30 +34,30 @@ final class DrainRule {
 	 * counts as out of contact
 	 * @param departure whether this member is leaving the group permanently
 	 */
-	DrainRule(long viewChangeTimeoutNanos, Departure departure) {
+	public DrainRule(long viewChangeTimeoutNanos, BooleanSupplier departure) {
 		this.viewChangeTimeoutNanos = viewChangeTimeoutNanos;
 		this.departure = departure;
 	}
 
 	/**
 	 * Decide the next step.
-	 * @param report the node's current report
+	 * @param replica the node's current report
+	 * @param connected whether messages can be sent to a member
 	 */
-	Step next(NodeReport report) {
-		ReplicaReport replica = report.replica();
-		if (replica != null && replica.membership().autopilot() != null) {
+	public Step next(ReplicaReport replica, IntPredicate connected) {
+		if (replica.membership().autopilot() != null) {
 			return leave(replica.membership().autopilot());
 		}
-		if (replica == null || replica.configuration().size() == 1) {
+		if (replica.configuration().size() == 1) {
 			return Step.done("no other member depends on it");
 		}
 		if (!isNeeded(replica)) {
 			return Step.done("its status is " + replica.status().label());
 		}
-		if (replica.status() == Status.TRANSITIONING || this.departure.isExpected()) {
+		if (replica.status() == Status.TRANSITIONING || this.departure.getAsBoolean()) {
 			return replacement(replica);
 		}
-		return restart(report, replica);
+		return restart(replica, connected);
 	}
 
 	/**
@@ -74,9 +75,9 @@ final class DrainRule {
 		};
 	}
 
-	private Step restart(NodeReport report, ReplicaReport replica) {
+	private Step restart(ReplicaReport replica, IntPredicate connected) {
 		List<String> missing = new ArrayList<>();
-		List<Integer> others = others(report, replica, missing);
+		List<Integer> others = others(replica, connected, missing);
 		// Members that are in contact do not count if they have no state, or do not
 		// acknowledge
 		int normal = Math.min(others.size(), replica.quorum().reachable() - 1);
@@ -158,7 +159,7 @@ final class DrainRule {
 		return new Step(Kind.WAIT, "until the group has removed it");
 	}
 
-	private List<Integer> others(NodeReport report, ReplicaReport replica, List<String> missing) {
+	private List<Integer> others(ReplicaReport replica, IntPredicate connected, List<String> missing) {
 		List<Integer> others = new ArrayList<>();
 		for (Member member : replica.configuration().members()) {
 			if (member.memberId() == replica.memberId()) {
@@ -167,7 +168,7 @@ final class DrainRule {
 			boolean inContact = replica.peers()
 				.stream()
 				.anyMatch((peer) -> peer.memberId() == member.memberId() && isInContact(peer));
-			if (inContact && isConnected(report, member.memberId())) {
+			if (inContact && connected.test(member.memberId())) {
 				others.add(member.memberId());
 			}
 			else {
@@ -181,16 +182,10 @@ final class DrainRule {
 		return peer.silentNanos() >= 0 && peer.silentNanos() <= this.viewChangeTimeoutNanos;
 	}
 
-	private static boolean isConnected(NodeReport report, int memberId) {
-		return report.connections()
-			.stream()
-			.anyMatch((connection) -> connection.memberId() == memberId && connection.connected());
-	}
-
 	/**
 	 * The kind of a step.
 	 */
-	enum Kind {
+	public enum Kind {
 
 		/** Transfer leadership to another member. */
 		TRANSFER_LEADERSHIP,
@@ -209,7 +204,7 @@ final class DrainRule {
 	 * @param kind the kind of step
 	 * @param reason what the replica is waiting for, or why it does not need to wait
 	 */
-	record Step(Kind kind, String reason) {
+	public record Step(Kind kind, String reason) {
 
 		private static Step done(String reason) {
 			return new Step(Kind.DONE, reason);

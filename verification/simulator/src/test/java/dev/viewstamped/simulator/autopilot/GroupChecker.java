@@ -1,0 +1,321 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.diagnostics.DecisionText;
+import dev.viewstamped.internal.node.Transition;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.MembershipDecision;
+import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Successor;
+import dev.viewstamped.internal.protocol.state.WriteSet;
+import dev.viewstamped.simulator.check.Applied;
+import dev.viewstamped.simulator.check.CanonicalLog;
+import dev.viewstamped.simulator.check.StateChecker;
+import dev.viewstamped.simulator.workload.Ballast;
+import org.jspecify.annotations.Nullable;
+
+import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.check.InvariantViolation.check;
+
+/**
+ * Checks what one group that manages its own members promises, beyond the invariants of
+ * every group.
+ */
+final class GroupChecker {
+
+	/** How long ago a primary may have last heard from a replica on which it relies. */
+	private static final long NOTICE_NANOS = SECOND * 4 / 10;
+
+	private final Fleet fleet;
+
+	private final UUID id;
+
+	private final StateChecker safety;
+
+	private final SortedMap<Long, MembershipDecision> decisions = new TreeMap<>();
+
+	/** The IDs of the replicas that were ever stopping. */
+	private final Set<Integer> stopped = new HashSet<>();
+
+	/** The IDs of the replicas that a fault has ended at some time. */
+	private final Set<Integer> failed = new HashSet<>();
+
+	/** When a message of each replica has last arrived anywhere. */
+	private final Map<Integer, Long> heardNanos = new HashMap<>();
+
+	/** For each epoch, the replicas that were silent when a primary proposed it. */
+	private final Map<Long, Set<Integer>> silentAtProposal = new HashMap<>();
+
+	/** The membership after the latest entry that any replica has applied. */
+	private @Nullable Membership membership;
+
+	private long appliedNumber;
+
+	private int rejoins;
+
+	private boolean hasMajority = true;
+
+	/** Whether the group has yielded, or has been replaced in a forced recovery. */
+	private boolean ended;
+
+	GroupChecker(Fleet fleet, UUID id) {
+		this.fleet = fleet;
+		this.id = id;
+		this.safety = new StateChecker(fleet.callers().history(),
+				new StateChecker.Limits(FleetOptions.MAX_REQUESTS, FleetOptions.MAX_SESSIONS), Ballast.NONE);
+	}
+
+	UUID id() {
+		return this.id;
+	}
+
+	StateChecker safety() {
+		return this.safety;
+	}
+
+	void started(Instance instance, HostedReplica replica) {
+		this.safety.started(replica.memberId(), replica.number(), replica.inside());
+		if (this.fleet.groups().size() > 1 && replica.inside().epoch() == 0 && replica.memberId() == 0
+				&& this.membership == null) {
+			for (Instance other : this.fleet.instances()) {
+				check(other.group() == null || other.group() == this || other.replica().inside().opNumber() == 0
+						|| !other.replica().hasState()
+						|| !instance.prober().hasAsked(other.address(), other.replica().sinceNanos()), "S12-ONE-GROUP",
+						"%s forms a group although it has asked %s", instance, other);
+			}
+		}
+	}
+
+	void heard(int memberId) {
+		this.heardNanos.put(memberId, this.fleet.nowNanos());
+	}
+
+	void observe(ReplicaInternals.OfReplica inside, ReplicaReport report) {
+		this.ended |= report.status() == Status.STOPPED;
+		this.fleet.instances()
+			.stream()
+			.filter((it) -> it.isStopping() && it.group() == this)
+			.forEach((it) -> this.stopped.add(it.memberId()));
+		if (report.role() == Role.PRIMARY && inside.opNumber() > report.appliedNumber()
+				&& inside.entry(inside.opNumber()).operation() == Operation.RECONFIGURE) {
+			this.silentAtProposal.computeIfAbsent(inside.epoch() + 1, (epoch) -> silent());
+		}
+		if (report.appliedNumber() > this.appliedNumber) {
+			onApplied(inside.membership(), report);
+		}
+		checkMajority();
+	}
+
+	private Set<Integer> silent() {
+		return this.heardNanos.keySet()
+			.stream()
+			.filter((memberId) -> this.fleet.nowNanos() - this.heardNanos.getOrDefault(memberId, 0L) > NOTICE_NANOS
+					&& !hasState(memberId))
+			.collect(Collectors.toSet());
+	}
+
+	private void onApplied(Membership next, ReplicaReport report) {
+		Configuration old = next.oldConfiguration();
+		if (old != null && next.epoch() > Objects.requireNonNull(this.membership).epoch()) {
+			check(next.checkedEpoch() >= old.epoch(), "S31-ONE-CHANGE", "%s follows an incomplete change", next);
+			int size = this.fleet.options().members();
+			check(next.configuration().size() <= Math.max(size, old.size()), "S31-SIZE", "%s is too large", next);
+			check(next.configuration().size() >= Math.min(size, old.size())
+					|| old.members().stream().anyMatch((it) -> this.stopped.contains(it.memberId())), "S31-SIZE",
+					"%s shrinks although no member stops", old);
+		}
+		this.appliedNumber = report.appliedNumber();
+		this.membership = next;
+		Objects.requireNonNull(report.membership().autopilot()).decisions().forEach((opNumber, decision) -> {
+			if (this.decisions.put(opNumber, decision) == null) {
+				this.fleet.log().note(DecisionText.of(decision));
+			}
+		});
+	}
+
+	/**
+	 * Judge a loss of the majority when it happens. Every missing member must be the
+	 * victim of a fault, and a primary must not have counted on those that it could know
+	 * to be missing.
+	 */
+	private void checkMajority() {
+		boolean had = this.hasMajority;
+		this.hasMajority = this.membership == null || isWithinTolerance(null);
+		if (!had || this.hasMajority || this.ended) {
+			return;
+		}
+		neededConfigurations().forEach((members) -> {
+			int tolerated = members.size() - members.majority();
+			List<Integer> missing = members.members()
+				.stream()
+				.map(Member::memberId)
+				.filter((it) -> !hasState(it))
+				.toList();
+			Set<Integer> known = this.silentAtProposal.getOrDefault(members.epoch(), Set.of());
+			boolean byFaults = missing.stream().allMatch((it) -> this.failed.contains(it) || isFounding(it));
+			check(missing.size() <= tolerated
+					|| (byFaults && missing.stream().filter(known::contains).count() <= tolerated), "S31-MAJORITY",
+					"%s has lost %s, although faults have ended only %s, and %s were silent at its proposal", members,
+					missing, this.failed, known);
+		});
+		this.fleet.log().note("the group has lost its majority");
+		this.fleet.note("MAJORITY_LOST");
+	}
+
+	/**
+	 * Return whether a founder has yet to learn that the group exists.
+	 */
+	private boolean isFounding(int memberId) {
+		Member founder = Objects.requireNonNull(this.membership).configuration().member(memberId);
+		return founder != null && this.fleet.instances()
+			.stream()
+			.anyMatch((it) -> it.address().equals(founder.address()) && it.memberId() == memberId
+					&& it.replica().inside().incarnation() == 0 && it.replica().inside().epoch() == 0);
+	}
+
+	/**
+	 * Check a replica that is about to give up its state.
+	 */
+	void discards(HostedReplica replica, Transition transition) {
+		if (this.ended || transition == Transition.REPAIRED || !replica.hasState() || replica.inside().opNumber() == 0
+				|| this.membership == null) {
+			return;
+		}
+		this.rejoins++;
+		Standby standby = this.membership.standby(replica.memberId());
+		boolean listed = (standby != null) ? standby.incarnation() == replica.inside().incarnation()
+				: isNeeded(replica.memberId());
+		check(!listed, "S31-LEAVES-EARLY", "member %d discards its state in %s", replica.memberId(), this.membership);
+	}
+
+	void exited(int memberId, Instance.Exit exit) {
+		check(exit != Instance.Exit.RETIRED || this.ended || this.failed.contains(memberId) || !isNeeded(memberId),
+				"S31-LEAVES-EARLY", "member %d exits in %s", memberId, this.membership);
+		if (exit == Instance.Exit.FAULT || exit == Instance.Exit.WITH_ALL) {
+			this.failed.add(memberId);
+		}
+		checkMajority();
+	}
+
+	/**
+	 * Check a forced recovery, and prepare the checker of its result. Only the commands
+	 * that no survivor holds may be lost.
+	 */
+	void continueAs(Successor successor, Instance survivor) {
+		RecoveryOutcome.Recovered outcome = successor.outcome();
+		this.fleet.log().note(survivor + " founds " + outcome);
+		this.fleet.note(outcome.automatic() ? "CONTINUED" : "RECOVERED_BY_OPERATOR");
+		this.ended = true;
+		HostedReplica own = survivor.replica();
+		List<Entry> unapplied = (own.inside().status() != Status.RECOVERING) ? own.inside().unappliedCommands()
+				: this.fleet.volume(survivor.host()).unappliedCommands();
+		CanonicalLog canon = this.safety.canon(this.id);
+		long lastCommitted = unapplied.isEmpty() ? outcome.lastOpNumber() : unapplied.get(0).opNumber() - 1;
+
+		List<Applied> kept = new ArrayList<>(canon.upTo(Math.min(lastCommitted, outcome.lastOpNumber())));
+		unapplied.stream()
+			.filter((entry) -> entry.opNumber() <= outcome.lastOpNumber())
+			.map(GroupChecker::asApplied)
+			.forEach(kept::add);
+		List<Applied> lost = new ArrayList<>(canon.upTo(Long.MAX_VALUE));
+		lost.removeAll(kept);
+		if (!lost.isEmpty()) {
+			this.fleet.note("WRITES_LOST");
+			check(!outcome.complete(), "S30-HONEST-ANSWER", "%s lacks %s", outcome, lost);
+			for (Instance other : this.fleet.instances()) {
+				boolean asked = other.group() == this && (outcome.automatic() || other.replica().replica().isMember());
+				check(!asked || other.report().appliedNumber() < lost.get(0).opNumber(), "S30-MOST-RECENT",
+						"%s has applied %s", other, lost.get(0));
+			}
+		}
+		this.fleet.group(outcome.groupId()).safety.inherit(successor, kept);
+	}
+
+	private static Applied asApplied(Entry entry) {
+		WriteSet call = WriteSet.decode(entry.payload());
+		return new Applied(entry.viewstamp(), entry.timestampNanos(), call.command(),
+				new String(call.reply(), StandardCharsets.UTF_8));
+	}
+
+	private boolean isNeeded(int memberId) {
+		return neededConfigurations().anyMatch((configuration) -> configuration.contains(memberId));
+	}
+
+	private boolean hasState(int memberId) {
+		Instance instance = withId(memberId);
+		return instance != null && instance.replica().hasState();
+	}
+
+	@Nullable Instance withId(int memberId) {
+		for (Instance instance : this.fleet.instances()) {
+			if (instance.memberId() == memberId && instance.group() == this) {
+				return instance;
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Return whether a majority of the members runs and has its state.
+	 * @param without an instance to count as lost, if any
+	 */
+	boolean isWithinTolerance(@Nullable Instance without) {
+		return neededConfigurations().allMatch((configuration) -> configuration.members()
+			.stream()
+			.filter((it) -> hasState(it.memberId()) && withId(it.memberId()) != without)
+			.count() >= configuration.majority());
+	}
+
+	boolean isMissingAMember() {
+		return neededConfigurations().flatMap((it) -> it.members().stream()).anyMatch((it) -> !hasState(it.memberId()));
+	}
+
+	private Stream<Configuration> neededConfigurations() {
+		Membership latest = this.membership;
+		if (latest == null) {
+			return Stream.empty();
+		}
+		return (latest.checkedEpoch() < latest.epoch() && latest.oldConfiguration() != null)
+				? Stream.of(latest.configuration(), latest.oldConfiguration()) : Stream.of(latest.configuration());
+	}
+
+	List<Integer> voters() {
+		return (this.membership != null)
+				? this.membership.configuration().members().stream().map(Member::memberId).toList() : List.of();
+	}
+
+	List<MembershipDecision> decisions() {
+		return List.copyOf(this.decisions.values());
+	}
+
+	@Nullable Membership membership() {
+		return this.membership;
+	}
+
+	int rejoins() {
+		return this.rejoins;
+	}
+
+}

@@ -1,0 +1,494 @@
+package dev.viewstamped.internal.node;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.client.Joiner;
+import dev.viewstamped.internal.protocol.discovery.Decision;
+import dev.viewstamped.internal.protocol.discovery.Discoverer;
+import dev.viewstamped.internal.protocol.discovery.Round;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
+import dev.viewstamped.internal.protocol.replica.port.Ending;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine of a process that runs a replica. It finds and joins a group, and
+ * runs one incarnation after the other. The first resumes from the state that an earlier
+ * process has left, and each {@link Transition} starts another. Not in the paper, which
+ * leaves this to an operator.
+ * <p>
+ * It is deterministic and not thread-safe. Its host passes input to the
+ * {@link #replica()}, and calls {@link #proceed()} after each.
+ */
+public final class Node {
+
+	/** The member ID of a process that has none. */
+	public static final int NO_MEMBER = -1;
+
+	private final NodeHost host;
+
+	private final NodeStorage storage;
+
+	private final boolean mayJoin;
+
+	private final @Nullable Discoverer discoverer;
+
+	private final Time time;
+
+	private final RandomGenerator random;
+
+	private State state = State.DISCOVERING;
+
+	/** The options of the latest incarnation. */
+	private ReplicaOptions options;
+
+	private int memberId;
+
+	private boolean stopping;
+
+	private Condition.Discovering discovering = Condition.Discovering.STARTED;
+
+	private @Nullable Joiner joiner;
+
+	private @Nullable Replica replica;
+
+	/** Whether the current incarnation has ever served as a member. */
+	private boolean hasServed;
+
+	/** What has made a repair impossible. */
+	private @Nullable Condition failure;
+
+	/** The members without this replica, if it has been removed and cannot join again. */
+	private @Nullable Configuration removedFrom;
+
+	/**
+	 * Create a node that has not been started.
+	 * @param options the settings. Without a member ID, their configuration stands for
+	 * this process alone
+	 * @param memberId the configured member ID, or {@link #NO_MEMBER} if the process may
+	 * join, and the disk or the group supplies it
+	 * @param mayJoin whether the process asks a group that does not list it for admission
+	 * @param discoverer finds the group, or {@code null} if its addresses are configured
+	 * @param random the source of process IDs
+	 */
+	public Node(ReplicaOptions options, int memberId, boolean mayJoin, @Nullable Discoverer discoverer,
+			NodeStorage storage, NodeHost host, Time time, RandomGenerator random) {
+
+		this.options = options;
+		this.memberId = memberId;
+		this.mayJoin = mayJoin;
+		this.discoverer = discoverer;
+		this.storage = storage;
+		this.host = host;
+		this.time = time;
+		this.random = random;
+	}
+
+	/**
+	 * Run the configured member or the one on the disk, or else look for the group.
+	 */
+	public void start() {
+		if (this.memberId != NO_MEMBER) {
+			run(this.options, Replica::start);
+		}
+		else if (!resume()) {
+			this.storage.close();
+			locate(this.options.processId());
+		}
+	}
+
+	private boolean resume() {
+		int former = this.storage.formerMember();
+		if (former == NO_MEMBER) {
+			return false;
+		}
+		if (this.discoverer != null) {
+			this.discoverer.onState();
+		}
+		StoredState stored = this.storage.current().readAhead();
+		if (stored == null || !canResumeAs(former, stored.persistentState())) {
+			return false;
+		}
+		runAmong(stored.persistentState().configuration(), former, this.options.processId(), false);
+		return true;
+	}
+
+	private boolean canResumeAs(int id, PersistentState stored) {
+		Member member = stored.configuration().member(id);
+		if (member != null && this.discoverer != null && !this.host.adoptAddress(member.address())) {
+			this.discoverer.onMoved(stored.groupId(), member.address());
+			return false;
+		}
+		return member != null;
+	}
+
+	public State state() {
+		return this.state;
+	}
+
+	/**
+	 * Return the current incarnation, which may have stopped, or {@code null} while the
+	 * node discovers or joins.
+	 */
+	public @Nullable Replica replica() {
+		return this.replica;
+	}
+
+	public ReplicaReport report() {
+		if (this.replica == null) {
+			return ReplicaReports.notJoined(this.host.address(),
+					(this.joiner != null) ? this.joiner.waitingFor() : this.discovering, this.options);
+		}
+		ReplicaReport report = this.replica.report();
+		if (this.failure != null) {
+			return report.outOfGroup(Status.STOPPED, 1, this.failure);
+		}
+		return (this.removedFrom != null && report.status() != Status.STOPPED) ? report.outOfGroup(Status.RETIRED,
+				report.quorum().reachable(), new Condition.NotAMember(this.host.address(), this.removedFrom)) : report;
+	}
+
+	/**
+	 * Return whether the group has moved on without this process, which cannot join again
+	 * by itself.
+	 */
+	public boolean isRemoved() {
+		return this.removedFrom != null;
+	}
+
+	/**
+	 * Run the timers. Call this every few milliseconds, unless the replica is idle.
+	 */
+	public void tick() {
+		if (this.replica != null) {
+			this.replica.tick();
+		}
+		else if (this.joiner != null) {
+			this.joiner.tick();
+		}
+	}
+
+	/**
+	 * Handle a message on a connection of {@link NodeHost#connect}.
+	 */
+	public void onReply(int target, ClientMessage message) {
+		if (this.joiner != null) {
+			this.joiner.onMessage(target, message);
+		}
+	}
+
+	/**
+	 * Handle a finished round of discovery.
+	 * @param mayBootstrap whether the settings and any external record allow a new group
+	 */
+	public void onRound(Round round, boolean mayBootstrap) {
+		if (this.state == State.STOPPED) {
+			return;
+		}
+		follow(Objects.requireNonNull(this.discoverer)
+			.decide(round, (this.replica != null) ? report() : null, mayBootstrap, this.time.monotonicNanos()));
+	}
+
+	/**
+	 * Carry out a decision of discovery, if there is one.
+	 */
+	public void follow(@Nullable Decision decision) {
+		if (decision instanceof Decision.Yield it) {
+			stop(it.condition());
+		}
+		else if (decision instanceof Decision.Wait it) {
+			this.discovering = it.condition();
+			if (this.state != State.DISCOVERING) {
+				leave(Transition.REDIRECTED);
+				enter(State.DISCOVERING);
+			}
+		}
+		else if (decision instanceof Decision.Join it) {
+			leave(Transition.REDIRECTED);
+			join(it.seeds(), newProcessId());
+		}
+		else if (decision instanceof Decision.Form it) {
+			leave(Transition.REDIRECTED);
+			this.storage.openEmpty(it.memberId());
+			runAmong(it.founders(), it.memberId(), newProcessId(), true);
+		}
+	}
+
+	/**
+	 * Record that the application is about to stop. This also holds for later
+	 * incarnations.
+	 */
+	public void stopping() {
+		this.stopping = true;
+		if (this.replica != null) {
+			this.replica.stopping();
+		}
+	}
+
+	/**
+	 * Stop the replica, if there is one. Depending on the condition, an operator can
+	 * still {@link #repair()} it.
+	 */
+	public void stop(Condition condition) {
+		if (this.state == State.RUNNING) {
+			Objects.requireNonNull(this.replica).stop(condition);
+		}
+		else if (this.state == State.AWAITING_REPAIR) {
+			this.failure = condition;
+			enter(State.STOPPED);
+		}
+	}
+
+	/**
+	 * Give up the state of a replica that awaits repair, and obtain it from the group.
+	 */
+	public void repair() {
+		if (this.state != State.AWAITING_REPAIR) {
+			return;
+		}
+		leave(Transition.REPAIRED);
+		if (this.discoverer != null) {
+			// Its group may have yielded to another
+			dropIdentity();
+			locate(newProcessId());
+		}
+		else {
+			this.storage.open(this.memberId);
+			run(this.options.forNextIncarnation(newProcessId()), Replica::start);
+		}
+	}
+
+	/**
+	 * Make the transition that the latest input has made due, if any. This must happen
+	 * before the next input, which may be meant for the incarnation that has ended.
+	 */
+	public void proceed() {
+		if (this.state == State.RUNNING) {
+			proceed(Objects.requireNonNull(this.replica));
+		}
+		else if (this.joiner != null && this.joiner.joined() != null) {
+			Joiner.Joined joined = this.joiner.joined();
+			UUID processId = this.joiner.processId();
+			stopJoining();
+			runIn(joined.location(), joined.memberId(), processId);
+		}
+	}
+
+	private void proceed(Replica current) {
+		this.hasServed |= current.status() == Status.NORMAL && current.isMember();
+		Ending ending = current.ending();
+		if (ending instanceof Ending.Recovered it) {
+			leave(Transition.RECOVERED);
+			run(this.options.inGroup(it.successor().location(), this.memberId, newProcessId()),
+					(founder) -> founder.start(it.successor()));
+		}
+		else if (ending instanceof Ending.Readmitted it) {
+			leave(Transition.READMITTED);
+			runIn(it.location(), this.memberId, newProcessId());
+		}
+		else if (ending instanceof Ending.Relocated it) {
+			relocate(it.location());
+		}
+		else if (current.status() == Status.RETIRED && this.mayJoin && !this.hasServed) {
+			// It was started after its removal, so it is meant to be in the group
+			rejoin();
+		}
+		if (this.replica == current && current.status() == Status.STOPPED) {
+			onStopped();
+		}
+	}
+
+	private void relocate(GroupLocation location) {
+		Configuration members = location.membership().configuration();
+		int id = members.contains(this.memberId) ? this.memberId : idAtOwnAddress(members);
+		if (id != NO_MEMBER) {
+			leave(Transition.RELOCATED);
+			runIn(location, id, newProcessId());
+		}
+		else if (this.mayJoin) {
+			rejoin();
+		}
+		else {
+			this.removedFrom = members;
+		}
+	}
+
+	private int idAtOwnAddress(Configuration members) {
+		return members.members()
+			.stream()
+			.filter((member) -> member.address().equals(this.host.address()))
+			.mapToInt(Member::memberId)
+			.findFirst()
+			.orElse(NO_MEMBER);
+	}
+
+	private void rejoin() {
+		leave(Transition.REMOVED);
+		locate(newProcessId());
+	}
+
+	private void onStopped() {
+		if (ReplicaReports.isRepairable(report())) {
+			this.host.closeReplica();
+			this.host.resetConnections();
+			enter(State.AWAITING_REPAIR);
+		}
+		else {
+			enter(State.STOPPED);
+		}
+	}
+
+	/**
+	 * End the current incarnation or the attempt to join.
+	 */
+	private void leave(Transition transition) {
+		stopJoining();
+		if (this.replica == null) {
+			return;
+		}
+		this.host.onLeaving(transition);
+		if (this.state == State.RUNNING) {
+			this.replica.stop(new Condition.Recovering(Phase.NEW_INCARNATION));
+			this.host.closeReplica();
+		}
+		this.replica = null;
+		this.removedFrom = null;
+		if (transition.discardsState()) {
+			if (this.options.autopilot() != null) {
+				this.storage.setAside();
+			}
+			this.storage.discard();
+			this.host.resetConnections();
+		}
+		if (transition.dropsIdentity()) {
+			dropIdentity();
+		}
+	}
+
+	private void locate(UUID processId) {
+		if (this.discoverer != null) {
+			this.discoverer.onLeft();
+			this.discovering = Condition.Discovering.STARTED;
+			enter(State.DISCOVERING);
+		}
+		else {
+			join(List.of(), processId);
+		}
+	}
+
+	private void join(List<String> discovered, UUID processId) {
+		this.joiner = new Joiner(this.host.connect(discovered), this.time, this.random, this.host.address(), processId);
+		enter(State.JOINING);
+	}
+
+	private void stopJoining() {
+		if (this.joiner != null) {
+			this.joiner = null;
+			this.host.disconnect();
+		}
+	}
+
+	/**
+	 * Run a member or standby of a group that has been located.
+	 */
+	private void runIn(GroupLocation location, int id, UUID processId) {
+		assumeIdentity(id, processId);
+		if (this.options.autopilot() != null && this.storage.storedMember() != id) {
+			this.storage.setAside();
+		}
+		this.storage.openIn(location, id);
+		setPeers(Stream.concat(location.membership().configuration().members().stream(),
+				location.membership()
+					.standbys()
+					.stream()
+					.map((standby) -> new Member(standby.memberId(), standby.address()))));
+		run(this.options.inGroup(location, id, processId), Replica::start);
+	}
+
+	/**
+	 * Run a founder, or the member on the disk.
+	 */
+	private void runAmong(Configuration members, int id, UUID processId, boolean founder) {
+		assumeIdentity(id, processId);
+		setPeers(members.members().stream());
+		run(this.options.among(members, id, processId, founder), Replica::start);
+	}
+
+	private void run(ReplicaOptions incarnation, Consumer<Replica> start) {
+		this.options = incarnation;
+		this.hasServed = false;
+		Replica started = this.host.openReplica(incarnation, this.storage.current());
+		this.replica = started;
+		start.accept(started);
+		if (this.stopping) {
+			started.stopping();
+		}
+		enter(State.RUNNING);
+	}
+
+	private void enter(State next) {
+		this.state = next;
+		this.host.onEntered(next);
+	}
+
+	private void dropIdentity() {
+		assumeIdentity(NO_MEMBER, newProcessId());
+		this.host.setPeers(List.of());
+	}
+
+	private void assumeIdentity(int id, UUID processId) {
+		if (this.memberId != id) {
+			this.memberId = id;
+			this.host.assumeIdentity(id, processId);
+		}
+	}
+
+	private void setPeers(Stream<Member> replicas) {
+		this.host.setPeers(replicas.filter((other) -> other.memberId() != this.memberId)
+			.sorted(Comparator.comparingInt(Member::memberId))
+			.toList());
+	}
+
+	private UUID newProcessId() {
+		return new UUID(this.random.nextLong(), this.random.nextLong());
+	}
+
+	/**
+	 * The states of a node.
+	 */
+	public enum State {
+
+		/** It runs no replica, and waits for a decision of discovery. */
+		DISCOVERING,
+
+		/** It asks a group for a member ID. */
+		JOINING,
+
+		/** It runs a member or a standby. */
+		RUNNING,
+
+		/** Its replica has stopped, and keeps its state until an operator decides. */
+		AWAITING_REPAIR,
+
+		/** Its replica has stopped, and only a new process can replace it. */
+		STOPPED
+
+	}
+
+}

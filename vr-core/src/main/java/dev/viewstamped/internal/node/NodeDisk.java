@@ -1,0 +1,37 @@
+package dev.viewstamped.internal.node;
+
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.storage.StorageDirectory;
+import dev.viewstamped.internal.storage.StorageException;
+import dev.viewstamped.internal.storage.StorageIdentity;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Port to the directory of a process, and to the threads that write it.
+ */
+public interface NodeDisk {
+
+	/**
+	 * Return the directory, which is locked for this process, or {@code null} in memory
+	 * mode.
+	 */
+	@Nullable StorageDirectory directory();
+
+	/**
+	 * Open the storage of an incarnation without reading it. No other is open.
+	 * @throws StorageException if the directory belongs to another replica
+	 */
+	Storage open(StorageIdentity identity);
+
+	/**
+	 * Close the open storage after its current write, and drop its pending notifications.
+	 */
+	void close();
+
+	/**
+	 * Called once the state in the directory has been given up.
+	 * @param notice a message for the operator, if it has been kept elsewhere
+	 */
+	void onDiscarded(@Nullable String notice);
+
+}

@@ -1,0 +1,76 @@
+package dev.viewstamped.internal.node;
+
+/**
+ * The ways in which a {@link Node} ends an incarnation, and what each does to the disk,
+ * the member ID and the connections. A replica's state is discarded nowhere else.
+ */
+public enum Transition {
+
+	// @formatter:off
+	/** The latest epoch lists this process, which recovers from the other members. */
+	RELOCATED  (State.DISCARD, Identity.KEEP, "the group is in an epoch in which this incarnation cannot take part"),
+
+	/** The group does not list this process, which looks for it again. */
+	REMOVED    (State.DISCARD, Identity.DROP, "the group has removed it"),
+
+	/** The process returns as a standby after another's forced recovery. */
+	READMITTED (State.DISCARD, Identity.KEEP, "the group has been recovered from another member's state"),
+
+	/** The disk has the only durable copy until the founder has written its own. */
+	RECOVERED  (State.KEEP,    Identity.KEEP, "it continues as a new group"),
+
+	/** To the other members, the process looks like one that has restarted. */
+	REPAIRED   (State.DISCARD, Identity.KEEP, "an operator has asked for a repair"),
+
+	/** The process waits, joins a group or takes part in forming one. */
+	REDIRECTED (State.DISCARD, Identity.DROP, "discovery finds no group that lists it");
+	// @formatter:on
+
+	private final State state;
+
+	private final Identity identity;
+
+	private final String reason;
+
+	Transition(State state, Identity identity, String reason) {
+		this.state = state;
+		this.identity = identity;
+		this.reason = reason;
+	}
+
+	/**
+	 * Return whether the state is invalidated on disk, and all connections are reopened,
+	 * so that nothing that was meant for this incarnation reaches the next one.
+	 */
+	public boolean discardsState() {
+		return this.state == State.DISCARD;
+	}
+
+	/**
+	 * Return whether the member ID and the peers are forgotten. The next group may use
+	 * the same IDs.
+	 */
+	boolean dropsIdentity() {
+		return this.identity == Identity.DROP;
+	}
+
+	/**
+	 * Return a clause that can follow "because".
+	 */
+	public String reason() {
+		return this.reason;
+	}
+
+	private enum State {
+
+		KEEP, DISCARD
+
+	}
+
+	private enum Identity {
+
+		KEEP, DROP
+
+	}
+
+}

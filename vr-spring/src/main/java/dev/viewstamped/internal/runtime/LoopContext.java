@@ -1,0 +1,26 @@
+package dev.viewstamped.internal.runtime;
+
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.transport.ReplicaTransport;
+
+/**
+ * The resources that successive incarnations of a replica share.
+ *
+ * @param transport the replica's connections
+ * @param mailbox the loop's queue
+ * @param disk the replica's directory
+ * @param publisher publishes the replica's status
+ * @param time the clocks
+ * @param random the source of identities
+ * @param stopRequest stops the loop
+ * @param tickListener called at each tick of a running replica, and returns whether it
+ * needs the next one soon
+ * @param threads creates the threads
+ */
+record LoopContext(ReplicaTransport transport, Mailbox mailbox, ReplicaDisk disk, NodePublisher publisher, Time time,
+		RandomGenerator random, Runnable stopRequest, BooleanSupplier tickListener, GroupThreads threads) {
+}

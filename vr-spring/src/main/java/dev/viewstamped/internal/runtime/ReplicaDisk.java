@@ -1,0 +1,159 @@
+package dev.viewstamped.internal.runtime;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.node.NodeDisk;
+import dev.viewstamped.internal.node.NodeStorage;
+import dev.viewstamped.internal.protocol.replica.port.CapturedState;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.storage.DurableStorage;
+import dev.viewstamped.internal.storage.StorageDirectory;
+import dev.viewstamped.internal.storage.StorageException;
+import dev.viewstamped.internal.storage.StorageIdentity;
+import dev.viewstamped.internal.storage.StorageListener;
+import dev.viewstamped.internal.storage.StorageReport;
+import dev.viewstamped.internal.storage.StorageThreads;
+import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.thread.NonBlockingLog;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the lock on a replica's directory, and runs the durable storage of each
+ * incarnation on real threads. Does nothing in memory mode. Notifications of the storage
+ * are delivered through the mailbox.
+ */
+final class ReplicaDisk implements NodeDisk {
+
+	private static final Log logger = NonBlockingLog.of(ReplicaRuntime.class);
+
+	private final @Nullable StorageSettings settings;
+
+	private final @Nullable StorageDirectory directory;
+
+	private final Mailbox mailbox;
+
+	private final GroupThreads threads;
+
+	private volatile @Nullable DurableStorage durable;
+
+	private volatile Supplier<@Nullable CapturedState> finalState = () -> null;
+
+	/**
+	 * Lock the directory.
+	 * @param settings the storage settings, or {@code null} in memory mode
+	 * @throws StorageException if the directory cannot be used
+	 */
+	ReplicaDisk(@Nullable StorageSettings settings, Mailbox mailbox, GroupThreads threads) {
+		this.settings = settings;
+		this.mailbox = mailbox;
+		this.threads = threads;
+		this.directory = (settings != null) ? settings.directory().get() : null;
+	}
+
+	/**
+	 * Create the storage of the node, and unlock the directory if that fails.
+	 */
+	NodeStorage storageOf(int memberId) {
+		try {
+			return new NodeStorage((this.settings != null) ? this.settings.groupName() : "", memberId, this);
+		}
+		catch (RuntimeException ex) {
+			unlock();
+			throw ex;
+		}
+	}
+
+	@Override
+	public @Nullable StorageDirectory directory() {
+		return this.directory;
+	}
+
+	@Override
+	public Storage open(StorageIdentity identity) {
+		DurableStorage opened = DurableStorage.open(Objects.requireNonNull(this.directory), identity,
+				Objects.requireNonNull(this.settings).options(), new StorageThreads(this.threads), new Listener());
+		this.durable = opened;
+		return opened;
+	}
+
+	@Override
+	public void close() {
+		Objects.requireNonNull(this.durable).close();
+		this.durable = null;
+		this.mailbox.removeIf((event) -> event instanceof LoopEvent.Stored || event instanceof LoopEvent.StorageFailed);
+	}
+
+	@Override
+	public void onDiscarded(@Nullable String notice) {
+		if (notice != null) {
+			logger.info(notice);
+		}
+	}
+
+	/**
+	 * Return the storage status for operators. May be called on any thread.
+	 * @return the report, or {@code null} in memory mode or while the member ID is
+	 * unknown
+	 */
+	@Nullable StorageReport report() {
+		DurableStorage current = this.durable;
+		return (current != null) ? current.report() : null;
+	}
+
+	/**
+	 * Record how to capture the state with which the loop has stopped, if there is one.
+	 */
+	void onLoopStopped(Supplier<@Nullable CapturedState> state) {
+		this.finalState = state;
+	}
+
+	/**
+	 * Write a final checkpoint, if worthwhile, to speed up the next start. Call this
+	 * after the loop has stopped.
+	 * @param timeout the maximum time to spend
+	 */
+	void finish(Duration timeout) {
+		DurableStorage current = this.durable;
+		if (current != null) {
+			current.finish(() -> Optional.ofNullable(this.finalState.get()).map(CapturedState::toCheckpoint), timeout);
+		}
+	}
+
+	/**
+	 * Close the storage and unlock the directory. Call this after the replica has
+	 * stopped.
+	 */
+	void unlock() {
+		DurableStorage current = this.durable;
+		if (current != null) {
+			current.close();
+		}
+		if (this.directory != null) {
+			this.directory.close();
+		}
+	}
+
+	private final class Listener implements StorageListener {
+
+		@Override
+		public void stored(long sequence) {
+			ReplicaDisk.this.mailbox.put(new LoopEvent.Stored(sequence));
+		}
+
+		@Override
+		public void onFailure(String message) {
+			ReplicaDisk.this.mailbox.put(new LoopEvent.StorageFailed(message));
+		}
+
+		@Override
+		public void onNotice(String message) {
+			logger.warn(message);
+		}
+
+	}
+
+}
