@@ -25,9 +25,9 @@ public final class Layers {
 			// vr-spring
 			below("internal.", "transport.websocket", "transport.tomcat", "transport", "status", "runtime", "support"),
 			below("internal.", "json.check", "json.mapper", "json.direct", "json", "map.key"),
-			below("internal.", "handler.failure", "handler", "handler.context", "map", "handler.execution"),
+			below("internal.", "map", "handler.failure", "handler", "handler.context", "handler.execution"),
 			below("internal.shard.", "model", "routing", "member", "transaction", "move directory"),
-			below("internal.", "shard", "template", "group web template.validation", "template.proxy"),
+			below("internal.", "shard", "template", "group web template.validation", "proxy"),
 			below("internal.feature.", "event timer idempotency maintenance activity backup cache", "lock",
 					"leader kubernetes session", "layout"),
 			below("", "integration shedlock"),

@@ -195,7 +195,7 @@ class ArchitectureTests {
 	@Test
 	void protocolReadsNoClockAndStartsNoThread() {
 		noClasses().that()
-			.resideInAnyPackage(PROTOCOL + "..")
+			.resideInAnyPackage(PROTOCOL + "..", ROOT + ".internal.node")
 			.should()
 			.callMethod(System.class, "nanoTime")
 			.orShould()

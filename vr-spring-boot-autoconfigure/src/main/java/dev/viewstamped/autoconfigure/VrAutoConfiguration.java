@@ -47,8 +47,8 @@ import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
-import dev.viewstamped.internal.template.proxy.HandlerAdvisor;
-import dev.viewstamped.internal.template.proxy.ProxyTypePostProcessor;
+import dev.viewstamped.internal.proxy.HandlerAdvisor;
+import dev.viewstamped.internal.proxy.ProxyTypePostProcessor;
 import dev.viewstamped.internal.web.ConnectionDrain;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -90,9 +90,8 @@ public final class VrKubernetesAutoConfiguration {
 	@Bean
 	@Conditional(OnStatefulSetCondition.class)
 	GroupExtension.Factory vrKubernetesExtension(KubernetesCluster cluster, BootstrapMarker marker,
-			VrProperties properties, Environment environment) {
-		return (group) -> new KubernetesExtension(group, cluster, marker, addresses(environment),
-				properties.pipeline().maxRequests());
+			Environment environment) {
+		return (group) -> new KubernetesExtension(group, cluster, marker, addresses(environment));
 	}
 
 	@Bean

@@ -12,7 +12,7 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.CallTracer;
-import dev.viewstamped.internal.template.proxy.ServiceProxyFactoryBean;
+import dev.viewstamped.internal.proxy.ServiceProxyFactoryBean;
 import dev.viewstamped.internal.web.ProblemExceptionResolver;
 import dev.viewstamped.internal.web.SessionFailures;
 import jakarta.validation.ConstraintViolationException;

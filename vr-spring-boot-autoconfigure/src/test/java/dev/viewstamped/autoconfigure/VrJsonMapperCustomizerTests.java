@@ -91,7 +91,8 @@ class VrJsonMapperCustomizerTests {
 	void moduleAppliesToArgumentsCommandsAndResultsOfTheApplicationOnly() throws Exception {
 		PayloadMapper mapper = new PayloadMapper(List.of(ALL_STRINGS::customize));
 		HandlerSignature admit = new HandlerRegistry(mapper, true).signatureOf(
-				CandidateBean.of("ward", new Ward(new ReplicatedMaps(), Mockito.mock(CommandContext.class))),
+				CandidateBean.of("ward",
+						new Ward(new ReplicatedMaps(new PayloadMapper()), Mockito.mock(CommandContext.class))),
 				Ward.class.getDeclaredMethod("admit", String.class, Patient.class));
 		Patient patient = new Patient("ann", "measles");
 		assertThat(mapper.encode("a", admit.type(), new Object[] { "window", patient })).asString()

@@ -78,12 +78,15 @@ public final class DrainRule {
 	private Step restart(ReplicaReport replica, IntPredicate connected) {
 		List<String> missing = new ArrayList<>();
 		List<Integer> others = others(replica, connected, missing);
-		// Members that are in contact do not count if they have no state, or do not
-		// acknowledge
-		int normal = Math.min(others.size(), replica.quorum().reachable() - 1);
+		int normal = 0;
 		for (PeerReport peer : replica.peers()) {
-			if (peer.isObstructed() && others.contains(peer.memberId())) {
-				normal--;
+			if (!others.contains(peer.memberId())) {
+				continue;
+			}
+			if (peer.health().acknowledges()) {
+				normal++;
+			}
+			else {
 				missing.add("member " + peer.memberId() + ((peer.obstacle() == Obstacle.DISK) ? ", because of its disk"
 						: ", which does not acknowledge"));
 			}

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +68,7 @@ public final class FeatureLayout implements StateLayout {
 	}
 
 	private Maps declarationOf(String map) {
-		if (map.startsWith(HandlerRegistry.OWN_PREFIX)) {
+		if (map.startsWith(LibraryNames.PREFIX)) {
 			for (Maps maps : this.declared) {
 				if (map.startsWith(maps.prefix())) {
 					return maps;

@@ -6,6 +6,7 @@ import java.lang.invoke.MethodType;
 
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.json.mapper.SingletonDeserializer;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.support.LongPoll;
 import dev.viewstamped.internal.support.StartupException;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +85,7 @@ public final class Handler {
 	 * Return whether this handler belongs to the library, and not to the application.
 	 */
 	public boolean isOwn() {
-		return name().startsWith(HandlerRegistry.OWN_PREFIX);
+		return name().startsWith(LibraryNames.PREFIX);
 	}
 
 	public HandlerSignature signature() {

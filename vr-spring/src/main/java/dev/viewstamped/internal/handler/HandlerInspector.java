@@ -16,6 +16,7 @@ import dev.viewstamped.internal.json.JsonArguments;
 import dev.viewstamped.internal.json.JsonType;
 import dev.viewstamped.internal.json.check.JsonCheck;
 import dev.viewstamped.internal.json.mapper.SingletonDeserializer;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.support.StartupException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
@@ -148,7 +149,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		PartitionDeclaration.checkNoneOn(new MethodParameters(this.bean, this.kind, json).declarations());
 		checkReturnType(type);
 		// Most applications use few of the library's own handlers
-		if (!HandlerRegistry.isOwn(name, messageClass())) {
+		if (!LibraryNames.isOwn(name, messageClass())) {
 			checkJson(json, json.constructType(messageClass()), "");
 			checkJson(json, type.result().type(), "");
 			type.prepare();

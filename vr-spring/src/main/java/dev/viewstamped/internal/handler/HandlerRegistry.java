@@ -1,13 +1,13 @@
 package dev.viewstamped.internal.handler;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.handler.failure.AllowedExceptions;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.support.StartupException;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * unless that name is ambiguous. A client without handlers knows no other name.
  */
 public final class HandlerRegistry {
-
-	/** The name prefix of this library's own commands and queries. */
-	public static final String OWN_PREFIX = "vr.";
 
 	private final PayloadMapper mapper;
 
@@ -39,14 +36,6 @@ public final class HandlerRegistry {
 	public HandlerRegistry(PayloadMapper mapper, boolean hasReplica) {
 		this.hasReplica = hasReplica;
 		this.mapper = mapper;
-	}
-
-	/**
-	 * Return whether a type belongs to a map or handler of this library. The name alone
-	 * does not show that, because an application may misuse the prefix.
-	 */
-	public static boolean isOwn(String name, Type type) {
-		return name.startsWith(OWN_PREFIX) && type.getTypeName().startsWith("dev.viewstamped.internal.");
 	}
 
 	/**
@@ -74,7 +63,7 @@ public final class HandlerRegistry {
 	 */
 	public boolean isEmpty() {
 		return Stream.concat(commandNames().stream(), queryNames().stream())
-			.allMatch((name) -> name.startsWith(OWN_PREFIX));
+			.allMatch((name) -> name.startsWith(LibraryNames.PREFIX));
 	}
 
 	/**
@@ -140,7 +129,7 @@ public final class HandlerRegistry {
 	 */
 	public List<Handler> applicationHandlers() {
 		return Stream.concat(commandNames().stream().map(this::command), queryNames().stream().map(this::query))
-			.filter((handler) -> handler != null && !handler.name().startsWith(OWN_PREFIX))
+			.filter((handler) -> handler != null && !handler.name().startsWith(LibraryNames.PREFIX))
 			.toList();
 	}
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ final class HandlerTable {
 		Map<String, @Nullable Handler> simpleNames = new TreeMap<>();
 		for (Handler handler : handlers) {
 			// Skip the library's own handlers, because every application has those
-			if (!handler.name().startsWith(HandlerRegistry.OWN_PREFIX)) {
+			if (!handler.name().startsWith(LibraryNames.PREFIX)) {
 				String simpleName = handler.type().message().simpleName();
 				simpleNames.put(simpleName, simpleNames.containsKey(simpleName) ? null : handler);
 			}
@@ -71,7 +72,7 @@ final class HandlerTable {
 		handlers.forEach((handler) -> {
 			String simpleName = handler.type().message().simpleName();
 			Handler named = this.byName.get(simpleName);
-			if (named != null && named != handler && !handler.name().startsWith(HandlerRegistry.OWN_PREFIX)
+			if (named != null && named != handler && !handler.name().startsWith(LibraryNames.PREFIX)
 					&& TypeNames.explicit(handler.type().messageClass()) == null) {
 				logger.warn(("The %s name '%s' of %s is also the simple name of the class that %s handles. "
 						+ "A client without handlers that sends this class would reach the wrong handler. "

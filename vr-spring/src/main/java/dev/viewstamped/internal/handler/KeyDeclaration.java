@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.handler;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

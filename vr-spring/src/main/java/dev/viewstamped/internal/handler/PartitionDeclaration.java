@@ -13,6 +13,7 @@ import java.util.function.Function;
 import dev.viewstamped.PartitionKey;
 import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.json.JsonArguments;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.key.Partition;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;

@@ -17,6 +17,8 @@ import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.json.UnwritableJsonException;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
 import dev.viewstamped.internal.json.mapper.ExactJson;
+import dev.viewstamped.internal.map.ValueMappers;
+import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DatabindException;
@@ -28,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
  * zero byte followed by JSON (omitted for {@code null}) or a {@link Failure}. The JSON
  * format is that of {@link ExactJson}.
  */
-public final class PayloadMapper {
+public final class PayloadMapper implements ValueMappers {
 
 	private static final byte SUCCEEDED = 0;
 
@@ -75,9 +77,7 @@ public final class PayloadMapper {
 		return this.failures;
 	}
 
-	/**
-	 * Return the mapper for the library's own records, which no customizer affects.
-	 */
+	@Override
 	public JsonMapper json() {
 		return this.mapper;
 	}
@@ -89,11 +89,9 @@ public final class PayloadMapper {
 		return this.applicationMapper;
 	}
 
-	/**
-	 * Return the mapper for the map, command or query with the given name.
-	 */
+	@Override
 	public JsonMapper json(String name) {
-		return name.startsWith(HandlerRegistry.OWN_PREFIX) ? this.mapper : this.applicationMapper;
+		return name.startsWith(LibraryNames.PREFIX) ? this.mapper : this.applicationMapper;
 	}
 
 	/**

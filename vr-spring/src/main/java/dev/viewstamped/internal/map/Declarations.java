@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.map.key.EnumNames;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.support.StartupException;
@@ -26,9 +25,9 @@ final class Declarations {
 
 	private volatile boolean sealed;
 
-	private final PayloadMapper mapper;
+	private final ValueMappers mapper;
 
-	Declarations(PayloadMapper mapper) {
+	Declarations(ValueMappers mapper) {
 		this.mapper = mapper;
 	}
 

@@ -13,7 +13,6 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.EntryRange;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.UniqueIndexViolationException;
-import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.map.MapStatus.IndexStatus;
 import dev.viewstamped.internal.map.MapStatus.Phase;
 import dev.viewstamped.internal.map.key.KeyCodec;

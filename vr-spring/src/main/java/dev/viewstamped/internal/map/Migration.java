@@ -4,7 +4,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
 import org.jspecify.annotations.Nullable;

@@ -17,12 +17,11 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.ValueType;
-import dev.viewstamped.internal.handler.HandlerRegistry;
-import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.map.key.EnumNames;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.support.StartupException;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	private final CurrentHandler handlers = new CurrentHandler();
 
-	private final PayloadMapper mapper;
+	private final ValueMappers mapper;
 
 	private final Declarations declarations;
 
@@ -50,18 +49,11 @@ public final class ReplicatedMaps implements ReplicatedState {
 	private final List<TypedMap<?, ?>> ofApplication = new CopyOnWriteArrayList<>();
 
 	/**
-	 * Create a factory with its own mapper.
-	 */
-	public ReplicatedMaps() {
-		this(new PayloadMapper());
-	}
-
-	/**
 	 * Create a factory that serializes values in the same way as commands, results and
 	 * events.
 	 * @param mapper the shared mapper
 	 */
-	public ReplicatedMaps(PayloadMapper mapper) {
+	public ReplicatedMaps(ValueMappers mapper) {
 		this.mapper = mapper;
 		this.declarations = new Declarations(mapper);
 	}
@@ -215,7 +207,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	private <V> ValueCodec<V> valueCodec(String name, Type valueType) {
 		checkType(name, "valueType", valueType);
-		if (HandlerRegistry.isOwn(name, valueType)) {
+		if (LibraryNames.isOwn(name, valueType)) {
 			return ValueCodec.deferred(valueType, this.mapper.json());
 		}
 		return create(name, "valueType", valueType, () -> ValueCodec.of(valueType, this.mapper.json(name)));
@@ -298,7 +290,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 			throw new StartupException("A replicated map or value named '%s' already exists".formatted(name),
 					"Choose another name, or share the existing one between the beans.");
 		}
-		if (!name.startsWith(HandlerRegistry.OWN_PREFIX)) {
+		if (!name.startsWith(LibraryNames.PREFIX)) {
 			this.ofApplication.add(map);
 		}
 		return map;

@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.map.key.Partition;
 import org.jspecify.annotations.Nullable;
 

@@ -15,11 +15,11 @@ import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.EntryRange;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
-import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +75,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 		this.declarations = declarations;
 		this.expiryTreeName = ExpiryTimes.treeName(name);
 		this.statusKey = MapStatus.keyOf(name);
-		this.library = name.startsWith(HandlerRegistry.OWN_PREFIX);
+		this.library = name.startsWith(LibraryNames.PREFIX);
 		this.partitionOffset = keyCodec.partitionOffset();
 	}
 

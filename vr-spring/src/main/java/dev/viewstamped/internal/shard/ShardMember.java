@@ -10,12 +10,12 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.execution.Admission;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.handler.execution.Transactions;
 import dev.viewstamped.internal.handler.execution.Transactions.Claim;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.key.KeyRange;

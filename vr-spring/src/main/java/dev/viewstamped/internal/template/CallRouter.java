@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
-import dev.viewstamped.internal.handler.Footprint;
-import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.execution.PartialResult;
+import dev.viewstamped.internal.map.Footprint;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
@@ -83,7 +83,7 @@ public final class CallRouter {
 
 	private boolean dependsOnPartitions(Call call) {
 		return this.others != null && (call.type().partitions().hasKeys()
-				|| (this.others.exist() && !call.name().startsWith(HandlerRegistry.OWN_PREFIX)));
+				|| (this.others.exist() && !call.name().startsWith(LibraryNames.PREFIX)));
 	}
 
 	private GroupClient groupOf(Call call) {

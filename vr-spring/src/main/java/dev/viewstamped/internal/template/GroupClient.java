@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
-import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.QueryReply;
@@ -62,7 +62,7 @@ final class GroupClient {
 			Duration timeout) {
 		return send(query, afterOpNumber, timeout).thenCompose((response) -> {
 			if (!isComparable(response, token)) {
-				boolean own = name.startsWith(HandlerRegistry.OWN_PREFIX) && !name.equals(LocalReads.NAME);
+				boolean own = name.startsWith(LibraryNames.PREFIX) && !name.equals(LocalReads.NAME);
 				return (own ? CompletableFuture.completedFuture(false) : Topology.isOneOfSeveral(this.client))
 					.thenCompose((several) -> several ? this.client.query(query, Consistency.LINEARIZABLE, 0, timeout)
 							: CompletableFuture.failedFuture(otherGroup(response, token)));

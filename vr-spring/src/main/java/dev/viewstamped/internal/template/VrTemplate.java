@@ -25,22 +25,23 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.HandlerSignature;
 import dev.viewstamped.internal.handler.KeyDeclaration;
 import dev.viewstamped.internal.handler.MessageType;
-import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.handler.context.OutgoingCall;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.handler.execution.PartialResult;
-import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.json.UnreadableJsonException;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.support.LibraryNames;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.support.LocalQuery;
@@ -409,7 +410,7 @@ public class VrTemplate implements VrOperations {
 		}
 		if (this.validator.isValidating()) {
 			// A validator may cause the HTTP session to be loaded, to find the locale
-			Assert.state(name.startsWith(HandlerRegistry.OWN_PREFIX),
+			Assert.state(name.startsWith(LibraryNames.PREFIX),
 					() -> "A validator cannot send '%s'. Check the state in the handler instead".formatted(name));
 			return;
 		}
@@ -418,7 +419,7 @@ public class VrTemplate implements VrOperations {
 					+ "its replica would deadlock. Call the other handler's method directly, or send the command "
 					+ "from outside the handler");
 		}
-		if (!name.startsWith(HandlerRegistry.OWN_PREFIX)) {
+		if (!name.startsWith(LibraryNames.PREFIX)) {
 			throw new IllegalStateException(("'%s' cannot be sent inside VrOperations.read, because it would not "
 					+ "run on the snapshot of that read. Send it before or after the read")
 				.formatted(name));

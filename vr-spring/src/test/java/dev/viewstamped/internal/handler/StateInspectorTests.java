@@ -63,7 +63,7 @@ class StateInspectorTests {
 
 	@Test
 	void collaboratorsAndSettingsPass() {
-		Collaborators bean = new Collaborators(new ReplicatedMaps(), List.of(), "a", 5);
+		Collaborators bean = new Collaborators(new ReplicatedMaps(new PayloadMapper()), List.of(), "a", 5);
 		assertThatNoException().isThrownBy(() -> new StateInspector("store").inspect(bean));
 	}
 

@@ -6,6 +6,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.PageTree;
@@ -22,7 +23,8 @@ class ManagedMapTests {
 
 	private static final List<String> KEYS = List.of("", "a", "a\0", "a\0\0", "aa", "b", "c", "d", "e", "f");
 
-	private final TypedMap<String, Integer> map = new ReplicatedMaps().createMap("m", String.class, Integer.class);
+	private final TypedMap<String, Integer> map = new ReplicatedMaps(new PayloadMapper()).createMap("m", String.class,
+			Integer.class);
 
 	@Test
 	void commandSeesItsOwnChangesLikeSortedMap() throws Throwable {

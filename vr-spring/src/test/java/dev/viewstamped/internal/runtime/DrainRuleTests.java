@@ -17,6 +17,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
@@ -86,7 +87,7 @@ class DrainRuleTests {
 
 	@Test
 	void backupWaitsForRecoveringMemberOnSameMachine() {
-		assertThat(next(group("localhost", 3), Role.BACKUP, 2, 0, 0)).isEqualTo(Kind.WAIT);
+		assertThat(next(this.rule, besideRecoveringMember(group("localhost", 3))).kind()).isEqualTo(Kind.WAIT);
 	}
 
 	@Test
@@ -107,7 +108,7 @@ class DrainRuleTests {
 	@Test
 	void backupWaitsForAMemberWhoseDiskHangsAndNamesIt() {
 		PeerReport hanging = new PeerReport(2, -1, -1, 0, false, Build.OLDEST, Status.NORMAL, Role.BACKUP,
-				Obstacle.DISK);
+				Obstacle.DISK, MemberHealth.OBSTRUCTED);
 		NodeReport report = report(0, group("localhost", 3), Role.BACKUP, Status.NORMAL, 3,
 				List.of(peer(1, 0, false), hanging));
 		assertThat(next(this.rule, report)).isEqualTo(new Step(Kind.WAIT,
@@ -116,7 +117,12 @@ class DrainRuleTests {
 
 	@Test
 	void reachableMemberWithoutStateDoesNotCount() {
-		assertThat(next(this.rule, report(Role.BACKUP, Status.NORMAL, 2, 0, 0)).kind()).isEqualTo(Kind.WAIT);
+		assertThat(next(this.rule, besideRecoveringMember(group())).kind()).isEqualTo(Kind.WAIT);
+	}
+
+	private static NodeReport besideRecoveringMember(Configuration members) {
+		return report(0, members, Role.BACKUP, Status.NORMAL, 2, List.of(peer(1, 0, false),
+				new PeerReport(2, -1, -1, 0, false, Build.OLDEST, Status.RECOVERING, Role.NONE)));
 	}
 
 	@Test
@@ -242,7 +248,8 @@ class DrainRuleTests {
 	}
 
 	private static PeerReport peer(int memberId, long silentNanos, boolean stopping) {
-		return new PeerReport(memberId, -1, -1, silentNanos, stopping, Build.OLDEST, null, Role.NONE);
+		return new PeerReport(memberId, -1, -1, silentNanos, stopping, Build.OLDEST,
+				(silentNanos >= 0 && silentNanos <= SECOND) ? Status.NORMAL : null, Role.NONE);
 	}
 
 	private static NodeReport report(int memberId, Configuration configuration, Role role, Status status, int reachable,

@@ -57,7 +57,7 @@ class AutopilotMutationTests {
 			new Mutation("promotes a standby that is not stable",
 					"&& standby.stableNanos() >= this.timing.viewChangeTimeoutNanos()", "",
 					"standbyThatIsNotStableOrBehindIsNotPromoted", "STORY"),
-			new Mutation("promotes a standby that is behind", "replica.caughtUp() &&", "",
+			new Mutation("promotes a standby that is behind", "replica.health() == MemberHealth.HEALTHY &&", "",
 					"standbyThatIsNotStableOrBehindIsNotPromoted", "STORY"),
 			new Mutation("promotes a standby that has not applied its log", "|| warmingUp", "",
 					"standbyThatStillAppliesItsLogIsNotPromoted", "STORY"),

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 import dev.viewstamped.internal.feature.event.EventPublisher;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.PartitionTree;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 record StoredGroup(int number, Snapshot snapshot) {
 
 	/** Encodes keys and decodes values. */
-	private static final ReplicatedMaps MAPS = new ReplicatedMaps();
+	private static final ReplicatedMaps MAPS = new ReplicatedMaps(new PayloadMapper());
 
 	static {
 		new Ledger(MAPS);

@@ -163,6 +163,8 @@ public final class ChangingGroup extends TickedProcesses {
 			}
 			return true;
 		});
+		// Their next pings say that they have caught up
+		run(2 * TIMEOUT_NANOS / 10);
 	}
 
 	/**

@@ -4,9 +4,9 @@ import java.util.List;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.CandidateBean;
-import dev.viewstamped.internal.template.proxy.HandlerAdvisor;
-import dev.viewstamped.internal.template.proxy.RollbackAdvisor;
-import dev.viewstamped.internal.template.proxy.ServiceProxyFactoryBean;
+import dev.viewstamped.internal.proxy.HandlerAdvisor;
+import dev.viewstamped.internal.proxy.RollbackAdvisor;
+import dev.viewstamped.internal.proxy.ServiceProxyFactoryBean;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 

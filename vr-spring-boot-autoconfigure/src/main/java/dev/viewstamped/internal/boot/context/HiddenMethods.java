@@ -23,7 +23,7 @@ import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.FrameworkClasses;
 import dev.viewstamped.internal.support.StartupException;
-import dev.viewstamped.internal.template.proxy.ServiceProxyFactoryBean;
+import dev.viewstamped.internal.proxy.ServiceProxyFactoryBean;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.support.StartupException;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
  */
 class StartupFailureAnalyzerTests {
 
-	private final ReplicatedMaps maps = new ReplicatedMaps();
+	private final ReplicatedMaps maps = new ReplicatedMaps(new PayloadMapper());
 
 	@ParameterizedTest
 	@MethodSource("mistakes")

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.template.CommandObserver;
@@ -41,7 +41,7 @@ public final class Activity implements CommandObserver, GroupExtension.Factory {
 	 */
 	@Override
 	public void completed(String command, String outcome, long nanos) {
-		if (!command.startsWith(HandlerRegistry.OWN_PREFIX) || command.equals(DemoWrites.COMMAND)) {
+		if (!command.startsWith(LibraryNames.PREFIX) || command.equals(DemoWrites.COMMAND)) {
 			this.latencies.record(nanos);
 		}
 	}

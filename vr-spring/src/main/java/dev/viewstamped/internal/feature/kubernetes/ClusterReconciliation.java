@@ -57,16 +57,17 @@ final class ClusterReconciliation implements GroupControllers {
 	 * @param cluster the StatefulSet and its pods
 	 * @param marker the marker that records the bootstrap of the group
 	 * @param addresses the addresses of the pods
-	 * @param thresholds the thresholds within which a member is considered healthy
+	 * @param gracePeriodNanos how long scaling waits for an unhealthy member before it
+	 * proceeds without it
 	 * @param nanoTime a monotonic clock
 	 */
 	ClusterReconciliation(VrNode node, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
-			HealthThresholds thresholds, LongSupplier nanoTime) {
+			long gracePeriodNanos, LongSupplier nanoTime) {
 		this.node = node;
 		this.cluster = cluster;
 		this.marker = marker;
-		this.membership = new MembershipReconciler(addresses, thresholds);
-		this.rollout = new RolloutReconciler(addresses, thresholds);
+		this.membership = new MembershipReconciler(addresses, gracePeriodNanos);
+		this.rollout = new RolloutReconciler(addresses);
 		this.nanoTime = nanoTime;
 		this.notBeforeNanos = nanoTime.getAsLong();
 	}

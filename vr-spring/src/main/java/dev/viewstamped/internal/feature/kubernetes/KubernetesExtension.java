@@ -31,14 +31,10 @@ public final class KubernetesExtension implements GroupExtension {
 	 * @param cluster the StatefulSet and its pods
 	 * @param marker records that the group was bootstrapped
 	 * @param addresses the addresses of the pods
-	 * @param maxLag how many operations a healthy member may lag behind
 	 */
-	public KubernetesExtension(ReplicaGroup group, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
-			int maxLag) {
-		HealthThresholds thresholds = new HealthThresholds(group.settings().viewChangeTimeout().toNanos(), maxLag,
-				GRACE_PERIOD.toNanos());
+	public KubernetesExtension(ReplicaGroup group, Cluster cluster, BootstrapMarker marker, PodAddresses addresses) {
 		ClusterReconciliation reconciliation = new ClusterReconciliation(group.node(), cluster, marker, addresses,
-				thresholds, System::nanoTime);
+				GRACE_PERIOD.toNanos(), System::nanoTime);
 		this.pass = reconciliation::reconcile;
 		this.controllers = reconciliation;
 		this.worker = new Worker(group.threads(), "kubernetes");

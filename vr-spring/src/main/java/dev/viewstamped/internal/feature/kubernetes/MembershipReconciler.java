@@ -28,13 +28,13 @@ final class MembershipReconciler {
 
 	private final PodAddresses addresses;
 
-	private final HealthThresholds thresholds;
+	private final long gracePeriodNanos;
 
 	private long unhealthySinceNanos = NEVER;
 
-	MembershipReconciler(PodAddresses addresses, HealthThresholds thresholds) {
+	MembershipReconciler(PodAddresses addresses, long gracePeriodNanos) {
 		this.addresses = addresses;
-		this.thresholds = thresholds;
+		this.gracePeriodNanos = gracePeriodNanos;
 	}
 
 	/**
@@ -43,7 +43,7 @@ final class MembershipReconciler {
 	 * @param report the replica of this pod, or {@code null} unless it is the primary
 	 */
 	ReconcilerAction reconcile(@Nullable ObservedStatefulSet set, @Nullable ReplicaReport report, long nowNanos) {
-		MembershipView view = MembershipView.of(report, this.thresholds);
+		MembershipView view = MembershipView.of(report);
 		if (view == null) {
 			this.unhealthySinceNanos = NEVER;
 			return ReconcilerAction.NONE;
@@ -163,7 +163,7 @@ final class MembershipReconciler {
 					+ absent + " would not be in normal status " + unhealthy + ". Restore them first");
 		}
 		boolean leaving = removed.stream().anyMatch((address) -> isLeaving(set, address));
-		boolean withinGracePeriod = nowNanos - this.unhealthySinceNanos < this.thresholds.gracePeriodNanos();
+		boolean withinGracePeriod = nowNanos - this.unhealthySinceNanos < this.gracePeriodNanos;
 		return (!leaving && withinGracePeriod) ? new ReconcilerAction.Wait("member-not-normal",
 				"Waiting for " + absent + " members to return to normal status " + unhealthy) : null;
 	}

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -17,17 +18,16 @@ import org.jspecify.annotations.Nullable;
  * The primary's view of the group's members and how well they keep up.
  *
  * @param report the primary's report
- * @param thresholds the thresholds within which a member counts as healthy
  */
-record MembershipView(ReplicaReport report, HealthThresholds thresholds) {
+record MembershipView(ReplicaReport report) {
 
 	/**
 	 * Create the view from a replica's report.
 	 * @param report the report of the primary, or {@code null} on any other replica
 	 * @return the view, or {@code null} if there is no report
 	 */
-	static @Nullable MembershipView of(@Nullable ReplicaReport report, HealthThresholds thresholds) {
-		return (report != null) ? new MembershipView(report, thresholds) : null;
+	static @Nullable MembershipView of(@Nullable ReplicaReport report) {
+		return (report != null) ? new MembershipView(report) : null;
 	}
 
 	long epoch() {
@@ -98,9 +98,7 @@ record MembershipView(ReplicaReport report, HealthThresholds thresholds) {
 	}
 
 	/**
-	 * Return whether a member is responsive and caught up, as seen by the primary. A
-	 * recovering member also sends messages, so this alone does not prove that the member
-	 * has its state.
+	 * Return whether a member is responsive and caught up, as seen by the primary.
 	 */
 	boolean isCaughtUp(Member member) {
 		if (member.memberId() == self()) {
@@ -108,9 +106,7 @@ record MembershipView(ReplicaReport report, HealthThresholds thresholds) {
 		}
 		for (PeerReport peer : this.report.peers()) {
 			if (peer.memberId() == member.memberId()) {
-				return !peer.stopping() && !peer.isObstructed() && peer.silentNanos() >= 0
-						&& peer.silentNanos() <= this.thresholds.silenceNanos() && peer.lag() >= 0
-						&& peer.lag() <= this.thresholds.lag();
+				return !peer.stopping() && peer.health() == MemberHealth.HEALTHY;
 			}
 		}
 		return false;

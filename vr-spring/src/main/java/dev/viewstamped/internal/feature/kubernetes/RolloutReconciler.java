@@ -23,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  * the quorum, so it must be normal like any other member.
  *
  * @param addresses the pod addresses
- * @param thresholds the thresholds within which a member counts as healthy
  */
-record RolloutReconciler(PodAddresses addresses, HealthThresholds thresholds) {
+record RolloutReconciler(PodAddresses addresses) {
 
 	private static final int MIN_GROUP_SIZE = 3;
 
@@ -35,7 +34,7 @@ record RolloutReconciler(PodAddresses addresses, HealthThresholds thresholds) {
 	 * @param report the replica of this pod, or {@code null} unless it is the primary
 	 */
 	ReconcilerAction reconcile(@Nullable ObservedStatefulSet set, @Nullable ReplicaReport report) {
-		MembershipView view = MembershipView.of(report, this.thresholds);
+		MembershipView view = MembershipView.of(report);
 		if (view == null || set == null || !set.onDelete()) {
 			return ReconcilerAction.NONE;
 		}

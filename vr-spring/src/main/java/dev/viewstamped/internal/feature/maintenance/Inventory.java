@@ -12,7 +12,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.MapIndex;
 import dev.viewstamped.internal.map.MapStatus;
@@ -24,6 +23,7 @@ import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
@@ -198,7 +198,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 		UNDECLARED;
 
 		public static MapKind of(String map, ReplicatedMaps declared) {
-			if (map.startsWith(HandlerRegistry.OWN_PREFIX)) {
+			if (map.startsWith(LibraryNames.PREFIX)) {
 				return LIBRARY;
 			}
 			return (declared.find(map) != null) ? APPLICATION : UNDECLARED;

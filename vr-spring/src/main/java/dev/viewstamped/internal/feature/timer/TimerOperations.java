@@ -7,15 +7,14 @@ import java.util.UUID;
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.CommandRejectedException;
-import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
-import dev.viewstamped.internal.handler.HandlerRegistry;
-import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.InternalCommandContext;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.support.LibraryNames;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.support.FailedAttempt;
 import dev.viewstamped.internal.support.HandlerRefusal;
 import dev.viewstamped.internal.support.Listing;
@@ -72,7 +71,7 @@ public final class TimerOperations {
 	}
 
 	private boolean isOwn(ScheduledCommand timer) {
-		return String.valueOf(this.mapper.nameIn(timer.command())).startsWith(HandlerRegistry.OWN_PREFIX);
+		return String.valueOf(this.mapper.nameIn(timer.command())).startsWith(LibraryNames.PREFIX);
 	}
 
 	/**

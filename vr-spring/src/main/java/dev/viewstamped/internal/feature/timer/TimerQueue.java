@@ -9,21 +9,22 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.viewstamped.Command;
-import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
-import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.AttachedEntries;
 import dev.viewstamped.internal.handler.execution.AttachedEntries.StoredKey;
 import dev.viewstamped.internal.handler.execution.CallIds;
 import dev.viewstamped.internal.handler.execution.DecodedCall;
 import dev.viewstamped.internal.json.UnreadableJsonException;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.support.LibraryNames;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,7 @@ final class TimerQueue implements AttachedEntries {
 		Handler handler = this.registry.command(name);
 		if (handler == null) {
 			// A feature of the library need not be enabled
-			Assert.isTrue(name.startsWith(HandlerRegistry.OWN_PREFIX),
+			Assert.isTrue(name.startsWith(LibraryNames.PREFIX),
 					() -> "No @ReplicatedCommand method handles the scheduled command '%s'".formatted(name));
 			return;
 		}

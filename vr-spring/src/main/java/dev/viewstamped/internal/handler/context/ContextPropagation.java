@@ -10,7 +10,7 @@ import dev.viewstamped.CallInterceptor;
 import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.HandlerKind;
-import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -149,7 +149,7 @@ public final class ContextPropagation {
 	}
 
 	private static boolean isOwn(String name) {
-		return name.startsWith(HandlerRegistry.OWN_PREFIX);
+		return name.startsWith(LibraryNames.PREFIX);
 	}
 
 	private static CallScope start(Supplier<CallScope> span) {

@@ -9,7 +9,7 @@ import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.handler.CallEnvelope;
-import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.Invocation;

@@ -4,10 +4,10 @@ import java.util.Objects;
 
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.CallRouting;
-import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;

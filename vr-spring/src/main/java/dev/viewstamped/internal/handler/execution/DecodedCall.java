@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.handler.execution;
 
-import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import org.jspecify.annotations.Nullable;
 

@@ -4,12 +4,12 @@ import java.util.function.LongSupplier;
 
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.CallRouting;
-import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerFailures;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.map.CurrentHandler;
+import dev.viewstamped.internal.map.Footprint;
 
 /**
  * What all executions of a replica's commands and queries share.

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.internal.handler.CallEnvelope;
-import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.handler.CallEnvelope;
-import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerFailures;
 import dev.viewstamped.internal.handler.HandlerKind;

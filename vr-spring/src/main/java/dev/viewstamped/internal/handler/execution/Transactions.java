@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.UUID;
 import java.util.function.Function;
 
-import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;

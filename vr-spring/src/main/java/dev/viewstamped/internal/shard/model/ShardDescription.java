@@ -9,11 +9,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
-import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.map.Ownership.Holder;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
 import dev.viewstamped.internal.shard.model.ShardMessage.Pause;
@@ -47,7 +47,7 @@ public record ShardDescription(int number, @Nullable UUID id, @Nullable Director
 		long entries = PartitionedMaps.in(state.tree(PartitionedMaps.TREE))
 			.keySet()
 			.stream()
-			.filter((map) -> !map.startsWith(HandlerRegistry.OWN_PREFIX))
+			.filter((map) -> !map.startsWith(LibraryNames.PREFIX))
 			.mapToLong((map) -> state.tree(map).size())
 			.sum();
 		List<LockSummary> oldest = state.lockHolders()

@@ -22,7 +22,7 @@ import dev.viewstamped.ReadToken;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.CallRouting;
-import dev.viewstamped.internal.handler.Footprint;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.PartialResult;
 import dev.viewstamped.internal.map.key.Partition;

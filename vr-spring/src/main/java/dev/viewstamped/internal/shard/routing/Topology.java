@@ -26,7 +26,6 @@ import dev.viewstamped.internal.shard.model.ShardCodec;
 import dev.viewstamped.internal.shard.model.ShardDescription;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardMessage.Describe;
-import dev.viewstamped.internal.shard.model.ShardMessage.Register;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;

@@ -2,10 +2,10 @@ package dev.viewstamped.internal.shard.transaction;
 
 import java.util.BitSet;
 
-import dev.viewstamped.internal.handler.Footprint;
 import dev.viewstamped.internal.handler.execution.Admission;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.Ownership.Holder;
 import dev.viewstamped.internal.map.key.Partition;

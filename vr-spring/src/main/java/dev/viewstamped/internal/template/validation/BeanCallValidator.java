@@ -12,6 +12,7 @@ import dev.viewstamped.internal.handler.failure.InvalidCallException;
 import dev.viewstamped.internal.map.CurrentHandler;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.support.StartupException;
 import dev.viewstamped.internal.template.Call;
 import dev.viewstamped.internal.template.CallValidator;
@@ -83,7 +84,7 @@ public final class BeanCallValidator implements CallValidator {
 
 	@Override
 	public @Nullable RuntimeException findViolations(Call call) {
-		if (call.name().startsWith(HandlerRegistry.OWN_PREFIX)) {
+		if (call.name().startsWith(LibraryNames.PREFIX)) {
 			return null;
 		}
 		Method method = call.method();

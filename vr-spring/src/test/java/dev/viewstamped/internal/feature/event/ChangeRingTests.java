@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.event;
 
 import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
 import dev.viewstamped.internal.handler.execution.EncodedChange;
 import dev.viewstamped.internal.map.ReplicatedMaps;
@@ -10,7 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class ChangeRingTests {
 
-	private final ReplicatedMap<String, Integer> map = new ReplicatedMaps().map("stock", String.class, Integer.class);
+	private final ReplicatedMap<String, Integer> map = new ReplicatedMaps(new PayloadMapper()).map("stock",
+			String.class, Integer.class);
 
 	private final ChangeRing ring = new ChangeRing(0, new Signal(), 4, 100);
 

@@ -56,7 +56,7 @@ class EventListenersTests {
 
 	private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 
-	private final ReplicatedMaps maps = new ReplicatedMaps();
+	private final ReplicatedMaps maps = new ReplicatedMaps(new PayloadMapper());
 
 	private final ReplicatedMap<String, Integer> stock = this.maps.map("stock", String.class, Integer.class);
 

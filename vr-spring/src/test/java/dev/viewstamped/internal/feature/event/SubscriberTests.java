@@ -10,6 +10,7 @@ import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.handler.CandidateBean;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
 import dev.viewstamped.internal.handler.execution.EncodedChange;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
@@ -25,7 +26,8 @@ class SubscriberTests {
 
 	private final ServiceReplica replica = ServiceReplica.of((state) -> List.of());
 
-	private final ReplicatedMap<String, Integer> stock = new ReplicatedMaps().map("stock", String.class, Integer.class);
+	private final ReplicatedMap<String, Integer> stock = new ReplicatedMaps(new PayloadMapper()).map("stock",
+			String.class, Integer.class);
 
 	private final ChangeRings rings = new ChangeRings(0, 1000);
 

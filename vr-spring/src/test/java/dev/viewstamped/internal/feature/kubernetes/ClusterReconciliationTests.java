@@ -32,7 +32,7 @@ class ClusterReconciliationTests {
 
 	private ClusterReconciliation create() {
 		return new ClusterReconciliation(this.node, this.kubernetes, new BootstrapMarker(new FakeCluster(), "marker"),
-				Groups.addressing(), Groups.THRESHOLDS, () -> this.nowNanos);
+				Groups.addressing(), Groups.GRACE_PERIOD_NANOS, () -> this.nowNanos);
 	}
 
 	@Test

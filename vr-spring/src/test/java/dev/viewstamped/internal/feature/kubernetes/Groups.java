@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
@@ -43,7 +44,7 @@ final class Groups {
 
 	static final String WITNESS = "vr-witness-0.vr-peers:8080";
 
-	static final HealthThresholds THRESHOLDS = new HealthThresholds(1000, 100, 60_000);
+	static final long GRACE_PERIOD_NANOS = 60_000;
 
 	long epoch;
 
@@ -187,10 +188,12 @@ final class Groups {
 			int id = member.memberId();
 			reachable += (this.silent.contains(id) || this.recovering.contains(id)) ? 0 : 1;
 			if (id != this.self) {
+				Status status = this.recovering.contains(id) ? Status.RECOVERING : Status.NORMAL;
+				Obstacle obstacle = this.slowDisks.contains(id) ? Obstacle.DISK : Obstacle.NONE;
 				peers.add(new PeerReport(id, this.lagging.contains(id) ? 5000 : 3, 1,
-						this.silent.contains(id) ? 9000 : 10, this.stopping.contains(id), Build.OLDEST,
-						this.recovering.contains(id) ? Status.RECOVERING : Status.NORMAL, Role.NONE,
-						this.slowDisks.contains(id) ? Obstacle.DISK : Obstacle.NONE));
+						this.silent.contains(id) ? 9000 : 10, this.stopping.contains(id), Build.OLDEST, status,
+						Role.NONE, obstacle, MemberHealth.of(this.silent.contains(id) ? null : status, obstacle,
+								this.lagging.contains(id))));
 			}
 		}
 		Configuration configuration = new Configuration(this.epoch, this.members, this.replicationQuorumMax);

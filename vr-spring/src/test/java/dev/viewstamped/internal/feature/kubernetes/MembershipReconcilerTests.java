@@ -13,7 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class MembershipReconcilerTests {
 
-	private final MembershipReconciler reconciler = new MembershipReconciler(Groups.addressing(), Groups.THRESHOLDS);
+	private final MembershipReconciler reconciler = new MembershipReconciler(Groups.addressing(),
+			Groups.GRACE_PERIOD_NANOS);
 
 	@Test
 	void reconcileWhenSizesAreEqualDoesNothing() {
@@ -136,7 +137,7 @@ class MembershipReconcilerTests {
 		group.witnesses.clear();
 		PodAddresses addresses = PodAddresses.of(List.of(Groups.address(0), Groups.address(1), Groups.WITNESS));
 		MembershipReconciler reconciler = new MembershipReconciler(Objects.requireNonNull(addresses),
-				Groups.THRESHOLDS);
+				Groups.GRACE_PERIOD_NANOS);
 		assertThat(reconciler.reconcile(Sets.of(2).set(), group.report(), 0)).isInstanceOf(ReconcilerAction.Rest.class);
 	}
 

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class RolloutReconcilerTests {
 
-	private final RolloutReconciler reconciler = new RolloutReconciler(Groups.addressing(), Groups.THRESHOLDS);
+	private final RolloutReconciler reconciler = new RolloutReconciler(Groups.addressing());
 
 	@Test
 	void reconcileWhenAllPodsAreCurrentDoesNothing() {
@@ -63,7 +63,7 @@ class RolloutReconcilerTests {
 	void reconcileWhileAMemberIsNotNormalWaits() {
 		assertWaits(reconcile(Sets.of(3).outdated(0, 1), Groups.of(3).silent(2)), "member-not-normal", "[vr-2]");
 		assertWaits(reconcile(Sets.of(3).outdated(0, 1), Groups.of(3).lagging(2)), "member-not-normal", "[vr-2]");
-		assertWaits(reconcile(Sets.of(3).outdated(0, 1), Groups.of(3).recovering(2)), "member-not-normal", "1 members");
+		assertWaits(reconcile(Sets.of(3).outdated(0, 1), Groups.of(3).recovering(2)), "member-not-normal", "[vr-2]");
 		assertWaits(reconcile(Sets.of(3).outdated(0, 1).unready(2), Groups.of(3)), "member-not-normal", "[vr-2]");
 	}
 
@@ -92,7 +92,7 @@ class RolloutReconcilerTests {
 		assertWaits(reconcile(Sets.of(5).outdated(0, 1, 2, 3, 4).unready(1, 2), Groups.of(5).silent(1).silent(2)),
 				"member-not-normal", "[vr-1, vr-2]");
 		assertWaits(reconcile(Sets.of(5).outdated(1).unready(1), Groups.of(5).silent(1).recovering(2)),
-				"member-not-normal", "[vr-1]");
+				"member-not-normal", "[vr-1, vr-2]");
 	}
 
 	@Test

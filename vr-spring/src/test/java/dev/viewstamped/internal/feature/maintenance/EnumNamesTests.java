@@ -60,7 +60,7 @@ class EnumNamesTests {
 
 	@Test
 	void constantWithASecondStoredNameIsRefusedInKeysAndIndexes() {
-		ReplicatedMaps maps = new ReplicatedMaps();
+		ReplicatedMaps maps = new ReplicatedMaps(new PayloadMapper());
 		ReplicatedMap<String, Aliased> values = maps.map("values", String.class, Aliased.class);
 		List<ThrowingCallable> declarations = List.of(() -> maps.map("a", Aliased.class, String.class),
 				() -> maps.map("b", Nested.class, String.class),
@@ -84,7 +84,7 @@ class EnumNamesTests {
 	@Test
 	void constantsWithTheSameStoredNameAreRefusedInKeys() {
 		assertThatExceptionOfType(StartupException.class)
-			.isThrownBy(() -> new ReplicatedMaps().map("a", Merged.class, String.class))
+			.isThrownBy(() -> new ReplicatedMaps(new PayloadMapper()).map("a", Merged.class, String.class))
 			.havingCause()
 			.withMessageContaining("same stored name");
 	}

@@ -13,6 +13,7 @@ import dev.viewstamped.CursorPage;
 import dev.viewstamped.EntryRange;
 import dev.viewstamped.InvalidCursorException;
 import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import org.junit.jupiter.api.Test;
 
@@ -130,7 +131,8 @@ class MapApiTests {
 
 	@Test
 	void invalidDeclarationsNameTheProblem() {
-		ReplicatedMap<String, String> map = new ReplicatedMaps().map("m", String.class, String.class);
+		ReplicatedMap<String, String> map = new ReplicatedMaps(new PayloadMapper()).map("m", String.class,
+				String.class);
 		map.index("a", String.class, String::trim);
 		assertThatIllegalArgumentException().isThrownBy(() -> map.uniqueIndex("a", String.class, String::trim))
 			.withMessageContaining("The index 'a' of 'm' already exists");

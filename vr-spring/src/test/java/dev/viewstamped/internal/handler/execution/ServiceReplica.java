@@ -51,7 +51,7 @@ public final class ServiceReplica {
 
 	private final HandlerRegistry registry;
 
-	private final ReplicatedMaps maps = new ReplicatedMaps();
+	private final ReplicatedMaps maps = new ReplicatedMaps(new PayloadMapper());
 
 	private final ServiceStateMachine service;
 

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
@@ -366,7 +367,15 @@ public final class FailureDetector {
 
 		return new PeerReport(memberId, lag, peer.roundTripNanos,
 				(lastMessageNanos != NEVER) ? this.state.nowNanos() - lastMessageNanos : -1, peer.stopping, peer.build,
-				status, (status == Status.NORMAL) ? roleOf(memberId) : Role.NONE, obstacleOf(memberId));
+				status, (status == Status.NORMAL) ? roleOf(memberId) : Role.NONE, obstacleOf(memberId),
+				health(memberId));
+	}
+
+	public MemberHealth health(int memberId) {
+		// That many entries may be in flight to an up-to-date backup
+		boolean lagging = this.state.isPrimary() && this.state.log().opNumber()
+				- peer(memberId).acknowledged() > this.state.limits().maxRequestsInFlight();
+		return MemberHealth.of(statusOf(memberId), obstacleOf(memberId), lagging);
 	}
 
 	private Role roleOf(int memberId) {

@@ -23,6 +23,7 @@ import dev.viewstamped.internal.protocol.replica.epoch.MembershipPolicy.Observed
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
+import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,13 +106,13 @@ public final class Autopilot {
 	private Observed observe(Member replica) {
 		int id = replica.memberId();
 		if (id == this.state.self()) {
-			return new Observed(replica, 0, 0, this.leaving.stoppingNanos(), 0, true, false);
+			return new Observed(replica, 0, 0, this.leaving.stoppingNanos(), 0, MemberHealth.HEALTHY, false);
 		}
 		long silentNanos = this.failureDetector.silentNanos(id);
-		boolean caughtUp = this.reconfiguration.isWarm(id) && this.state.peer(id).acknowledged() > 0;
+
 		return new Observed(replica, silentNanos, Math.min(silentNanos, this.state.nowNanos() - this.noQuorumNanos),
-				this.failureDetector.stoppingNanos(id), this.failureDetector.stableNanos(id), caughtUp,
-				this.releases.isNewer(id));
+				this.failureDetector.stoppingNanos(id), this.failureDetector.stableNanos(id),
+				this.failureDetector.health(id), this.releases.isNewer(id));
 	}
 
 	private void append(MembershipDecision decision) {

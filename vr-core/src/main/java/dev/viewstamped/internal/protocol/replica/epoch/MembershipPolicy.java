@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.model.MembershipDecision;
 import dev.viewstamped.internal.protocol.model.MembershipDecision.Reason;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import org.jspecify.annotations.Nullable;
 
@@ -162,7 +163,8 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	private boolean isReliable(Observed replica) {
-		return replica.caughtUp() && replica.stableNanos() >= 0 && replica.silentNanos() <= noticeNanos();
+		return replica.health() == MemberHealth.HEALTHY && replica.stableNanos() >= 0
+				&& replica.silentNanos() <= noticeNanos();
 	}
 
 	private boolean isDown(Observed replica) {
@@ -187,11 +189,11 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	 * @param stoppingNanos for how long it has been about to stop, or -1 if it is not
 	 * @param stableNanos for how long it has followed the log without a problem, or -1 if
 	 * it does not
-	 * @param caughtUp whether it has acknowledged nearly the whole log
+	 * @param health whether it keeps up
 	 * @param newer whether it runs a newer release than the primary
 	 */
 	record Observed(Member replica, long silentNanos, long missedNanos, long stoppingNanos, long stableNanos,
-			boolean caughtUp, boolean newer) {
+			MemberHealth health, boolean newer) {
 
 		boolean isStopping() {
 			return this.stoppingNanos >= 0;

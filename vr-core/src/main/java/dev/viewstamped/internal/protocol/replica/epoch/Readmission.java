@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 
 /**
  * Brings back the members that are
@@ -91,7 +92,9 @@ public final class Readmission {
 			.filter((standby) -> membership.lineage().isAbsent(standby.memberId())
 					&& !this.failureDetector.isSilent(standby.memberId()))
 			.toList();
-		if (!returned.isEmpty() && returned.stream().map(Standby::memberId).allMatch(this.reconfiguration::isWarm)
+		if (!returned.isEmpty()
+				&& returned.stream()
+					.allMatch((standby) -> this.failureDetector.health(standby.memberId()) == MemberHealth.HEALTHY)
 				&& this.reconfiguration.isIdle()) {
 			List<Member> members = new ArrayList<>(membership.configuration().members());
 			returned.forEach((standby) -> members.add(new Member(standby.memberId(), standby.address())));

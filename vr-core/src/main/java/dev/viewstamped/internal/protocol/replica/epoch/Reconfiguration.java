@@ -247,10 +247,6 @@ public final class Reconfiguration {
 				&& this.state.participants().appliedMembership().checkedEpoch() == this.state.epoch() && mayAppend();
 	}
 
-	boolean isWarm(int memberId) {
-		return WarmUp.isWarm(this.state, this.failureDetector, this.normalCase, memberId);
-	}
-
 	/**
 	 * Return whether the reconfiguration can be appended now. The set of standbys must
 	 * not change between the applied state and the new entry.

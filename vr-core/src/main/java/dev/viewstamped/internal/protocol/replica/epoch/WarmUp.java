@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,18 +49,8 @@ public final class WarmUp {
 		return this.group;
 	}
 
-	/**
-	 * Return whether a replica has nearly caught up, and has reported whether it is a
-	 * witness.
-	 */
-	static boolean isWarm(ReplicaState state, FailureDetector failureDetector, NormalCase normalCase, int memberId) {
-		// That many entries may be in flight to an up-to-date backup
-		return failureDetector.isInContact(memberId) && state.witnesses().isKindKnown(memberId)
-				&& normalCase.lag(memberId) <= state.limits().maxRequestsInFlight();
-	}
-
 	private boolean isWarm(Standby standby) {
-		return isWarm(this.state, this.failureDetector, this.normalCase, standby.memberId());
+		return this.failureDetector.health(standby.memberId()) == MemberHealth.HEALTHY;
 	}
 
 	/**

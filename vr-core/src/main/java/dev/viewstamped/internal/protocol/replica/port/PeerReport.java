@@ -19,16 +19,18 @@ import org.jspecify.annotations.Nullable;
  * contact
  * @param role the role that the member last showed
  * @param obstacle why the member does not acknowledge entries, although it is in contact
+ * @param health how far the group can rely on the member
  */
 public record PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping, Build build,
-		@Nullable Status status, Role role, Obstacle obstacle) {
+		@Nullable Status status, Role role, Obstacle obstacle, MemberHealth health) {
 
 	/**
-	 * Create a report on a member without an obstacle.
+	 * Create a report on a member that has no obstacle and does not lag.
 	 */
 	public PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping, Build build,
 			@Nullable Status status, Role role) {
-		this(memberId, lag, roundTripNanos, silentNanos, stopping, build, status, role, Obstacle.NONE);
+		this(memberId, lag, roundTripNanos, silentNanos, stopping, build, status, role, Obstacle.NONE,
+				MemberHealth.of(status, Obstacle.NONE, false));
 	}
 
 	public boolean isObstructed() {

@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.model.MembershipDecision;
 import dev.viewstamped.internal.protocol.model.MembershipDecision.Reason;
 import dev.viewstamped.internal.protocol.replica.epoch.MembershipPolicy.Observed;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,8 @@ class MembershipPolicyTests {
 
 	private static Optional<MembershipDecision> decide(long... silences) {
 		List<Observed> members = IntStream.range(0, silences.length)
-			.mapToObj((id) -> new Observed(member(id), silences[id], silences[id], -1, 100, true, false))
+			.mapToObj(
+					(id) -> new Observed(member(id), silences[id], silences[id], -1, 100, MemberHealth.HEALTHY, false))
 			.toList();
 		return new MembershipPolicy(new AutopilotOptions(3, 100, 200), new ReplicaTiming(1, 10, false), members,
 				List.of())

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.template.proxy;
+package dev.viewstamped.internal.proxy;
 
 import java.lang.reflect.Method;
 import java.util.List;
@@ -9,6 +9,7 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerSignature;
+import dev.viewstamped.internal.support.StartupException;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.template.proxy;
+package dev.viewstamped.internal.proxy;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
@@ -10,6 +10,7 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerSignature;
+import dev.viewstamped.internal.support.StartupException;
 import dev.viewstamped.internal.template.VrTemplate;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;

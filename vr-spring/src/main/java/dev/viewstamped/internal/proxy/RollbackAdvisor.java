@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.template.proxy;
+package dev.viewstamped.internal.proxy;
 
 import java.lang.reflect.Method;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.handler;
+package dev.viewstamped.internal.map;
 
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -1,0 +1,53 @@
+package dev.viewstamped.internal.protocol.replica.port;
+
+import dev.viewstamped.internal.protocol.model.Obstacle;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far the group can rely on another member or a standby. This is the one rule by
+ * which a reconfiguration, the membership policy, the Kubernetes controllers and a drain
+ * judge a replica.
+ */
+public enum MemberHealth {
+
+	/** It is out of contact. */
+	SILENT,
+
+	/** It has no state, or has not yet said what it runs. */
+	RECOVERING,
+
+	/** It is in contact, but an {@link Obstacle} keeps it from acknowledging entries. */
+	OBSTRUCTED,
+
+	/** It acknowledges entries, but is behind. Only the primary can tell. */
+	LAGGING,
+
+	/** It keeps up. */
+	HEALTHY;
+
+	/**
+	 * Judge a replica.
+	 * @param status the status that it has last shown, or {@code null} if it is out of
+	 * contact
+	 */
+	public static MemberHealth of(@Nullable Status status, Obstacle obstacle, boolean lagging) {
+		if (status == null) {
+			return SILENT;
+		}
+		if (status == Status.RECOVERING) {
+			return RECOVERING;
+		}
+		if (obstacle != Obstacle.NONE) {
+			return OBSTRUCTED;
+		}
+		return lagging ? LAGGING : HEALTHY;
+	}
+
+	/**
+	 * Return whether the replica can be part of a quorum.
+	 */
+	public boolean acknowledges() {
+		return this == LAGGING || this == HEALTHY;
+	}
+
+}
