@@ -8,6 +8,10 @@ package dev.viewstamped;
  * starts, once the group is available. One that throws is called again until it returns.
  * Until all have returned, the {@code vr} health component is {@code OUT_OF_SERVICE},
  * which holds back readiness, and {@link GroupReadyEvent} is not published.
+ * <p>
+ * Unlike an {@code ApplicationRunner}, an initializer can send a command that is new in
+ * its release. Such a command needs a primary of that release, which an instance can
+ * become only after its runners have returned.
  */
 @FunctionalInterface
 public interface GroupInitializer {

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.boot.config.ShutdownTimeout;
 import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
 import dev.viewstamped.internal.boot.context.DrainLifecycle;
 import dev.viewstamped.internal.boot.context.EagerBeansPostProcessor;
+import dev.viewstamped.internal.boot.context.EligibilityReporter;
 import dev.viewstamped.internal.boot.context.ExecutorPhasePostProcessor;
 import dev.viewstamped.internal.boot.context.GroupEventPublisher;
 import dev.viewstamped.internal.boot.context.GroupLifecycle;
@@ -41,14 +42,14 @@ import dev.viewstamped.internal.group.ReplicaGroupBuilder;
 import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.group.TimeShift;
 import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
+import dev.viewstamped.internal.proxy.HandlerAdvisor;
+import dev.viewstamped.internal.proxy.ProxyTypePostProcessor;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.Departure;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
-import dev.viewstamped.internal.proxy.HandlerAdvisor;
-import dev.viewstamped.internal.proxy.ProxyTypePostProcessor;
 import dev.viewstamped.internal.web.ConnectionDrain;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -171,6 +172,7 @@ public final class VrAutoConfiguration {
 				.extension(this::events)
 				.extension((group) -> new InvalidationLog(group.maps()))
 				.extension(this::leaderElection)
+				.extension((group) -> new EligibilityReporter(group, this.context))
 				.extension((group) -> new GroupReadyPublisher(group, this.context));
 		}
 		if (settings.replica() != null && settings.replica().options().kind().keepsState()) {

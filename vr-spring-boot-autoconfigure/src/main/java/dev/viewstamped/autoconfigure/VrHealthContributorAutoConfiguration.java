@@ -5,6 +5,8 @@ import java.util.List;
 import dev.viewstamped.internal.boot.actuate.Backlog;
 import dev.viewstamped.internal.boot.actuate.CatchUpReadiness;
 import dev.viewstamped.internal.boot.actuate.MapWarnings;
+import dev.viewstamped.internal.boot.actuate.ReadinessCheck;
+import dev.viewstamped.internal.boot.actuate.ReadinessGroupCheck;
 import dev.viewstamped.internal.boot.actuate.ReadinessGroupMember;
 import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
 import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
@@ -26,11 +28,13 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroupsPostProcessor;
 import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.AvailabilityProbesAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.registry.HealthContributorRegistry;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
@@ -89,6 +93,18 @@ public final class VrHealthContributorAutoConfiguration {
 		String initializer = (ready != null) ? ready.pendingInitializer() : null;
 		return (missing != null || initializer == null) ? missing
 				: "The GroupInitializer '%s' has not succeeded yet".formatted(initializer);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(HealthEndpointGroups.class)
+	static class EligibilityConfiguration {
+
+		@Bean
+		ReadinessCheck vrReadinessCheck(ObjectProvider<HealthEndpointGroups> groups,
+				ObjectProvider<HealthContributorRegistry> registry) {
+			return () -> groups.stream().allMatch((it) -> new ReadinessGroupCheck(it, registry.getObject()).passes());
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

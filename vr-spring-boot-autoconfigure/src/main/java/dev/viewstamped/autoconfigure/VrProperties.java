@@ -34,7 +34,9 @@ import org.springframework.util.unit.DataSize;
  * all of them start without state.
  * @param onStateLoss Whether a replica waits for the operator when the majority has lost
  * its state, or continues with its own state and log as a new group once all other
- * replicas have consented. Continuing can lose acknowledged commands.
+ * replicas have consented. Continuing can lose acknowledged commands. If unset, it
+ * continues with discovery in memory mode, unless vr.bootstrap is 'never', and otherwise
+ * waits.
  * @param discovery Settings for a group that finds its instances and manages its own
  * members.
  * @param groups Settings for an application that spreads its state over several groups.
@@ -63,7 +65,7 @@ import org.springframework.util.unit.DataSize;
 public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue("replica") Mode mode,
 		@Nullable String group, @DefaultValue List<String> members, @Nullable String address,
 		@Nullable Integer memberId, @DefaultValue List<String> join, @DefaultValue("auto") Bootstrap bootstrap,
-		@DefaultValue("wait") OnStateLoss onStateLoss, @DefaultValue Discovery discovery, @DefaultValue Groups groups,
+		@Nullable OnStateLoss onStateLoss, @DefaultValue Discovery discovery, @DefaultValue Groups groups,
 		@DefaultValue Witness witness, @DefaultValue Restore restore, @DefaultValue Backup backup,
 		@DefaultValue Embedded embedded, @DefaultValue Storage storage, @DefaultValue Timing timing,
 		@DefaultValue Pipeline pipeline, @DefaultValue Client client, @DefaultValue Checkpoint checkpoint,
@@ -110,12 +112,15 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * not. The port defaults to this application's own. Use instead of the member list.
 	 * @param members Number of instances that vote: 3, 5 or 7. The others are standbys.
 	 * @param minInstances Number of instances that must take part in forming the first
-	 * group. Defaults to the number of instances that vote.
+	 * group. If unset, it is the number of instances that vote, but in memory mode fewer
+	 * form a group once they have found no others for 15 seconds.
 	 * @param replaceAfter Time for which a member must be silent before a standby
 	 * replaces it.
+	 * @param location Failure domains of this instance, from the widest to the narrowest,
+	 * such as 'zone/node'. Votes are spread over them. A part may be empty.
 	 */
 	public record Discovery(@Nullable String dns, @DefaultValue("3") int members, @Nullable Integer minInstances,
-			@DefaultValue("10s") Duration replaceAfter) {
+			@DefaultValue("10s") Duration replaceAfter, @Nullable String location) {
 	}
 
 	/**
@@ -163,6 +168,13 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 
 		/** Bootstrap a new group, which is empty unless a backup is restored. */
 		AUTO,
+
+		/**
+		 * Like 'auto', and take answers that are not this library's for the previous
+		 * release, which runs without it. This loses the state of an existing group that
+		 * cannot be reached, so set it for one rollout only.
+		 */
+		FIRST_ROLLOUT,
 
 		/** Never bootstrap a group, and wait for an operator instead. */
 		NEVER

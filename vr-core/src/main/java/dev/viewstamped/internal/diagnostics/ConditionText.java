@@ -89,12 +89,16 @@ public final class ConditionText {
 					+ "publishNotReadyAddresses). If its address is translated, set vr.address";
 			case BLOCKED ->
 				"No group forms until every discovered address has said that it has none. Waiting for " + subjects;
+			case UNMARKED -> "No group forms, because something other than this library answers at " + subjects
+					+ ". That may be a proxy, or a release with another context path, vr.transport.path or port. If it is a release without the starter, set vr.bootstrap=first-rollout for this one rollout. That setting loses the state of an existing group that cannot be reached";
+			case AWAITING_OTHERS -> "Only " + subjects
+					+ " can be found. They form a group once the discovered addresses have been the same for 15 s";
 			case REFUSED -> "No instance has the state, and a new group is refused by " + subjects
 					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. "
 					+ "To form a new group, restart them with "
 					+ "vr.bootstrap=auto and an empty vr.storage.directory. It is empty unless vr.restore.from is set";
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
-					+ ". Start more, or lower vr.discovery.min-instances";
+					+ ". Start more, or lower vr.discovery.min-instances. Without that property, fewer instances form a group only in memory mode, if no address runs another release, and if none of them has seen a group since it started";
 			case UNSETTLED -> "The first group forms once all instances have seen the same addresses for some seconds, "
 					+ "and have the same vr.discovery.members. Waiting for " + subjects;
 			case OTHERS_FORM -> "Waiting for " + subjects + " to form the first group";
@@ -128,6 +132,7 @@ public final class ConditionText {
 			case DISCOVERING_MEMBERS -> "Checking whether other members joined since this replica last ran alone";
 			case PROBING -> "Waiting for the other members: " + count + " responded, and none of them has the state. "
 					+ "A new group starts only when all of its members are running";
+			case FORMING -> "Forming a new group with the other members";
 			case READING_BACKUP ->
 				"Restoring the group from vr.restore.from: " + count + " members have verified the backup";
 			case AWAITING_RESPONSES -> "Recovering the state: " + count + " required members responded";

@@ -30,13 +30,17 @@ public final class DecisionText {
 					: "Gave the vote of member " + subject + " to " + promoted + ", because the member is stopping";
 			case NEWER_RELEASE ->
 				"Gave the vote of member " + subject + " to " + promoted + ", because no member ran its newer release";
+			case NOT_READY -> "Gave the vote of member " + subject + " to " + promoted
+					+ ", because the member's application has not been ready yet";
+			case SPREAD -> "Gave the vote of member " + subject + " to " + promoted
+					+ ", because that spreads the votes over more failure domains";
 			case SILENT_MEMBER -> promoted.isEmpty()
 					? "Removed the silent member " + subject
 							+ ", because another member is stopping and the rest would have no quorum"
 					: "Replaced member " + subject + " with " + promoted
-							+ ", because the member was silent for vr.discovery.replace-after";
+							+ ", because the member had exited, or was silent for vr.discovery.replace-after";
 			case SILENT_STANDBY ->
-				"Removed standby " + subject + ", because it was silent for vr.discovery.replace-after";
+				"Removed standby " + subject + ", because it had exited, or was silent for vr.discovery.replace-after";
 			case STOPPED_STANDBY -> "Removed standby " + subject + ", because it has stopped";
 		};
 	}

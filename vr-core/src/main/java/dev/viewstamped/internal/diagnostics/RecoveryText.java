@@ -24,7 +24,7 @@ public final class RecoveryText {
 
 	private static String recovered(RecoveryOutcome.Recovered it) {
 		String kept = "%s has replaced group %s with group %s, which has this replica's whole log up to op %s and continues after op %s. "
-			.formatted(it.automatic() ? "vr.on-state-loss=continue" : "A forced recovery",
+			.formatted(it.automatic() ? "An automatic recovery (vr.on-state-loss)" : "A forced recovery",
 					Header.format(it.predecessor()), Header.format(it.groupId()), it.lastOpNumber(),
 					it.foundingOpNumber());
 		String lost = it.complete() ? "No acknowledged command is lost"

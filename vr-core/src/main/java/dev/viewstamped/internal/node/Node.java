@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -61,7 +62,7 @@ public final class Node {
 
 	private int memberId;
 
-	private boolean stopping;
+	private Lifecycle lifecycle = Lifecycle.STARTING;
 
 	private Condition.Discovering discovering = Condition.Discovering.STARTED;
 
@@ -123,10 +124,31 @@ public final class Node {
 			this.discoverer.onState();
 		}
 		StoredState stored = this.storage.current().readAhead();
-		if (stored == null || !canResumeAs(former, stored.persistentState())) {
+		if (stored == null) {
+			return resumeDamaged(former);
+		}
+		if (!canResumeAs(former, stored.persistentState())) {
 			return false;
 		}
 		runAmong(stored.persistentState().configuration(), former, this.options.processId(), false);
+		return true;
+	}
+
+	/**
+	 * Run the member of a damaged disk without state, so that a forced recovery can use
+	 * what is left. It starts in the first epoch, like a configured member, and so learns
+	 * of any later one from the others.
+	 */
+	private boolean resumeDamaged(int former) {
+		StoredState remains = this.options.kind().isWitness() ? null : this.storage.current().salvage();
+		if (remains == null || !canResumeAs(former, remains.persistentState())) {
+			return false;
+		}
+		if (this.discoverer != null) {
+			this.discoverer.onDamagedDisk();
+		}
+		runAmong(new Configuration(0, remains.persistentState().configuration().members()), former,
+				this.options.processId(), false);
 		return true;
 	}
 
@@ -198,11 +220,17 @@ public final class Node {
 	 * @param mayBootstrap whether the settings and any external record allow a new group
 	 */
 	public void onRound(Round round, boolean mayBootstrap) {
-		if (this.state == State.STOPPED) {
-			return;
+		Discoverer decider = Objects.requireNonNull(this.discoverer);
+		if (this.lifecycle.isStopping()) {
+			// A stopping instance neither forms nor joins a group
+			if (!decider.findsStartingInstance(round)) {
+				announce(Lifecycle.STOPPING_LAST);
+			}
 		}
-		follow(Objects.requireNonNull(this.discoverer)
-			.decide(round, (this.replica != null) ? report() : null, mayBootstrap, this.time.monotonicNanos()));
+		else if (this.state != State.STOPPED) {
+			follow(decider.decide(round, (this.replica != null) ? report() : null, mayBootstrap,
+					this.time.monotonicNanos()));
+		}
 	}
 
 	/**
@@ -231,13 +259,32 @@ public final class Node {
 	}
 
 	/**
-	 * Record that the application is about to stop. This also holds for later
-	 * incarnations.
+	 * Record that the application has been ready.
 	 */
-	public void stopping() {
-		this.stopping = true;
-		if (this.replica != null) {
-			this.replica.stopping();
+	public void onReady() {
+		announce(Lifecycle.ELIGIBLE);
+	}
+
+	/**
+	 * Record that the application is about to stop. With discovery, the next round should
+	 * follow at once.
+	 */
+	public void onStopping() {
+		if (this.discoverer != null) {
+			this.discoverer.onStopping();
+		}
+		announce((this.discoverer != null) ? Lifecycle.STOPPING : Lifecycle.STOPPING_LAST);
+	}
+
+	/**
+	 * A stage also holds for later incarnations.
+	 */
+	private void announce(Lifecycle next) {
+		if (next.compareTo(this.lifecycle) > 0) {
+			this.lifecycle = next;
+			if (this.replica != null) {
+				this.replica.announce(next);
+			}
 		}
 	}
 
@@ -435,10 +482,8 @@ public final class Node {
 		this.hasServed = false;
 		Replica started = this.host.openReplica(incarnation, this.storage.current());
 		this.replica = started;
+		started.announce(this.lifecycle);
 		start.accept(started);
-		if (this.stopping) {
-			started.stopping();
-		}
 		enter(State.RUNNING);
 	}
 

@@ -52,9 +52,11 @@ import dev.viewstamped.internal.protocol.message.SuccessorVote;
 import dev.viewstamped.internal.protocol.message.Withdraw;
 import dev.viewstamped.internal.protocol.model.Founding;
 import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.model.Placement;
 import dev.viewstamped.internal.wire.MessageCodec.WireFormat;
 
 import static dev.viewstamped.internal.protocol.codec.ModelCodec.readCrashVector;
@@ -77,6 +79,8 @@ public final class PeerMessageCodec {
 
 	private static final EnumFormat<MemberKind> MEMBER_KINDS = EnumFormat.of(MemberKind.class);
 
+	private static final EnumFormat<Lifecycle> LIFECYCLES = EnumFormat.of(Lifecycle.class);
+
 	private static final EnumFormat<Obstacle> OBSTACLES = EnumFormat.of(Obstacle.class);
 
 	private static final EnumFormat<SuccessorVote.Standing> STANDINGS = EnumFormat.of(SuccessorVote.Standing.class);
@@ -91,15 +95,16 @@ public final class PeerMessageCodec {
 	private static List<WireFormat<? extends PeerMessage>> protocolTypes() {
 		return List.of(type(1, Ping.class, (out, ping) -> {
 			out.writeBoolean(ping.normal());
-			out.writeBoolean(ping.stopping());
+			LIFECYCLES.write(out, ping.lifecycle());
+			out.writeString(ping.location());
 			OBSTACLES.write(out, ping.obstacle());
 			ModelCodec.write(out, ping.build());
 			out.writeLong(ping.stateQuotaBytes());
 			out.writeLong(ping.sentAtNanos());
 			write(out, ping.holdings());
-		}, (in) -> new Ping(readHeader(in), in.readBoolean(), in.readBoolean(), OBSTACLES.read(in),
-				ModelCodec.readBuild(in), in.readLong(), in.readLong(), readHoldings(in))),
-				type(2, Pong.class, (out, pong) -> {
+		}, (in) -> new Ping(readHeader(in), in.readBoolean(), LIFECYCLES.read(in),
+				in.readString(Placement.MAX_LOCATION_BYTES), OBSTACLES.read(in), ModelCodec.readBuild(in),
+				in.readLong(), in.readLong(), readHoldings(in))), type(2, Pong.class, (out, pong) -> {
 					out.writeLong(pong.sentAtNanos());
 					out.writeLong(pong.wallClockNanos());
 					out.writeLong(pong.monotonicNanos());

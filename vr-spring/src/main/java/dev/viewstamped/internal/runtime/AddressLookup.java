@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.transport.DnsLookup;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,13 @@ final class AddressLookup {
 
 	private static final Log logger = NonBlockingLog.of(Discovery.class);
 
-	private final Callable<List<String>> source;
+	private final Callable<DnsLookup.Answer> source;
 
 	private @Nullable String problem;
 
-	AddressLookup(Callable<List<String>> source) {
+	private String name = "";
+
+	AddressLookup(Callable<DnsLookup.Answer> source) {
 		this.source = source;
 	}
 
@@ -29,7 +32,9 @@ final class AddressLookup {
 	 */
 	List<String> addresses() throws InterruptedException {
 		try {
-			List<String> addresses = this.source.call();
+			DnsLookup.Answer answer = this.source.call();
+			List<String> addresses = answer.addresses();
+			this.name = answer.name();
 			if (this.problem != null) {
 				logger.info("The lookup of the instances works again, and returns " + addresses);
 			}
@@ -52,6 +57,13 @@ final class AddressLookup {
 
 	@Nullable String problem() {
 		return this.problem;
+	}
+
+	/**
+	 * Return the name that has last resolved, or an empty string if that is not known.
+	 */
+	String name() {
+		return this.name;
 	}
 
 }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.discovery.Discoverer;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
@@ -130,7 +131,7 @@ public final class ClientRuntime implements NodeRuntime {
 								.map(ConnectionReport::address))
 					.toList());
 			}
-			return Discovery.SEARCH_INTERVAL;
+			return Discoverer.SEARCH_INTERVAL;
 		});
 	}
 

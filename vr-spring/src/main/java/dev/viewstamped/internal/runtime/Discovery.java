@@ -17,7 +17,9 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.protocol.discovery.Discoverer;
+import dev.viewstamped.internal.protocol.discovery.DiscoveryOptions;
 import dev.viewstamped.internal.protocol.discovery.GroupSummary;
+import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.Header;
@@ -32,6 +34,7 @@ import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import dev.viewstamped.internal.transport.Probes;
+import dev.viewstamped.internal.transport.ReplicaTransport;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +44,6 @@ import org.jspecify.annotations.Nullable;
  * the probes of others.
  */
 final class Discovery {
-
-	static final Duration SEARCH_INTERVAL = Duration.ofMillis(500);
-
-	/** The interval at a replica with state, which only watches for a second group. */
-	private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
 
 	private static final int MAX_PARALLEL_PROBES = 32;
 
@@ -61,6 +59,8 @@ final class Discovery {
 	private final Discoverer discoverer;
 
 	private final AddressLookup lookup;
+
+	private final ReplicaTransport transport;
 
 	private final Probes probes;
 
@@ -81,14 +81,18 @@ final class Discovery {
 
 	private volatile boolean started;
 
-	Discovery(DiscoverySettings settings, ReplicaOptions options, Probes probes, Supplier<NodeReport> reports,
-			Mailbox mailbox, Timeline timeline, GroupThreads threads) {
+	/** Whether the first rollout has been confirmed or reported as over. */
+	private boolean rolloutChecked;
+
+	Discovery(DiscoverySettings settings, ReplicaOptions options, ReplicaTransport transport,
+			Supplier<NodeReport> reports, Mailbox mailbox, Timeline timeline, GroupThreads threads) {
 		this.settings = settings;
 		this.mayBootstrap = options.mayBootstrap();
-		this.discoverer = new Discoverer(Objects.requireNonNull(options.autopilot()).members(), settings.minInstances(),
-				options.processId());
+		this.discoverer = new Discoverer(new DiscoveryOptions(Objects.requireNonNull(options.autopilot()),
+				settings.minInstances(), settings.firstRollout()), options.processId());
 		this.lookup = new AddressLookup(settings.lookup());
-		this.probes = probes;
+		this.transport = transport;
+		this.probes = transport.probes();
 		this.reports = reports;
 		this.mailbox = mailbox;
 		this.timeline = timeline;
@@ -127,20 +131,13 @@ final class Discovery {
 		this.started = true;
 		this.worker.startRepeating(() -> {
 			this.mailbox.put(round());
-			LockSupport.parkNanos((hasState() ? WATCH_INTERVAL : SEARCH_INTERVAL).toNanos());
+			LockSupport.parkNanos(this.discoverer.interval(replica()).toNanos());
 			return Duration.ZERO;
 		});
 	}
 
-	/**
-	 * Stop the rounds. Probes are still answered, and a census still works.
-	 */
-	void stop() {
-		this.worker.stop();
-	}
-
 	void close() {
-		stop();
+		this.worker.stop();
 		this.probers.shutdownNow().forEach((probe) -> ((Future<?>) probe).cancel(false));
 	}
 
@@ -149,25 +146,20 @@ final class Discovery {
 	}
 
 	Probes.Response answer(String request) {
-		return this.started ? this.probes.answer(request, this::answerTo)
+		return this.started
+				? this.probes.answer(request, (probe) -> this.discoverer.answer(probe, this.ownAddress, replica()))
 				: new Probes.Response(Probes.Response.STARTING);
-	}
-
-	private ProbeResult answerTo(String caller) {
-		if (!caller.isEmpty()) {
-			this.discoverer.onProbedBy(caller);
-		}
-		return this.discoverer.answer(this.ownAddress, replica());
 	}
 
 	private LoopEvent.Discovered round() throws InterruptedException {
 		List<String> answer = this.lookup.addresses();
+		this.discoverer.onResolved(this.lookup.name());
+		this.transport.setInstallation(this.discoverer.installation());
 		if (this.ownAddress.isEmpty()) {
 			this.ownAddress = answer.stream().sorted().filter(this.settings.isOwn()).findFirst().orElse("");
 		}
 		boolean hasState = hasState();
-		Round round = new Round(answer, this.lookup.problem(), this.ownAddress,
-				probe(targets(answer), hasState ? this.ownAddress : ""));
+		Round round = new Round(answer, this.lookup.problem(), this.ownAddress, probe(targets(answer)));
 		Platform platform = this.settings.platform();
 		if (platform != null && !hasState && !this.ownAddress.isEmpty()
 				&& round.groups().values().stream().allMatch(GroupSummary::stopped)) {
@@ -193,21 +185,20 @@ final class Discovery {
 		}
 		Set<String> unasked = new HashSet<>(instances);
 		unasked.removeAll(round.results().keySet());
-		Map<String, ProbeResult> results = probe(unasked, "");
+		Map<String, ProbeResult> results = probe(unasked);
 		results.putAll(round.results());
-		if (platform.hasRecordedGroup()) {
-			results
-				.replaceAll((address, result) -> (result instanceof ProbeResult.OlderRelease) ? OUT_OF_REACH : result);
+		if (this.settings.firstRollout() && platform.hasRecordedGroup()) {
+			results.replaceAll((address, result) -> (result instanceof ProbeResult.Unmarked) ? OUT_OF_REACH : result);
 		}
 		return new Round(instances, null, this.ownAddress, results);
 	}
 
 	/**
-	 * Add a census to the options, if there is a platform.
+	 * Add a census to the options, if there is a platform whose proof is accepted.
 	 */
 	ReplicaOptions withCensus(ReplicaOptions options) {
 		Platform platform = this.settings.platform();
-		return (platform != null)
+		return (platform != null && this.settings.acceptsProof())
 				? options.withAutopilot(Objects.requireNonNull(options.autopilot()).withCensus(() -> census(platform)))
 				: options;
 	}
@@ -215,7 +206,7 @@ final class Discovery {
 	private Set<Census.Instance> census(Platform platform) {
 		Set<Census.Instance> instances = new HashSet<>();
 		try {
-			probe(Set.copyOf(platform.instances(this.ownAddress)), "").forEach((address,
+			probe(Set.copyOf(platform.instances(this.ownAddress))).forEach((address,
 					result) -> instances.add(new Census.Instance(address,
 							(result instanceof ProbeResult.NoGroup it && !it.hasMemberId() && !it.moved())
 									? it.processId() : null)));
@@ -231,11 +222,13 @@ final class Discovery {
 		return this.discoverer.targets(answer, replica());
 	}
 
-	private Map<String, ProbeResult> probe(Set<String> targets, String caller) throws InterruptedException {
+	private Map<String, ProbeResult> probe(Set<String> targets) throws InterruptedException {
+		Probe request = this.discoverer.probe(this.ownAddress, replica());
+		Duration timeout = this.discoverer.probeTimeout();
 		Map<String, Future<ProbeResult>> pending = new HashMap<>();
 		try {
-			targets
-				.forEach((target) -> pending.put(target, this.probers.submit(() -> this.probes.ask(target, caller))));
+			targets.forEach((target) -> pending.put(target,
+					this.probers.submit(() -> this.probes.ask(target, request, timeout))));
 		}
 		catch (RejectedExecutionException ex) {
 			throw new InterruptedException("Discovery is closed");
@@ -260,7 +253,28 @@ final class Discovery {
 		if (replica != null && hasState()) {
 			reportOtherGroups(round, replica);
 		}
+		checkFirstRollout(round);
 		node.onRound(round, allowed);
+	}
+
+	/**
+	 * Warn if the first answers show a group, and no release without this library.
+	 */
+	private void checkFirstRollout(Round round) {
+		boolean unmarked = round.results().values().stream().anyMatch(ProbeResult.Unmarked.class::isInstance);
+		boolean othersWait = round.results()
+			.values()
+			.stream()
+			.anyMatch((result) -> result instanceof ProbeResult.NoGroup it && !it.address().equals(this.ownAddress));
+		if (!this.settings.firstRollout() || this.rolloutChecked
+				|| (round.groups().isEmpty() && !unmarked && !othersWait)) {
+			return;
+		}
+		this.rolloutChecked = true;
+		if (!round.groups().isEmpty() && !unmarked) {
+			logger.warn(
+					"'vr.bootstrap=first-rollout' is still set, although the group exists. Remove it. Otherwise, a rollout in which the new instances cannot reach the old ones completes, and loses the state");
+		}
 	}
 
 	private void reportOtherGroups(Round round, ReplicaReport replica) {

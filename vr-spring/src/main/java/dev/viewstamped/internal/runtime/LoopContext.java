@@ -19,8 +19,10 @@ import dev.viewstamped.internal.transport.ReplicaTransport;
  * @param stopRequest stops the loop
  * @param tickListener called at each tick of a running replica, and returns whether it
  * needs the next one soon
+ * @param awaitsReadiness whether the application will say when it has been ready
  * @param threads creates the threads
  */
 record LoopContext(ReplicaTransport transport, Mailbox mailbox, ReplicaDisk disk, NodePublisher publisher, Time time,
-		RandomGenerator random, Runnable stopRequest, BooleanSupplier tickListener, GroupThreads threads) {
+		RandomGenerator random, Runnable stopRequest, BooleanSupplier tickListener, BooleanSupplier awaitsReadiness,
+		GroupThreads threads) {
 }

@@ -91,6 +91,9 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 
 	@Override
 	public void start() {
+		if (!this.context.awaitsReadiness().getAsBoolean()) {
+			this.node.onReady();
+		}
 		this.node.start();
 		proceed();
 		if (this.discovery != null) {
@@ -159,7 +162,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 			return 0;
 		}
 		if (this.node.state() == Node.State.DISCOVERING) {
-			return Discovery.SEARCH_INTERVAL.toNanos();
+			return Long.MAX_VALUE;
 		}
 		return (isRunning() && !this.needsTicks && this.publisher.isHealthy()) ? running().idleNanos() : 0;
 	}
@@ -278,6 +281,9 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	public ClientNetwork connect(List<String> discovered) {
 		ClientTransport transport = this.joinTransport.apply(discovered);
 		this.joining = transport;
+		if (this.discovery != null) {
+			transport.setInstallation(this.discovery.discoverer().installation());
+		}
 		transport.start();
 		return transport;
 	}

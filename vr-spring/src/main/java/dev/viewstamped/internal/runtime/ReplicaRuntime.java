@@ -94,6 +94,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private boolean killed;
 
+	private volatile boolean awaitsReadiness;
+
 	private final boolean managesMembers;
 
 	/**
@@ -154,9 +156,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 
 		LoopContext context = new LoopContext(this.transport, events, this.disk, this.publisher, loopTime, random,
-				this::requestStop, () -> this.tickListener.getAsBoolean(), threads);
-		this.discovery = (discoverySettings != null) ? new Discovery(discoverySettings, options,
-				this.transport.probes(), this.status::report, events, this.timeline, threads) : null;
+				this::requestStop, () -> this.tickListener.getAsBoolean(), () -> this.awaitsReadiness, threads);
+		this.discovery = (discoverySettings != null) ? new Discovery(discoverySettings, options, this.transport,
+				this.status::report, events, this.timeline, threads) : null;
 		MemberAddresses seeds = (join != null) ? join.seeds() : addresses;
 		Discovery found = this.discovery;
 		ReplicaLoop handler = new ReplicaLoop(context,
@@ -276,6 +278,21 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
+	 * Keep the replica ineligible until {@link #onApplicationReady()}. Call this before
+	 * the start.
+	 */
+	public void awaitApplicationReadiness() {
+		this.awaitsReadiness = true;
+	}
+
+	/**
+	 * Make the replica eligible for a vote and for the leadership. Never blocks.
+	 */
+	public void onApplicationReady() {
+		this.mailbox.put((LoopEvent.ForNode) Node::onReady);
+	}
+
+	/**
 	 * Stop the replica for good. Does not wait for it.
 	 * @param condition the reason, which the replica reports from then on
 	 */
@@ -324,14 +341,15 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 * @return whether the other members can continue without this replica
 	 */
 	public boolean drain(Duration timeout, Departure departure) {
-		if (this.discovery != null) {
-			// A stopping instance neither forms nor joins a group
-			this.discovery.stop();
-		}
 		if (!isRunning() || timeout.isZero() || timeout.isNegative()) {
 			return true;
 		}
-		this.mailbox.put((LoopEvent.ForNode) Node::stopping);
+		this.mailbox.put((LoopEvent.ForNode) (node) -> {
+			node.onStopping();
+			if (this.discovery != null) {
+				this.discovery.startRoundSoon();
+			}
+		});
 		DrainRule rule = new DrainRule(this.viewChangeTimeoutNanos, departure::isExpected);
 		Drain drain = new Drain(this::report, this::transferLeadership, rule, this.loop::isRunning, this.nanoTime);
 		return drain.await(timeout);
@@ -345,7 +363,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	public void transferLeadership() {
 		if (!this.managesMembers) {
 			// Otherwise a fault would shrink the group, although no exit may follow
-			this.mailbox.put((LoopEvent.ForNode) Node::stopping);
+			this.mailbox.put((LoopEvent.ForNode) Node::onStopping);
 		}
 		this.mailbox.put((LoopEvent.ForReplica) Replica::transferLeadership);
 	}

@@ -70,9 +70,7 @@ final class ConditionWatch {
 		boolean changed = !diagnosis.code().equals(this.announced);
 		Severity severity = severity(diagnosis.code(), stopped, now - this.sinceNanos);
 		if (severity.compareTo(changed ? Severity.NONE : this.announcedSeverity) > 0) {
-			if (changed) {
-				logResolved(node);
-			}
+
 			this.announced = diagnosis.code();
 			this.announcedSeverity = severity;
 			write(severity, node, report, progress, now);

@@ -46,6 +46,8 @@ public final class NodeWatch {
 
 	private @Nullable RecoveryOutcome recovery;
 
+	private @Nullable String votersWarning;
+
 	/**
 	 * Create a watch.
 	 * @param log the log to write to
@@ -73,12 +75,13 @@ public final class NodeWatch {
 	public void accept(NodeReport report, long now) {
 		ReplicaReport replica = report.replica();
 		if (replica != null) {
-			if (replica.memberId() != this.loggedMemberId) {
+			if (replica.memberId() >= 0 && replica.memberId() != this.loggedMemberId) {
 				this.loggedMemberId = replica.memberId();
 				logStorage(report, replica);
 			}
 			logGroup(report, replica);
 			logRecovery(report, replica);
+			logVoters(report, replica);
 			replica.decisionsSince((this.last != null) ? this.last.replica() : null)
 				.forEach((decision) -> this.log.info(name(report) + ": " + DecisionText.of(decision)));
 			logStatus(report, replica);
@@ -171,12 +174,23 @@ public final class NodeWatch {
 		}
 	}
 
+	private void logVoters(NodeReport report, ReplicaReport replica) {
+
+		if (replica.status() == Status.NORMAL && replica.configuration().contains(replica.memberId())) {
+			String warning = VoterWarnings.size(replica);
+			if (warning != null && !warning.equals(this.votersWarning)) {
+				this.log.warn(name(report) + ": " + warning);
+			}
+			this.votersWarning = warning;
+		}
+	}
+
 	private void logRecovery(NodeReport report, ReplicaReport replica) {
 		RecoveryOutcome latest = replica.membership().recovery().latest();
 		RecoveryOutcome settled = (latest instanceof RecoveryOutcome.Refused) ? latest : replica.recovered();
 		if (settled != null && !settled.equals(this.recovery)) {
 			this.log.warn(name(report) + ": " + ((settled instanceof RecoveryOutcome.Refused)
-					? "vr.on-state-loss=continue does not act yet. " : "") + RecoveryText.of(settled));
+					? "The group does not continue by itself yet. " : "") + RecoveryText.of(settled));
 		}
 		this.recovery = settled;
 	}

@@ -29,6 +29,8 @@ final class AddressBook {
 
 	private volatile Self self;
 
+	private volatile String installation = "";
+
 	private volatile Others others;
 
 	AddressBook(TransportSettings settings, MemberAddresses addresses) {
@@ -52,9 +54,14 @@ final class AddressBook {
 		return this.self.processId();
 	}
 
+	void setInstallation(String name) {
+		this.installation = name;
+	}
+
 	Identity identity() {
 		Self current = this.self;
-		return Identity.of(this.settings, this.addresses, current.memberId(), current.processId(), ownAddress(current));
+		return Identity.of(this.settings, this.addresses, current.memberId(), current.processId(), ownAddress(current),
+				this.installation);
 	}
 
 	void assumeIdentity(int memberId, String address, UUID processId) {

@@ -100,6 +100,15 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	}
 
 	/**
+	 * Refuse connections with replicas of any other installation.
+	 * @param name the fully qualified name under which a joining replica discovers the
+	 * others
+	 */
+	public void setInstallation(String name) {
+		this.context.addressBook().setInstallation(name);
+	}
+
+	/**
 	 * Start connecting.
 	 */
 	public synchronized void start() {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Hashtable;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 import javax.naming.CommunicationException;
@@ -51,21 +52,24 @@ public final class DnsLookup {
 	/**
 	 * Return the IPv4 addresses of a name, or its IPv6 addresses if it has none, so that
 	 * an instance with both appears once. Blocks.
-	 * @return the addresses as they are written in a URI
+	 *
 	 */
-	public List<String> resolve(String name) throws IOException {
-		List<InetAddress> found;
+	public Answer resolve(String name) throws IOException {
 		try {
-			found = query(candidates(name));
+			return query(candidates(name));
 		}
 		catch (NamingException ex) {
-			found = fallBack(name, ex);
+			return answer("", fallBack(name, ex));
 		}
+	}
+
+	private static Answer answer(String name, List<InetAddress> found) {
 		boolean ipv4 = found.stream().anyMatch(Inet4Address.class::isInstance);
-		return found.stream()
-			.filter((address) -> !ipv4 || address instanceof Inet4Address)
-			.map((address) -> ipv4 ? address.getHostAddress() : "[" + address.getHostAddress() + "]")
-			.toList();
+		return new Answer(StringUtils.trimTrailingCharacter(name, '.').toLowerCase(Locale.ROOT),
+				found.stream()
+					.filter((address) -> !ipv4 || address instanceof Inet4Address)
+					.map((address) -> ipv4 ? address.getHostAddress() : "[" + address.getHostAddress() + "]")
+					.toList());
 	}
 
 	private static List<InetAddress> fallBack(String name, NamingException failure) throws IOException {
@@ -104,7 +108,7 @@ public final class DnsLookup {
 		return names;
 	}
 
-	private List<InetAddress> query(List<String> names) throws NamingException, UnknownHostException {
+	private Answer query(List<String> names) throws NamingException, UnknownHostException {
 		DirContext context = new InitialDirContext(new Hashtable<>(Map.of(Context.INITIAL_CONTEXT_FACTORY,
 				"com.sun.jndi.dns.DnsContextFactory", "com.sun.jndi.dns.timeout.retries", "2")));
 		try {
@@ -114,7 +118,7 @@ public final class DnsLookup {
 					List<InetAddress> found = records(context, name, "A");
 					found = found.isEmpty() ? records(context, name, "AAAA") : found;
 					if (!found.isEmpty()) {
-						return found;
+						return answer(name, found);
 					}
 				}
 				catch (NameNotFoundException | ServiceUnavailableException | OperationNotSupportedException ex) {
@@ -137,6 +141,16 @@ public final class DnsLookup {
 			addresses.add(InetAddress.getByName(records.get(i).toString()));
 		}
 		return addresses;
+	}
+
+	/**
+	 * The result of a lookup.
+	 *
+	 * @param name the fully qualified name that has resolved, or an empty string if it is
+	 * not known
+	 * @param addresses the addresses as they are written in a URI
+	 */
+	public record Answer(String name, List<String> addresses) {
 	}
 
 }

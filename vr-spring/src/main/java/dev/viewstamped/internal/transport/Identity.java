@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.model.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +25,11 @@ import org.springframework.util.StringUtils;
  * @param members the member list as a string
  * @param address the address of the process as known to the group; empty if the process
  * accepts no connections or its address is not known yet
+ * @param installation the fully qualified name under which a replica discovers the
+ * others, or an empty string
  */
-record Identity(String group, int memberId, UUID processId, int memberCount, String members, String address) {
+record Identity(String group, int memberId, UUID processId, int memberCount, String members, String address,
+		String installation) {
 
 	private static final String UNKNOWN_PORT = ":0";
 
@@ -37,16 +41,17 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 	private static final int MAX_MEMBERS_BYTES = 1 << 13;
 
 	static Identity of(TransportSettings settings, MemberAddresses addresses, int memberId, UUID processId,
-			String address) {
+			String address, String installation) {
 		String members = (settings.memberCount() > 0) ? addresses.describe() : "";
 		return new Identity(settings.group(), memberId, processId, settings.memberCount(),
 				members.substring(0, Math.min(members.length(), MAX_MEMBERS_BYTES / 4)),
-				(address.length() <= ModelCodec.MAX_ADDRESS_BYTES / 4) ? address : "");
+				(address.length() <= ModelCodec.MAX_ADDRESS_BYTES / 4) ? address : "", installation);
 	}
 
 	static Identity read(ByteReader in) throws MalformedDataException {
 		return new Identity(in.readString(MAX_GROUP_BYTES), in.readNumber(Member.MAX_ID) - 1, in.readUuid(),
-				in.readNumber(Member.MAX_ID), in.readString(MAX_MEMBERS_BYTES), ModelCodec.readAddress(in));
+				in.readNumber(Member.MAX_ID), in.readString(MAX_MEMBERS_BYTES), ModelCodec.readAddress(in),
+				in.readString(MAX_GROUP_BYTES));
 	}
 
 	void write(ByteWriter out) {
@@ -56,6 +61,7 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 		out.writeNumber(this.memberCount);
 		out.writeString(this.members);
 		out.writeString(this.address);
+		out.writeString(this.installation);
 	}
 
 	/**
@@ -76,6 +82,11 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 					StringUtils.capitalize(own.describe()) + " belongs to group '" + own.group() + "', but "
 							+ other.describe() + " belongs to group '" + other.group() + "'. "
 							+ remedy(own.group(), other.group()));
+		}
+		if (Probe.differ(own.installation(), other.installation())) {
+			return new Refusal(Refusal.Reason.GROUP_MISMATCH,
+					"The instance at %s belongs to the installation '%s', but the one at %s to '%s'. They stay apart. If they are meant to be one group, give them the same vr.discovery.dns"
+						.formatted(own.address(), own.installation(), other.address(), other.installation()));
 		}
 		boolean members = hasList(own) && hasList(other);
 		if (members && (own.memberCount() != other.memberCount() || listsDiffer(own.members(), other.members()))) {

@@ -41,6 +41,8 @@ final class OutboundSocket implements AutoCloseable {
 
 	private final ChannelSocket socket;
 
+	private boolean connected;
+
 	private volatile boolean closed;
 
 	OutboundSocket(TransportContext context, URI endpoint) throws IOException {
@@ -57,7 +59,12 @@ final class OutboundSocket implements AutoCloseable {
 		tcp.setTcpNoDelay(true);
 		tcp.setKeepAlive(true);
 		tcp.connect(new InetSocketAddress(address.host(), port), timeoutMillis);
+		this.connected = true;
 		return secure ? secured(address.host(), port) : this.socket;
+	}
+
+	boolean hasConnected() {
+		return this.connected;
 	}
 
 	private TlsSocket secured(String host, int port) throws IOException {

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.model.Lineage;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Placement;
 
 /**
  * Encodes the answer to a probe. A reader ignores what follows the fields that it knows,
@@ -17,12 +18,22 @@ final class ProbeCodec {
 
 	private static final int MAX_REPLICAS = 256;
 
+	private static final int NO_GROUP = 0;
+
+	private static final int IN_GROUP = 1;
+
+	private static final int OTHER_INSTALLATION = 2;
+
 	private ProbeCodec() {
 	}
 
 	static void write(ByteWriter out, ProbeResult result) {
-		out.writeBoolean(result instanceof ProbeResult.InGroup);
-		if (result instanceof ProbeResult.InGroup it) {
+		if (result instanceof ProbeResult.OtherInstallation it) {
+			out.writeNumber(OTHER_INSTALLATION);
+			out.writeString(it.name());
+		}
+		else if (result instanceof ProbeResult.InGroup it) {
+			out.writeNumber(IN_GROUP);
 			GroupSummary group = it.group();
 			out.writeString(it.address());
 			out.writeUuid(group.id());
@@ -38,19 +49,26 @@ final class ProbeCodec {
 		}
 		else {
 			ProbeResult.NoGroup it = (ProbeResult.NoGroup) result;
+			out.writeNumber(NO_GROUP);
 			out.writeString(it.address());
 			out.writeUuid(it.processId());
 			out.writeBoolean(it.hasMemberId());
 			out.writeBoolean(it.moved());
 			out.writeBoolean(it.refuses());
 			out.writeOptional(it.plan(), ByteWriter::writeUuid);
+			out.writeString(it.location());
 		}
 	}
 
 	static ProbeResult read(ByteReader in) throws MalformedDataException {
-		if (!in.readBoolean()) {
+		int kind = in.readNumber(OTHER_INSTALLATION);
+		if (kind == OTHER_INSTALLATION) {
+			return new ProbeResult.OtherInstallation(ModelCodec.readAddress(in));
+		}
+		if (kind == NO_GROUP) {
 			return new ProbeResult.NoGroup(ModelCodec.readAddress(in), in.readUuid(), in.readBoolean(),
-					in.readBoolean(), in.readBoolean(), in.readOptional(ByteReader::readUuid));
+					in.readBoolean(), in.readBoolean(), in.readOptional(ByteReader::readUuid),
+					in.readString(Placement.MAX_LOCATION_BYTES));
 		}
 		return new ProbeResult.InGroup(ModelCodec.readAddress(in), new GroupSummary(in.readUuid(),
 				in.readList(Lineage.MAX_GROUPS, ByteReader::readUuid), in.readNumber(), in.readBoolean(),

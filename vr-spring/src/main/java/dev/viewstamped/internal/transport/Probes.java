@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.function.Function;
 
@@ -12,6 +13,7 @@ import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
 
@@ -48,20 +50,20 @@ public final class Probes {
 	}
 
 	/**
-	 * Probe an address, and block for at most the transport's I/O timeout once its host
-	 * is resolved.
-	 * @param caller the address that the other instance should probe in return, or an
-	 * empty string
+	 * Probe an address. Once its host is resolved, this blocks for at most the given
+	 * time.
 	 */
-	public ProbeResult ask(String address, String caller) {
+	public ProbeResult ask(String address, Probe probe, Duration timeout) {
 		URI endpoint = URI.create(this.context.addressBook().addresses().base(address) + PATH);
+		long deadlineNanos = this.context.nanoTime() + timeout.toNanos();
 		try (OutboundSocket socket = new OutboundSocket(this.context, endpoint)) {
-			this.context.after(this.settings.ioTimeout(), socket::close);
+			this.context.after(timeout, socket::close);
 			try {
-				return exchange(socket.connect((int) this.settings.ioTimeout().toMillis()), endpoint, caller);
+				return exchange(socket.connect((int) this.settings.ioTimeout().toMillis()), endpoint, probe);
 			}
 			catch (IOException | IllegalArgumentException ex) {
-				return new ProbeResult.Unknown(String.valueOf(socket.explain("the probe", ex).getMessage()));
+				return new ProbeResult.Unknown(String.valueOf(socket.explain("the probe", ex).getMessage()),
+						socket.hasConnected() && this.context.nanoTime() - deadlineNanos >= 0);
 			}
 		}
 		catch (IOException ex) {
@@ -69,10 +71,11 @@ public final class Probes {
 		}
 	}
 
-	private ProbeResult exchange(ByteSocket socket, URI endpoint, String caller) throws IOException {
+	private ProbeResult exchange(ByteSocket socket, URI endpoint, Probe probe) throws IOException {
 		ByteWriter out = new ByteWriter(128);
 		out.writeString(this.settings.group());
-		out.writeString(caller);
+		out.writeString(probe.caller());
+		out.writeString(probe.installation());
 		out.writeBytes(this.context.nonce());
 		byte[] request = out.toByteArray();
 		socket
@@ -82,7 +85,7 @@ public final class Probes {
 		ResponseHead head = ResponseHead.read(socket::read);
 		int status = Integer.parseInt(head.status());
 		if (!head.headers().containsKey(MARK_HEADER)) {
-			return (status < 500) ? new ProbeResult.OlderRelease() : new ProbeResult.Unknown("HTTP status " + status);
+			return (status < 500) ? new ProbeResult.Unmarked(status) : new ProbeResult.Unknown("HTTP status " + status);
 		}
 		if (status != Response.OK) {
 			return new ProbeResult.Unknown(Response.describe(status));
@@ -111,10 +114,10 @@ public final class Probes {
 	/**
 	 * Answer a probe.
 	 * @param header the value of {@link #REQUEST_HEADER}
-	 * @param instance gets the address of an authenticated caller, which may be empty,
-	 * and returns what this instance has to say
+	 * @param instance gets an authenticated probe, and returns what this instance has to
+	 * say
 	 */
-	public Response answer(String header, Function<String, ProbeResult> instance) {
+	public Response answer(String header, Function<Probe, ProbeResult> instance) {
 		try {
 			ByteReader in = new ByteReader(Base64.getDecoder().decode(header));
 			byte[] request = in.readBytes();
@@ -132,7 +135,7 @@ public final class Probes {
 				this.context.addressBook().addresses().base(caller);
 			}
 			ByteWriter out = new ByteWriter(512);
-			ProbeCodec.write(out, instance.apply(caller));
+			ProbeCodec.write(out, instance.apply(new Probe(caller, fields.readString(MAX_BYTES))));
 			byte[] answer = out.toByteArray();
 			return new Response(Response.OK, signed(answer, secret.sign(ANSWER, request, answer)));
 		}

@@ -107,6 +107,14 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
+	 * Refuse connections with replicas of any other installation from now on.
+	 * @param name the fully qualified name under which this replica discovers the others
+	 */
+	public void setInstallation(String name) {
+		this.context.addressBook().setInstallation(name);
+	}
+
+	/**
 	 * Start connecting to peers and accepting connections.
 	 */
 	public void start() {

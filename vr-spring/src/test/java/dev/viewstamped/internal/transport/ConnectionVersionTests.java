@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -179,11 +180,11 @@ class ConnectionVersionTests {
 	private static void awaitPing(TransportNode from, TransportNode to) {
 		Header header = new Header(TransportNode.GROUP_ID, 0, 0, from.member().memberId(), 1);
 		eventually().untilAsserted(() -> {
-			from.transport.send(to.member().memberId(),
-					new Ping(header, true, false, Obstacle.NONE, BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
+			from.transport.send(to.member().memberId(), new Ping(header, true, Lifecycle.ELIGIBLE, "", Obstacle.NONE,
+					BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
 			from.transport.flush();
-			assertThat(to.peerMessages)
-				.contains(new Ping(header, true, false, Obstacle.NONE, BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
+			assertThat(to.peerMessages).contains(new Ping(header, true, Lifecycle.ELIGIBLE, "", Obstacle.NONE, BUILD,
+					Long.MAX_VALUE, 7, Holdings.UNKNOWN));
 		});
 	}
 

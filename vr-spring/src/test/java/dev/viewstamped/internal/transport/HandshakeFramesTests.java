@@ -18,7 +18,8 @@ class HandshakeFramesTests {
 
 	private static final byte[] NONCE = new byte[HandshakeFrames.NONCE_BYTES];
 
-	private static final Identity IDENTITY = new Identity("group", 2, new UUID(1, 2), 3, "a:1,b:2,c:3", "c:3");
+	private static final Identity IDENTITY = new Identity("group", 2, new UUID(1, 2), 3, "a:1,b:2,c:3", "c:3",
+			"shop.example");
 
 	@Test
 	void framesSurviveRoundTrip() throws Exception {

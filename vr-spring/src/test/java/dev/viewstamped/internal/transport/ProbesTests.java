@@ -11,6 +11,7 @@ import java.util.function.Function;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.viewstamped.internal.protocol.discovery.GroupSummary;
+import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.thread.GroupThreads;
@@ -28,6 +29,8 @@ class ProbesTests {
 
 	private static final ProbeResult ANSWER = new ProbeResult.InGroup("a:1", new GroupSummary(new UUID(1, 2),
 			List.of(new UUID(3, 4)), 5, true, List.of(new Member(6, "b:1")), true, false));
+
+	private static final Probe PROBE = new Probe("c:1", "shop.production");
 
 	private final GroupThreads threads = new GroupThreads();
 
@@ -56,6 +59,13 @@ class ProbesTests {
 	}
 
 	@Test
+	void probeAndAnswerCarryTheirInstallations() {
+		serve(true, (request) -> probes(new SharedSecret("secret")).answer(request,
+				(probe) -> new ProbeResult.OtherInstallation("not " + probe.installation())));
+		assertThat(ask("secret")).isEqualTo(new ProbeResult.OtherInstallation("not shop.production"));
+	}
+
+	@Test
 	void replayedAnswerIsRejected() {
 		List<Probes.Response> answers = new CopyOnWriteArrayList<>();
 		serve(true, (request) -> {
@@ -69,17 +79,17 @@ class ProbesTests {
 	@ParameterizedTest
 	@CsvSource({ "false, 200, true", "false, 302, true", "false, 401, true", "false, 404, true", "false, 500, false",
 			"true, 200, false", "true, 404, false", "true, 503, false" })
-	void onlyUnmarkedStatusBelow500IsAnOlderRelease(boolean marked, int status, boolean older) {
+	void onlyUnmarkedStatusBelow500MayBeAnOlderRelease(boolean marked, int status, boolean older) {
 		serve(marked, (request) -> new Probes.Response(status, new byte[] { 9 }));
-		assertThat(ask("secret")).isInstanceOf(older ? ProbeResult.OlderRelease.class : ProbeResult.Unknown.class);
+		assertThat(ask("secret")).isInstanceOf(older ? ProbeResult.Unmarked.class : ProbeResult.Unknown.class);
 	}
 
 	@Test
 	void silentServerIsGivenUp() {
 		this.server.createContext("/vr/probe", (exchange) -> {
 		});
-		assertThat(probes(new SharedSecret("secret"), Duration.ofMillis(100)).ask(address(), ""))
-			.isEqualTo(new ProbeResult.Unknown("no answer"));
+		assertThat(probes(new SharedSecret("secret")).ask(address(), PROBE, Duration.ofSeconds(1)))
+			.isEqualTo(new ProbeResult.Unknown("no answer", true));
 	}
 
 	private void serve(boolean marked, Function<String, Probes.Response> responder) {
@@ -95,7 +105,7 @@ class ProbesTests {
 	}
 
 	private ProbeResult ask(String secret) {
-		return probes(new SharedSecret(secret)).ask(address(), "");
+		return probes(new SharedSecret(secret)).ask(address(), PROBE, Duration.ofMinutes(1));
 	}
 
 	private String address() {
@@ -103,12 +113,9 @@ class ProbesTests {
 	}
 
 	private Probes probes(SharedSecret secret) {
-		return probes(secret, Duration.ofMinutes(1));
-	}
 
-	private Probes probes(SharedSecret secret, Duration timeout) {
 		TransportSettings settings = new TransportSettings("shop", TransportSettings.NO_MEMBER, UUID.randomUUID(), 0,
-				secret, secret, null, 1024, 1024, timeout);
+				secret, secret, null, 1024, 1024, Duration.ofMinutes(1));
 		return new Probes(new TransportContext(settings, List::of, new SecureRandom(), System::nanoTime, this.selector,
 				this.threads));
 	}

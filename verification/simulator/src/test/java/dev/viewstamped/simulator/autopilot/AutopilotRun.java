@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.autopilot;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -12,24 +13,36 @@ import dev.viewstamped.simulator.network.PacketSimulator;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**
- * A random run. Under load and with stale DNS answers, instances start and stop. In most
- * runs they also crash, reuse addresses and are cut off. Once that ends, the group must
- * return to its size, unless it has lost a majority through more failures at a time than
- * it tolerates.
+ * A random run of an application with discovery. Under load and with stale DNS answers,
+ * instances in three zones start, stop and are rolled out, some with a release that never
+ * becomes ready. In most runs there are faults as well, in some from the very start:
+ * crashes, partitions, slow probes, damaged disks, and addresses that another process or
+ * installation takes over. Once they end, the group must return to its size. An operator
+ * helps only after a lost majority that the faults have excused, or a second group.
  */
 public final class AutopilotRun {
 
 	private final Fleet fleet;
 
+	private final Template template;
+
+	private final FleetOperator operator;
+
 	private final SplittableRandom random;
+
+	private final Zones zones;
 
 	private final List<Instance> ended = new ArrayList<>();
 
 	AutopilotRun(long seed, boolean printing) {
-		this.fleet = new Fleet(FleetOptions.fromSeed(seed), printing);
 		this.random = new SplittableRandom(seed * 31);
+		this.zones = Zones.values()[this.random.nextInt(Zones.values().length)];
+		this.fleet = new Fleet(FleetOptions.fromSeed(seed), printing).spreadOver(this.zones);
+		this.template = this.fleet.template();
+		this.operator = new FleetOperator(this.fleet);
 	}
 
 	/**
@@ -52,63 +65,137 @@ public final class AutopilotRun {
 	 */
 	Set<String> run() {
 		boolean faulty = this.random.nextInt(5) > 0;
-		this.fleet.run(this.fleet.options().members() + this.random.nextInt(3), (formed) -> {
-			this.fleet.load(this.random.nextDouble(1, 8));
-			this.fleet.staleAnswers(this.random.nextLong(10 * SECOND));
-			if (faulty && this.random.nextBoolean()) {
-				this.fleet.packets()
-					.setOptions(new PacketOptions(100_000, this.random.nextLong(100_000, 20_000_000),
-							this.random.nextDouble(0.01), 2 * SECOND, this.random.nextDouble(0.1),
-							this.random.nextDouble(0.1), 0.5, 200));
-			}
+		boolean inMemory = !this.fleet.options().durable();
+		this.template.formsSmallGroups = inMemory && this.random.nextInt(4) > 0;
+		this.template.continuesOnStateLoss = inMemory && this.random.nextInt(4) > 0;
+		this.fleet.run(0, (empty) -> {
+			form(faulty);
 			for (int steps = this.random.nextInt(6, 20); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
-				step(this.random.nextInt(faulty ? 100 : 55));
-
+				if (faulty && this.random.nextInt(100) < 45) {
+					fault(this.random.nextInt(100));
+				}
+				else {
+					deploy(this.random.nextInt(100));
+				}
 				this.fleet.later(this.random.nextDouble(this.random.nextBoolean() ? 0.4 : 2.5));
-				note(this.fleet.checker().voters().size() == 1, "ONE_VOTER");
-				note(this.fleet.checker().voters().size() == 2, "TWO_VOTERS");
+				noteVoters();
 			}
 			settle(faulty);
 		});
-		this.fleet.checker().decisions().forEach((decision) -> this.fleet.note(decision.reason().name()));
-		note(this.fleet.checker().rejoins() > 0, "REJOINED");
 		return this.fleet.seen();
 	}
 
-	private void step(int dice) {
-		Instance instance = this.fleet.any();
-		if (dice < 30) {
+	private void form(boolean faulty) {
+		boolean small = this.template.formsSmallGroups && this.random.nextInt(10) == 0;
+		if (this.random.nextInt(4) == 0) {
+			this.fleet.note("SLOW_PROBES");
+			this.fleet.slowProbes(0, this.random.nextLong(SECOND, 8 * SECOND));
+		}
+		for (int count = small ? this.random.nextInt(1, 3)
+				: this.template.members + this.random.nextInt(4); count > 0; count--) {
 			start();
 		}
-		else if (dice < 52) {
-			stop(instance);
+		if (faulty && this.random.nextInt(3) == 0) {
+			this.fleet.note("FAULTS_DURING_FORMATION");
+			disturbPackets();
+			this.fleet.staleAnswers(this.random.nextLong(3 * SECOND));
+			double seconds = this.random.nextDouble(0.1);
+			this.fleet.until("an instance is a founder",
+					() -> this.fleet.instances().stream().anyMatch((it) -> it.memberId() >= 0));
+			for (int faults = this.random.nextInt(1, 4); faults > 0 && !this.fleet.instances().isEmpty(); faults--) {
+				this.fleet.later(seconds * this.random.nextInt(10));
+				fault(this.random.nextInt(55));
+			}
 		}
-		else if (dice < 55) {
-			this.fleet.deployNextRelease();
+		else {
+			this.fleet.until("the group is formed", this.fleet::isSettled);
+			if (faulty && this.random.nextBoolean()) {
+				disturbPackets();
+			}
+		}
+		if (!faulty || this.random.nextBoolean()) {
+			this.fleet.slowProbes(0, SECOND / 100);
+		}
+		this.fleet.load(this.random.nextDouble(1, 8));
+		this.fleet.staleAnswers(this.random.nextLong(10 * SECOND));
+	}
+
+	private void disturbPackets() {
+		this.fleet.packets()
+			.setOptions(
+					new PacketOptions(100_000, this.random.nextLong(100_000, 20_000_000), this.random.nextDouble(0.01),
+							2 * SECOND, this.random.nextDouble(0.1), this.random.nextDouble(0.1), 0.5, 200));
+	}
+
+	private void deploy(int dice) {
+		if (dice < 38) {
+			start();
 		}
 		else if (dice < 72) {
-			crash(instance);
+			stop(this.fleet.any());
 		}
-		else if (dice < 86) {
+		else if (dice < 78) {
+			this.template.release++;
+		}
+		else if (dice < 90) {
+			replaceOldest();
+		}
+		else {
+			startBrokenRelease();
+		}
+	}
+
+	private void fault(int dice) {
+		Instance instance = this.fleet.any();
+		if (dice < 30) {
+			if (this.fleet.groups().isEmpty() || this.fleet.checker().isWithinTolerance(instance)) {
+				crash(instance);
+			}
+		}
+		else if (dice < 55) {
 			PacketSimulator.Direction direction = this.random.nextBoolean() ? PacketSimulator.Direction.BOTH
 					: PacketSimulator.Direction.values()[this.random.nextInt(3)];
 			this.fleet.isolate(direction, instance, this.random.nextBoolean() ? instance : this.fleet.any());
 		}
-		else {
+		else if (dice < 80) {
 			this.fleet.heal();
+			this.fleet.setDnsDown(false);
+		}
+		else if (dice < 83) {
+			this.fleet.setDnsDown(true);
+		}
+		else if (dice < 86) {
+			crashMany(this.random.nextInt(3));
+		}
+		else if (dice < 91) {
+			this.operator.recoverAt(instance);
+		}
+		else if (dice < 93) {
+			replaceAll();
+		}
+		else {
+			startNeighbor();
 		}
 	}
 
 	private void start() {
-		if (this.fleet.instances().size() >= this.fleet.options().members() + 3) {
+		if (this.fleet.instances().size() >= this.template.members + 3) {
 			return;
+		}
+		if (this.template.readyAfterNanos != Template.NEVER) {
+			this.template.readyAfterNanos = this.random.nextBoolean() ? 0 : this.random.nextLong(8 * SECOND);
 		}
 		Instance earlier = (this.ended.isEmpty() || this.random.nextBoolean()) ? null
 				: this.ended.remove(this.ended.size() - 1);
-		if (earlier == null || !this.fleet.isFree(earlier.host())) {
-			this.fleet.start();
-			return;
+		if (earlier != null && this.fleet.isFree(earlier.host())) {
+			restart(earlier);
 		}
+		else {
+			this.fleet.start();
+		}
+	}
+
+	private void restart(Instance earlier) {
 		this.fleet.note("ADDRESS_REUSED");
 		if (this.random.nextInt(4) > 0) {
 			this.fleet.resumeAt(earlier.host());
@@ -118,49 +205,146 @@ public final class AutopilotRun {
 		}
 	}
 
+	private void startBrokenRelease() {
+		this.fleet.note("BROKEN_RELEASE");
+		this.template.release++;
+		this.template.readyAfterNanos = Template.NEVER;
+		for (int count = this.random.nextInt(1, 3); count > 0; count--) {
+			start();
+		}
+		this.template.readyAfterNanos = 0;
+	}
+
+	/**
+	 * Take one step of a rollout.
+	 */
+	private void replaceOldest() {
+		Instance oldest = this.fleet.instances().get(0);
+		start();
+		Instance latest = this.fleet.instances().get(this.fleet.instances().size() - 1);
+		for (int i = 0; i < 100 && !latest.isReady(); i++) {
+			this.fleet.later(0.1);
+		}
+		stop(oldest);
+	}
+
+	private void replaceAll() {
+		this.fleet.note("ALL_STOPPED");
+		List<Instance> old = this.fleet.instances();
+		this.fleet.start();
+		old.stream().filter((it) -> !it.isStopping()).forEach(Instance::stop);
+	}
+
+	private void startNeighbor() {
+		Instance earlier = this.ended.isEmpty() ? null : this.ended.remove(this.ended.size() - 1);
+		if (earlier != null && this.fleet.isFree(earlier.host()) && this.fleet.everyone().size() < Fleet.HOSTS / 2) {
+			this.fleet.note("OTHER_INSTALLATION");
+			this.fleet.startNeighborAt(earlier.host());
+		}
+	}
+
 	private void stop(Instance instance) {
-		if (!instance.isStopping() && this.fleet.instances()
-			.stream()
-			.anyMatch((it) -> it != instance && !it.isStopping() && it.isReady())) {
+		if (instance.isUp() && !instance.isStopping()
+				&& this.fleet.instances()
+					.stream()
+					.anyMatch((it) -> it != instance && !it.isStopping() && it.isReady())) {
 			instance.stop();
 			this.ended.add(instance);
 		}
 	}
 
 	private void crash(Instance instance) {
-		if (this.fleet.checker().isWithinTolerance(instance) || this.random.nextInt(30) == 0) {
-			note(!this.fleet.checker().isWithinTolerance(instance), "CRASH_BEYOND_TOLERANCE");
+		if (this.random.nextBoolean()) {
+			instance.crash();
+		}
+		else {
 			instance.kill();
-			this.ended.remove(instance);
-			this.ended.add(instance);
+		}
+		this.ended.remove(instance);
+		this.ended.add(instance);
+	}
+
+	/**
+	 * Crash all instances outside a zone. They may restart, in durable mode with damaged
+	 * journals.
+	 */
+	private void crashMany(int sparedZone) {
+		boolean restart = this.random.nextInt(4) > 0;
+		boolean damage = restart && this.fleet.options().durable() && this.random.nextInt(4) > 0;
+		for (Instance victim : this.fleet.instances()) {
+			if (damage && victim.memberId() >= 0 && victim.replica().inside().commitNumber() > 3) {
+				this.fleet.note("DAMAGED_DISK");
+				victim.damageJournal();
+			}
+			else if (Zones.of(victim.host()) != sparedZone) {
+				victim.crash();
+			}
+			if (restart && !victim.isUp()) {
+				this.fleet.resumeAt(victim.host());
+			}
+		}
+	}
+
+	private void noteVoters() {
+		int voters = this.fleet.groups().isEmpty() ? 0 : this.fleet.checker().voters().size();
+		if (voters == 1 || voters == 2) {
+			this.fleet.note((voters == 1) ? "ONE_VOTER" : "TWO_VOTERS");
 		}
 	}
 
 	private void settle(boolean faulty) {
 		this.fleet.heal();
+		this.fleet.setDnsDown(false);
+		this.fleet.slowProbes(0, SECOND / 100);
 		this.fleet.packets().setOptions(PacketOptions.reliable());
-		while (this.fleet.instances().stream().filter((it) -> !it.isStopping()).count() < this.fleet.options()
-			.members()) {
+		this.fleet.instances().stream().filter((it) -> it.hangs() && !it.isStopping()).forEach(Instance::stop);
+		this.template.readyAfterNanos = 0;
+		while (this.fleet.instances().stream().filter((it) -> !it.isStopping()).count() < this.template.members) {
 			this.fleet.start();
 		}
 		// Delayed messages still arrive, and a durable standby needs time to resume
 		this.fleet.later(2);
-		this.fleet.until("the group has its size",
-				() -> this.fleet.isSettled() || !this.fleet.checker().isWithinTolerance(null));
-		if (!this.fleet.isSettled()) {
-
-			return;
+		for (int attempt = 0; attempt < 8 && !settlesWithin(30); attempt++) {
+			if (this.fleet.groups().size() > 1
+					|| this.fleet.groups().stream().anyMatch(GroupChecker::mayNeedOperator)) {
+				this.fleet.note("OPERATOR_NEEDED");
+				this.operator.intervene(attempt);
+			}
 		}
 		this.fleet.settle();
-		this.fleet.note("SIZE_RESTORED");
 		if (!faulty) {
 			this.fleet.checkSeamless();
 		}
+		if (this.zones != Zones.UNKNOWN && this.random.nextInt(5) == 0) {
+			checkSpread();
+		}
 	}
 
-	private void note(boolean happened, String situation) {
-		if (happened) {
-			this.fleet.note(situation);
+	private boolean settlesWithin(int seconds) {
+		for (int i = 0; i < 10 * seconds && !this.fleet.isSettled(); i++) {
+			this.fleet.later(0.1);
+		}
+		return this.fleet.isSettled();
+	}
+
+	/**
+	 * Check that the votes end up where no move can even out the zones, and stay there.
+	 */
+	private void checkSpread() {
+		this.fleet.later(62 + 2 * this.template.members);
+		int decisions = this.fleet.checker().decisions().size();
+		this.fleet.later(3);
+		check(this.fleet.checker().decisions().size() == decisions, "L13-LIVENESS-SPREAD", "the votes keep moving");
+		int[] votes = new int[3];
+		List<Integer> voters = this.fleet.checker().voters();
+		voters.forEach((memberId) -> votes[Zones.of(this.fleet.member(memberId).host())]++);
+		for (Instance standby : this.fleet.instances()) {
+			// The subnets of zones 0 and 1 share one more bit, and so count as one domain
+			// first
+			int fullest = Arrays.stream(votes).max().orElseThrow();
+			check(voters.contains(standby.memberId()) || votes[Zones.of(standby.host())] + 1 >= fullest
+					|| this.zones == Zones.SUBNETS && voters.size() > 3, "L13-LIVENESS-SPREAD",
+					"%s has no vote, but the zones have %s", standby, Arrays.toString(votes));
 		}
 	}
 

@@ -31,7 +31,9 @@ class AutopilotSimulatorTests {
 	private static final int RUNS_PER_SITUATION = 200;
 
 	private static final List<String> SITUATIONS = List.of("TOO_FEW", "STOPPING", "NEWER_RELEASE", "SILENT_MEMBER",
-			"SILENT_STANDBY", "STOPPED_STANDBY", "ONE_VOTER", "TWO_VOTERS", "ADDRESS_REUSED", "REJOINED");
+			"SILENT_STANDBY", "STOPPED_STANDBY", "ONE_VOTER", "TWO_VOTERS", "ADDRESS_REUSED", "REJOINED", "NOT_READY",
+			"SPREAD", "BROKEN_RELEASE", "SLOW_PROBES", "FAULTS_DURING_FORMATION", "OTHER_INSTALLATION", "ALL_STOPPED",
+			"DAMAGED_DISK", "CONTINUED", "RECOVERED_BY_OPERATOR");
 
 	@Test
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
@@ -48,11 +50,11 @@ class AutopilotSimulatorTests {
 				return Stream.empty();
 			}
 		}).collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
-		System.out.printf("Autopilot, seeds %d to %d: %d failed%n%s%n", first, first + seeds - 1, failures.size(),
-				counts);
+		System.out.printf("Autopilot, seeds %d to %d: %d failed, %d excused for a lost majority%n%s%n", first,
+				first + seeds - 1, failures.size(), counts.getOrDefault("MAJORITY_LOST", 0L), counts);
 		assertThat(String.join("\n", failures.values())).as("failing seeds").isEmpty();
 		if (seeds >= COVERING_SEEDS) {
-			assertThat(counts.get("SIZE_RESTORED")).isGreaterThan(seeds * 8 / 10);
+			assertThat(counts.get("MAJORITY_LOST")).isLessThan(seeds / 4);
 			for (String situation : SITUATIONS) {
 				assertThat(counts.getOrDefault(situation, 0L)).as("%s", situation)
 					.isGreaterThanOrEqualTo(seeds / RUNS_PER_SITUATION);

@@ -1,13 +1,10 @@
 package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.discovery.Decision;
 import dev.viewstamped.internal.protocol.message.Commit;
@@ -20,11 +17,9 @@ import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.model.Membership;
-import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
-import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.wire.MessageCodec;
 import dev.viewstamped.internal.wire.PeerMessageCodec;
@@ -42,16 +37,14 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  */
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
 @Tag("thorough")
-class AutopilotStoryTests {
-
-	private final Fleet fleet = new Fleet(FleetOptions.DEFAULTS, false);
+class AutopilotStoryTests extends FleetStories {
 
 	@Test
 	void foundersWithDifferentListsFormNoGroup() {
 		this.fleet.run(0, (fleet) -> {
 			for (int id = 0; id < 3; id++) {
-				List<Member> founders = List.of(new Member(0, fleet.address(0)), new Member(1, fleet.address(1)),
-						new Member(2, fleet.address((id == 1) ? 3 : 2)));
+				List<Member> founders = List.of(new Member(0, fleet.address(0)),
+						new Member(1, fleet.address((id == 1) ? 3 : 1)), new Member(2, fleet.address(2)));
 				Instance instance = fleet.start();
 				instance.prober().pause(4 * SECOND);
 				Decision form = new Decision.Form(new Configuration(0, founders), id);
@@ -75,7 +68,7 @@ class AutopilotStoryTests {
 			fleet.settle();
 			expectVoters(6, 7, 8);
 			expect(membership().epoch() == 3, "there are three reconfigurations");
-			expectSeamless();
+			fleet.checkSeamless();
 		});
 	}
 
@@ -91,7 +84,7 @@ class AutopilotStoryTests {
 			fleet.start();
 			fleet.settle();
 			expectVoters(7, 8, 9);
-			expectSeamless();
+			fleet.checkSeamless();
 		});
 	}
 
@@ -170,7 +163,7 @@ class AutopilotStoryTests {
 	void stoppedMemberServesThroughLaterEpochs() {
 		this.fleet.run(5, (fleet) -> {
 			Instance lingering = fleet.member(0);
-			lingering.replica().input(Replica::stopping);
+			lingering.replica().input((replica) -> replica.announce(Lifecycle.STOPPING));
 			fleet.until("it has no vote", () -> membership().epoch() == 1);
 			stop(fleet.member(1));
 			expect(lingering.memberId() == 0 && lingering.isReady(), "it follows the log");
@@ -183,8 +176,8 @@ class AutopilotStoryTests {
 		this.fleet.run(4, (fleet) -> {
 			Instance standby = fleet.member(3);
 			fleet.packets()
-				.setFilter((packet) -> (packet.message() instanceof Ping it && it.stopping()) ? Verdict.DROP
-						: Verdict.PASS);
+				.setFilter((packet) -> (packet.message() instanceof Ping it && it.lifecycle().isStopping())
+						? Verdict.DROP : Verdict.PASS);
 			standby.stop();
 			fleet.later(0.5);
 			expect(standby.isUp(), "it waits, because it could still be promoted");
@@ -207,7 +200,7 @@ class AutopilotStoryTests {
 			fleet.load(400);
 			fleet.later(2);
 			expectVoters(0, 1, 2);
-			expectSeamless();
+			fleet.checkSeamless();
 			expect(fleet.member(0).report().statistics().firstOpNumber() > 200, "it pins no log");
 		});
 	}
@@ -237,6 +230,7 @@ class AutopilotStoryTests {
 			fleet.packets()
 				.setFilter((packet) -> (packet.from() == slow.host() && packet.message() instanceof PrepareOk)
 						? Verdict.DROP : Verdict.PASS);
+			fleet.load(200);
 			fleet.later(1);
 			List<Instance> stopping = List.of(fleet.member(1), fleet.member(2));
 			stopping.forEach(Instance::stop);
@@ -259,8 +253,8 @@ class AutopilotStoryTests {
 	@Test
 	void releaseWithFewerMembersShrinksTheGroupOnce() {
 		new Fleet(FleetOptions.DEFAULTS.withMembers(5), false).run(5, (fleet) -> {
-			fleet.deployNextRelease();
-			fleet.deployMembers(3);
+			fleet.template().release++;
+			fleet.template().members = 3;
 			fleet.startReady();
 			fleet.until("three members vote", () -> fleet.checker().voters().size() == 3);
 			int decisions = fleet.checker().decisions().size();
@@ -276,7 +270,7 @@ class AutopilotStoryTests {
 			fleet.isolate(cutOff);
 			fleet.until("it is replaced", () -> membership().checkedEpoch() == 1);
 			fleet.heal();
-			expect(fleet.until("it is a standby", fleet::isSettled) < 5, "it joins promptly");
+			expect(fleet.until("it is a standby", fleet::isSettled) < 3, "it joins promptly");
 			expect(cutOff.memberId() == 4, "it has a new ID");
 		});
 	}
@@ -351,7 +345,7 @@ class AutopilotStoryTests {
 	@Test
 	void newerReleaseGetsAVoteAndTheLevelWaitsForStandbys() {
 		this.fleet.run(3, (fleet) -> {
-			fleet.deployNextRelease();
+			fleet.template().release++;
 			Instance newer = fleet.startReady();
 			expect(fleet.until("it is the primary", () -> newer.report().role() == Role.PRIMARY) < 1.6,
 					"its commands wait briefly");
@@ -369,7 +363,7 @@ class AutopilotStoryTests {
 	@Test
 	void formerMemberThatMissesItsDismissalJoinsAgain() {
 		this.fleet.run(3, (fleet) -> {
-			fleet.deployNextRelease();
+			fleet.template().release++;
 			fleet.start();
 			fleet.until("member 2 is a standby", () -> membership().standby(2) != null && fleet.isSettled());
 			fleet.isolate(fleet.member(2));
@@ -410,7 +404,7 @@ class AutopilotStoryTests {
 	@Test
 	void quotaOfAStandbyCounts() {
 		this.fleet.run(3, (fleet) -> {
-			fleet.deployQuota(1 << 20);
+			fleet.template().quotaBytes = 1 << 20;
 			Instance small = fleet.startReady();
 			fleet.later(0.5);
 			expect(fleet.member(0).report().statistics().quota().quotaBytes() == 1 << 20, "its quota applies");
@@ -454,8 +448,7 @@ class AutopilotStoryTests {
 			});
 			fleet.later(1);
 			expect(pings.get() < 1600, "standbys ping each other rarely");
-			expect(new ConditionText(false, OperatorCommands.GENERIC).of(Objects.requireNonNull(surplus.condition()))
-				.contains("vr.mode=client"), "it recommends client mode");
+			expectCondition(surplus, "vr.mode=client");
 			stop(fleet.member(0));
 			fleet.settle();
 		});
@@ -533,33 +526,6 @@ class AutopilotStoryTests {
 		this.fleet.until("the group has settled", this.fleet::isSettled);
 		HostedReplica replica = this.fleet.instances().get(0).replica();
 		return new Footprint(largest.get(), replica.inside().rememberedReplicas(), replica.peers().size());
-	}
-
-	private Instance restart(Instance instance) {
-		instance.kill();
-		return this.fleet.startAt(instance.host());
-	}
-
-	private double stop(Instance... instances) {
-		Stream.of(instances).forEach(Instance::stop);
-		return this.fleet.until("they have exited", () -> Stream.of(instances).noneMatch(Instance::isUp));
-	}
-
-	private Membership membership() {
-		return Objects.requireNonNull(this.fleet.checker().membership());
-	}
-
-	private void expectVoters(Integer... memberIds) {
-		expect(this.fleet.checker().voters().equals(List.of(memberIds)),
-				"the voters are " + List.of(memberIds) + ", not " + this.fleet.checker().voters());
-	}
-
-	private void expectSeamless() {
-		this.fleet.checkSeamless();
-	}
-
-	private static void expect(boolean holds, String expectation) {
-		check(holds, "STORY", "expected that %s", expectation);
 	}
 
 	/**

@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.autopilot;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,13 @@ import java.util.stream.Stream;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.discovery.Discoverer;
+import dev.viewstamped.internal.protocol.discovery.DiscoveryOptions;
+import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.EventLog;
 import dev.viewstamped.simulator.EventQueue;
@@ -50,7 +54,9 @@ final class Fleet {
 
 	private static final int LIVENESS_SECONDS = 90;
 
-	private FleetOptions options;
+	private final FleetOptions options;
+
+	private final Template template;
 
 	private final SplittableRandom random;
 
@@ -72,24 +78,36 @@ final class Fleet {
 	/** The running instances, oldest first. */
 	private List<Instance> instances = List.of();
 
-	private final List<String> addresses;
+	/** Those instances, and the ones of other installations. */
+	private List<Instance> everyone = List.of();
+
+	private List<String> addresses = List.of();
+
+	private Zones zones = Zones.UNKNOWN;
+
+	/** The hosts that refuse connections, instead of being silent. */
+	private final Set<Integer> refusing = new HashSet<>();
+
+	private final Set<Member> endedWithoutGroup = new HashSet<>();
+
+	private boolean dnsDown;
+
+	private final Set<Instance> hidden = new HashSet<>();
 
 	private final Map<Integer, Volume> volumes = new HashMap<>();
 
-	/** The addresses of the DNS name, by the time since which it has had them. */
-	private final TreeMap<Long, List<String>> records = new TreeMap<>(Map.of(Long.MIN_VALUE, List.of()));
+	/** The instances in DNS, by the time since which it has had them. */
+	private final TreeMap<Long, List<Instance>> records = new TreeMap<>(Map.of(Long.MIN_VALUE, List.of()));
 
 	private long maxRecordAgeNanos;
 
 	private double callsPerSecond;
 
-	private long quotaBytes = Long.MAX_VALUE;
-
-	private int release = 1;
-
 	private int lastNumber;
 
 	private int lastHost = -1;
+
+	private long minProbeNanos;
 
 	private long maxProbeNanos = SECOND / 100;
 
@@ -103,8 +121,9 @@ final class Fleet {
 
 	Fleet(FleetOptions options, boolean printing) {
 		this.options = options;
+		this.template = new Template(options.members());
 		this.random = new SplittableRandom(options.seed() ^ 0xF1EE7);
-		this.addresses = IntStream.range(0, HOSTS).mapToObj((host) -> "host" + (10 + host) + ":8080").toList();
+		spreadOver(Zones.UNKNOWN);
 		this.log = new EventLog(this.time, printing);
 		this.packets = new PacketSimulator(PacketOptions.reliable(), this.events, this.random.split(), this.log);
 	}
@@ -155,14 +174,28 @@ final class Fleet {
 	 * Start an instance with the volume that an earlier one has left at the address.
 	 */
 	Instance resumeAt(int host) {
-		this.log.note("a process of release " + this.release + " starts at host " + host);
+		this.log.note("a process of " + this.template.installation + ", release " + this.template.release
+				+ ", starts at host " + host);
+		ReplicaOptions settings = this.options.replicaOptions(this.template, this.zones.location(host));
 		Instance instance = new Instance(this, host,
 				this.time.clock(this.random.nextLong(1L << 40), this.random.nextLong(STEP_NANOS), 0),
-				new Discoverer(this.options.members(), this.options.members(), randomId()));
-		this.instances = Stream.concat(this.instances.stream(), Stream.of(instance)).toList();
+				new Discoverer(new DiscoveryOptions(Objects.requireNonNull(settings.autopilot()), this.template.members,
+						this.template.firstRollout), randomId()));
+		this.refusing.remove(host);
+		this.everyone = Stream.concat(this.everyone.stream(), Stream.of(instance)).toList();
 		updateRecords();
-		instance.start(this.options.replicaOptions(this.release, this.quotaBytes));
+		instance.start(settings);
 		return instance;
+	}
+
+	/**
+	 * Start an instance of another installation with the same name and secret.
+	 */
+	Instance startNeighborAt(int host) {
+		this.template.installation = "shop.staging";
+		Instance neighbor = startAt(host);
+		this.template.installation = Template.INSTALLATION;
+		return neighbor;
 	}
 
 	Instance startReady() {
@@ -172,24 +205,34 @@ final class Fleet {
 	}
 
 	void ended(Instance instance, Instance.Exit exit) {
-		this.instances = this.instances.stream().filter((it) -> it != instance).toList();
+		this.everyone = this.everyone.stream().filter((it) -> it != instance).toList();
 		this.exits++;
 		this.timedOutDrains += (exit == Instance.Exit.TIMED_OUT) ? 1 : 0;
 		updateRecords();
 	}
 
 	boolean isFree(int host) {
-		return this.instances.stream().noneMatch((instance) -> instance.host() == host);
+		return this.everyone.stream().noneMatch((instance) -> instance.host() == host);
 	}
 
 	private void updateRecords() {
-		this.records.put(nowNanos(), this.instances.stream().map(Instance::address).toList());
+		this.instances = this.everyone.stream()
+			.filter((it) -> it.installation().equals(Template.INSTALLATION))
+			.toList();
+		this.records.put(nowNanos(), this.everyone);
 	}
 
-	List<String> lookUp() {
-		return Objects
+	/**
+	 * Return the addresses of an installation, or none while DNS is down.
+	 */
+	List<String> lookUp(String installation) {
+		return this.dnsDown ? List.of() : Objects
 			.requireNonNull(this.records.floorEntry(nowNanos() - this.random.nextLong(this.maxRecordAgeNanos + 1)))
-			.getValue();
+			.getValue()
+			.stream()
+			.filter((it) -> it.installation().equals(installation) && !this.hidden.contains(it))
+			.map(Instance::address)
+			.toList();
 	}
 
 	/**
@@ -200,29 +243,69 @@ final class Fleet {
 	}
 
 	/**
-	 * Let each probe take a random time up to the given one.
+	 * Let each probe take a random time within a range.
 	 */
-	void slowProbes(long maxNanos) {
+	void slowProbes(long minNanos, long maxNanos) {
+		this.minProbeNanos = minNanos;
 		this.maxProbeNanos = maxNanos;
 	}
 
 	long probeNanos() {
-		return this.random.nextLong(this.maxProbeNanos);
+		return this.random.nextLong(this.minProbeNanos, this.maxProbeNanos);
 	}
 
-	void deployNextRelease() {
-		this.release++;
+	Template template() {
+		return this.template;
 	}
 
 	/**
-	 * Let the instances that start from now on aim at another number of members.
+	 * Call this before any instance starts.
 	 */
-	void deployMembers(int members) {
-		this.options = this.options.withMembers(members);
+	Fleet spreadOver(Zones known) {
+		this.zones = known;
+		this.addresses = IntStream.range(0, HOSTS).mapToObj(known::address).toList();
+		return this;
 	}
 
-	void deployQuota(long bytes) {
-		this.quotaBytes = bytes;
+	void setDnsDown(boolean down) {
+		this.dnsDown = down;
+	}
+
+	void hideInDns(Instance instance) {
+		this.hidden.add(instance);
+	}
+
+	/**
+	 * Let a host whose process has ended refuse connections, which its peers notice.
+	 */
+	void refuseAt(int host, int memberId) {
+		this.refusing.add(host);
+		for (Instance other : this.everyone) {
+			if (address(host).equals(other.process().peer(memberId)) && !this.packets.isBlocked(host, other.host())) {
+				this.events.after(this.random.nextLong(STEP_NANOS),
+						() -> other.process().input((it) -> it.onPeerGone(memberId)));
+			}
+		}
+	}
+
+	boolean refuses(String address) {
+		return this.refusing.contains(this.addresses.indexOf(address));
+	}
+
+	List<Instance> everyone() {
+		return this.everyone;
+	}
+
+	boolean hasHadExits() {
+		return this.exits > 0;
+	}
+
+	/**
+	 * Return the replicas that have ended before they knew of a group, which may yet list
+	 * them.
+	 */
+	Set<Member> endedWithoutGroup() {
+		return this.endedWithoutGroup;
 	}
 
 	/**
@@ -247,7 +330,7 @@ final class Fleet {
 	}
 
 	private void reportUnknownPeers() {
-		for (Instance from : this.instances) {
+		for (Instance from : this.everyone) {
 			for (int memberId : List.copyOf(from.process().peers())) {
 				Instance to = connect(from, Objects.requireNonNull(from.process().peer(memberId)));
 				if (from.memberId() >= 0 && to != null && to.memberId() == memberId
@@ -281,8 +364,9 @@ final class Fleet {
 	 */
 	@Nullable Instance receiver(Instance from, int memberId) {
 		Instance found = null;
-		for (Instance other : this.instances) {
-			if (other.memberId() == memberId && from.address().equals(other.process().peer(from.memberId()))
+		for (Instance other : this.everyone) {
+			if (other.memberId() == memberId && accepts(from, other)
+					&& from.address().equals(other.process().peer(from.memberId()))
 					&& (found == null || other.address().equals(from.process().peer(memberId)))) {
 				found = other;
 			}
@@ -294,7 +378,13 @@ final class Fleet {
 	 * Return the instance at an address, if a handshake with it succeeds.
 	 */
 	@Nullable Instance connect(Instance from, String address) {
-		return reach(from, address);
+		Instance other = reach(from, address);
+		return (other != null && accepts(from, other)) ? other : null;
+	}
+
+	private static boolean accepts(Instance one, Instance other) {
+		return one.isBehindProxy() == other.isBehindProxy()
+				&& !Probe.differ(one.prober().discoverer().installation(), other.prober().discoverer().installation());
 	}
 
 	void send(Instance from, Instance to, Message message, Runnable delivery) {
@@ -306,7 +396,7 @@ final class Fleet {
 	 * Return the instance at an address, if a connection to it is possible.
 	 */
 	@Nullable Instance reach(Instance from, String address) {
-		for (Instance other : this.instances) {
+		for (Instance other : this.everyone) {
 			if (other.address().equals(address) && !this.packets.isBlocked(from.host(), other.host())
 					&& !this.packets.isBlocked(other.host(), from.host())) {
 				return other;
@@ -376,7 +466,7 @@ final class Fleet {
 		long voters = this.instances.stream()
 			.filter((it) -> membership.configuration().contains(it.memberId()))
 			.count();
-		return voters == Math.min(this.options.members(), this.instances.size())
+		return voters == Math.min(this.template.members, this.instances.size())
 				&& membership.standbys().size() == this.instances.size() - voters
 				&& this.instances.stream()
 					.allMatch((it) -> !it.isStopping() && it.group() == checker()
@@ -439,6 +529,22 @@ final class Fleet {
 
 	Collection<GroupChecker> groups() {
 		return this.groups.values();
+	}
+
+	/**
+	 * Return all IDs that a group has assigned.
+	 */
+	List<Integer> usedIds() {
+		return IntStream
+			.range(0,
+					this.groups.values()
+						.stream()
+						.map(GroupChecker::membership)
+						.filter(Objects::nonNull)
+						.mapToInt(Membership::nextMemberId)
+						.reduce(this.options.members(), Math::max))
+			.boxed()
+			.toList();
 	}
 
 	void note(String situation) {

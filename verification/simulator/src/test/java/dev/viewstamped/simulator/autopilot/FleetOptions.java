@@ -48,17 +48,21 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 
 	/**
 	 * Return the settings of a process that has no group yet.
-	 * @param release its release, which is also the application level that it supports
+	 *
 	 */
-	ReplicaOptions replicaOptions(int release, long quotaBytes) {
+	ReplicaOptions replicaOptions(Template template, String location) {
+		int release = template.release;
 		return new ReplicaOptions(0, Join.NO_PROCESS, new Configuration(0, List.of(new Member(0, ""))), false,
 				new ReplicaTiming(SECOND / 10, SECOND, this.leases),
-				new ReplicaLimits(MAX_REQUESTS, 16, 1 << 14, 8, MAX_SESSIONS, 1 << 20, 0, 100, SECOND, quotaBytes),
+				new ReplicaLimits(MAX_REQUESTS, 16, 1 << 14, 8, MAX_SESSIONS, 1 << 20, 0, 100, SECOND,
+						template.quotaBytes),
 				new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 5, 1 << 20, 1 << 20, 2000,
 						(this.seed % 2 == 0) ? 0 : Long.MAX_VALUE, Long.MAX_VALUE))
 			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, release), release + ".0"),
 					2 * SECOND, true))
-			.withAutopilot(new AutopilotOptions(this.members, this.replaceAfterNanos, DRAIN_TIMEOUT_NANOS));
+			.withAutopilot(new AutopilotOptions(template.members, this.replaceAfterNanos, DRAIN_TIMEOUT_NANOS, location,
+					template.formsSmallGroups, null))
+			.withContinuationOnStateLoss(template.continuesOnStateLoss);
 	}
 
 }

@@ -15,15 +15,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.diagnostics.DecisionText;
-import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.MembershipDecision;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
@@ -59,6 +60,9 @@ final class GroupChecker {
 	/** The IDs of the replicas that were ever stopping. */
 	private final Set<Integer> stopped = new HashSet<>();
 
+	/** The IDs of the replicas whose applications have been ready. */
+	private final Set<Integer> eligible = new HashSet<>();
+
 	/** The IDs of the replicas that a fault has ended at some time. */
 	private final Set<Integer> failed = new HashSet<>();
 
@@ -71,11 +75,13 @@ final class GroupChecker {
 	/** The membership after the latest entry that any replica has applied. */
 	private @Nullable Membership membership;
 
+	private @Nullable String installation;
+
 	private long appliedNumber;
 
-	private int rejoins;
-
 	private boolean hasMajority = true;
+
+	private boolean hasLostMajority;
 
 	/** Whether the group has yielded, or has been replaced in a forced recovery. */
 	private boolean ended;
@@ -96,11 +102,15 @@ final class GroupChecker {
 	}
 
 	void started(Instance instance, HostedReplica replica) {
+		this.installation = Objects.requireNonNullElse(this.installation, instance.installation());
+		check(instance.installation().equals(this.installation), "S34-APART", "%s of %s is in a group of %s", instance,
+				instance.installation(), this.installation);
 		this.safety.started(replica.memberId(), replica.number(), replica.inside());
 		if (this.fleet.groups().size() > 1 && replica.inside().epoch() == 0 && replica.memberId() == 0
 				&& this.membership == null) {
-			for (Instance other : this.fleet.instances()) {
-				check(other.group() == null || other.group() == this || other.replica().inside().opNumber() == 0
+			for (Instance other : this.fleet.everyone()) {
+				check(other.group() == null || !other.installation().equals(instance.installation())
+						|| other.group() == this || other.replica().inside().opNumber() == 0
 						|| !other.replica().hasState()
 						|| !instance.prober().hasAsked(other.address(), other.replica().sinceNanos()), "S12-ONE-GROUP",
 						"%s forms a group although it has asked %s", instance, other);
@@ -113,11 +123,17 @@ final class GroupChecker {
 	}
 
 	void observe(ReplicaInternals.OfReplica inside, ReplicaReport report) {
-		this.ended |= report.status() == Status.STOPPED;
-		this.fleet.instances()
-			.stream()
-			.filter((it) -> it.isStopping() && it.group() == this)
-			.forEach((it) -> this.stopped.add(it.memberId()));
+		if (report.condition() instanceof Condition.Yielded yielded) {
+			onYield(yielded);
+		}
+		for (Instance instance : this.fleet.everyone()) {
+			if (instance.isStopping() && instance.group() == this) {
+				this.stopped.add(instance.memberId());
+			}
+			if (instance.isEligible() && instance.group() == this) {
+				this.eligible.add(instance.memberId());
+			}
+		}
 		if (report.role() == Role.PRIMARY && inside.opNumber() > report.appliedNumber()
 				&& inside.entry(inside.opNumber()).operation() == Operation.RECONFIGURE) {
 			this.silentAtProposal.computeIfAbsent(inside.epoch() + 1, (epoch) -> silent());
@@ -126,6 +142,16 @@ final class GroupChecker {
 			onApplied(inside.membership(), report);
 		}
 		checkMajority();
+	}
+
+	private void onYield(Condition.Yielded yielded) {
+		this.ended = true;
+		this.fleet.note("YIELDED");
+		UUID other = yielded.otherGroupId();
+		check(Objects.equals(this.installation, this.fleet.group(other).installation), "S34-APART",
+				"a group of %s yields to another installation", this.installation);
+		check(!GroupAge.isProvisional(other) || GroupAge.formedMillis(other) <= GroupAge.formedMillis(this.id),
+				"S34-OLDER-STAYS", "a group yields to a younger, provisional one");
 	}
 
 	private Set<Integer> silent() {
@@ -140,7 +166,7 @@ final class GroupChecker {
 		Configuration old = next.oldConfiguration();
 		if (old != null && next.epoch() > Objects.requireNonNull(this.membership).epoch()) {
 			check(next.checkedEpoch() >= old.epoch(), "S31-ONE-CHANGE", "%s follows an incomplete change", next);
-			int size = this.fleet.options().members();
+			int size = this.fleet.template().members;
 			check(next.configuration().size() <= Math.max(size, old.size()), "S31-SIZE", "%s is too large", next);
 			check(next.configuration().size() >= Math.min(size, old.size())
 					|| old.members().stream().anyMatch((it) -> this.stopped.contains(it.memberId())), "S31-SIZE",
@@ -151,6 +177,10 @@ final class GroupChecker {
 		Objects.requireNonNull(report.membership().autopilot()).decisions().forEach((opNumber, decision) -> {
 			if (this.decisions.put(opNumber, decision) == null) {
 				this.fleet.log().note(DecisionText.of(decision));
+				this.fleet.note(decision.reason().name());
+				check(decision.reason() == MembershipDecision.Reason.STOPPING
+						|| decision.promoted().stream().allMatch((it) -> this.eligible.contains(it.memberId())),
+						"S32-ELIGIBLE", "%s promotes an instance that has never been ready", decision);
 			}
 		});
 	}
@@ -174,7 +204,9 @@ final class GroupChecker {
 				.filter((it) -> !hasState(it))
 				.toList();
 			Set<Integer> known = this.silentAtProposal.getOrDefault(members.epoch(), Set.of());
-			boolean byFaults = missing.stream().allMatch((it) -> this.failed.contains(it) || isFounding(it));
+			boolean byFaults = missing.stream()
+				.allMatch((it) -> this.failed.contains(it) || isFounding(it)
+						|| this.fleet.endedWithoutGroup().contains(members.member(it)));
 			check(missing.size() <= tolerated
 					|| (byFaults && missing.stream().filter(known::contains).count() <= tolerated), "S31-MAJORITY",
 					"%s has lost %s, although faults have ended only %s, and %s were silent at its proposal", members,
@@ -182,6 +214,7 @@ final class GroupChecker {
 		});
 		this.fleet.log().note("the group has lost its majority");
 		this.fleet.note("MAJORITY_LOST");
+		this.hasLostMajority = true;
 	}
 
 	/**
@@ -189,7 +222,7 @@ final class GroupChecker {
 	 */
 	private boolean isFounding(int memberId) {
 		Member founder = Objects.requireNonNull(this.membership).configuration().member(memberId);
-		return founder != null && this.fleet.instances()
+		return founder != null && this.fleet.everyone()
 			.stream()
 			.anyMatch((it) -> it.address().equals(founder.address()) && it.memberId() == memberId
 					&& it.replica().inside().incarnation() == 0 && it.replica().inside().epoch() == 0);
@@ -198,23 +231,26 @@ final class GroupChecker {
 	/**
 	 * Check a replica that is about to give up its state.
 	 */
-	void discards(HostedReplica replica, Transition transition) {
-		if (this.ended || transition == Transition.REPAIRED || !replica.hasState() || replica.inside().opNumber() == 0
-				|| this.membership == null) {
+	void discards(HostedReplica replica) {
+		if (this.ended || replica.inside().status() == Status.STOPPED || !replica.hasState()
+				|| replica.inside().opNumber() == 0 || this.membership == null) {
 			return;
 		}
-		this.rejoins++;
+		this.fleet.note("REJOINED");
 		Standby standby = this.membership.standby(replica.memberId());
 		boolean listed = (standby != null) ? standby.incarnation() == replica.inside().incarnation()
 				: isNeeded(replica.memberId());
 		check(!listed, "S31-LEAVES-EARLY", "member %d discards its state in %s", replica.memberId(), this.membership);
 	}
 
-	void exited(int memberId, Instance.Exit exit) {
+	void exited(int memberId, Instance.Exit exit, boolean wasStopping) {
 		check(exit != Instance.Exit.RETIRED || this.ended || this.failed.contains(memberId) || !isNeeded(memberId),
 				"S31-LEAVES-EARLY", "member %d exits in %s", memberId, this.membership);
 		if (exit == Instance.Exit.FAULT || exit == Instance.Exit.WITH_ALL) {
 			this.failed.add(memberId);
+		}
+		if (wasStopping) {
+			this.stopped.add(memberId);
 		}
 		checkMajority();
 	}
@@ -244,7 +280,7 @@ final class GroupChecker {
 		if (!lost.isEmpty()) {
 			this.fleet.note("WRITES_LOST");
 			check(!outcome.complete(), "S30-HONEST-ANSWER", "%s lacks %s", outcome, lost);
-			for (Instance other : this.fleet.instances()) {
+			for (Instance other : this.fleet.everyone()) {
 				boolean asked = other.group() == this && (outcome.automatic() || other.replica().replica().isMember());
 				check(!asked || other.report().appliedNumber() < lost.get(0).opNumber(), "S30-MOST-RECENT",
 						"%s has applied %s", other, lost.get(0));
@@ -269,7 +305,7 @@ final class GroupChecker {
 	}
 
 	@Nullable Instance withId(int memberId) {
-		for (Instance instance : this.fleet.instances()) {
+		for (Instance instance : this.fleet.everyone()) {
 			if (instance.memberId() == memberId && instance.group() == this) {
 				return instance;
 			}
@@ -314,8 +350,12 @@ final class GroupChecker {
 		return this.membership;
 	}
 
-	int rejoins() {
-		return this.rejoins;
+	/**
+	 * Return whether the group may be unable to go on without an operator, for a reason
+	 * that has been accepted.
+	 */
+	boolean mayNeedOperator() {
+		return this.ended || this.hasLostMajority || (this.membership == null && this.fleet.hasHadExits());
 	}
 
 }

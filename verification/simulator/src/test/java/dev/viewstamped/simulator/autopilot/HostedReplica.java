@@ -6,7 +6,6 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.ClientSession;
@@ -104,13 +103,13 @@ final class HostedReplica implements Network, ClientNetwork {
 		return this.group;
 	}
 
-	void leave(Transition transition) {
+	void leave() {
 		if (this.replica.ending() instanceof Ending.Recovered recovered) {
 			this.fleet.group(recovered.successor().outcome().predecessor())
 				.continueAs(recovered.successor(), this.instance);
 		}
 		else if (this.group != null) {
-			this.group.discards(this, transition);
+			this.group.discards(this);
 		}
 		end();
 	}
@@ -118,7 +117,10 @@ final class HostedReplica implements Network, ClientNetwork {
 	void exit(Instance.Exit exit) {
 		end();
 		if (this.group != null) {
-			this.group.exited(this.memberId, exit);
+			this.group.exited(this.memberId, exit, this.instance.isStopping());
+		}
+		else {
+			this.fleet.endedWithoutGroup().add(new Member(this.memberId, this.instance.address()));
 		}
 	}
 

@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.autopilot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 import dev.viewstamped.internal.node.DrainRule;
 import dev.viewstamped.internal.node.Node;
@@ -13,11 +14,11 @@ import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotReport.Drain;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
-import dev.viewstamped.internal.protocol.replica.port.AutopilotReport.Drain;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.disk.SimulatedMachine;
 import dev.viewstamped.simulator.process.SimulatedNode;
@@ -43,6 +44,14 @@ final class Instance implements SimulatedNode.Environment {
 
 	private final DrainRule drainRule = new DrainRule(SECOND, () -> false);
 
+	private final String installation;
+
+	private final boolean behindProxy;
+
+	private final long readyAfterNanos;
+
+	private boolean eligible;
+
 	private @Nullable HostedReplica replica;
 
 	private @Nullable Joining joining;
@@ -55,6 +64,9 @@ final class Instance implements SimulatedNode.Environment {
 	Instance(Fleet fleet, int host, SimulatedTime.Clock clock, Discoverer discoverer) {
 		this.fleet = fleet;
 		this.host = host;
+		this.installation = fleet.template().installation;
+		this.behindProxy = fleet.template().behindProxy;
+		this.readyAfterNanos = fleet.template().readyAfterNanos;
 		this.process = new SimulatedNode(this, fleet.events(), fleet.log(), SECOND, clock, fleet.random().split(),
 				fleet.random().split());
 		this.prober = new Prober(fleet, this, discoverer);
@@ -63,6 +75,12 @@ final class Instance implements SimulatedNode.Environment {
 	void start(ReplicaOptions settings) {
 		this.process.loop().tickEvery(TICK_NANOS);
 		this.process.startWithoutId(settings, this.prober.discoverer());
+		if (!hangs()) {
+			this.fleet.events().after(this.readyAfterNanos, () -> {
+				this.eligible = true;
+				this.process.command(Node::onReady);
+			});
+		}
 		this.fleet.events().after(this.fleet.random().nextLong(TICK_NANOS), this::tick);
 	}
 
@@ -73,11 +91,9 @@ final class Instance implements SimulatedNode.Environment {
 		if (this.replica != null) {
 			this.replica.client().tick();
 		}
+		this.prober.tick();
 		if (isStopping()) {
 			drain();
-		}
-		else {
-			this.prober.tick();
 		}
 		this.fleet.events().after(TICK_NANOS, this::tick);
 	}
@@ -96,7 +112,7 @@ final class Instance implements SimulatedNode.Environment {
 
 	@Override
 	public void onLeaving(Transition transition) {
-		replica().leave(transition);
+		replica().leave();
 		this.replica = null;
 	}
 
@@ -124,7 +140,8 @@ final class Instance implements SimulatedNode.Environment {
 	void stop() {
 		this.fleet.log().note(this + " is stopping");
 		this.stoppingNanos = this.fleet.nowNanos();
-		this.process.command(Node::stopping);
+		this.process.command(Node::onStopping);
+		this.prober.hurry();
 	}
 
 	private void drain() {
@@ -149,14 +166,70 @@ final class Instance implements SimulatedNode.Environment {
 		end(Exit.FAULT);
 	}
 
+	/**
+	 * Crash only the process, so that its address refuses connections.
+	 */
+	void crash() {
+		int memberId = memberId();
+		kill();
+		this.fleet.refuseAt(this.host, memberId);
+	}
+
+	/**
+	 * Ask for a forced recovery, as an operator would.
+	 */
+	void recover(Set<Integer> gone) {
+		this.fleet.log().note("an operator asks " + this + " to continue without " + gone);
+		this.process
+			.input((it) -> it.forceRecovery(gone, (outcome) -> this.fleet.log().note(this + " answers " + outcome)));
+	}
+
+	/**
+	 * Kill the process, and damage the last write to its journal. After a power failure,
+	 * that would look like a torn write.
+	 */
+	void damageJournal() {
+		SimulatedMachine machine = Objects.requireNonNull(machine());
+		machine.killProcess();
+		machine.corruptEnd("journal-");
+		end(Exit.FAULT, false);
+	}
+
+	boolean hangs() {
+		return this.readyAfterNanos == Template.NEVER;
+	}
+
+	boolean isEligible() {
+		return this.eligible;
+	}
+
+	boolean isBehindProxy() {
+		return this.behindProxy;
+	}
+
+	String installation() {
+		return this.installation;
+	}
+
+	Node.State state() {
+		return this.process.node().state();
+	}
+
 	private void end(Exit exit) {
+		end(exit, true);
+	}
+
+	private void end(Exit exit, boolean losesPower) {
 		this.fleet.log().note(this + " ends: " + exit);
 		this.process.end();
 		SimulatedMachine machine = machine();
-		if (machine != null) {
+		if (machine != null && losesPower) {
 			machine.crash();
 		}
 		this.fleet.ended(this, exit);
+		if (exit != Exit.FAULT) {
+			this.fleet.refuseAt(this.host, memberId());
+		}
 		if (this.replica != null) {
 			this.replica.exit(exit);
 		}
@@ -179,7 +252,7 @@ final class Instance implements SimulatedNode.Environment {
 	}
 
 	boolean isReady() {
-		return this.replica != null && report().available();
+		return this.eligible && this.replica != null && report().available();
 	}
 
 	int host() {

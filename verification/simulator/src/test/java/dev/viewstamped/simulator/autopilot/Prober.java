@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.viewstamped.internal.protocol.discovery.Discoverer;
-import dev.viewstamped.internal.protocol.discovery.GroupSummary;
+import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -18,6 +18,8 @@ import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
  * is answered at some moment in between.
  */
 final class Prober {
+
+	private static final long CONNECT_TIMEOUT_NANOS = 2 * SECOND;
 
 	private final Fleet fleet;
 
@@ -69,47 +71,48 @@ final class Prober {
 
 	private void startRound() {
 		long startNanos = this.fleet.nowNanos();
-		List<String> addresses = this.fleet.lookUp();
-		String caller = hasState() ? this.instance.address() : "";
-		long timeoutNanos = 2 * SECOND;
+		List<String> addresses = this.fleet.lookUp(this.instance.installation());
+		this.discoverer.onResolved(addresses.isEmpty() ? "" : this.instance.installation());
+		Probe probe = this.discoverer.probe(this.instance.address(), report());
 		Map<String, ProbeResult> results = new HashMap<>();
 		long roundNanos = 0;
 		for (String target : this.discoverer.targets(addresses, report())) {
-			long nanos = (this.fleet.reach(this.instance, target) != null) ? this.fleet.probeNanos() : 2 * SECOND;
-			results.put(target, new ProbeResult.Unknown("no answer"));
-			if (nanos < timeoutNanos) {
-				this.fleet.events().after(this.fleet.random().nextLong(nanos + 1), () -> {
-					Instance other = this.fleet.reach(this.instance, target);
-					if (other != null) {
-						results.put(target, other.prober().answer(caller));
-					}
-				});
-			}
-			roundNanos = Math.max(roundNanos, Math.min(nanos, timeoutNanos));
+			roundNanos = Math.max(roundNanos, ask(target, probe, results));
 		}
 		this.fleet.events().after(roundNanos + 1, () -> {
 			this.inProgress = false;
 			this.answer = addresses;
 			this.answerNanos = startNanos;
-			this.nextRoundNanos = this.fleet.nowNanos() + (hasState() ? 2 * SECOND : SECOND / 2);
-			if (!this.instance.isStopping()) {
-				this.instance.process()
-					.command(
-							(node) -> node.onRound(new Round(addresses, null, this.instance.address(), results), true));
-			}
+			this.nextRoundNanos = this.fleet.nowNanos() + this.discoverer.interval(report()).toNanos();
+			Round round = new Round(addresses, addresses.isEmpty() ? "the name does not resolve" : null,
+					this.instance.address(), results);
+			this.instance.process().command((node) -> node.onRound(round, true));
 		});
 	}
 
-	private ProbeResult answer(String caller) {
-		if (!caller.isEmpty()) {
-			this.discoverer.onProbedBy(caller);
+	/**
+	 * Send a probe.
+	 * @return how long it takes
+	 */
+	private long ask(String target, Probe probe, Map<String, ProbeResult> results) {
+		if (this.fleet.reach(this.instance, target) == null) {
+			results.put(target, new ProbeResult.Unknown("no connection"));
+			return this.fleet.refuses(target) ? 0 : CONNECT_TIMEOUT_NANOS;
 		}
-		return this.discoverer.answer(this.instance.address(), report());
-	}
-
-	private boolean hasState() {
-		ReplicaReport report = report();
-		return report != null && GroupSummary.of(report) != null;
+		long timeoutNanos = this.discoverer.probeTimeout().toNanos();
+		long nanos = this.fleet.probeNanos();
+		results.put(target, new ProbeResult.Unknown("no answer", nanos >= timeoutNanos));
+		if (nanos < timeoutNanos) {
+			this.fleet.events().after(this.fleet.random().nextLong(nanos + 1), () -> {
+				Instance other = this.fleet.reach(this.instance, target);
+				if (other != null) {
+					results.put(target,
+							(other.isBehindProxy() != this.instance.isBehindProxy()) ? new ProbeResult.Unmarked(403)
+									: other.prober().discoverer.answer(probe, target, other.prober().report()));
+				}
+			});
+		}
+		return Math.min(nanos, timeoutNanos);
 	}
 
 	private @Nullable ReplicaReport report() {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.storage.StorageIdentity;
 import dev.viewstamped.simulator.disk.DiskContents;
 import dev.viewstamped.simulator.disk.DiskOptions;
 import dev.viewstamped.simulator.disk.SimulatedMachine;
@@ -47,6 +48,10 @@ final class Volume implements SimulatedMachine.Listener {
 		if (this.group != null && this.writer != null) {
 			this.group.safety().diskLost(this.writer.memberId(), contents);
 		}
+	}
+
+	boolean hasOutdatedState() {
+		return this.machine.files().stream().anyMatch((name) -> name.startsWith(StorageIdentity.OUTDATED));
 	}
 
 }

@@ -99,7 +99,9 @@ public final class EpochChecker {
 		else if (message instanceof NewState state) {
 			state.entries().forEach(epochs::checkEntry);
 		}
-		else if (message instanceof StartEpoch start) {
+		else if (message instanceof StartEpoch start
+				&& !start.membership().lineage().predecessors().contains(message.header().groupId())) {
+			// A replica also passes on the announcement of its successor
 			epochs.checkStart(start);
 		}
 		if (message instanceof DoViewChange || message instanceof StartView || message instanceof StartViewChange

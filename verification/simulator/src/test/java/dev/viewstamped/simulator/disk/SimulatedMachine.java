@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.disk;
 
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -65,6 +66,10 @@ public final class SimulatedMachine {
 
 	public DiskModel model() {
 		return this.model;
+	}
+
+	public Set<String> files() {
+		return this.disk.list();
 	}
 
 	/**

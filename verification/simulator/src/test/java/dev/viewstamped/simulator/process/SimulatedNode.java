@@ -97,7 +97,8 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	}
 
 	/**
-	 * Start a process that finds its ID on its disk or in its group.
+	 * Start a process that finds its ID on its disk or in its group. With discovery, the
+	 * caller says when its application is ready.
 	 * @param discoverer finds the group, or {@code null} if its addresses are configured
 	 */
 	public void startWithoutId(ReplicaOptions options, @Nullable Discoverer discoverer) {
@@ -107,6 +108,9 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	private void start(ReplicaOptions options, int memberId, @Nullable Discoverer discoverer) {
 		this.node = new Node(options, memberId, memberId == Node.NO_MEMBER, discoverer,
 				new NodeStorage("group", memberId, this), this, this.clock, this.random);
+		if (discoverer == null) {
+			this.node.onReady();
+		}
 		this.loop.run(this.node::start);
 	}
 

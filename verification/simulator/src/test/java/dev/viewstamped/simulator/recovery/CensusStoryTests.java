@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 import dev.viewstamped.internal.protocol.message.EpochStarted;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.MemberKind;
-import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -151,7 +151,7 @@ class CensusStoryTests {
 			for (int from : List.of(A, B, D)) {
 				world.drop(from, C, Prepare.class, NewState.class);
 			}
-			world.machine(B).input(Replica::stopping);
+			world.machine(B).input((replica) -> replica.announce(Lifecycle.STOPPING));
 			world.until("C is between epochs", () -> world.machine(C).report().status() == Status.TRANSITIONING);
 			world.lose(A, B, D);
 			world.later(10);

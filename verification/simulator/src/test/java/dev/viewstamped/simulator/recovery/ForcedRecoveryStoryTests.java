@@ -282,6 +282,70 @@ class ForcedRecoveryStoryTests {
 		});
 	}
 
+	/**
+	 * C crashes before its successor is on disk, and is still the only one with the
+	 * state.
+	 */
+	@Test
+	void survivorKeepsItsDiskUntilTheSuccessorIsDurable() {
+		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
+			String token = world.commit(C);
+			world.later(1);
+			world.lose(A, B);
+			world.machine(C).hangDisk();
+			CompletableFuture<RecoveryOutcome> outcome = world.request(C, A, B);
+			while (!outcome.isDone()) {
+				world.later(0.0001);
+			}
+			world.machine(C).crash();
+			world.start(C);
+			world.later(1);
+			assertThat(world.machine(C).logged()).as("STORY").contains(token);
+		});
+	}
+
+	@Test
+	void consentingMemberReturnsWithoutItsOldState() {
+		tell(RecoveryOptions.of(5).withDisks(), (world) -> {
+			world.later(1);
+			world.wipe(A, B, C);
+			world.later(3);
+			assertRecovered(world.recover(D));
+			world.converge(A, B, C, D, E);
+		});
+	}
+
+	@Test
+	void repairedMemberOfThePredecessorJoinsTheSuccessor() {
+		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
+			world.machine(A).crash();
+			world.wipe(B);
+			assertRecovered(world.recover(C, A));
+			world.start(A);
+			world.until("A awaits a repair", () -> world.machine(A).repair());
+			world.converge(A, B, C);
+		});
+	}
+
+	/**
+	 * B restarts without state while a reconfiguration that names its previous
+	 * incarnation is in the log.
+	 */
+	@Test
+	void incarnationThatAnEpochDoesNotListStartsOver() {
+		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
+			world.addStandby(A);
+			world.later(1);
+			world.drop(-1, A, PrepareOk.class);
+			world.askToReconfigure(A, A, B, C, D);
+			world.later(0.1);
+			world.wipe(B);
+			world.until("B has recovered", () -> world.machine(B).report().status() != Status.RECOVERING);
+			world.heal();
+			world.converge(A, B, C, D);
+		});
+	}
+
 	@Test
 	void survivorHelpsNoMemberToRecoverDuringItsSurvey() {
 		tell(RecoveryOptions.of(2), (world) -> {
@@ -348,6 +412,16 @@ class ForcedRecoveryStoryTests {
 			world.start(A);
 			assertThat(world.converge(A, B, C)).contains(token);
 			assertThat(world.checker().recoveries()).singleElement().matches(Recovered::automatic);
+		});
+	}
+
+	@Test
+	void automaticAttemptsDoNotInterruptAnOperator() {
+		tell(RecoveryOptions.of(5).continuing(), (world) -> {
+			world.later(1);
+			world.lose(A, B, C);
+			world.later(10);
+			assertRecovered(world.recover(D, A, B, C));
 		});
 	}
 

@@ -20,6 +20,25 @@ class RecoveryMutationTests {
 					NaiveRule.replace("this.applier.appliedNumber() + 1, log.opNumber())",
 							"this.applier.appliedNumber() + 1, this.state.commitNumber())"),
 					"keepsEntriesThatAreNotKnownToBeCommitted", "S30-WHOLE-LOG"),
+			new Mutation("lets automatic attempts interrupt an operator",
+					NaiveRule.replace("proposal.automatic() && this.attempt != null", "false"),
+					"automaticAttemptsDoNotInterruptAnOperator", "STORY"),
+			// Each transition of a node with fixed addresses, and what it does to the
+			// disk
+			new Mutation("discards the survivor's disk",
+					NaiveRule.replace("RECOVERED (State.KEEP", "RECOVERED (State.DISCARD"),
+					"survivorKeepsItsDiskUntilTheSuccessorIsDurable", "STORY"),
+			new Mutation("keeps its disk in a repair",
+					NaiveRule.replace("REPAIRED (State.DISCARD", "REPAIRED (State.KEEP"),
+					"repairedMemberOfThePredecessorJoinsTheSuccessor", "L12-LIVENESS"),
+			new Mutation("returns with the predecessor's disk",
+					NaiveRule.replace("READMITTED (State.DISCARD", "READMITTED (State.KEEP")
+						.and("&& state.persistentState().isOfIncarnationIn(location, memberId)", ""),
+					"consentingMemberReturnsWithoutItsOldState", "L12-LIVENESS", "S30-", "NOT-STOPPED"),
+			new Mutation("enters an epoch with the disk of another incarnation",
+					NaiveRule.replace("RELOCATED (State.DISCARD", "RELOCATED (State.KEEP")
+						.and("&& state.persistentState().isOfIncarnationIn(location, memberId)", ""),
+					"incarnationThatAnEpochDoesNotListStartsOver", "L12-LIVENESS"),
 			new Mutation("skips no op-numbers",
 					NaiveRule.replace(
 							"this.last.opNumber() + RestorableState.skippedOps(nowNanos - this.timestampNanos)",

@@ -180,6 +180,10 @@ public final class RecordingStateMachine implements StateMachine {
 		this.applied.clear();
 		this.digest = new StateDigest();
 		this.countedBytes = 0;
+		byte[] recovery = snapshot.map(StateLayout.RECOVERY).get(new byte[0]);
+		if (recovery != null) {
+			this.countedBytes += StateSize.ENTRY_OVERHEAD_BYTES + recovery.length;
+		}
 		count(snapshot.map(SimulatedHandler.VALUES), Value::decode);
 		count(snapshot.map(SimulatedHandler.BALLAST), SimulatedHandler::text);
 		byte[] known = snapshot.map(SimulatedHandler.HISTORY).get(SimulatedHandler.DIGEST);

@@ -154,9 +154,10 @@ final class PendingRequest extends PendingOperation<Reply> {
 					refused + "the command has " + this.payload.length
 							+ " bytes, which is more than the replica accepts. The command was not applied",
 					CommandRejectedException.Reason.TOO_LARGE);
-			case UNKNOWN_COMMAND -> new CommandRejectedException(
-					refused + "the replica has no handler for the "
-							+ "command. The command was not applied. Add a handler to every replica",
+			case UNKNOWN_COMMAND -> new CommandRejectedException(refused
+					+ "the replica has no handler for the command, or for all of its properties. The command was not applied. "
+					+ "If it is new in this release, it can run only once an instance of that release has been ready, "
+					+ "so send it from a GroupInitializer instead of during startup. Otherwise, add a handler to every replica",
 					CommandRejectedException.Reason.UNKNOWN_COMMAND);
 		};
 	}

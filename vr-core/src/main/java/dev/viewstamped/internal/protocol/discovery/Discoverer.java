@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.discovery;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,13 +29,25 @@ public final class Discoverer {
 	/** How long the protocol gets to resolve a situation before discovery does. */
 	static final long PATIENCE_NANOS = 5_000_000_000L;
 
+	/** The interval between lookups at a process without state. */
+	public static final Duration SEARCH_INTERVAL = Duration.ofMillis(500);
+
+	/** The interval at a replica with state, which only watches for a second group. */
+	private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
+
+	private static final Duration MIN_PROBE_TIMEOUT = Duration.ofSeconds(2);
+
+	private static final int MAX_DOUBLINGS = 4;
+
 	private static final int MAX_CALLERS = 32;
+
+	private final DiscoveryOptions options;
 
 	private final FirstGroup firstGroup;
 
 	private final UUID processId;
 
-	private final Debounce<UUID> patience = new Debounce<>(PATIENCE_NANOS);
+	private final Debounce<Object> patience = new Debounce<>(PATIENCE_NANOS);
 
 	private final Set<String> callers = new TreeSet<>();
 
@@ -55,14 +68,29 @@ public final class Discoverer {
 
 	private boolean refuses;
 
+	/** Whether the replica runs only so that its damaged disk can be salvaged. */
+	private boolean damaged;
+
+	private boolean stopping;
+
 	/**
-	 * Create an instance.
-	 * @param members the maximum number of founders
-	 * @param minInstances how many instances must take part in forming a group
+	 * Whether a lookup has succeeded, or this process has had state. Until then, a group
+	 * that has probed it may be another installation's.
 	 */
-	public Discoverer(int members, int minInstances, UUID processId) {
+	private boolean knowsInstallation;
+
+	/** The addresses in the answer at which this group has had a replica. */
+	private final Set<String> used = new TreeSet<>();
+
+	private String installation = "";
+
+	/** How many rounds without a group have had a probe that timed out. */
+	private int slowRounds;
+
+	public Discoverer(DiscoveryOptions options, UUID processId) {
+		this.options = options;
 		this.processId = processId;
-		this.firstGroup = new FirstGroup(members, minInstances);
+		this.firstGroup = new FirstGroup(options);
 	}
 
 	/**
@@ -90,22 +118,83 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Record a probe by a replica with state. It is probed in return, so two groups find
-	 * each other even if only one is in the other's answer.
+	 * Record that the disk is damaged. The replica then keeps running until a group with
+	 * a quorum is found, so that an operator can recover from what is left.
 	 */
-	public synchronized void onProbedBy(String address) {
-		if (this.callers.size() < MAX_CALLERS) {
-			this.callers.add(address);
+	public synchronized void onDamagedDisk() {
+		this.damaged = true;
+	}
+
+	public synchronized void onStopping() {
+		this.stopping = true;
+	}
+
+	/**
+	 * Record the fully qualified name that has resolved. It is kept while the lookup
+	 * fails, and for good once this process has state.
+	 * @param name the name, or an empty string if it is not known
+	 */
+	public synchronized void onResolved(String name) {
+		if (!name.isEmpty() && (this.installation.isEmpty() || !this.hadState)) {
+			this.installation = name;
 		}
 	}
 
 	/**
-	 * Return this instance's answer to a probe.
+	 * Return the name of this installation, or an empty string if it is not known.
 	 */
-	public synchronized ProbeResult answer(String ownAddress, @Nullable ReplicaReport report) {
+	public synchronized String installation() {
+		return this.installation;
+	}
+
+	/**
+	 * Return the probe to send.
+	 */
+	public synchronized Probe probe(String ownAddress, @Nullable ReplicaReport report) {
+		return new Probe((summary(report) != null) ? ownAddress : "", this.installation);
+	}
+
+	/**
+	 * Return how long to wait for an answer once an address has accepted the connection.
+	 * It doubles while slow answers may be all that keeps this instance from a group.
+	 */
+	public synchronized Duration probeTimeout() {
+		return MIN_PROBE_TIMEOUT.multipliedBy(1L << this.slowRounds);
+	}
+
+	/**
+	 * Return the pause before the next round.
+	 */
+	public synchronized Duration interval(@Nullable ReplicaReport report) {
+		return (summary(report) != null && !this.stopping) ? WATCH_INTERVAL : SEARCH_INTERVAL;
+	}
+
+	/**
+	 * Return whether a round has found an instance that is starting and may take over.
+	 * Its port may not be open yet.
+	 */
+	public synchronized boolean findsStartingInstance(Round round) {
+		return round.answer()
+			.stream()
+			.anyMatch((address) -> round.results().get(address) instanceof ProbeResult.NoGroup
+					|| (round.results().get(address) instanceof ProbeResult.Unknown && !this.used.contains(address)));
+	}
+
+	/**
+	 * Return this instance's answer to a probe. A caller with state is probed in return,
+	 * so two groups find each other even if only one is in the other's answer.
+	 */
+	public synchronized ProbeResult answer(Probe probe, String ownAddress, @Nullable ReplicaReport report) {
+		if (Probe.differ(this.installation, probe.installation())) {
+			return new ProbeResult.OtherInstallation(this.installation);
+		}
+		if (!probe.caller().isEmpty() && this.callers.size() < MAX_CALLERS) {
+			this.callers.add(probe.caller());
+		}
 		GroupSummary group = summary(report);
-		return (group != null) ? new ProbeResult.InGroup(ownAddress, group) : new ProbeResult.NoGroup(ownAddress,
-				this.processId, report != null, this.moved != null, this.refuses, this.firstGroup.plan());
+		return (group != null) ? new ProbeResult.InGroup(ownAddress, group)
+				: new ProbeResult.NoGroup(ownAddress, this.processId, report != null, this.moved != null, this.refuses,
+						this.firstGroup.plan(), this.options.autopilot().location());
 	}
 
 	/**
@@ -117,9 +206,14 @@ public final class Discoverer {
 		targets.addAll(this.callers);
 		targets.addAll(this.named);
 		this.callers.clear();
+		if (this.attempt instanceof Decision.Form form && summary(report) == null) {
+			form.founders().members().forEach((founder) -> targets.add(founder.address()));
+		}
 		GroupSummary own = summary(report);
 		if (own != null) {
 			this.formerPeers = own.addresses();
+			this.used.addAll(this.formerPeers);
+			this.used.retainAll(answer);
 		}
 		if (own != null && own.hasQuorum()) {
 			this.formerPeers.forEach(targets::remove);
@@ -132,18 +226,31 @@ public final class Discoverer {
 
 	/**
 	 * Finish a round.
-	 * @param mayBootstrap whether the settings and any external record allow a new group
+	 * @param mayBootstrap whether the settings and any external record allow a new group,
+	 * if the round has found none
 	 * @return the decision, or {@code null} to carry on
 	 */
 	public synchronized @Nullable Decision decide(Round round, @Nullable ReplicaReport report, boolean mayBootstrap,
 			long nowNanos) {
 		this.named = round.groups().values().stream().flatMap((group) -> group.addresses().stream()).toList();
-		this.refuses = this.hadState || !mayBootstrap;
+		this.knowsInstallation |= this.hadState || round.lookupProblem() == null;
+		boolean running = round.groups().values().stream().anyMatch((group) -> !group.stopped());
+		this.refuses = this.hadState || (!mayBootstrap && !running);
+		boolean slow = round.results()
+			.values()
+			.stream()
+			.anyMatch((it) -> it instanceof ProbeResult.Unknown unknown && unknown.slow());
+		this.slowRounds = (running || summary(report) != null) ? 0
+				: Math.min(this.slowRounds + (slow ? 1 : 0), MAX_DOUBLINGS);
+		if (!round.groups().isEmpty()) {
+			this.firstGroup.onGroup();
+		}
 		GroupSummary own = summary(report);
 		Decision decision = (report != null && own != null) ? withState(round, own, report.memberId(), nowNanos)
 				: withoutState(round, report, nowNanos);
 		if (decision != null) {
 			this.attempt = (decision instanceof Decision.Wait) ? null : decision;
+			this.damaged &= decision instanceof Decision.Wait;
 			this.patience.reset();
 		}
 		return decision;
@@ -152,7 +259,9 @@ public final class Discoverer {
 	private @Nullable Decision withState(Round round, GroupSummary local, int memberId, long nowNanos) {
 		onState();
 		this.moved = null;
-		this.firstGroup.reset();
+		this.damaged = false;
+		this.attempt = null;
+		this.firstGroup.onGroup();
 		if (local.stopped()) {
 			return null;
 		}
@@ -180,9 +289,15 @@ public final class Discoverer {
 		GroupSummary found = round.groups()
 			.values()
 			.stream()
-			.filter((group) -> !group.stopped())
+			.filter((group) -> !group.stopped() && this.knowsInstallation)
 			.reduce((one, other) -> (one.yieldsTo(other) != null) ? other : one)
 			.orElse(null);
+		if (report != null && this.damaged && (found == null || !found.hasQuorum())) {
+			return null;
+		}
+		if (report != null && found == null && this.attempt instanceof Decision.Form form) {
+			return asFounder(round, form, report, nowNanos);
+		}
 		Decision wanted = wanted(round, found, nowNanos);
 		if (report == null && this.attempt == null) {
 			return wanted;
@@ -198,15 +313,49 @@ public final class Discoverer {
 		return this.patience.hasLasted(Header.NO_GROUP, nowNanos) ? wanted : null;
 	}
 
+	/**
+	 * A founder gives up only on evidence that another one has, never on silence. Once it
+	 * has consented, the coordinator may form the group at any moment, so only that one
+	 * counts.
+	 */
+	private @Nullable Decision asFounder(Round round, Decision.Form form, ReplicaReport report, long nowNanos) {
+		boolean consented = form.memberId() > 0 && report.condition() instanceof Condition.Recovering it
+				&& it.phase() == Condition.Recovering.Phase.FORMING;
+		List<String> gone = form.founders()
+			.members()
+			.stream()
+			.limit(consented ? 1 : Long.MAX_VALUE)
+			.map(Member::address)
+			.filter((address) -> !address.equals(round.ownAddress()) && hasGivenUp(round, address))
+			.toList();
+		if (gone.isEmpty()) {
+			this.patience.reset();
+			return null;
+		}
+		if (!this.patience.hasLasted(consented, nowNanos)) {
+			return null;
+		}
+		this.firstGroup.reset();
+		return new Decision.Wait(new Discovering(false, Reason.UNSETTLED, gone));
+	}
+
+	private boolean hasGivenUp(Round round, String founder) {
+		ProbeResult result = round.results().getOrDefault(founder, new ProbeResult.Unknown("not asked yet"));
+		if (result instanceof ProbeResult.Unknown it) {
+			return !it.slow() && round.lookupProblem() == null && !round.answer().contains(founder);
+		}
+		return !(result instanceof ProbeResult.NoGroup it && it.plan() != null
+				&& it.plan().equals(this.firstGroup.plan()));
+	}
+
 	private Decision wanted(Round round, @Nullable GroupSummary found, long nowNanos) {
 		StoredMember stored = this.moved;
 		if (stored != null && (found == null || !found.hasQuorum() || !stored.isContinuedBy(found))) {
 			return new Decision.Wait(new Discovering(false, Reason.MOVED, List.of(stored.address())));
 		}
 		if (found == null || round.ownAddress().isEmpty()) {
-			return this.firstGroup.decide(round, this.refuses, nowNanos);
+			return this.firstGroup.decide(round, this.refuses, this.installation, nowNanos);
 		}
-		this.firstGroup.reset();
 		return join(round, found);
 	}
 

@@ -62,10 +62,12 @@ public record GroupSummary(UUID id, List<UUID> predecessors, long epoch, boolean
 		if (other.predecessors.contains(this.id)) {
 			return Condition.Yielded.Reason.PREDECESSOR;
 		}
-		if (this.hasQuorum != other.hasQuorum) {
+		boolean younger = GroupAge.OLDEST_FIRST.compare(this.id, other.id) > 0;
+		// The quorum of a provisional group is no reason to give up an older state
+		if (this.hasQuorum != other.hasQuorum && !GroupAge.isProvisional(younger ? this.id : other.id)) {
 			return this.hasQuorum ? null : Condition.Yielded.Reason.NO_QUORUM;
 		}
-		return (GroupAge.OLDEST_FIRST.compare(this.id, other.id) > 0) ? Condition.Yielded.Reason.YOUNGER : null;
+		return younger ? Condition.Yielded.Reason.YOUNGER : null;
 	}
 
 	/**

@@ -30,15 +30,25 @@ public sealed interface ProbeResult {
 	 * @param refuses whether it refuses to form a new group
 	 * @param plan a digest of the addresses that it has seen for some seconds and of the
 	 * founders among them, or {@code null} if it is not ready to form a group
+	 * @param location its failure domains, or an empty string
 	 */
 	record NoGroup(String address, UUID processId, boolean hasMemberId, boolean moved, boolean refuses,
-			@Nullable UUID plan) implements ProbeResult {
+			@Nullable UUID plan, String location) implements ProbeResult {
 	}
 
 	/**
-	 * An answer from a release without this library, which neither counts nor blocks.
+	 * An authenticated answer from another installation of the application.
+	 *
+	 * @param name the fully qualified name under which it finds its instances
 	 */
-	record OlderRelease() implements ProbeResult {
+	record OtherInstallation(String name) implements ProbeResult {
+	}
+
+	/**
+	 * An HTTP response below 500 without this library's mark. It comes from a release
+	 * without the library, but equally from a proxy or from another path.
+	 */
+	record Unmarked(int status) implements ProbeResult {
 	}
 
 	/**
@@ -46,8 +56,14 @@ public sealed interface ProbeResult {
 	 * one.
 	 *
 	 * @param problem a description for operators
+	 * @param slow whether the address accepted the connection, but did not answer in time
 	 */
-	record Unknown(String problem) implements ProbeResult {
+	record Unknown(String problem, boolean slow) implements ProbeResult {
+
+		public Unknown(String problem) {
+			this(problem, false);
+		}
+
 	}
 
 }

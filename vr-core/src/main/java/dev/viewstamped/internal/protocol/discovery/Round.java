@@ -50,7 +50,9 @@ public record Round(List<String> answer, @Nullable String lookupProblem, String 
 		return this.results.values()
 			.stream()
 			.filter(ProbeResult.InGroup.class::isInstance)
-			.map(ProbeResult.InGroup.class::cast);
+			.map(ProbeResult.InGroup.class::cast)
+			// This instance may have left its group since it answered itself
+			.filter((it) -> !it.address().equals(this.ownAddress));
 	}
 
 }

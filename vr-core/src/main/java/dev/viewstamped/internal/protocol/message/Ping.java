@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.message;
 
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 
 /**
@@ -10,7 +11,8 @@ import dev.viewstamped.internal.protocol.model.Obstacle;
  *
  * @param header the sender
  * @param normal whether the sender's status is normal
- * @param stopping whether the sender's application is about to stop
+ * @param lifecycle the stage of the sender's application
+ * @param location the sender's failure domains, or an empty string
  * @param obstacle why the sender does not acknowledge entries
  * @param build the software that the sender runs
  * @param stateQuotaBytes the maximum state size that the sender can hold, or
@@ -18,7 +20,7 @@ import dev.viewstamped.internal.protocol.model.Obstacle;
  * @param sentAtNanos the sender's monotonic clock, which the response echoes
  * @param holdings the sender's kind, and the committed entries that it can supply
  */
-public record Ping(Header header, boolean normal, boolean stopping, Obstacle obstacle, Build build,
+public record Ping(Header header, boolean normal, Lifecycle lifecycle, String location, Obstacle obstacle, Build build,
 		long stateQuotaBytes, long sentAtNanos, Holdings holdings) implements PeerMessage {
 
 	@Override

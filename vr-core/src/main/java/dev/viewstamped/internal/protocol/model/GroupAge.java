@@ -6,7 +6,7 @@ import java.util.UUID;
 /**
  * The time at which a group that uses discovery was formed, kept in the last 44 bits of
  * its ID. Every replica that knows the ID therefore agrees on which of two groups is
- * older.
+ * older. The bit before them marks a provisional group.
  */
 public final class GroupAge {
 
@@ -16,7 +16,9 @@ public final class GroupAge {
 	public static final Comparator<UUID> OLDEST_FIRST = Comparator.comparingLong(GroupAge::formedMillis)
 		.thenComparing(Comparator.naturalOrder());
 
-	private static final long MASK = (1L << 44) - 1;
+	private static final long PROVISIONAL = 1L << 44;
+
+	private static final long MASK = PROVISIONAL - 1;
 
 	private GroupAge() {
 	}
@@ -26,11 +28,23 @@ public final class GroupAge {
 	 */
 	public static UUID stamp(UUID random, long formedMillis) {
 		return new UUID(random.getMostSignificantBits(),
-				(random.getLeastSignificantBits() & ~MASK) | (formedMillis & MASK));
+				(random.getLeastSignificantBits() & ~(MASK | PROVISIONAL)) | (formedMillis & MASK));
 	}
 
 	public static long formedMillis(UUID groupId) {
 		return groupId.getLeastSignificantBits() & MASK;
+	}
+
+	/**
+	 * Mark a group as one that fewer instances have formed than should vote, because they
+	 * found no others.
+	 */
+	public static UUID markProvisional(UUID groupId) {
+		return new UUID(groupId.getMostSignificantBits(), groupId.getLeastSignificantBits() | PROVISIONAL);
+	}
+
+	public static boolean isProvisional(UUID groupId) {
+		return (groupId.getLeastSignificantBits() & PROVISIONAL) != 0;
 	}
 
 }

@@ -40,6 +40,17 @@ public record MembershipDecision(Reason reason, @Nullable Member subject, List<M
 		/** The subject changes places with a standby that runs a newer release. */
 		NEWER_RELEASE,
 
+		/**
+		 * The subject has never been ready, and changes places with a standby that has.
+		 */
+		NOT_READY,
+
+		/**
+		 * The subject changes places with a standby that is further from the other
+		 * members.
+		 */
+		SPREAD,
+
 		/** The subject is a silent member, and leaves the group. */
 		SILENT_MEMBER,
 
@@ -53,7 +64,7 @@ public record MembershipDecision(Reason reason, @Nullable Member subject, List<M
 		 * Return whether the subject is a member that stays as a standby.
 		 */
 		public boolean demotes() {
-			return this == TOO_MANY || this == STOPPING || this == NEWER_RELEASE;
+			return this == TOO_MANY || this == STOPPING || this == NEWER_RELEASE || this == NOT_READY || this == SPREAD;
 		}
 
 		/**

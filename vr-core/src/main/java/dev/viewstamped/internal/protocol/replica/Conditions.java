@@ -125,7 +125,8 @@ final class Conditions {
 	}
 
 	private Condition withoutQuorum(int missing) {
-		List<Integer> blank = this.protocols.failureDetector.blank();
+		List<Integer> blank = new ArrayList<>(this.protocols.failureDetector.blank());
+		blank.removeIf(this.protocols.bootstrap::isStillForming);
 		// The other members can recover from the primary's log for as long as its view
 		// lasts
 		boolean hasPrimary = this.state.isNormal() && !blank.contains(this.state.primary());
@@ -146,6 +147,9 @@ final class Conditions {
 	private Condition recovering() {
 		if (this.protocols.stateTransfer.isActive()) {
 			return progress(Code.RECOVERING);
+		}
+		if (this.protocols.bootstrap.isBound()) {
+			return new Condition.Recovering(Phase.FORMING);
 		}
 		Condition lost = stateLost();
 		if (lost != null) {

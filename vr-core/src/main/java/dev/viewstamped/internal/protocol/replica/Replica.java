@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
@@ -164,12 +165,14 @@ public final class Replica {
 	 * Handle a hint that the connection to a member was lost and no process listens at
 	 * its address any more. The hint speeds up failover: if the member is the primary,
 	 * this replica votes for a view change without waiting for the timeout, unless it
-	 * receives another message from the primary.
+	 * receives another message from the primary. A group that manages its own members
+	 * replaces it sooner.
 	 */
 	public void onPeerGone(int memberId) {
 		if (this.state.status() != Status.STOPPED) {
 			this.state.readClock();
 			this.protocols.viewChange.onGone(memberId);
+			this.protocols.failureDetector.recordRefusal(memberId);
 		}
 	}
 
@@ -230,6 +233,7 @@ public final class Replica {
 		this.protocols.upgrade.tick();
 		this.protocols.operators.proceed();
 		this.protocols.succession.tick(this.protocols.reconfiguration.warmUp() == null);
+		this.protocols.ineligiblePrimary.proceed();
 		this.protocols.standbyLifecycle.tick();
 		this.protocols.fence.tick();
 		this.protocols.forcedRecovery.tick();
@@ -421,14 +425,19 @@ public final class Replica {
 	}
 
 	/**
-	 * Announce that the application will stop as soon as the group can do without this
-	 * replica. This keeps members that stop at the same time from waiting for each other.
-	 * A group that manages its own members also takes the vote from this replica.
+	 * Tell the other replicas which stage the application has reached. Without this call,
+	 * it is {@link Lifecycle#ELIGIBLE}. Members that stop at the same time do not wait
+	 * for each other, and a group that manages its own members takes the vote from one
+	 * that stops.
 	 */
-	public void stopping() {
+	public void announce(Lifecycle lifecycle) {
 		this.state.readClock();
-		this.protocols.leaving.stopping();
-		this.protocols.failureDetector.stopping();
+		this.protocols.leaving.on(lifecycle);
+		this.protocols.failureDetector.announce(lifecycle);
+		if (this.state.status() != Status.STOPPED) {
+			// The ping must precede the commands that the application sends from now on
+			this.protocols.failureDetector.tick();
+		}
 	}
 
 	/**

@@ -43,6 +43,7 @@ import dev.viewstamped.internal.protocol.replica.successor.ForcedRecovery;
 import dev.viewstamped.internal.protocol.replica.successor.SuccessorVoter;
 import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 import dev.viewstamped.internal.protocol.replica.transfer.TransferSources;
+import dev.viewstamped.internal.protocol.replica.view.IneligiblePrimary;
 import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
 import dev.viewstamped.internal.protocol.replica.view.UpgradeSuccession;
 import dev.viewstamped.internal.protocol.replica.view.ViewChange;
@@ -86,6 +87,8 @@ final class SubProtocols implements Transitions.Listener {
 	final ViewChange viewChange;
 
 	final UpgradeSuccession succession;
+
+	final IneligiblePrimary ineligiblePrimary;
 
 	final Epochs epochs;
 
@@ -150,6 +153,7 @@ final class SubProtocols implements Transitions.Listener {
 		LeadershipTransfer leadershipTransfer = new LeadershipTransfer(state, this.failureDetector, this.releases,
 				this.normalCase, this.sequencer, this.viewChange);
 		this.succession = new UpgradeSuccession(state, this.releases, leadershipTransfer);
+		this.ineligiblePrimary = new IneligiblePrimary(state, this.failureDetector, leadershipTransfer);
 		this.requests = new ClientRequests(state, this.routes, this.applier, this.normalCase, this.sequencer,
 				leadershipTransfer::isInProgress, this.checkpoints, this.releases);
 		this.clientReads = new ClientReads(state, this.applier, this.routes, this.requests, this.reads, this.releases,
@@ -243,6 +247,7 @@ final class SubProtocols implements Transitions.Listener {
 		// Announce the view last, so that STARTVIEW includes such an entry
 		this.viewChange.becameNormal();
 		if (!this.viewChange.passOwnView()) {
+			this.ineligiblePrimary.proceed();
 			this.routes.announcePrimary();
 		}
 	}

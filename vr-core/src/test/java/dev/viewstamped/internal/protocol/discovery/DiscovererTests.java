@@ -9,6 +9,7 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
@@ -27,6 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DiscovererTests {
 
+	private static final Probe PROBE = new Probe("", "");
+
 	private static final UUID OLD = GroupAge.stamp(new UUID(9, -1), 1000);
 
 	private static final UUID YOUNG = GroupAge.stamp(new UUID(1, 0), 2000);
@@ -41,37 +44,41 @@ class DiscovererTests {
 
 	private @Nullable ReplicaReport report;
 
+	private boolean firstRollout;
+
 	private long nowNanos;
 
 	@Test
 	void lowestAddressesFormTheGroupAfterSomeSeconds() {
 		start("d", "c", "b", "a");
 		run(3);
-		assertWaits("a", true, Reason.UNSETTLED, "a", "b", "c", "d");
+		assertWaits("a", false, Reason.UNSETTLED, "a", "b", "c", "d");
 		run(2);
 		assertThat(this.decisions.get("b")).isEqualTo(new Decision.Form(
 				new Configuration(0, List.of(new Member(0, "a"), new Member(1, "b"), new Member(2, "c"))), 1));
-		assertWaits("d", true, Reason.OTHERS_FORM, "a", "b", "c");
+		assertWaits("d", false, Reason.OTHERS_FORM, "a", "b", "c");
 	}
 
 	@Test
 	void founderOfAnEarlierPlanBlocksUntilItHasGivenUp() {
 		start("a", "b", "c");
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, null));
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, null, ""));
 		run(5);
-		UUID plan = ((ProbeResult.NoGroup) Objects.requireNonNull(this.instances.get("a")).answer("a", null)).plan();
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, plan));
+		UUID plan = ((ProbeResult.NoGroup) Objects.requireNonNull(this.instances.get("a")).answer(PROBE, "a", null))
+			.plan();
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, plan, ""));
 		run(1);
-		assertWaits("a", true, Reason.UNSETTLED, "d");
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, false, false, false, plan));
+		assertWaits("a", false, Reason.UNSETTLED, "d");
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, false, false, false, plan, ""));
 		run(1);
 		assertThat(this.decisions.get("a")).isInstanceOf(Decision.Form.class);
 	}
 
 	@Test
-	void olderReleaseNeitherCountsNorBlocks() {
+	void olderReleaseNeitherCountsNorBlocksInAFirstRollout() {
+		this.firstRollout = true;
 		start("a", "b");
-		this.others.put("x", new ProbeResult.OlderRelease());
+		this.others.put("x", new ProbeResult.Unmarked(404));
 		run(10);
 		assertThat(this.decisions.get("a"))
 			.isEqualTo(new Decision.Wait(new Discovering(true, Reason.TOO_FEW, List.of("a", "b"), 3)));
@@ -89,11 +96,19 @@ class DiscovererTests {
 	}
 
 	@Test
+	void unmarkedAnswerBlocksAndMayHideGroup() {
+		start("a", "b", "c");
+		this.others.put("x", new ProbeResult.Unmarked(403));
+		run(10);
+		assertWaits("a", false, Reason.UNMARKED, "x (HTTP status 403)");
+	}
+
+	@Test
 	void participantWithAnotherAnswerBlocks() {
 		start("a", "b", "c", "d");
 		this.ownAnswers.put("c", List.of("a", "b", "c"));
 		run(10);
-		assertWaits("a", true, Reason.UNSETTLED, "c");
+		assertWaits("a", false, Reason.UNSETTLED, "c");
 	}
 
 	@Test
@@ -177,12 +192,17 @@ class DiscovererTests {
 
 	@Test
 	void healthyGroupProbesOnlyOtherAddresses() {
-		assertThat(new Discoverer(3, 3, new UUID(0, 1)).targets(List.of("a", "b", "x"), member(OLD, 2)))
-			.containsExactly("x");
+		assertThat(discoverer().targets(List.of("a", "b", "x"), member(OLD, 2))).containsExactly("x");
+	}
+
+	private Discoverer discoverer() {
+		return new Discoverer(
+				new DiscoveryOptions(new AutopilotOptions(3, 0, 0, "", false, null), 3, this.firstRollout),
+				new UUID(0, 1));
 	}
 
 	private void start(String... addresses) {
-		List.of(addresses).forEach((address) -> this.instances.put(address, new Discoverer(3, 3, new UUID(0, 1))));
+		List.of(addresses).forEach((address) -> this.instances.put(address, discoverer()));
 	}
 
 	private void answer(String address, GroupSummary group) {
@@ -193,7 +213,7 @@ class DiscovererTests {
 		for (int i = 0; i < seconds; i++) {
 			this.nowNanos += 1_000_000_000L;
 			Map<String, ProbeResult> results = new TreeMap<>(this.others);
-			this.instances.forEach((address, it) -> results.put(address, it.answer(address, this.report)));
+			this.instances.forEach((address, it) -> results.put(address, it.answer(PROBE, address, this.report)));
 			this.instances.forEach((address, it) -> {
 				List<String> answer = this.ownAnswers.getOrDefault(address, List.copyOf(results.keySet()));
 				Decision decision = it.decide(new Round(answer, null, address, results), this.report, true,

@@ -186,7 +186,9 @@ final class NodeDescription {
 
 	private static JsonObject autopilot(AutopilotReport autopilot) {
 		return new JsonObject().with("members", autopilot.options().members())
-			.with("replaceAfterMillis", TimeUnit.NANOSECONDS.toMillis(autopilot.options().replaceAfterNanos()));
+			.with("replaceAfterMillis", TimeUnit.NANOSECONDS.toMillis(autopilot.options().replaceAfterNanos()))
+			.with("location", autopilot.options().location().isEmpty() ? null : autopilot.options().location())
+			.with("domainOfMajority", autopilot.domainOfMajority());
 	}
 
 	private static JsonObject build(Build build) {

@@ -17,6 +17,7 @@ import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.TimeWarnings;
+import dev.viewstamped.internal.status.VoterWarnings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
@@ -140,12 +141,15 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		}
 		if (replica.membership().autopilot() != null) {
 			builder.withDetail("voting", replica.configuration().contains(replica.memberId()));
-			if (replica.configuration().size() <= 2) {
-				builder.withDetail("membersWarning", (replica.configuration().size() == 2)
-						? "The group has two voters and tolerates no crash. A crash stops it, but a recovery at the "
-								+ "other voter loses nothing. Run at least three instances"
-						: "The group has one voter and tolerates no crash. Run at least three instances");
-			}
+		}
+		warn(builder, "membersWarning", VoterWarnings.size(replica));
+		warn(builder, "locationWarning", VoterWarnings.location(replica));
+		warn(builder, "recoveryWarning", VoterWarnings.recovery(replica));
+	}
+
+	private static void warn(Health.Builder builder, String detail, @Nullable String message) {
+		if (message != null) {
+			builder.withDetail(detail, message);
 		}
 	}
 

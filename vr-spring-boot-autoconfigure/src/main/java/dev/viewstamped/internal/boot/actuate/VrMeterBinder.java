@@ -5,6 +5,7 @@ import java.util.function.ToDoubleFunction;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateArea;
@@ -81,6 +82,10 @@ public class VrMeterBinder implements MeterBinder {
 				(replica) -> replica.membership().standbys().size());
 		gauge(meters, "vr.members.absent", "Members that have not returned since a forced recovery",
 				(replica) -> replica.membership().recovery().lineage().absent().size());
+		gauge(meters, "vr.members.missing", "Members that a group with discovery lacks for vr.discovery.members",
+				(replica) -> inGroup(replica, missingMembers(replica)));
+		gauge(meters, "vr.recoveries", "Recoveries after a lost majority that have led to this group, up to 15",
+				(replica) -> inGroup(replica, replica.membership().recovery().lineage().predecessors().size()));
 		gauge(meters, "vr.quorum.needed", "Members required for a view change",
 				(replica) -> replica.quorum().viewChange());
 		gauge(meters, "vr.quorum.replication", "Members required for a commit",
@@ -92,6 +97,11 @@ public class VrMeterBinder implements MeterBinder {
 				.gauge("vr.reconfiguration.phase", "Whether the latest reconfiguration is in this phase", this.node,
 						(node) -> replica(node, (it) -> (it.membership().change().phase() == phase) ? 1 : 0));
 		}
+	}
+
+	private static int missingMembers(ReplicaReport replica) {
+		AutopilotReport autopilot = replica.membership().autopilot();
+		return (autopilot != null) ? Math.max(0, autopilot.options().members() - replica.configuration().size()) : 0;
 	}
 
 	private void bindWitnesses(Meters meters, MemberKind kind) {

@@ -112,18 +112,23 @@ final class DiscoverySource {
 		String address = this.properties.address();
 		return new DiscoverySettings(this::lookUp,
 				(address != null) ? MemberEntry.parse("vr.address", address, false).hostAndPort() : null, this::isOwn,
-				Objects.requireNonNullElse(discovery.minInstances(), discovery.members()), List.of());
+				Objects.requireNonNullElse(discovery.minInstances(), discovery.members()),
+				this.properties.bootstrap() == VrProperties.Bootstrap.FIRST_ROLLOUT,
+				this.properties.onStateLoss() == VrProperties.OnStateLoss.CONTINUE, List.of());
 	}
 
-	private List<String> lookUp() throws IOException {
+	private DnsLookup.Answer lookUp() throws IOException {
 		if (this.bean != null) {
-			return this.bean.getAddresses()
-				.stream()
-				.map((address) -> MemberEntry.parse("VrDiscovery", address, false).hostAndPort())
-				.toList();
+			return new DnsLookup.Answer("",
+					this.bean.getAddresses()
+						.stream()
+						.map((address) -> MemberEntry.parse("VrDiscovery", address, false).hostAndPort())
+						.toList());
 		}
 		MemberEntry name = Objects.requireNonNull(this.dns);
-		return new DnsLookup().resolve(name.host()).stream().map((host) -> host + ":" + name.port()).toList();
+		DnsLookup.Answer answer = new DnsLookup().resolve(name.host());
+		return new DnsLookup.Answer(answer.name(),
+				answer.addresses().stream().map((host) -> host + ":" + name.port()).toList());
 	}
 
 	/**

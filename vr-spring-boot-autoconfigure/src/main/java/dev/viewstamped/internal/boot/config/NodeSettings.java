@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -212,10 +213,16 @@ class NodeSettings {
 	 */
 	ReplicaOptions discoveringReplica(UUID processId) {
 		VrProperties.Discovery discovery = this.properties.discovery();
-		return replica(List.of(new Member(0, "")), 0, processId, this.properties.bootstrap() == Bootstrap.AUTO)
+		boolean inMemory = this.properties.storage().mode() == VrProperties.StorageMode.MEMORY;
+		return replica(List.of(new Member(0, "")), 0, processId, this.properties.bootstrap() != Bootstrap.NEVER)
 			.withBackup(backup())
 			.withAutopilot(new AutopilotOptions(discovery.members(), discovery.replaceAfter().toNanos(),
-					this.properties.drain().timeout().toNanos()));
+					this.properties.drain().timeout().toNanos(),
+					Objects.requireNonNullElse(discovery.location(), "").strip(),
+					inMemory && discovery.minInstances() == null, null))
+			.withContinuationOnStateLoss((this.properties.onStateLoss() != null)
+					? this.properties.onStateLoss() == VrProperties.OnStateLoss.CONTINUE
+					: inMemory && this.properties.bootstrap() != Bootstrap.NEVER);
 	}
 
 	/**
@@ -245,7 +252,7 @@ class NodeSettings {
 		for (MemberEntry entry : entries) {
 			members.add(new Member(members.size(), entry.hostAndPort()));
 		}
-		return replica(members, memberId, processId, this.properties.bootstrap() == Bootstrap.AUTO)
+		return replica(members, memberId, processId, this.properties.bootstrap() != Bootstrap.NEVER)
 			.withBackup(backup());
 	}
 

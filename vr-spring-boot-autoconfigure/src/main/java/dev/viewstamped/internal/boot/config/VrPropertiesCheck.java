@@ -1,9 +1,11 @@
 package dev.viewstamped.internal.boot.config;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.autoconfigure.VrProperties;
@@ -12,6 +14,7 @@ import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.autoconfigure.VrProperties.Timing;
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.autoconfigure.VrProperties.Upgrade;
+import dev.viewstamped.internal.protocol.model.Placement;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.support.StartupException;
@@ -129,6 +132,14 @@ public final class VrPropertiesCheck {
 		}
 		if (discovery.minInstances() != null) {
 			checkRange("vr.discovery.min-instances", discovery.minInstances(), 1, Integer.MAX_VALUE, NUMBER_ACTION);
+		}
+		String location = Objects.requireNonNullElse(discovery.location(), "").strip();
+		if (location.getBytes(StandardCharsets.UTF_8).length > Placement.MAX_LOCATION_BYTES
+				|| location.split("/").length > Placement.MAX_DEPTH || location.contains("$(")) {
+			throw StartupException.ofProperty("vr.discovery.location", location,
+					"it has more than %s parts or %s bytes, or a variable that was not replaced"
+						.formatted(Placement.MAX_DEPTH, Placement.MAX_LOCATION_BYTES),
+					"Name the failure domains from the widest to the narrowest, for example 'zone-a/node-1'.");
 		}
 		checkRange("vr.discovery.replace-after", discovery.replaceAfter(), MIN_DURATION, MAX_DURATION, DURATION_ACTION);
 	}

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.GroupInitializer;
 import dev.viewstamped.GroupReadyEvent;
 import dev.viewstamped.internal.group.GroupExtension;
@@ -20,6 +21,7 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Runs the {@link GroupInitializer} beans and then publishes the {@link GroupReadyEvent},
@@ -98,7 +100,10 @@ public final class GroupReadyPublisher implements GroupExtension {
 	}
 
 	private void runUntilSuccess(String name, GroupInitializer initializer) throws InterruptedException {
-		for (long pause = FIRST_PAUSE_MILLIS;; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
+		EligibilityReporter eligibility = this.group.extension(EligibilityReporter.class).orElseThrow();
+		long pause = FIRST_PAUSE_MILLIS;
+		while (true) {
+			boolean eligible = eligibility.isEligible();
 			try {
 				initializer.initialize();
 				return;
@@ -108,13 +113,26 @@ public final class GroupReadyPublisher implements GroupExtension {
 				if (this.stopped) {
 					throw new InterruptedException();
 				}
+				if (!eligible && isUnknownCommand(ex)) {
+					logger.info(
+							"The GroupInitializer '%s' needs a primary of this release, and is called again once the application is ready"
+								.formatted(name));
+					eligibility.await();
+					continue;
+				}
 				logger.error(
 						"The GroupInitializer '%s' failed, so this instance is not ready. It is called again in %s ms"
 							.formatted(name, pause),
 						ex);
 			}
 			Thread.sleep(pause);
+			pause = Math.min(2 * pause, MAX_PAUSE_MILLIS);
 		}
+	}
+
+	private static boolean isUnknownCommand(Throwable failure) {
+		return NestedExceptionUtils.getMostSpecificCause(failure) instanceof CommandRejectedException rejected
+				&& rejected.getReason() == CommandRejectedException.Reason.UNKNOWN_COMMAND;
 	}
 
 	/**

@@ -6,10 +6,12 @@ import java.util.List;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
@@ -38,7 +40,7 @@ public final class FailureDetector {
 
 	private final ReplicaState state;
 
-	private boolean selfStopping;
+	private Lifecycle ownLifecycle = Lifecycle.ELIGIBLE;
 
 	/** When this replica last sent a ping to the standbys. */
 	private long lastStandbyPingNanos = NEVER;
@@ -64,6 +66,7 @@ public final class FailureDetector {
 		peer.lastContactNanos = this.state.nowNanos();
 		peer.aliveNanos = this.state.nowNanos();
 		peer.blankNanos = NEVER;
+		peer.refusing = false;
 	}
 
 	public void recordBlank(int memberId) {
@@ -72,7 +75,8 @@ public final class FailureDetector {
 		peer.blankNanos = this.state.nowNanos();
 		peer.lastContactNanos = NEVER;
 		peer.pingNanos = NEVER;
-		peer.stopping = false;
+		peer.lifecycle = Lifecycle.STARTING;
+		peer.refusing = false;
 		peer.obstacle = Obstacle.NONE;
 	}
 
@@ -82,6 +86,7 @@ public final class FailureDetector {
 	 */
 	public void recordAlive(int memberId) {
 		peer(memberId).aliveNanos = this.state.nowNanos();
+		peer(memberId).refusing = false;
 	}
 
 	/**
@@ -96,20 +101,60 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Record that this replica's application is about to stop, and notify the others at
-	 * the next tick.
+	 * Record the stage of this replica's application, and notify the others at the next
+	 * tick.
 	 */
-	public void stopping() {
-		this.selfStopping = true;
+	public void announce(Lifecycle lifecycle) {
+		this.ownLifecycle = lifecycle;
 		this.lastStandbyPingNanos = NEVER;
 		this.lastPingNanos = NEVER;
+	}
+
+	/**
+	 * Return the stage of any replica's application, as it has last reported it.
+	 */
+	public Lifecycle lifecycle(int memberId) {
+		return (memberId == this.state.self()) ? this.ownLifecycle : peer(memberId).lifecycle;
+	}
+
+	public boolean isEligible(int memberId) {
+		return lifecycle(memberId) == Lifecycle.ELIGIBLE;
+	}
+
+	/**
+	 * Return the failure domains of any replica, as it has last reported them.
+	 */
+	public String location(int memberId) {
+		if (memberId != this.state.self()) {
+			return peer(memberId).location;
+		}
+		AutopilotOptions autopilot = this.state.options().autopilot();
+		return (autopilot != null) ? autopilot.location() : "";
+	}
+
+	/**
+	 * Record that the connection to another replica has closed, and that its address
+	 * refuses new ones.
+	 */
+	public void recordRefusal(int memberId) {
+		if (this.state.participants().isKnown(memberId)) {
+			peer(memberId).refusing = true;
+		}
+	}
+
+	/**
+	 * Return whether the silence of another replica probably means that its process has
+	 * ended. This is no proof.
+	 */
+	public boolean hasProbablyExited(int memberId) {
+		return peer(memberId).refusing || isStopping(memberId);
 	}
 
 	/**
 	 * Return whether another member's latest ping reported that it is about to stop.
 	 */
 	public boolean isStopping(int memberId) {
-		return peer(memberId).stopping;
+		return lifecycle(memberId).isStopping();
 	}
 
 	/**
@@ -189,15 +234,16 @@ public final class FailureDetector {
 		else if (peer.stableNanos == NEVER || !isRecent(peer.pingNanos, 1)) {
 			peer.stableNanos = this.state.nowNanos();
 		}
-		if (ping.stopping() && !peer.stopping) {
+		if (ping.lifecycle().isStopping() && !peer.lifecycle.isStopping()) {
 			peer.stoppingNanos = this.state.nowNanos();
 		}
-		else if (peer.stopping && !ping.stopping()) {
+		else if (peer.lifecycle.isStopping() && !ping.lifecycle().isStopping()) {
 			// The peer has restarted, or this ping is a delayed one
 			peer.stableNanos = NEVER;
 		}
 		peer.pingNanos = this.state.nowNanos();
-		peer.stopping = ping.stopping();
+		peer.lifecycle = ping.lifecycle();
+		peer.location = ping.location();
 		peer.obstacle = ping.obstacle();
 		peer.normalView = ping.normal() ? ping.header().view() : -1;
 		peer.stateQuotaBytes = ping.stateQuotaBytes();
@@ -214,8 +260,8 @@ public final class FailureDetector {
 
 	/**
 	 * Return the state quota of the group, which is the smallest among its members and
-	 * serving standbys. A member that is down still counts, with the quota from its
-	 * latest heartbeat, because it will have to recover the state.
+	 * the serving standbys that have been ready. A member that is down still counts, with
+	 * the quota from its latest heartbeat, because it will have to recover the state.
 	 */
 	public long stateQuotaBytes() {
 		long smallest = this.state.limits().stateQuotaBytes();
@@ -226,7 +272,9 @@ public final class FailureDetector {
 			}
 		}
 		for (Standby standby : this.state.participants().servingStandbys()) {
-			smallest = Math.min(smallest, this.state.peer(standby.memberId()).stateQuotaBytes);
+			if (lifecycle(standby.memberId()) != Lifecycle.STARTING) {
+				smallest = Math.min(smallest, this.state.peer(standby.memberId()).stateQuotaBytes);
+			}
 		}
 		return smallest;
 	}
@@ -252,8 +300,8 @@ public final class FailureDetector {
 				|| this.state.nowNanos() - this.lastPingNanos >= this.state.timing().heartbeatIntervalNanos())) {
 			this.lastPingNanos = this.state.nowNanos();
 			long quotaBytes = this.state.kind().keepsState() ? this.state.limits().stateQuotaBytes() : Long.MAX_VALUE;
-			send(new Ping(this.state.header(), this.state.isNormal(), this.selfStopping, this.ownObstacle,
-					this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
+			send(new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, location(this.state.self()),
+					this.ownObstacle, this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
 					this.state.witnesses().own()));
 		}
 	}
@@ -366,9 +414,9 @@ public final class FailureDetector {
 		Status status = statusOf(memberId);
 
 		return new PeerReport(memberId, lag, peer.roundTripNanos,
-				(lastMessageNanos != NEVER) ? this.state.nowNanos() - lastMessageNanos : -1, peer.stopping, peer.build,
-				status, (status == Status.NORMAL) ? roleOf(memberId) : Role.NONE, obstacleOf(memberId),
-				health(memberId));
+				(lastMessageNanos != NEVER) ? this.state.nowNanos() - lastMessageNanos : -1,
+				peer.lifecycle.isStopping(), peer.build, status,
+				(status == Status.NORMAL) ? roleOf(memberId) : Role.NONE, obstacleOf(memberId), health(memberId));
 	}
 
 	public MemberHealth health(int memberId) {

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica.core;
 
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.clock.RateMeter;
 import dev.viewstamped.internal.protocol.replica.clock.WallClockSamples;
@@ -50,10 +51,16 @@ public final class Peer {
 	/** When the peer last sent a ping. A restart without state resets it. */
 	long pingNanos = NEVER;
 
-	/** Whether the peer announced in its last ping that it is about to stop. */
-	boolean stopping;
+	/** The stage of the peer's application at its last ping. */
+	Lifecycle lifecycle = Lifecycle.ELIGIBLE;
 
-	/** When the peer first announced that. */
+	/** The failure domains in the peer's last ping. */
+	String location = "";
+
+	/** Whether the peer's address has refused a connection since its last message. */
+	boolean refusing;
+
+	/** When the peer first announced that it is about to stop. */
 	long stoppingNanos;
 
 	/** Since when the peer's pings have been regular, normal and without an obstacle. */

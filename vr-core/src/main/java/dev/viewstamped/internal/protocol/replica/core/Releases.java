@@ -2,8 +2,10 @@ package dev.viewstamped.internal.protocol.replica.core;
 
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Standby;
 
@@ -77,8 +79,8 @@ public final class Releases {
 	}
 
 	/**
-	 * Return whether another member or a serving standby runs a newer release and is not
-	 * about to stop. This is called for every command, so it has a fast path for when all
+	 * Return whether another member or a serving standby runs a newer release and is
+	 * eligible. This is called for every command, so it has a fast path for when all
 	 * members run the same release.
 	 */
 	public boolean isNewerElsewhere() {
@@ -99,12 +101,38 @@ public final class Releases {
 	}
 
 	/**
-	 * Return whether another replica is in contact, runs a newer release than this one,
-	 * and is not about to stop.
+	 * Return whether another replica is in contact, is eligible, and runs a newer release
+	 * than this one.
 	 */
 	public boolean isNewer(int other) {
 		return other != this.state.self() && this.failureDetector.isInContact(other)
-				&& !this.failureDetector.isStopping(other) && compare(other, this.state.self()) > 0;
+				&& this.failureDetector.isEligible(other) && compare(other, this.state.self()) > 0;
+	}
+
+	/**
+	 * Return whether another replica runs a newer release whose application has never
+	 * been ready. Its commands cannot wait for it to become the primary.
+	 */
+	public boolean isNewerButStarting(int other) {
+		return this.failureDetector.lifecycle(other) == Lifecycle.STARTING && compare(other, this.state.self()) > 0;
+	}
+
+	/**
+	 * Return whether a replica is eligible, and no other eligible one in contact runs a
+	 * newer release.
+	 */
+	public boolean isNewest(int memberId) {
+		if (!this.failureDetector.isEligible(memberId)) {
+			return false;
+		}
+		return !this.failureDetector.othersRunAnotherRelease() || Stream
+			.concat(Stream.of(this.state.self()),
+					this.state.participants()
+						.others()
+						.stream()
+						.map(Member::memberId)
+						.filter(this.failureDetector::isInContact))
+			.noneMatch((other) -> this.failureDetector.isEligible(other) && compare(other, memberId) > 0);
 	}
 
 	/**

@@ -440,11 +440,14 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Return the ID for a new group, which records its {@link GroupAge} if it uses
-	 * discovery.
+	 * Return the ID for a new group. With discovery, it records the {@link GroupAge}.
 	 */
-	public UUID newGroupId(long formedMillis) {
-		return (options().autopilot() != null) ? GroupAge.stamp(randomId(), formedMillis) : randomId();
+	public UUID newGroupId(long formedMillis, boolean provisional) {
+		if (options().autopilot() == null) {
+			return randomId();
+		}
+		UUID stamped = GroupAge.stamp(randomId(), formedMillis);
+		return provisional ? GroupAge.markProvisional(stamped) : stamped;
 	}
 
 }

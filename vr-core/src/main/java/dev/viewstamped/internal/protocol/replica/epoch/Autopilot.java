@@ -3,8 +3,11 @@ package dev.viewstamped.internal.protocol.replica.epoch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.model.Configuration;
@@ -14,12 +17,15 @@ import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.MembershipDecision;
 import dev.viewstamped.internal.protocol.model.MembershipDecision.Reason;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Placement;
+import dev.viewstamped.internal.protocol.model.Spread;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.epoch.MembershipPolicy.Observed;
+import dev.viewstamped.internal.protocol.replica.epoch.MembershipPolicy.Traits;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
@@ -39,6 +45,9 @@ public final class Autopilot {
 
 	private static final int CHECKS_PER_HEARTBEAT = 2;
 
+	/** A rollout or an autoscaler moves the votes anyway. */
+	private static final long SETTLED_NANOS = 60_000_000_000L;
+
 	private final ReplicaState state;
 
 	private final FailureDetector failureDetector;
@@ -57,6 +66,14 @@ public final class Autopilot {
 	private long noQuorumNanos;
 
 	private long checkedNanos;
+
+	private @Nullable Membership watched;
+
+	/** The IDs of its members and standbys. */
+	private Set<Integer> instances = Set.of();
+
+	/** When to look for a better spread of the votes, if the instances stay the same. */
+	private long spreadNanos;
 
 	public Autopilot(ReplicaState state, FailureDetector failureDetector, Releases releases, NormalCase normalCase,
 			Reconfiguration reconfiguration, Leaving leaving) {
@@ -79,6 +96,7 @@ public final class Autopilot {
 				/ CHECKS_PER_HEARTBEAT) {
 			return;
 		}
+		watchInstances();
 		if (!this.failureDetector.quorum().hasQuorum()) {
 			this.noQuorumNanos = this.state.nowNanos();
 		}
@@ -88,9 +106,31 @@ public final class Autopilot {
 				// change
 				return;
 			}
-			policy(options).decide().ifPresent(this::append);
+			boolean spreads = this.state.nowNanos() - this.spreadNanos >= 0;
+			if (spreads) {
+				this.spreadNanos = this.state.nowNanos() + this.state.timing().viewChangeTimeoutNanos();
+			}
+			policy(options).decide(spreads).ifPresent(this::append);
 		}
 		this.checkedNanos = this.state.nowNanos();
+	}
+
+	/**
+	 * Every replica does this, because any may become the primary.
+	 */
+	private void watchInstances() {
+		Membership membership = this.state.participants().membership();
+		if (membership != this.watched) {
+			this.watched = membership;
+			Set<Integer> ids = Stream
+				.concat(membership.configuration().members().stream().map(Member::memberId),
+						membership.standbys().stream().map(Standby::memberId))
+				.collect(Collectors.toSet());
+			if (!ids.equals(this.instances)) {
+				this.instances = ids;
+				this.spreadNanos = this.state.nowNanos() + SETTLED_NANOS;
+			}
+		}
 	}
 
 	private MembershipPolicy policy(AutopilotOptions options) {
@@ -105,14 +145,21 @@ public final class Autopilot {
 
 	private Observed observe(Member replica) {
 		int id = replica.memberId();
+		Traits traits = new Traits(this.failureDetector.isEligible(id), this.releases.isNewer(id),
+				this.releases.isNewest(id), placement(replica));
 		if (id == this.state.self()) {
-			return new Observed(replica, 0, 0, this.leaving.stoppingNanos(), 0, MemberHealth.HEALTHY, false);
+			return new Observed(replica, 0, 0, false, this.leaving.stoppingNanos(), 0, MemberHealth.HEALTHY, traits);
 		}
 		long silentNanos = this.failureDetector.silentNanos(id);
-
+		// A durable replica is worth waiting for, because it returns with its state
+		boolean exited = !this.state.durability().isDurable() && this.failureDetector.hasProbablyExited(id);
 		return new Observed(replica, silentNanos, Math.min(silentNanos, this.state.nowNanos() - this.noQuorumNanos),
-				this.failureDetector.stoppingNanos(id), this.failureDetector.stableNanos(id),
-				this.failureDetector.health(id), this.releases.isNewer(id));
+				exited, this.failureDetector.stoppingNanos(id), this.failureDetector.stableNanos(id),
+				this.failureDetector.health(id), traits);
+	}
+
+	private Placement placement(Member replica) {
+		return new Placement(this.failureDetector.location(replica.memberId()), replica.address());
 	}
 
 	private void append(MembershipDecision decision) {
@@ -163,7 +210,10 @@ public final class Autopilot {
 
 	public @Nullable AutopilotReport report() {
 		AutopilotOptions options = this.state.options().autopilot();
-		return (options != null) ? new AutopilotReport(options, this.decisions, this.leaving.drain(options)) : null;
+		return (options != null)
+				? new AutopilotReport(options, this.decisions, this.leaving.drain(options), Spread
+					.domainOfMajority(this.state.configuration().members().stream().map(this::placement).toList()))
+				: null;
 	}
 
 }

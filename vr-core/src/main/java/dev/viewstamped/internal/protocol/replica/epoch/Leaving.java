@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica.epoch;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
@@ -26,17 +27,23 @@ public final class Leaving {
 
 	private long stoppingSinceNanos = Peer.NEVER;
 
+	/** Since when this replica has announced that it knows of no starting instance. */
+	private long lastSinceNanos = Peer.NEVER;
+
 	public Leaving(ReplicaState state, FailureDetector failureDetector) {
 		this.state = state;
 		this.failureDetector = failureDetector;
 	}
 
 	/**
-	 * Record that the application is about to stop.
+	 * Record the stage that the application has reached.
 	 */
-	public void stopping() {
-		if (this.stoppingSinceNanos == Peer.NEVER) {
+	public void on(Lifecycle lifecycle) {
+		if (lifecycle.isStopping() && this.stoppingSinceNanos == Peer.NEVER) {
 			this.stoppingSinceNanos = this.state.nowNanos();
+		}
+		if (lifecycle == Lifecycle.STOPPING_LAST && this.lastSinceNanos == Peer.NEVER) {
+			this.lastSinceNanos = this.state.nowNanos();
 		}
 	}
 
@@ -70,24 +77,35 @@ public final class Leaving {
 	}
 
 	/**
-	 * Return whether a majority is stopping, and no other replica could take over.
-	 * Silence alone proves nothing, because this replica may be the one that is cut off.
+	 * Return whether a majority is stopping, and no other replica or starting instance
+	 * could take over. Silence alone proves nothing, because this replica may be the one
+	 * that is cut off.
 	 */
 	private boolean areAllOthersLeaving(AutopilotOptions options) {
 		Participants participants = this.state.participants();
 		// The others would wait for a replica that exits before it has told them
-		boolean hasPinged = stoppingNanos() > this.state.timing().heartbeatIntervalNanos();
+		boolean hasPinged = this.lastSinceNanos != Peer.NEVER
+				&& this.state.nowNanos() - this.lastSinceNanos > this.state.timing().heartbeatIntervalNanos();
 		long stopping = this.state.configuration()
 			.members()
 			.stream()
 			.map(Member::memberId)
 			.filter((id) -> id == this.state.self() || this.failureDetector.isStopping(id))
 			.count();
-		return stopping >= this.state.quorums().majority() && participants.others()
-			.stream()
-			.map(Member::memberId)
-			.allMatch((id) -> participants.isReplaced(id) || (hasPinged && this.failureDetector.isStopping(id))
-					|| this.failureDetector.silentNanos(id) > options.replaceAfterNanos());
+		return hasPinged && stopping >= this.state.quorums().majority()
+				&& participants.others()
+					.stream()
+					.map(Member::memberId)
+					.allMatch((id) -> participants.isReplaced(id) || isLeavingToo(id)
+							|| this.failureDetector.silentNanos(id) > options.replaceAfterNanos());
+	}
+
+	/**
+	 * A standby exits as soon as the primary knows of its stop, so it may never say more.
+	 */
+	private boolean isLeavingToo(int memberId) {
+		return this.state.isMember(memberId) ? this.failureDetector.lifecycle(memberId) == Lifecycle.STOPPING_LAST
+				: this.failureDetector.isStopping(memberId);
 	}
 
 	/**

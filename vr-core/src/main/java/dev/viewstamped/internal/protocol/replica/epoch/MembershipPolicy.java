@@ -1,15 +1,20 @@
 package dev.viewstamped.internal.protocol.replica.epoch;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MembershipDecision;
 import dev.viewstamped.internal.protocol.model.MembershipDecision.Reason;
+import dev.viewstamped.internal.protocol.model.Placement;
+import dev.viewstamped.internal.protocol.model.Spread;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
@@ -23,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * A change takes the vote from at most one member, and never from the only one.
  * Successive configurations therefore share a member, through which the others find the
  * new epoch even after all have restarted from their disks.
+ * <p>
+ * Every choice of voters follows one order of priority, so no change undoes another:
+ * replicas that keep up, eligible ones, one vote for the newest release, the
+ * {@link Spread}, and finally the instance that started last.
  *
  * @param options the size to keep, and how long a replica may be silent
  * @param timing the intervals and timeouts
@@ -40,23 +49,39 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	 */
 	private static final int NOTICE_HEARTBEATS = 3;
 
+	/** How long a replica that has probably exited may be silent. */
+	private static final long EXITED_NANOS = 2_000_000_000L;
+
+	private static final Comparator<List<Observed>> BY_ELIGIBILITY = Comparator
+		.comparingLong((voters) -> voters.stream().filter(Observed::isEligible).count());
+
+	private static final Comparator<List<Observed>> BY_RELEASE = Comparator
+		.comparing(MembershipPolicy::hasNewestRelease);
+
+	private static final Comparator<List<Observed>> BY_SPREAD = Comparator
+		.comparing((voters) -> Spread.of(voters.stream().map((voter) -> voter.traits().placement()).toList()));
+
 	/**
 	 * Return the most urgent change that is possible, if any.
+	 * @param spreads whether a vote may move only to improve the spread
 	 */
-	Optional<MembershipDecision> decide() {
-		return replaceSilent().or(this::grow).or(this::relieveStopping).or(this::rebalance).or(this::dismiss);
+	Optional<MembershipDecision> decide(boolean spreads) {
+		return replaceSilent().or(this::grow).or(this::relieveStopping).or(() -> rebalance(spreads)).or(this::dismiss);
 	}
 
 	private Optional<MembershipDecision> replaceSilent() {
-		return candidates(1).isEmpty() ? Optional.empty()
-				: removeSilent(this.options.replaceAfterNanos(), candidates(1));
+		return this.members.stream()
+			.filter(this::isOverdue)
+			.findFirst()
+			.flatMap((silent) -> best(staying(), Observed::isEligible)
+				.flatMap((standby) -> change(Reason.SILENT_MEMBER, silent, List.of(standby))));
 	}
 
-	private Optional<MembershipDecision> removeSilent(long afterNanos, List<Observed> promoted) {
+	private Optional<MembershipDecision> removeSilent(long afterNanos) {
 		return this.members.stream()
-			.filter((member) -> member.missedNanos() >= afterNanos)
+			.filter((member) -> member.missedNanos() >= afterNanos || isOverdue(member))
 			.findFirst()
-			.flatMap((silent) -> change(Reason.SILENT_MEMBER, silent, promoted));
+			.flatMap((silent) -> change(Reason.SILENT_MEMBER, silent, List.of()));
 	}
 
 	/**
@@ -64,10 +89,13 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	 * smaller size. Growing before that could undo its changes without end.
 	 */
 	private Optional<MembershipDecision> grow() {
-		if (this.members.stream().anyMatch((member) -> member.newer() && isReliable(member))) {
+		if (this.members.stream().anyMatch((member) -> member.traits().newer() && isReliable(member))) {
 			return Optional.empty();
 		}
-		List<Observed> promoted = candidates(Math.max(0, this.options.members() - this.members.size()));
+		List<Observed> promoted = new ArrayList<>();
+		for (int size = this.members.size(); size < this.options.members(); size++) {
+			best(after(null, promoted), Observed::isEligible).ifPresent(promoted::add);
+		}
 		return promoted.isEmpty() ? Optional.empty() : change(Reason.TOO_FEW, null, promoted);
 	}
 
@@ -81,40 +109,73 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	private Optional<MembershipDecision> relieve(Observed stopping) {
 		// The stopping member exits with its vote if its drain times out
 		long patienceNanos = Math.min(this.options.replaceAfterNanos(), this.options.drainTimeoutNanos() / 2);
+		// An instance that has never been ready is better than none
+		boolean hasEligible = Stream.concat(this.members.stream(), latestFirst()).anyMatch(Observed::isEligible);
+		Predicate<Observed> allowed = (standby) -> standby.isEligible() || !hasEligible;
 		// In a rollout, the earlier standbys are about to stop too
-		boolean latestIsUnready = latestFirst().limit(1).anyMatch((standby) -> !isCandidate(standby));
+		boolean latestIsUnready = latestFirst().limit(1)
+			.anyMatch((standby) -> !isCandidate(standby) || !allowed.test(standby));
 		if (latestIsUnready && stopping.stoppingNanos() < patienceNanos / 2) {
 			return Optional.empty();
 		}
-		if (!candidates(1).isEmpty()) {
-			return change(Reason.STOPPING, stopping, candidates(1));
+		Optional<Observed> successor = best(staying(), allowed);
+		if (successor.isPresent()) {
+			return change(Reason.STOPPING, stopping, List.of(successor.get()));
 		}
 		if (this.members.stream().noneMatch((member) -> isReliable(member) && !member.isStopping())) {
 			return Optional.empty();
 		}
 		// If the rest would be no quorum, the stop would otherwise end the group
-		return change(Reason.STOPPING, stopping, List.of()).or(() -> removeSilent(patienceNanos, List.of()));
+		return change(Reason.STOPPING, stopping, List.of()).or(() -> removeSilent(patienceNanos));
 	}
 
 	/**
-	 * Give up a surplus vote, or move one to a newer release, whose commands only a
-	 * primary with that release can execute.
+	 * Give up a surplus vote, or move one if that is an improvement.
 	 */
-	private Optional<MembershipDecision> rebalance() {
+	private Optional<MembershipDecision> rebalance(boolean spreads) {
 		if (this.members.stream().anyMatch(Observed::isStopping)) {
 			return Optional.empty();
 		}
-		Optional<Observed> unreliable = this.members.stream().filter((member) -> !isReliable(member)).findFirst();
 		if (this.members.size() > this.options.members()) {
 			// In a rollout, the earliest member still has the former settings
-			return change(Reason.TOO_MANY, unreliable.orElse(this.members.get(0)), List.of());
+			return first(this.members.stream(), (member) -> after(member, List.of()))
+				.flatMap((member) -> change(Reason.TOO_MANY, member, List.of()));
 		}
-		Observed dispensable = unreliable.orElse(this.members.get(this.members.size() - 1));
-		return latestFirst()
-			.filter((standby) -> standby.newer() && isCandidate(standby)
-					&& this.members.stream().noneMatch(Observed::newer))
-			.findFirst()
-			.flatMap((standby) -> change(Reason.NEWER_RELEASE, dispensable, List.of(standby)));
+		boolean spreadCounts = spreads && this.members.stream().allMatch(this::isReliable);
+		if (!spreadCounts && this.members.stream().allMatch(Observed::isEligible) && hasNewestRelease(this.members)) {
+			return Optional.empty();
+		}
+		List<Observed> latestMembers = new ArrayList<>(this.members);
+		Collections.reverse(latestMembers);
+		Stream<Move> moves = candidates(Observed::isEligible).flatMap(
+				(standby) -> latestMembers.stream().flatMap((member) -> move(member, standby, spreadCounts).stream()));
+		return first(moves, (move) -> after(move.member(), List.of(move.standby())))
+			.flatMap((move) -> change(move.reason(), move.member(), List.of(move.standby())));
+	}
+
+	/**
+	 * Return a move if the first criterion that it affects improves.
+	 */
+	private Optional<Move> move(Observed member, Observed standby, boolean spreadCounts) {
+		List<Observed> next = after(member, List.of(standby));
+		Reason reason = Reason.NOT_READY;
+		int gain = BY_ELIGIBILITY.compare(next, this.members);
+		if (gain == 0) {
+			reason = Reason.NEWER_RELEASE;
+			gain = BY_RELEASE.compare(next, this.members);
+		}
+		if (gain == 0 && spreadCounts) {
+			reason = Reason.SPREAD;
+			gain = BY_SPREAD.compare(next, this.members);
+		}
+		return (gain > 0) ? Optional.of(new Move(member, standby, reason)) : Optional.empty();
+	}
+
+	/**
+	 * Only a primary with the newest release can execute all of its commands.
+	 */
+	private static boolean hasNewestRelease(List<Observed> voters) {
+		return voters.stream().anyMatch((voter) -> voter.traits().newest());
 	}
 
 	private Optional<MembershipDecision> dismiss() {
@@ -130,9 +191,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	 * Return a change, provided that the group has a quorum before and after it.
 	 */
 	private Optional<MembershipDecision> change(Reason reason, @Nullable Observed removed, List<Observed> promoted) {
-		List<Observed> next = new ArrayList<>(this.members);
-		next.remove(removed);
-		next.addAll(promoted);
+		List<Observed> next = after(removed, promoted);
 		if (!hasQuorum(this.members) || !hasQuorum(next)) {
 			return Optional.empty();
 		}
@@ -145,8 +204,38 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 				Configuration.MAJORITIES);
 	}
 
-	private List<Observed> candidates(int limit) {
-		return latestFirst().filter(this::isCandidate).limit(limit).toList();
+	/**
+	 * Return the standby that best complements some voters.
+	 */
+	private Optional<Observed> best(List<Observed> voters, Predicate<Observed> allowed) {
+		return first(candidates(allowed).filter((standby) -> !voters.contains(standby)),
+				(standby) -> Stream.concat(voters.stream(), Stream.of(standby)).toList());
+	}
+
+	/**
+	 * Return the first of the choices that lead to the best voters.
+	 */
+	private <T> Optional<T> first(Stream<T> choices, Function<T, List<Observed>> voters) {
+		Comparator<List<Observed>> byQuorum = Comparator
+			.comparingLong((group) -> group.stream().filter(this::isReliable).count());
+		Comparator<T> order = Comparator.comparing(voters,
+				byQuorum.thenComparing(BY_ELIGIBILITY).thenComparing(BY_RELEASE).thenComparing(BY_SPREAD));
+		return choices.reduce((best, other) -> (order.compare(other, best) > 0) ? other : best);
+	}
+
+	private Stream<Observed> candidates(Predicate<Observed> allowed) {
+		return latestFirst().filter(this::isCandidate).filter(allowed);
+	}
+
+	/**
+	 * Return the members that are not about to lose their votes.
+	 */
+	private List<Observed> staying() {
+		return this.members.stream().filter((member) -> !member.isStopping() && !isOverdue(member)).toList();
+	}
+
+	private List<Observed> after(@Nullable Observed removed, List<Observed> promoted) {
+		return Stream.concat(this.members.stream().filter((member) -> member != removed), promoted.stream()).toList();
 	}
 
 	/**
@@ -172,7 +261,8 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	private boolean isOverdue(Observed replica) {
-		return replica.missedNanos() >= this.options.replaceAfterNanos();
+		return replica.missedNanos() >= this.options.replaceAfterNanos()
+				|| (replica.exited() && replica.missedNanos() >= EXITED_NANOS);
 	}
 
 	private long noticeNanos() {
@@ -186,19 +276,37 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	 * @param silentNanos the time since its last message
 	 * @param missedNanos the part of that time since the observer last lacked a quorum,
 	 * before which the fault may have been the observer's
+	 * @param exited whether its process has probably ended, and its state with it
 	 * @param stoppingNanos for how long it has been about to stop, or -1 if it is not
 	 * @param stableNanos for how long it has followed the log without a problem, or -1 if
 	 * it does not
 	 * @param health whether it keeps up
-	 * @param newer whether it runs a newer release than the primary
+	 * @param traits what it runs, and where
 	 */
-	record Observed(Member replica, long silentNanos, long missedNanos, long stoppingNanos, long stableNanos,
-			MemberHealth health, boolean newer) {
+	record Observed(Member replica, long silentNanos, long missedNanos, boolean exited, long stoppingNanos,
+			long stableNanos, MemberHealth health, Traits traits) {
+
+		boolean isEligible() {
+			return this.traits.eligible();
+		}
 
 		boolean isStopping() {
 			return this.stoppingNanos >= 0;
 		}
 
+	}
+
+	/**
+	 * What makes one replica a better voter than another.
+	 *
+	 * @param eligible whether its application has been ready, and is not stopping
+	 * @param newer whether it is eligible, and runs a newer release than the primary
+	 * @param newest whether it is eligible, and no eligible replica runs a newer release
+	 */
+	record Traits(boolean eligible, boolean newer, boolean newest, Placement placement) {
+	}
+
+	private record Move(Observed member, Observed standby, Reason reason) {
 	}
 
 }

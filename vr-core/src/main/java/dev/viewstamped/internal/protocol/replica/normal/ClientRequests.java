@@ -214,6 +214,11 @@ public final class ClientRequests {
 				// it
 				return Reason.NO_PRIMARY;
 			}
+			if (ReplyRoutes.isMember(arrival.origin())
+					&& this.releases.isNewerButStarting(ReplyRoutes.memberOf(arrival.origin()))
+					&& !this.applier.readsAll(request.payload())) {
+				return Reason.UNKNOWN_COMMAND;
+			}
 		}
 		return append(arrival);
 	}

@@ -9,16 +9,18 @@ import org.jspecify.annotations.Nullable;
  * @param replaceAfterNanos how long a member or standby may be silent before it loses its
  * place
  * @param drainTimeoutNanos how long a stopping member waits to be relieved of its vote
+ * @param location the {@linkplain Placement failure domains} of this instance, or an
+ * empty string
+ * @param formsSmallGroups whether fewer instances than {@code members} form a group if
+ * there seem to be no others
  * @param census proves which instances are gone, or {@code null} if the platform cannot
  */
-public record AutopilotOptions(int members, long replaceAfterNanos, long drainTimeoutNanos, @Nullable Census census) {
-
-	public AutopilotOptions(int members, long replaceAfterNanos, long drainTimeoutNanos) {
-		this(members, replaceAfterNanos, drainTimeoutNanos, null);
-	}
+public record AutopilotOptions(int members, long replaceAfterNanos, long drainTimeoutNanos, String location,
+		boolean formsSmallGroups, @Nullable Census census) {
 
 	public AutopilotOptions withCensus(Census newCensus) {
-		return new AutopilotOptions(this.members, this.replaceAfterNanos, this.drainTimeoutNanos, newCensus);
+		return new AutopilotOptions(this.members, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
+				this.formsSmallGroups, newCensus);
 	}
 
 }

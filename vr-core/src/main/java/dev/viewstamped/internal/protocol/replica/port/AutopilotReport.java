@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.replica.port;
 import java.util.SortedMap;
 
 import dev.viewstamped.internal.protocol.model.MembershipDecision;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a replica's report that exists only if the group manages its own members.
@@ -10,8 +11,11 @@ import dev.viewstamped.internal.protocol.model.MembershipDecision;
  * @param options the settings of this replica
  * @param decisions the latest decisions that this replica has applied, by op-number
  * @param drain whether this replica may exit
+ * @param domainOfMajority the narrowest named failure domain that holds most of the
+ * votes, if any
  */
-public record AutopilotReport(AutopilotOptions options, SortedMap<Long, MembershipDecision> decisions, Drain drain) {
+public record AutopilotReport(AutopilotOptions options, SortedMap<Long, MembershipDecision> decisions, Drain drain,
+		@Nullable String domainOfMajority) {
 
 	/**
 	 * The progress of a replica whose application is about to stop.

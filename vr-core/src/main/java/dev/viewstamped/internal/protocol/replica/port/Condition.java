@@ -103,6 +103,9 @@ public sealed interface Condition {
 			 */
 			PROBING,
 
+			/** The replica has proposed or consented to a new group. */
+			FORMING,
+
 			/**
 			 * The founders of a new group are reading their backups. Progress is measured
 			 * in members.
@@ -146,8 +149,9 @@ public sealed interface Condition {
 	/**
 	 * The instance has no group, and is looking for one.
 	 *
-	 * @param noGroup whether a whole round of probes has found none. An address that may
-	 * hide a group, such as a silent one, leaves this {@code false}
+	 * @param noGroup whether a whole round of probes has found none, and none is about to
+	 * form. An address that may hide a group, such as a silent one, leaves this
+	 * {@code false}
 	 * @param reason what the instance is waiting for
 	 * @param subjects the addresses that the reason refers to, each with its problem if
 	 * any
@@ -181,11 +185,17 @@ public sealed interface Condition {
 			/** Some addresses have not said that they have no group. */
 			BLOCKED,
 
+			/** Something other than this library answers at some addresses. */
+			UNMARKED,
+
 			/** Some instances refuse to form a new group. */
 			REFUSED,
 
 			/** Too few instances take part. */
 			TOO_FEW,
+
+			/** Few instances take part, and wait for others before they form a group. */
+			AWAITING_OTHERS,
 
 			/** Some instances have not seen the same addresses for long enough. */
 			UNSETTLED,

@@ -57,6 +57,12 @@ public record ViewChangeReport(long epoch, long view, int primary, int previousP
 		 */
 		PRIMARY_STOPPING,
 
+		/**
+		 * The primary transferred leadership because its application had never been
+		 * ready.
+		 */
+		NOT_READY,
+
 		/** This replica transferred leadership to a member that runs a newer release. */
 		UPGRADE,
 

@@ -22,6 +22,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.RestoreReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,9 @@ import org.jspecify.annotations.Nullable;
  * the view and serve an empty state.
  */
 public final class Bootstrap {
+
+	/** As long as a member counts as one without state. */
+	private static final int FORMING_TIMEOUTS = 3;
 
 	private final ReplicaState state;
 
@@ -80,6 +84,12 @@ public final class Bootstrap {
 	/** When each member last consented. */
 	private final Map<Integer, Long> consents = new HashMap<>();
 
+	/** The processes of the latest proposal that this process made or consented to. */
+	private List<UUID> founders = List.of();
+
+	/** When each founder last showed that it has yet to learn of the formed group. */
+	private final Map<Integer, Long> formingNanos = new HashMap<>();
+
 	private long askedNanos;
 
 	private long sentNanos;
@@ -111,6 +121,15 @@ public final class Bootstrap {
 	 */
 	public boolean hasFormed() {
 		return this.formed;
+	}
+
+	/**
+	 * Return whether a member has no state only because it is slow to learn that the
+	 * group has formed.
+	 */
+	public boolean isStillForming(int memberId) {
+		Long nanos = this.formingNanos.get(memberId);
+		return nanos != null && !hasElapsed(nanos, FORMING_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos());
 	}
 
 	/**
@@ -230,6 +249,8 @@ public final class Bootstrap {
 
 	public void on(Hello message) {
 		int from = message.header().from();
+		this.formingNanos.computeIfPresent(from,
+				(id, nanos) -> this.founders.contains(message.processId()) ? this.state.nowNanos() : null);
 		this.state.send(from,
 				new HelloResponse(header(groupOrPending()), message.nonce(), this.state.options().processId(),
 						(from == this.coordinator) ? token(message.nonce()) : this.state.randomId(), bootstrapStatus(),
@@ -299,6 +320,7 @@ public final class Bootstrap {
 			}
 			this.founding = this.restore.build(message.founding());
 			this.pending = group;
+			this.founders = message.processIds();
 			this.proposed = message.versions();
 		}
 		this.state.send(this.coordinator, new Consent(header(group), this.state.time().wallClockNanos()));
@@ -363,6 +385,7 @@ public final class Bootstrap {
 		this.founding = this.restore.build(start);
 		Propose newProposal = new Propose(header(group), processIds, tokens, this.proposed, start);
 		this.proposal = newProposal;
+		this.founders = processIds;
 		this.consents.clear();
 		this.proposedNanos = this.state.nowNanos();
 		this.sentNanos = this.state.nowNanos();
@@ -370,7 +393,9 @@ public final class Bootstrap {
 	}
 
 	private UUID newGroupId() {
-		return this.state.newGroupId(this.state.time().wallClockNanos() / 1_000_000);
+		AutopilotOptions autopilot = this.state.options().autopilot();
+		return this.state.newGroupId(this.state.time().wallClockNanos() / 1_000_000, autopilot != null
+				&& autopilot.formsSmallGroups() && this.state.configuration().size() < autopilot.members());
 	}
 
 	/**
@@ -400,6 +425,9 @@ public final class Bootstrap {
 	private void form(UUID group) {
 		this.pending = null;
 		this.formed = true;
+		this.state.configuration()
+			.members()
+			.forEach((member) -> this.formingNanos.put(member.memberId(), this.state.nowNanos()));
 		this.transitions.join(group, 0, CrashVector.of());
 		Restore.FoundingState restored = this.founding;
 		if (restored == null) {

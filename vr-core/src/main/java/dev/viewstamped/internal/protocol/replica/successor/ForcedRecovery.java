@@ -241,7 +241,8 @@ public final class ForcedRecovery {
 			return;
 		}
 		Survey survey = new Survey(
-				this.voter.ownVote(this.state.newGroupId(GroupAge.formedMillis(surviving.groupId()))),
+				this.voter.ownVote(this.state.newGroupId(GroupAge.formedMillis(surviving.groupId()),
+						GroupAge.isProvisional(surviving.groupId()))),
 				current.automatic, surviving.groupId(), configurations(current, surviving), surviving.lastMembership(),
 				current.gone, current.instances);
 		current.survey = survey;
@@ -278,7 +279,11 @@ public final class ForcedRecovery {
 	}
 
 	public void on(ProposeSuccessor proposal) {
-		if (this.voter.on(proposal, hasEndedSurvey()) && this.attempt != null) {
+		if (proposal.automatic() && this.attempt != null && !this.attempt.automatic && !hasEndedSurvey()) {
+			// Automatic attempts repeat, and would keep an operator's from ever finishing
+			this.voter.putOff(proposal);
+		}
+		else if (this.voter.on(proposal, hasEndedSurvey()) && this.attempt != null) {
 			refuse(new Refused(Reason.IN_PROGRESS, List.of(new Member(proposal.header().from(), ""))));
 		}
 	}

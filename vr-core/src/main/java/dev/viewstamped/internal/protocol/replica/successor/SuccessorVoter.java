@@ -136,6 +136,13 @@ public final class SuccessorVoter {
 	}
 
 	/**
+	 * Answer a proposal without consenting to it.
+	 */
+	void putOff(ProposeSuccessor proposal) {
+		this.state.send(proposal.header().from(), vote(proposal.successor(), Standing.BUSY));
+	}
+
+	/**
 	 * Return what this replica has to say about its own proposal.
 	 */
 	SuccessorVote ownVote(UUID successor) {

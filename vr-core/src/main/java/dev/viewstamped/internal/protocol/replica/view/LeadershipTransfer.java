@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.view;
 
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
@@ -87,9 +88,9 @@ public final class LeadershipTransfer {
 		if (this.state.participants().endsEpoch()) {
 			return "A reconfiguration is in progress and may change the primary. Wait until it completes.";
 		}
-		if (candidate() == NONE) {
+		if (candidate(reason) == NONE) {
 			return "No backup is in contact with the primary, member " + this.state.self()
-					+ ", so none can take over. Check that another full member is running and reachable, and that its disk works.";
+					+ ", so none can take over. Check that another full member is running and reachable, that its disk works, and that its application has been ready.";
 		}
 		QuorumReport quorum = this.failureDetector.quorum();
 		if (!quorum.canChangeView()) {
@@ -116,6 +117,7 @@ public final class LeadershipTransfer {
 	public @Nullable String startForOperator() {
 		int backup = candidate();
 		boolean wouldTransferBack = this.state.isPrimary() && backup != NONE
+				&& this.failureDetector.isEligible(this.state.self())
 				&& this.releases.compare(backup, this.state.self()) < 0;
 		return !wouldTransferBack ? start(Reason.LEADERSHIP_TRANSFER)
 				: "The other members run an older release than member " + this.state.self()
@@ -130,7 +132,7 @@ public final class LeadershipTransfer {
 		if (!this.inProgress) {
 			return;
 		}
-		int backup = candidate();
+		int backup = candidate(this.reason);
 		boolean primary = this.state.isPrimary() && this.state.view() == this.view
 				&& !this.state.participants().endsEpoch();
 		boolean overdue = this.state.nowNanos() - this.startedNanos > this.state.timing().viewChangeTimeoutNanos();
@@ -146,17 +148,31 @@ public final class LeadershipTransfer {
 	}
 
 	/**
-	 * Return the best successor among the full members that are in contact, are not
-	 * stopping and have a working disk, or {@link #NONE} if there is none. Backups that
-	 * keep up rank first, then those with the newest release, then those that have
-	 * acknowledged the most entries.
+	 * Return the best successor among the full members that are in contact, are eligible
+	 * and have a working disk, or {@link #NONE} if there is none. Backups that keep up
+	 * rank first, then those with the newest release, then those that have acknowledged
+	 * the most entries.
 	 */
 	int candidate() {
+		return best(Lifecycle.ELIGIBLE);
+	}
+
+	/**
+	 * A primary that stops falls back on a member that is still starting, since a view
+	 * change would choose one of those as well.
+	 */
+	private int candidate(Reason cause) {
+		int eligible = candidate();
+		return (eligible == NONE && cause == Reason.PRIMARY_STOPPING) ? best(Lifecycle.STARTING) : eligible;
+	}
+
+	private int best(Lifecycle lifecycle) {
 		int best = NONE;
 		for (Member member : this.state.configuration().members()) {
 			int other = member.memberId();
 			if (other != this.state.self() && this.failureDetector.isInContact(other)
-					&& !this.failureDetector.isStopping(other) && !this.state.witnesses().kindOf(other).isWitness()
+					&& this.failureDetector.lifecycle(other) == lifecycle
+					&& !this.state.witnesses().kindOf(other).isWitness()
 					&& this.failureDetector.obstacleOf(other) != Obstacle.DISK
 					&& (best == NONE || isBetter(other, best))) {
 				best = other;

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MembershipDecision;
 import dev.viewstamped.internal.protocol.model.MembershipDecision.Reason;
+import dev.viewstamped.internal.protocol.model.Placement;
 import dev.viewstamped.internal.protocol.replica.epoch.MembershipPolicy.Observed;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
@@ -39,12 +40,12 @@ class MembershipPolicyTests {
 
 	private static Optional<MembershipDecision> decide(long... silences) {
 		List<Observed> members = IntStream.range(0, silences.length)
-			.mapToObj(
-					(id) -> new Observed(member(id), silences[id], silences[id], -1, 100, MemberHealth.HEALTHY, false))
+			.mapToObj((id) -> new Observed(member(id), silences[id], silences[id], false, -1, 100, MemberHealth.HEALTHY,
+					new MembershipPolicy.Traits(true, false, true, new Placement("", member(id).address()))))
 			.toList();
-		return new MembershipPolicy(new AutopilotOptions(3, 100, 200), new ReplicaTiming(1, 10, false), members,
-				List.of())
-			.decide();
+		return new MembershipPolicy(new AutopilotOptions(3, 100, 200, "", false, null), new ReplicaTiming(1, 10, false),
+				members, List.of())
+			.decide(false);
 	}
 
 	private static Member member(int id) {

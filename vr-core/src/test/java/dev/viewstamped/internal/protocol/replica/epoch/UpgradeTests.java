@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.model.Build;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.ChangingGroup;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -80,7 +81,7 @@ class UpgradeTests {
 	@Test
 	void upgradeWaitsForStoppingMember() {
 		replace(3 * ChangingGroup.TIMEOUT_NANOS, 1, 2, 0);
-		this.group.replica(0).stopping();
+		this.group.replica(0).announce(Lifecycle.STOPPING);
 		this.group.run(10 * ChangingGroup.TIMEOUT_NANOS);
 		assertThat(this.group.report(1).membership().versions()).isEqualTo(Versions.FIRST);
 		replace(0, 0);

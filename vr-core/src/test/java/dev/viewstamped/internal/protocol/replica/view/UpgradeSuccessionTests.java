@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.message.QueryRefused;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.replica.ChangingGroup;
 import dev.viewstamped.internal.protocol.replica.Checkpointing;
 import dev.viewstamped.internal.protocol.replica.port.Role;
@@ -83,7 +84,7 @@ class UpgradeSuccessionTests {
 	void stoppingPrimaryChoosesTheNewestRelease() {
 		replace(2, "1.8");
 		this.group.write(1);
-		this.group.replica(0).stopping();
+		this.group.replica(0).announce(Lifecycle.STOPPING);
 		this.group.replica(0).transferLeadership();
 		this.group.runUntil(() -> this.group.report(1).role() == Role.PRIMARY);
 		this.group.run(10 * TIMEOUT_NANOS);
@@ -99,7 +100,7 @@ class UpgradeSuccessionTests {
 		assertThat(reply.message()).isEqualTo("The other members run an older release than member 0 and would "
 				+ "transfer the leadership back to it. To roll that member back, stop it. "
 				+ "Another member will then become the primary and remain so.");
-		this.group.replica(0).stopping();
+		this.group.replica(0).announce(Lifecycle.STOPPING);
 		this.group.replica(0).transferLeadership();
 		this.group.run(10 * TIMEOUT_NANOS);
 		assertThat(this.group.report(0).role()).isEqualTo(Role.BACKUP);

@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.message.Hello;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.DirectGroup;
 import dev.viewstamped.internal.protocol.replica.Replica;
@@ -172,8 +173,8 @@ class GroupFenceTests {
 	 */
 	private void receiveForeignPings(Replica replica, long durationNanos) {
 		for (long passed = 0; passed < durationNanos; passed += TIMEOUT_NANOS / 10) {
-			replica.onMessage(new Ping(new Header(new UUID(7, 7), 0, 0, 2, 0), true, false, Obstacle.NONE, Build.OLDEST,
-					Long.MAX_VALUE, 0, Holdings.UNKNOWN));
+			replica.onMessage(new Ping(new Header(new UUID(7, 7), 0, 0, 2, 0), true, Lifecycle.ELIGIBLE, "",
+					Obstacle.NONE, Build.OLDEST, Long.MAX_VALUE, 0, Holdings.UNKNOWN));
 			this.group.run(TIMEOUT_NANOS / 10);
 		}
 	}

@@ -1,0 +1,233 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+/**
+ * Who votes and leads when instances share a bad release or a failure domain.
+ */
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("thorough")
+class AutopilotVoterTests extends FleetStories {
+
+	@Test
+	void releaseThatIsNeverReadyGetsNoVoteAndIsUndone() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.load(50);
+			fleet.template().quotaBytes = 1 << 20;
+			List<Instance> broken = List.of(startBroken(), startBroken());
+			fleet.later(20);
+			expect(membership().epoch() == 0 && fleet.member(0).report().role() == Role.PRIMARY, "nothing changes");
+			expect(fleet.member(0).report().statistics().quota().quotaBytes() > 1 << 20, "their quota does not count");
+			broken.get(0).crash();
+			stop(broken.get(1));
+			fleet.settle();
+			fleet.checkSeamless();
+		});
+	}
+
+	@Test
+	void onlyInstanceOutlivesABrokenRollout() {
+		this.fleet.template().formsSmallGroups = true;
+		this.fleet.run(1, (fleet) -> {
+			fleet.load(50);
+			Instance broken = startBroken();
+			fleet.later(10);
+			broken.kill();
+			fleet.settle();
+			fleet.checkSeamless();
+		});
+	}
+
+	@Test
+	void brokenStandbyReplacesNeitherACrashedNorAStoppingMember() {
+		this.fleet.run(3, (fleet) -> {
+			startBroken();
+			fleet.member(2).crash();
+			fleet.later(15);
+			expectVoters(0, 1, 2);
+			stop(fleet.member(1));
+			expectVoters(0);
+		});
+	}
+
+	@Test
+	void lastEligibleInstanceHandsOverToAStartingOne() {
+		this.fleet.template().formsSmallGroups = true;
+		this.fleet.run(1, (fleet) -> {
+			startBroken();
+			fleet.later(5);
+			expect(stop(fleet.member(0)) < 2, "it need not wait");
+			expectVoters(1);
+		});
+	}
+
+	@Test
+	void founderThatIsNeverReadyLosesTheLeadershipAndThenItsVote() {
+		this.fleet.run(0, (fleet) -> {
+			Instance broken = startBroken();
+			fleet.start();
+			Instance last = fleet.start();
+			fleet.until("the group is formed", last::isReady);
+			expect(fleet.until("another one leads", () -> broken.report().role() == Role.BACKUP) < 4, "that is soon");
+			fleet.start();
+			fleet.until("it has no vote", () -> !fleet.checker().voters().contains(0));
+		});
+	}
+
+	@Test
+	void memberThatIsNeverReadyExecutesNoCommandAfterAFailover() {
+		this.fleet.run(0, (fleet) -> {
+			fleet.template().members = 5;
+			fleet.start();
+			Instance broken = startBroken();
+			List<Instance> others = List.of(fleet.start(), fleet.start(), fleet.start());
+			fleet.until("the group is formed", () -> others.stream().allMatch(Instance::isReady));
+			fleet.later(3);
+			expect(fleet.member(0).report().role() == Role.PRIMARY, "the newer release does not take over");
+			fleet.load(200);
+			fleet.member(0).crash();
+			fleet.later(3);
+			expect(broken.report().role() == Role.BACKUP, "it has handed over");
+			UUID groupId = fleet.checker().id();
+			expect(fleet.checker()
+				.safety()
+				.canon(groupId)
+				.upTo(Long.MAX_VALUE)
+				.stream()
+				.noneMatch((applied) -> applied.viewstamp().view() == 1), "it has executed nothing");
+		});
+	}
+
+	@Test
+	void foundersAreInDifferentNamedZones() {
+		outliveAZone(Zones.NAMED);
+	}
+
+	@Test
+	void foundersAreInDifferentSubnets() {
+		outliveAZone(Zones.SUBNETS);
+	}
+
+	private void outliveAZone(Zones zones) {
+		this.fleet.spreadOver(zones).run(6, (fleet) -> {
+			expectZones(0, 1, 2);
+			fleet.instances().stream().filter((it) -> Zones.of(it.host()) == 0).forEach(Instance::kill);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void voteStaysInTheZoneOfTheMemberThatStops() {
+		this.fleet.spreadOver(Zones.NAMED).run(6, (fleet) -> {
+			fleet.startAt(8);
+			fleet.settle();
+			fleet.later(2);
+			stop(fleet.member(0));
+			expectZones(0, 1, 2);
+		});
+	}
+
+	@Test
+	void votesSpreadOnceTheInstancesHaveStayedTheSame() {
+		this.fleet.spreadOver(Zones.NAMED).run(3, (fleet) -> {
+			fleet.load(5);
+			expect("zone0".equals(domainOfMajority()), "the zone with two votes is reported");
+			fleet.startAt(4);
+			fleet.later(55);
+			expectZones(0, 0, 1);
+			fleet.later(10);
+			expectZones(0, 1, 2);
+			expect(domainOfMajority() == null, "no zone is reported");
+			fleet.later(70);
+			expect(membership().epoch() == 1, "one vote has moved once");
+			fleet.checkSeamless();
+		});
+	}
+
+	@Test
+	void onlyVoteOfTheNewestReleaseDoesNotMoveForTheSpread() {
+		this.fleet.spreadOver(Zones.NAMED).run(0, (fleet) -> {
+			Stream.of(0, 2, 4).forEach(fleet::startAt);
+			fleet.settle();
+			fleet.template().release++;
+			Instance newer = fleet.startAt(1);
+			fleet.settle();
+			fleet.until("it has a vote", () -> fleet.checker().voters().contains(newer.memberId()));
+			expectZones(0, 1, 2);
+			fleet.later(70);
+			expect(membership().epoch() == 1, "the vote stays");
+		});
+	}
+
+	@Test
+	void twoVotersCrashSevenSecondsApart() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.later(2);
+			fleet.member(0).crash();
+			expect(fleet.until("it is replaced", () -> membership().checkedEpoch() == 1) < 3, "that takes under 3 s");
+			fleet.later(4);
+			fleet.member(1).crash();
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void memberThatFallsSilentWhileItStopsIsReplacedSoon() {
+		this.fleet.run(4, (fleet) -> {
+			startBroken();
+			fleet.later(3);
+			Instance stopping = fleet.member(2);
+			stopping.stop();
+			fleet.later(0.2);
+			stopping.kill();
+			expect(fleet.until("it is replaced", () -> membership().checkedEpoch() == 1) < 3, "that takes under 3 s");
+		});
+	}
+
+	@Test
+	void durableMemberGetsItsTimeToRestart() {
+		new Fleet(DURABLE, false).run(4, (fleet) -> {
+			Instance crashed = fleet.member(2);
+			crashed.crash();
+			fleet.later(7);
+			expect(fleet.checker().voters().equals(List.of(0, 1, 2)), "it keeps its vote");
+			fleet.resumeAt(crashed.host());
+			fleet.settle();
+		});
+	}
+
+	private Instance startBroken() {
+		Template template = this.fleet.template();
+		template.release++;
+		template.readyAfterNanos = Template.NEVER;
+		Instance broken = this.fleet.start();
+		template.release--;
+		template.readyAfterNanos = 0;
+		return broken;
+	}
+
+	private @Nullable String domainOfMajority() {
+		this.fleet.later(0.5);
+		return Objects.requireNonNull(this.fleet.any().report().membership().autopilot()).domainOfMajority();
+	}
+
+	private void expectZones(Integer... zones) {
+		List<Integer> actual = this.fleet.checker()
+			.voters()
+			.stream()
+			.map((memberId) -> Zones.of(this.fleet.member(memberId).host()))
+			.sorted()
+			.toList();
+		expect(actual.equals(List.of(zones)), "the voters are in the zones " + List.of(zones) + ", not " + actual);
+	}
+
+}

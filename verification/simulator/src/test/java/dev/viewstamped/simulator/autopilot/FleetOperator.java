@@ -1,0 +1,64 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+import dev.viewstamped.internal.node.Node;
+
+import static dev.viewstamped.simulator.check.InvariantViolation.check;
+
+/**
+ * Does what the conditions tell an operator to do when a group cannot go on by itself.
+ */
+final class FleetOperator {
+
+	private final Fleet fleet;
+
+	FleetOperator(Fleet fleet) {
+		this.fleet = fleet;
+	}
+
+	/**
+	 * Ask a replica for a forced recovery, and confirm the loss of the members that are
+	 * really gone.
+	 */
+	void recoverAt(Instance survivor) {
+		Set<Integer> gone = new TreeSet<>(this.fleet.usedIds());
+		this.fleet.instances()
+			.stream()
+			.filter((it) -> it.group() != null && it.replica().hasState())
+			.forEach((it) -> gone.remove(it.memberId()));
+		survivor.recover(gone);
+	}
+
+	/**
+	 * Repair the replicas that have stopped, or else recover from any survivor, or else
+	 * start anew.
+	 * @param attempt how often the operator has acted before
+	 */
+	void intervene(int attempt) {
+		List<Instance> instances = this.fleet.instances();
+		if (instances.stream().anyMatch((it) -> it.state() == Node.State.AWAITING_REPAIR)) {
+			this.fleet.note("REPAIRED");
+			instances.forEach((it) -> it.process().command(Node::repair));
+		}
+		else if (attempt < 3) {
+			for (Instance survivor : instances) {
+				recoverAt(survivor);
+				this.fleet.later(2.5);
+			}
+		}
+		else {
+			check(instances.stream()
+				.noneMatch(
+						(it) -> it.group() != null && it.replica().hasState() && it.replica().inside().opNumber() > 0),
+					"L12-LIVENESS-RECOVERED", "no survivor could continue: %s",
+					instances.stream().map((it) -> it + " " + it.condition()).toList());
+			this.fleet.note("STARTED_ANEW");
+			instances.forEach(Instance::kill);
+			instances.forEach((it) -> this.fleet.startAt(it.host()));
+		}
+	}
+
+}

@@ -1,0 +1,55 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
+
+import static dev.viewstamped.simulator.check.InvariantViolation.check;
+
+/**
+ * The steps that the stories of a {@link Fleet} share.
+ */
+abstract class FleetStories {
+
+	static final FleetOptions DURABLE = new FleetOptions(1, 3, 10 * FleetOptions.SECOND, true, false, 10);
+
+	final Fleet fleet = new Fleet(FleetOptions.DEFAULTS, false);
+
+	Instance restart(Instance instance) {
+		instance.kill();
+		return this.fleet.startAt(instance.host());
+	}
+
+	/**
+	 * Stop instances, and wait for them to exit.
+	 * @return the seconds that it took
+	 */
+	double stop(Instance... instances) {
+		Stream.of(instances).forEach(Instance::stop);
+		return this.fleet.until("they have exited", () -> Stream.of(instances).noneMatch(Instance::isUp));
+	}
+
+	Membership membership() {
+		return Objects.requireNonNull(this.fleet.checker().membership());
+	}
+
+	void expectVoters(Integer... memberIds) {
+		expect(this.fleet.checker().voters().equals(List.of(memberIds)),
+				"the voters are " + List.of(memberIds) + ", not " + this.fleet.checker().voters());
+	}
+
+	static void expectCondition(Instance instance, String... phrases) {
+		String text = (instance.condition() != null)
+				? new ConditionText(false, OperatorCommands.GENERIC).of(instance.condition()) : "none";
+		expect(Stream.of(phrases).allMatch(text::contains), "its condition has " + List.of(phrases) + ": " + text);
+	}
+
+	static void expect(boolean holds, String expectation) {
+		check(holds, "STORY", "expected that %s", expectation);
+	}
+
+}

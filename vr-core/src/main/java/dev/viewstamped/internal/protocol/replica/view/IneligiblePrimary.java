@@ -1,0 +1,65 @@
+package dev.viewstamped.internal.protocol.replica.view;
+
+import dev.viewstamped.internal.protocol.model.Lifecycle;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
+
+/**
+ * Makes a primary whose application has never been ready transfer leadership to an
+ * eligible member. View changes and reconfigurations choose the primary by its ID, so it
+ * may be a broken release. It starts the transfer before it executes a command, and waits
+ * twice as long after each attempt that fails. Not in the paper.
+ */
+public final class IneligiblePrimary {
+
+	/** The founders of a group become ready at about the same time. */
+	private static final int FOUNDER_TIMEOUTS = 3;
+
+	private static final int MAX_DOUBLINGS = 6;
+
+	private final ReplicaState state;
+
+	private final FailureDetector failureDetector;
+
+	private final LeadershipTransfer leadershipTransfer;
+
+	/** When the latest attempt began, or there was last no successor. */
+	private long sinceNanos;
+
+	private int attempts;
+
+	public IneligiblePrimary(ReplicaState state, FailureDetector failureDetector,
+			LeadershipTransfer leadershipTransfer) {
+		this.state = state;
+		this.failureDetector = failureDetector;
+		this.leadershipTransfer = leadershipTransfer;
+		this.sinceNanos = state.nowNanos();
+	}
+
+	/**
+	 * Start a transfer if one is due. Called at each tick, and on entering a view.
+	 */
+	public void proceed() {
+		boolean needed = this.state.isPrimary()
+				&& this.failureDetector.lifecycle(this.state.self()) == Lifecycle.STARTING;
+		if (!needed || this.leadershipTransfer.candidate() == LeadershipTransfer.NONE) {
+			this.sinceNanos = this.state.nowNanos();
+			this.attempts = needed ? this.attempts : 0;
+		}
+		else if (this.state.nowNanos() - this.sinceNanos >= delayNanos()
+				&& this.leadershipTransfer.start(Reason.NOT_READY) == null) {
+			this.sinceNanos = this.state.nowNanos();
+			this.attempts++;
+		}
+	}
+
+	private long delayNanos() {
+		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos();
+		if (this.attempts > 0) {
+			return timeoutNanos << Math.min(this.attempts, MAX_DOUBLINGS);
+		}
+		return (this.state.epoch() == 0 && this.state.view() == 0) ? FOUNDER_TIMEOUTS * timeoutNanos : 0;
+	}
+
+}

@@ -1,0 +1,129 @@
+package dev.viewstamped.internal.boot.context;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import dev.viewstamped.internal.boot.actuate.ReadinessCheck;
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.thread.Worker;
+import org.apache.commons.logging.Log;
+
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * Tells the replica once the application has been ready, apart from the {@code vr} health
+ * component and the {@link dev.viewstamped.GroupInitializer} beans. Those wait for the
+ * group, which may in turn have to make this replica its primary.
+ */
+public final class EligibilityReporter
+		implements GroupExtension, ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
+
+	private static final Log logger = NonBlockingLog.of(EligibilityReporter.class);
+
+	private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+
+	private final ReplicaGroup group;
+
+	private final ApplicationContext context;
+
+	private final Worker worker;
+
+	private final CountDownLatch eligible = new CountDownLatch(1);
+
+	private volatile boolean accepting;
+
+	private boolean hasWarned;
+
+	public EligibilityReporter(ReplicaGroup group, ApplicationContext context) {
+		this.group = group;
+		this.context = context;
+		this.worker = new Worker(group.threads(), "eligibility");
+		// Only a SpringApplication publishes that it is ready
+		if (group.hasFullReplica() && context instanceof ConfigurableApplicationContext configurable
+				&& context.containsLocalBean("springApplicationArguments")) {
+			group.replica().awaitApplicationReadiness();
+			configurable.addApplicationListener(this);
+		}
+		else {
+			this.eligible.countDown();
+		}
+	}
+
+	@Override
+	public Stage stage() {
+		return Stage.APPLICATION;
+	}
+
+	@Override
+	public void start() {
+		if (!isEligible()) {
+			this.worker.start(this::reportWhenReady);
+		}
+	}
+
+	@Override
+	public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
+		this.accepting = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+		this.worker.unpark();
+		try {
+			// What follows the start of the application may send a command of the new
+			// release
+			if (this.accepting && !this.eligible.await(CHECK_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
+				logger.info(
+						"This instance becomes eligible for a vote and the leadership once the health indicators of its readiness group are up");
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private void reportWhenReady() throws InterruptedException {
+		while (!this.accepting || !isHealthy()) {
+			LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
+			if (Thread.interrupted()) {
+				throw new InterruptedException();
+			}
+		}
+		this.group.replica().onApplicationReady();
+		this.eligible.countDown();
+	}
+
+	private boolean isHealthy() {
+		try {
+			return this.context.getBeanProvider(ReadinessCheck.class).stream().allMatch(ReadinessCheck::passes);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			if (!this.hasWarned) {
+				this.hasWarned = true;
+				logger.warn(
+						"A health indicator of the readiness group has failed, so this instance is not eligible yet",
+						ex);
+			}
+			return false;
+		}
+	}
+
+	boolean isEligible() {
+		return this.eligible.getCount() == 0;
+	}
+
+	void await() throws InterruptedException {
+		this.eligible.await();
+	}
+
+	@Override
+	public void stop() {
+		this.worker.stop();
+	}
+
+}

@@ -1,0 +1,42 @@
+package dev.viewstamped.internal.status;
+
+import java.util.List;
+import java.util.UUID;
+
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Messages about what the voters of a group would not survive, or have not survived. Each
+ * is {@code null} if there is nothing to say.
+ */
+public final class VoterWarnings {
+
+	private VoterWarnings() {
+	}
+
+	public static @Nullable String size(ReplicaReport replica) {
+		if (replica.membership().autopilot() == null || replica.configuration().size() > 2) {
+			return null;
+		}
+		return (replica.configuration().size() == 2)
+				? "The group has two voters and tolerates no crash. A crash stops it, but a recovery at the other voter loses nothing. Run at least three instances"
+				: "The group has one voter and tolerates no crash. Run at least three instances";
+	}
+
+	public static @Nullable String location(ReplicaReport replica) {
+		AutopilotReport autopilot = replica.membership().autopilot();
+		return (autopilot == null || autopilot.domainOfMajority() == null) ? null : "Most voters are in '"
+				+ autopilot.domainOfMajority()
+				+ "', so its loss stops the group and can lose acknowledged commands. Run instances in at least three failure domains";
+	}
+
+	public static @Nullable String recovery(ReplicaReport replica) {
+		List<UUID> predecessors = replica.membership().recovery().lineage().predecessors();
+		return predecessors.isEmpty() ? null : "The group has replaced group " + Header.format(predecessors.get(0))
+				+ " in a recovery after a lost majority. Commands that no survivor held are lost";
+	}
+
+}
