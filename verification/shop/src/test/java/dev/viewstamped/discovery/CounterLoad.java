@@ -123,6 +123,10 @@ final class CounterLoad {
 		}
 	}
 
+long failures() {
+return this.failed.get();
+}
+
 	void stop() {
 		this.stopped = true;
 		this.executor.shutdown();

@@ -1,83 +1,28 @@
 package dev.viewstamped.discovery;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-import com.example.shop.ShopApplication;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ThrowingRunnable;
-import org.h2.tools.Server;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import tools.jackson.databind.JsonNode;
 
-import org.springframework.util.FileSystemUtils;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the shop as processes that know only a short DNS name and a secret, under load.
+ * The ordinary life of a group with discovery, under load.
  * See {@code CONTRIBUTING.md}.
  */
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "Network namespaces need root")
-class DiscoveryVerification {
+class DiscoveryVerification extends ShopProcesses {
 
-	private static final String NAME = "shop-headless";
 
-	private static final String SECRET = UUID.randomUUID().toString();
 
-	private final Path directory = Path.of("target/discovery").toAbsolutePath();
 
-	private final PrivateNetwork network = new PrivateNetwork(this.directory);
-
-	private final Map<Integer, Process> processes = new TreeMap<>();
-
-	/** The hosts to which a load balancer would send requests. */
-	private final List<Integer> serving = new CopyOnWriteArrayList<>();
-
-	private final Customer operator = new Customer();
-
-	private final Customer customer = new Customer();
-
-	private final CounterLoad load = new CounterLoad(this.customer, this.serving);
-
-	private @Nullable Server database;
-
-	@BeforeEach
-	void createNetwork() throws Exception {
-		FileSystemUtils.deleteRecursively(this.directory);
-		Files.createDirectories(this.directory);
-		this.network.create();
-		System.setProperty("h2.bindAddress", PrivateNetwork.address(PrivateNetwork.TEST));
-		this.database = Server.createTcpServer("-tcpPort", "0", "-tcpAllowOthers", "-ifNotExists").start();
-	}
-
-	@AfterEach
-	void deleteNetwork() throws Exception {
-		this.load.stop();
-		for (Process process : this.processes.values()) {
-			process.destroyForcibly().waitFor();
-		}
-		if (this.database != null) {
-			this.database.stop();
-		}
-		this.network.delete();
-	}
 
 	@Test
 	void groupManagesItsOwnMembers() throws Exception {
@@ -151,12 +96,10 @@ class DiscoveryVerification {
 		assertThat(status(23).get("epoch")).isEqualTo(epoch);
 		this.load.endPhase("Outage of DNS");
 		int crashed = primary();
-		process(crashed).destroyForcibly().waitFor();
-		long start = System.nanoTime();
-		this.processes.remove(crashed);
-		this.serving.remove(Integer.valueOf(crashed));
+		kill(crashed);
+long start = System.nanoTime();
 		await(() -> assertThat(members(this.serving.get(0))).containsExactlyInAnyOrderElementsOf(this.serving));
-		print("The crashed primary's place was filled without DNS (target: 15 s)", start);
+		print("The crashed primary's place was filled without DNS (target: 3 s)", start);
 		publishAll();
 		this.network.startDns();
 		serve(24);
@@ -209,75 +152,30 @@ class DiscoveryVerification {
 		}
 	}
 
-	private void add(int host) throws Exception {
-		start(host, NAME, "shop");
-		publishAll();
-		serve(host);
-	}
 
-	private void start(int host, String dnsName, String databaseName) throws Exception {
-		this.processes.put(host,
-				this.network.start(host,
-						List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-								"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
-								System.getProperty("java.class.path"), ShopApplication.class.getName(),
-								"--vr.discovery.dns=" + dnsName, "--vr.transport.secret=" + SECRET,
-								"--vr.storage.mode=" + System.getProperty("discovery.storage", "memory"),
-								"--vr.storage.directory=data-" + host,
-								"--spring.datasource.url=jdbc:h2:tcp://%s:%s/mem:%s;DB_CLOSE_DELAY=-1".formatted(
-										PrivateNetwork.address(PrivateNetwork.TEST),
-										Objects.requireNonNull(this.database).getPort(), databaseName))));
-	}
 
-	private Process process(int host) {
-		return Objects.requireNonNull(this.processes.get(host));
-	}
 
-	private void publishAll() throws Exception {
-		this.network.publish(Map.of(NAME, this.processes.keySet()));
-	}
 
-	private void serve(int host) {
-		awaitReady(host);
-		this.serving.add(host);
-	}
 
-	private void awaitReady(int host) {
-		await(() -> this.operator.get(host, "/actuator/health"));
-	}
 
-	private void awaitCondition(int host, String text) {
-		await(() -> assertThat(status(host).path("condition").toString()).contains(text));
-	}
 
-	private JsonNode status(int host) throws Exception {
-		return this.operator.get(host, "/actuator/vr");
-	}
 
-	private int primary() {
-		return Awaitility.await()
-			.ignoreExceptions()
-			.until(() -> hostOf(status(this.serving.get(0)).get("primary")), this.serving::contains);
-	}
 
-	private List<Integer> members(int host) throws Exception {
-		return status(host).path("configuration").valueStream().map(DiscoveryVerification::hostOf).toList();
-	}
 
-	private static int hostOf(JsonNode member) {
-		return Integer.parseInt(member.get("address").asString().replaceAll(".*\\.|:.*", ""));
-	}
 
-	private static void await(ThrowingRunnable assertion) {
-		Awaitility.await()
-			.atMost(Duration.ofMinutes(6))
-			.pollInterval(Duration.ofMillis(400))
-			.ignoreExceptionsInstanceOf(IOException.class)
-			.untilAsserted(assertion);
-	}
 
-	private static void print(String event, long startNanos) {
-		System.out.printf("%s: %.1f s%n", event, (System.nanoTime() - startNanos) / 1e9);
-	}
+
+
+
+
+
+
+
+
+
+
+
+
+
 
 }

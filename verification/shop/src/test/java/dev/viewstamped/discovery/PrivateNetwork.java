@@ -6,11 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,10 +34,16 @@ final class PrivateNetwork {
 
 	private final List<Integer> hosts = new ArrayList<>();
 
-	private @Nullable Process dns;
+	/** The hosts that look up short names below {@code staging}. */
+private final Set<Integer> staging = new HashSet<>();
+
+private Path logs;
+
+private @Nullable Process dns;
 
 	PrivateNetwork(Path directory) {
 		this.directory = directory;
+this.logs = directory;
 	}
 
 	static String address(int host) {
@@ -47,7 +57,8 @@ final class PrivateNetwork {
 	void create() throws IOException, InterruptedException {
 		Files.writeString(this.directory.resolve("resolv.conf"),
 				"nameserver %s\nsearch other.test %s\noptions ndots:5\n".formatted(address(HUB), DOMAIN));
-		publish(Map.of());
+		Files.writeString(this.directory.resolve("staging.conf"), "nameserver %s\nsearch staging.%s\noptions ndots:5\n".formatted(address(HUB), DOMAIN));
+publish(Map.of());
 		addNamespace(HUB);
 		run(HUB, "ip link add hub type bridge");
 		configure(HUB, "hub");
@@ -56,14 +67,16 @@ final class PrivateNetwork {
 	}
 
 	/**
-	 * Start a process on a new host.
+	 * Start a process on a host.
 	 */
 	Process start(int host, List<String> command) throws IOException, InterruptedException {
-		addNamespace(host);
-		connect(host);
-		// The mount is visible only to this process
+		if (!this.hosts.contains(host)) {
+addNamespace(host);
+connect(host);
+}
+// The mount is visible only to this process
 		List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", name(host), "sh", "-c",
-				"mount --bind resolv.conf /etc/resolv.conf && exec \"$@\"", "sh"));
+				"mount --bind %s /etc/resolv.conf && exec \"$@\"".formatted(this.staging.contains(host) ? "staging.conf" : "resolv.conf"), "sh"));
 		all.addAll(command);
 		return launch("host-" + host, all);
 	}
@@ -81,12 +94,13 @@ final class PrivateNetwork {
 	}
 
 	void startDns() throws IOException {
+Files.deleteIfExists(log("dnsmasq"));
 		this.dns = launch("dnsmasq",
 				List.of("ip", "netns", "exec", name(HUB), "dnsmasq", "--no-daemon", "--conf-file=/dev/null",
 						"--no-resolv", "--no-hosts", "--local=/test/",
 						"--addn-hosts=" + this.directory.resolve("records")));
 		// Until then, SIGHUP would end it
-		Awaitility.await().until(() -> Files.readString(this.directory.resolve("dnsmasq.log")).contains("records"));
+		Awaitility.await().until(() -> Files.readString(log("dnsmasq")).contains("records"));
 	}
 
 	void stopDns() throws InterruptedException {
@@ -107,6 +121,29 @@ final class PrivateNetwork {
 	void heal(int host) throws IOException, InterruptedException {
 		run(host, "iptables -F");
 	}
+
+/**
+ * Send a host's connections to another host to a port of the test instead, as a sidecar would.
+ */
+void intercept(int host, int target, int port) throws IOException, InterruptedException {
+run(host, "iptables -t nat -A OUTPUT -p tcp -d %s -j DNAT --to-destination %s:%s".formatted(address(target), address(TEST), port));
+}
+
+/**
+ * Let the next processes on a host resolve a short name as {@code name.staging}, as if they ran in another namespace.
+ */
+void moveToStaging(int host) {
+this.staging.add(host);
+}
+
+void keepLogsIn(Path folder) throws IOException {
+FileSystemUtils.deleteRecursively(folder);
+this.logs = Files.createDirectories(folder);
+}
+
+Path log(String name) {
+return this.logs.resolve(name + ".log");
+}
 
 	void delete() throws IOException, InterruptedException {
 		stopDns();
@@ -136,7 +173,7 @@ final class PrivateNetwork {
 	private Process launch(String log, List<String> command) throws IOException {
 		return new ProcessBuilder(command).directory(this.directory.toFile())
 			.redirectErrorStream(true)
-			.redirectOutput(this.directory.resolve(log + ".log").toFile())
+			.redirectOutput(ProcessBuilder.Redirect.appendTo(log(log).toFile()))
 			.start();
 	}
 

@@ -1,0 +1,161 @@
+package dev.viewstamped.discovery;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import com.example.shop.ShopApplication;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.h2.tools.Server;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInfo;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.util.FileSystemUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs the shop as processes that know only a short DNS name and a secret, each on a host
+ * of its own.
+ */
+abstract class ShopProcesses {
+
+	static final String NAME = "shop-headless";
+
+	static final String SECRET = UUID.randomUUID().toString();
+
+	final Path directory = Path.of("target/discovery").toAbsolutePath();
+
+	final PrivateNetwork network = new PrivateNetwork(this.directory);
+
+	final Map<Integer, Process> processes = new TreeMap<>();
+
+	/** The hosts to which a load balancer would send requests. */
+	final List<Integer> serving = new CopyOnWriteArrayList<>();
+
+	final Customer operator = new Customer();
+
+	final Customer customer = new Customer();
+
+	final CounterLoad load = new CounterLoad(this.customer, this.serving);
+
+	private @Nullable Server database;
+
+	@BeforeEach
+	void createNetwork(TestInfo test) throws Exception {
+		this.network.keepLogsIn(
+				this.directory.resolveSibling("discovery-logs").resolve(test.getTestMethod().orElseThrow().getName()));
+		FileSystemUtils.deleteRecursively(this.directory);
+		Files.createDirectories(this.directory);
+		this.network.create();
+		System.setProperty("h2.bindAddress", PrivateNetwork.address(PrivateNetwork.TEST));
+		this.database = Server.createTcpServer("-tcpPort", "0", "-tcpAllowOthers", "-ifNotExists").start();
+	}
+
+	@AfterEach
+	void deleteNetwork() throws Exception {
+		this.load.stop();
+		for (Process process : this.processes.values()) {
+			process.destroyForcibly().waitFor();
+		}
+		if (this.database != null) {
+			this.database.stop();
+		}
+		this.network.delete();
+	}
+
+	void add(int host) throws Exception {
+		start(host, NAME, "shop");
+		publishAll();
+		serve(host);
+	}
+
+	void start(int host, String dnsName, String databaseName, String... arguments) throws Exception {
+		List<String> command = new ArrayList<>(List.of(
+				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
+				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
+				ShopApplication.class.getName(), "--vr.discovery.dns=" + dnsName, "--vr.transport.secret=" + SECRET,
+				"--vr.storage.mode=" + System.getProperty("discovery.storage", "memory"),
+				"--vr.storage.directory=data-" + host, "--management.endpoint.health.show-details=always",
+				"--spring.application.version=1.0",
+				"--spring.datasource.url=jdbc:h2:tcp://%s:%s/mem:%s;DB_CLOSE_DELAY=-1".formatted(
+						PrivateNetwork.address(PrivateNetwork.TEST), Objects.requireNonNull(this.database).getPort(),
+						databaseName)));
+		command.addAll(List.of(arguments));
+		this.processes.put(host, this.network.start(host, command));
+	}
+
+	/**
+	 * End a process with SIGKILL, so that its address refuses connections.
+	 */
+	void kill(int host) throws InterruptedException {
+		this.serving.remove(Integer.valueOf(host));
+		process(host).destroyForcibly().waitFor();
+		this.processes.remove(host);
+	}
+
+	Process process(int host) {
+		return Objects.requireNonNull(this.processes.get(host));
+	}
+
+	void publishAll() throws Exception {
+		this.network.publish(Map.of(NAME, this.processes.keySet()));
+	}
+
+	void serve(int host) {
+		awaitReady(host);
+		this.serving.add(host);
+	}
+
+	void awaitReady(int host) {
+		await(() -> this.operator.get(host, "/actuator/health"));
+	}
+
+	void awaitCondition(int host, String text) {
+		await(() -> assertThat(status(host).path("condition").toString()).contains(text));
+	}
+
+	JsonNode status(int host) throws Exception {
+		return this.operator.get(host, "/actuator/vr");
+	}
+
+	int primary() {
+		return Awaitility.await()
+			.ignoreExceptions()
+			.until(() -> hostOf(status(this.serving.get(0)).get("primary")), this.serving::contains);
+	}
+
+	List<Integer> members(int host) throws Exception {
+		return status(host).path("configuration").valueStream().map(ShopProcesses::hostOf).toList();
+	}
+
+	static int hostOf(JsonNode member) {
+		return Integer.parseInt(member.get("address").asString().replaceAll(".*\\.|:.*", ""));
+	}
+
+	void await(ThrowingRunnable assertion) {
+		Awaitility.await()
+			.atMost(Duration.ofMinutes(6))
+			.failFast("A process has ended", () -> !this.processes.values().stream().allMatch(Process::isAlive))
+			.pollInterval(Duration.ofMillis(400))
+			.ignoreExceptionsInstanceOf(IOException.class)
+			.untilAsserted(assertion);
+	}
+
+	static void print(String event, long startNanos) {
+		System.out.printf("%s: %.1f s%n", event, (System.nanoTime() - startNanos) / 1e9);
+	}
+
+}
