@@ -23,6 +23,24 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrGroupUnreachable"}', value: 1}]}
+- name: VrGroupTooSmall
+  interval: 1m
+  input_series:
+  - series: vr_members_missing{job="vr", instance="vr-0"}
+    values: 0x9 1x4 0x4 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrGroupTooSmall"}', value: 1}]}
+- name: VrGroupRecovered
+  interval: 1m
+  input_series:
+  - series: vr_recoveries{job="vr", instance="vr-0"}
+    values: 1x19 2x40
+  - series: vr_recoveries{job="vr", instance="vr-1"}
+    values: 1x19 stale
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrGroupRecovered"}', value: 1}]}
 - name: VrCannotLoseMember
   interval: 1m
   input_series:

@@ -79,6 +79,21 @@ spec:
       annotations:
         summary: Members have not returned since a forced recovery.
         runbook: docs/operations.md#after-a-recovery
+    - alert: VrGroupTooSmall
+      expr: max by (namespace, job) (vr_members_missing) > 0
+      for: 10m
+      labels:
+        severity: warning
+      annotations:
+        summary: Fewer instances vote than vr.discovery.members, so the group tolerates fewer crashes or none.
+        runbook: docs/platforms.md#what-a-group-survives
+    - alert: VrGroupRecovered
+      expr: max by (namespace, job) (vr_recoveries) > min by (namespace, job) (min_over_time(vr_recoveries[1h]) >= 0)
+      labels:
+        severity: critical
+      annotations:
+        summary: The group has continued after a lost majority in the last hour. Commands that no survivor held are lost.
+        runbook: docs/operations.md#after-a-recovery
     - alert: VrMemberRecovering
       expr: vr_status{status="recovering"} == 1
       for: 10m

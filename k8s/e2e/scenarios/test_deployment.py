@@ -21,14 +21,15 @@ def open_shop(boot, **settings):
 
 def test_deployment_without_operator(boot):
     """The pods have the Kubernetes client, but no access to the API server."""
-    shop = boot("deployment", Shop, os.environ["E2E_EARLIER_SHOP_IMAGE"])
+    shop = boot("deployment", functools.partial(Shop, VR_BOOTSTRAP="first-rollout"), os.environ["E2E_EARLIER_SHOP_IMAGE"])
     shop.set_image(os.environ["E2E_SHOP_IMAGE"])
     shop.steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
     shop.open()
 
-    for name in ("Second rollout", "Third rollout"):
-        with shop.step(name):
-            shop.steps.run("kubectl -n $NS rollout restart deployment vr")
+    with shop.step("Second rollout"):
+        kubectl("-n", shop.namespace, "set", "env", "deployment/vr", "VR_BOOTSTRAP-")
+    with shop.step("Third rollout"):
+        shop.steps.run("kubectl -n $NS rollout restart deployment vr")
 
     with shop.step("Scaling to 8", pods=8):
         shop.scale(8)
@@ -50,6 +51,23 @@ def test_deployment_without_operator(boot):
         eventually(lambda: set(shop.load.endpoints.values()) - old, "the first new pod is ready")
         shop.kill(shop.members()[0])
 
+    shop.verify()
+
+
+def test_deployment_undoes_a_broken_release(boot):
+    """The release hangs before it is ready, and its handler throws. The autoscaler acts meanwhile."""
+    shop = open_shop(boot)
+    with shop.step("Broken release"):
+        kubectl("-n", shop.namespace, "set", "env", "deployment/vr", "SHOP_BROKEN=true", "VR_APPLICATION_RELEASE=99.0")
+        eventually(lambda: len(shop.report().get("standbys", [])) == 3, "three broken pods have joined")
+        for count in (4, 3):
+            shop.scale(count)
+            eventually(lambda: len(shop.pods()) == 2 * count, f"there are {count} pods of each release")
+        working = eventually(lambda: len(ready := set(shop.load.endpoints.values())) == 3 and ready, "three pods work")
+        shop.load.await_writes()
+        eventually(lambda: set(shop.members()) == working, "the working pods have the votes")
+        kubectl("-n", shop.namespace, "rollout", "undo", "deployment/vr")
+    assert (set(shop.pods()), shop.load.unacknowledged) == (working, 0)
     shop.verify()
 
 

@@ -9,7 +9,8 @@ spec:
   strategy:
     rollingUpdate:
       # A new pod has caught up before an old one stops, so there is always a standby to take its vote.
-      maxSurge: 25%
+      # With a smaller surge, scaling during a stalled rollout replaces working pods with broken ones.
+      maxSurge: 100%
       maxUnavailable: 0
   selector:
     matchLabels:
@@ -55,12 +56,23 @@ spec:
         env:
         - name: VR_DISCOVERY_DNS
           value: vr-peers
+        # The votes are spread over zones and nodes. The zone is empty unless the cluster copies the node's label to the pod.
+        - name: ZONE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.labels['topology.kubernetes.io/zone']
+        - name: NODE_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.nodeName
+        - name: VR_DISCOVERY_LOCATION
+          value: $(ZONE)/$(NODE_NAME)
         - name: VR_TRANSPORT_SECRET
           valueFrom:
             secretKeyRef:
               name: vr-transport
               key: secret
-        # For an application with a database: a pod stays ready without the group, and the first rollout with the starter proceeds.
+        # For an application with a database: a pod stays ready without the group.
         - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
           value: readinessState
         - name: JAVA_TOOL_OPTIONS

@@ -9,10 +9,10 @@ spec:
     apiVersion: apps/v1
     kind: Deployment
     name: vr
-  # Fewer than three pods tolerate no crash, and form no first group.
+  # Fewer than three pods tolerate no crash.
   minReplicas: 3
-  # A group takes 19 instances. That leaves room for the pods that a rollout has started early or not yet stopped.
-  maxReplicas: 12
+  # A group takes 19 instances. A rollout doubles the pods.
+  maxReplicas: 9
   metrics:
   - type: Resource
     resource:

@@ -5,7 +5,8 @@ metadata:
   labels:
     app.kubernetes.io/name: vr
 spec:
-  # Allow one eviction at a time, because any two pods may be two of the three members.
+  # Any two pods may be two of the three members. During a rollout, ready surge pods count too, so more old pods can be
+  # evicted together. Their drain then hands the votes to the new ones.
   maxUnavailable: 1
   # A pod that is not ready may still hold state that the others need.
   unhealthyPodEvictionPolicy: IfHealthyBudget

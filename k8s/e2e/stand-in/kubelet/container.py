@@ -154,7 +154,10 @@ class Container:
         if source is None:
             return re.sub(r"\$\((\w+)\)", lambda reference: earlier.get(reference[1], reference[0]), variable.value or "")
         if source.field_ref:
-            return {"metadata.name": self.pod.metadata.name, "metadata.namespace": self.namespace}[source.field_ref.field_path]
+            if label := re.fullmatch(r"metadata\.labels\['(.*)']", source.field_ref.field_path):
+                return self.pod.metadata.labels.get(label[1], "")
+            return {"metadata.name": self.pod.metadata.name, "metadata.namespace": self.namespace,
+                    "spec.nodeName": self.pod.spec.node_name}[source.field_ref.field_path]
         data = self.secret(source.secret_key_ref.name)
         if source.secret_key_ref.optional and source.secret_key_ref.key not in data:
             return None
