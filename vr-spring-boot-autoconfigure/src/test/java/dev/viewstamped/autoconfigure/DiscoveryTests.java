@@ -84,7 +84,8 @@ class DiscoveryTests {
 
 	@Test
 	void groupFormsOnceEveryAddressHasAnsweredAndFurtherInstancesJoin() throws IOException {
-		String[] paths = { "--server.servlet.context-path=/shop", "--spring.mvc.servlet.path=/app" };
+		String[] paths = { "--server.servlet.context-path=/shop", "--spring.mvc.servlet.path=/app",
+				"--vr.bootstrap=first-rollout" };
 		this.answers = (index) -> List.of(0, 1, 2, 3, 4);
 		IntStream.range(0, 4).forEach((index) -> start(index, paths));
 		awaitCondition(0, "Waiting for " + address(4) + " (connection refused)");
@@ -246,7 +247,7 @@ class DiscoveryTests {
 						.initializers((context) -> context.getBeanFactory().registerSingleton("client", api.client()))
 						.run(ALONE, "--server.address=127.0.0.1", "--vr.discovery.dns=localhost",
 								"--spring.main.cloud-platform=kubernetes", "--vr.kubernetes.namespace=ns",
-								"--vr.kubernetes.bootstrap-marker=vr-cluster"));
+								"--vr.bootstrap=first-rollout", "--vr.kubernetes.bootstrap-marker=vr-cluster"));
 			awaitCondition(0, "There is no ConfigMap 'vr-cluster'");
 			api.createMarker(Map.of("state", "FORMED", "groupId", "lost"));
 			awaitCondition(0, "127.0.0.2:" + this.firstPort);

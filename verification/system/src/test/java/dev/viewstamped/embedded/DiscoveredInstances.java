@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -85,6 +86,11 @@ final class DiscoveredInstances implements AutoCloseable {
 	}
 
 	void launch(int index) {
+		launch(index, (builder) -> {
+		});
+	}
+
+	void launch(int index, Consumer<SpringApplicationBuilder> release) {
 		VrDiscovery discovery = () -> this.running.keySet().stream().map(this::address).toList();
 		SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class)
 			.properties("spring.main.banner-mode=off", "server.port=" + (this.firstPort + index),
@@ -93,6 +99,7 @@ final class DiscoveredInstances implements AutoCloseable {
 					"management.endpoint.health.show-details=always")
 			.properties(this.properties)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("discovery", discovery));
+		release.accept(application);
 		// All threads of the instance inherit the group, which attributes their CPU time
 		ThreadGroup own = new ThreadGroup("instance-" + index);
 		this.threads.put(index, own);

@@ -1,0 +1,107 @@
+package dev.viewstamped.embedded;
+
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.GroupInitializer;
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+/**
+ * A new release in a whole application, before and after it has been ready.
+ */
+@Tag("thorough")
+@ExtendWith(OutputCaptureExtension.class)
+class EligibilityTests {
+
+	@Test
+	void newReleaseLeadsOnlyOnceItsApplicationHasBeenReady(CapturedOutput output) throws IOException {
+		try (DiscoveredInstances instances = new DiscoveredInstances("vr.application.release=1.0")) {
+			instances.launch(3,
+					(builder) -> builder.sources(NextRelease.class)
+						.properties("vr.application.release=2.0", "vr.address=" + instances.address(3),
+								"vr.bootstrap=first-rollout",
+								"management.endpoint.health.group.readiness.include=readinessState,vr,database"));
+			NextRelease next = instances.bean(3, NextRelease.class);
+			assertThat(next.failureOfRunner).isInstanceOf(CommandRejectedException.class)
+				.hasMessageContaining("GroupInitializer");
+			DiscoveredInstances.await(() -> next.checks.get() > 12);
+			assertThat(instances.votes(3)).isFalse();
+			assertThat(next.seeded).isFalse();
+
+			next.databaseUp = true;
+			DiscoveredInstances.await(() -> next.seeded);
+			assertThat(instances.report(3).role()).isEqualTo(Role.PRIMARY);
+			DiscoveredInstances.await(() -> output.getAll().contains("'vr.bootstrap=first-rollout' is still set"));
+		}
+	}
+
+	record Seed() implements Command<Boolean> {
+	}
+
+	static class NextRelease {
+
+		final AtomicInteger checks = new AtomicInteger();
+
+		volatile boolean databaseUp;
+
+		volatile boolean seeded;
+
+		volatile @Nullable Throwable failureOfRunner;
+
+		@Bean
+		static Seeds seeds() {
+			return new Seeds();
+		}
+
+		@Bean
+		HealthIndicator databaseHealthIndicator() {
+			return () -> {
+				this.checks.incrementAndGet();
+				return (this.databaseUp ? Health.up() : Health.down()).build();
+			};
+		}
+
+		@Bean
+		ApplicationRunner runner(VrOperations vr, GroupMonitor monitor) {
+			return (arguments) -> {
+				DiscoveredInstances.await(() -> monitor.status().available());
+				this.failureOfRunner = catchThrowable(() -> vr.execute(new Seed()));
+			};
+		}
+
+		@Bean
+		GroupInitializer initializer(VrOperations vr) {
+			return () -> this.seeded = vr.execute(new Seed());
+		}
+
+	}
+
+	static class Seeds {
+
+		@ReplicatedCommand("seed")
+		Boolean seed(Seed command) {
+			return true;
+		}
+
+	}
+
+}
