@@ -19,6 +19,7 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: vr
+        app.kubernetes.io/component: replica
     spec:
       automountServiceAccountToken: false
       # Must exceed the whole shutdown: preStop, leadership transfer and drain, in-flight requests, locks and transport.

@@ -25,6 +25,9 @@ spec:
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: vr
+    # Not pods with vr.mode=client, such as a canary.
+    app.kubernetes.io/component: replica
+
   ports:
   - name: http
     port: 8080

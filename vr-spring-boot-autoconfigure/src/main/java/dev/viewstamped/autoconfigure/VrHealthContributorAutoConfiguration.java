@@ -35,6 +35,7 @@ import org.springframework.boot.health.autoconfigure.actuate.endpoint.Availabili
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.registry.HealthContributorRegistry;
+import org.springframework.boot.health.registry.ReactiveHealthContributorRegistry;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
@@ -103,6 +104,20 @@ public final class VrHealthContributorAutoConfiguration {
 		ReadinessCheck vrReadinessCheck(ObjectProvider<HealthEndpointGroups> groups,
 				ObjectProvider<HealthContributorRegistry> registry) {
 			return () -> groups.stream().allMatch((it) -> new ReadinessGroupCheck(it, registry.getObject()).passes());
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnClass(name = "reactor.core.publisher.Mono")
+		static class ReactiveConfiguration {
+
+			@Bean
+			ReadinessCheck vrReactiveReadinessCheck(ObjectProvider<HealthEndpointGroups> groups,
+					ObjectProvider<ReactiveHealthContributorRegistry> registries) {
+				return () -> groups.stream()
+					.allMatch((it) -> registries.stream()
+						.allMatch((registry) -> new ReadinessGroupCheck(it, registry.asHealthContributors()).passes()));
+			}
+
 		}
 
 	}

@@ -24,7 +24,8 @@ class ConfigurationMetadataTests {
 			"vr.client.secret", "vr.client.accepted-secret", "vr.transport.secret", "vr.transport.accepted-secret",
 			"vr.transport.ssl-bundle", "vr.kubernetes.namespace", "vr.application.release", "vr.limits.state-size",
 			"vr.idempotency.max-size", "vr.idempotency.scope-headers", "vr.console.home-url", "vr.console.notice",
-			"vr.groups.first", "vr.kubernetes.bootstrap-marker", "vr.discovery.dns", "vr.discovery.min-instances");
+			"vr.groups.first", "vr.kubernetes.bootstrap-marker", "vr.discovery.dns", "vr.discovery.min-instances",
+			"vr.discovery.location", "vr.on-state-loss");
 
 	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
 			"vr.member-id", "vr.join", "vr.bootstrap", "vr.witness.keep", "vr.restore.from", "vr.restore.reset-time",
@@ -42,7 +43,8 @@ class ConfigurationMetadataTests {
 			"vr.idempotency.scope-headers", "vr.kubernetes.enabled", "vr.kubernetes.namespace",
 			"vr.kubernetes.bootstrap-marker", "vr.groups.number", "vr.groups.first", "vr.embedded.groups",
 			"vr.discovery.dns", "vr.discovery.members", "vr.discovery.min-instances", "vr.discovery.replace-after",
-			"vr.cache.enabled", "vr.cache.time-to-live", "vr.cache.max-entries", "vr.cache.max-staleness");
+			"vr.discovery.location", "vr.cache.enabled", "vr.cache.time-to-live", "vr.cache.max-entries",
+			"vr.cache.max-staleness");
 
 	@Test
 	void everyPropertyHasDescriptionAndDefault() throws IOException {

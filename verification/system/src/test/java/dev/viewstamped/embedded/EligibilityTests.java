@@ -18,6 +18,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.ReactiveHealthIndicator;
+import reactor.core.publisher.Mono;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
@@ -35,19 +37,21 @@ class EligibilityTests {
 	@Test
 	void newReleaseLeadsOnlyOnceItsApplicationHasBeenReady(CapturedOutput output) throws IOException {
 		try (DiscoveredInstances instances = new DiscoveredInstances("vr.application.release=1.0")) {
-			instances.launch(3,
-					(builder) -> builder.sources(NextRelease.class)
-						.properties("vr.application.release=2.0", "vr.address=" + instances.address(3),
-								"vr.bootstrap=first-rollout",
-								"management.endpoint.health.group.readiness.include=readinessState,vr,database"));
+			instances.launch(3, (builder) -> builder.sources(NextRelease.class)
+				.properties("vr.application.release=2.0", "vr.address=" + instances.address(3),
+						"vr.bootstrap=first-rollout",
+						"management.endpoint.health.group.readiness.include=readinessState,vr,database,broker"));
 			NextRelease next = instances.bean(3, NextRelease.class);
 			assertThat(next.failureOfRunner).isInstanceOf(CommandRejectedException.class)
 				.hasMessageContaining("GroupInitializer");
-			DiscoveredInstances.await(() -> next.checks.get() > 12);
+			DiscoveredInstances.await(() -> next.brokerChecks.get() > 2);
+			next.brokerUp = true;
+			DiscoveredInstances.await(() -> next.checks.get() > 1);
 			assertThat(instances.votes(3)).isFalse();
 			assertThat(next.seeded).isFalse();
 
 			next.databaseUp = true;
+
 			DiscoveredInstances.await(() -> next.seeded);
 			assertThat(instances.report(3).role()).isEqualTo(Role.PRIMARY);
 			DiscoveredInstances.await(() -> output.getAll().contains("'vr.bootstrap=first-rollout' is still set"));
@@ -61,7 +65,11 @@ class EligibilityTests {
 
 		final AtomicInteger checks = new AtomicInteger();
 
+		final AtomicInteger brokerChecks = new AtomicInteger();
+
 		volatile boolean databaseUp;
+
+		volatile boolean brokerUp;
 
 		volatile boolean seeded;
 
@@ -78,6 +86,14 @@ class EligibilityTests {
 				this.checks.incrementAndGet();
 				return (this.databaseUp ? Health.up() : Health.down()).build();
 			};
+		}
+
+		@Bean
+		ReactiveHealthIndicator brokerHealthIndicator() {
+			return () -> Mono.fromSupplier(() -> {
+				this.brokerChecks.incrementAndGet();
+				return (this.brokerUp ? Health.up() : Health.down()).build();
+			});
 		}
 
 		@Bean

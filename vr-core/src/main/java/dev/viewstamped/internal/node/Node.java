@@ -64,6 +64,9 @@ public final class Node {
 
 	private Lifecycle lifecycle = Lifecycle.STARTING;
 
+	/** Whether this process has continued its group while it was stopping. */
+	private boolean expectsOthers;
+
 	private Condition.Discovering discovering = Condition.Discovering.STARTED;
 
 	private @Nullable Joiner joiner;
@@ -125,7 +128,8 @@ public final class Node {
 		}
 		StoredState stored = this.storage.current().readAhead();
 		if (stored == null) {
-			return resumeDamaged(former);
+			// Without discovery, only joining finds peers that have been replaced since
+			return this.discoverer != null && resumeDamaged(former, this.discoverer);
 		}
 		if (!canResumeAs(former, stored.persistentState())) {
 			return false;
@@ -139,14 +143,12 @@ public final class Node {
 	 * what is left. It starts in the first epoch, like a configured member, and so learns
 	 * of any later one from the others.
 	 */
-	private boolean resumeDamaged(int former) {
+	private boolean resumeDamaged(int former, Discoverer decider) {
 		StoredState remains = this.options.kind().isWitness() ? null : this.storage.current().salvage();
 		if (remains == null || !canResumeAs(former, remains.persistentState())) {
 			return false;
 		}
-		if (this.discoverer != null) {
-			this.discoverer.onDamagedDisk();
-		}
+		decider.onDamagedDisk();
 		runAmong(new Configuration(0, remains.persistentState().configuration().members()), former,
 				this.options.processId(), false);
 		return true;
@@ -223,7 +225,7 @@ public final class Node {
 		Discoverer decider = Objects.requireNonNull(this.discoverer);
 		if (this.lifecycle.isStopping()) {
 			// A stopping instance neither forms nor joins a group
-			if (!decider.findsStartingInstance(round)) {
+			if (!this.expectsOthers && !decider.mayHaveStartingInstance(round)) {
 				announce(Lifecycle.STOPPING_LAST);
 			}
 		}
@@ -338,10 +340,16 @@ public final class Node {
 	}
 
 	private void proceed(Replica current) {
+
 		this.hasServed |= current.status() == Status.NORMAL && current.isMember();
 		Ending ending = current.ending();
 		if (ending instanceof Ending.Recovered it) {
 			leave(Transition.RECOVERED);
+			// Those that have consented give up their state, and will ask to join
+			if (this.lifecycle.isStopping()) {
+				this.expectsOthers = true;
+				this.lifecycle = Lifecycle.STOPPING;
+			}
 			run(this.options.inGroup(it.successor().location(), this.memberId, newProcessId()),
 					(founder) -> founder.start(it.successor()));
 		}

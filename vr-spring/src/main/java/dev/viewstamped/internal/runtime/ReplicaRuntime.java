@@ -341,7 +341,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 * @return whether the other members can continue without this replica
 	 */
 	public boolean drain(Duration timeout, Departure departure) {
-		if (!isRunning() || timeout.isZero() || timeout.isNegative()) {
+		boolean waits = timeout.compareTo(Duration.ZERO) > 0;
+		if (!isRunning() || (!waits && this.discovery == null)) {
 			return true;
 		}
 		this.mailbox.put((LoopEvent.ForNode) (node) -> {
@@ -352,7 +353,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		});
 		DrainRule rule = new DrainRule(this.viewChangeTimeoutNanos, departure::isExpected);
 		Drain drain = new Drain(this::report, this::transferLeadership, rule, this.loop::isRunning, this.nanoTime);
-		return drain.await(timeout);
+		return !waits || drain.await(timeout);
 	}
 
 	/**

@@ -103,18 +103,17 @@ class NodeWatchTests {
 	}
 
 	@Test
-	void newConditionEndsPreviousOne(CapturedOutput output) {
+	void conditionThatAnotherReplacesIsNotResolved(CapturedOutput output) {
 		this.watch.accept(report(3, RECOVERING), 0);
 		this.watch.accept(report(3, RECOVERING), SECOND);
 		this.watch.accept(report(3, NO_QUORUM), SECOND + 1);
 		this.watch.accept(report(3, NO_QUORUM), 3 * SECOND);
-		assertThat(lines(output, "'recovering' is resolved")).hasSize(1);
 		assertThat(lines(output, "Member 0 of group 'config': no-quorum: Waiting for 1 more")).singleElement()
 			.asString()
 			.contains("WARN");
 		this.watch.accept(report(3, null), 4 * SECOND);
 		assertThat(lines(output, "'no-quorum' is resolved")).hasSize(1);
-		assertThat(lines(output, "'recovering' is resolved")).hasSize(1);
+		assertThat(lines(output, "'recovering' is resolved")).isEmpty();
 	}
 
 	@Test

@@ -196,8 +196,40 @@ class AutopilotLifeTests extends FleetStories {
 			fleet.member(3).replica().input((replica) -> replica.announce(Lifecycle.STOPPING));
 			fleet.isolate(fleet.start());
 			IntStream.range(0, 3).mapToObj(fleet::member).forEach(Instance::stop);
-			fleet.later(5);
+			fleet.later(12);
 			expectVoters(0, 1, 2);
+		});
+	}
+
+	@Test
+	void stoppingSurvivorWaitsForThoseThatHaveConsented() {
+		this.fleet.template().continuesOnStateLoss = true;
+		this.fleet.run(3, (fleet) -> {
+			fleet.later(3);
+			List<Instance> backups = List.of(fleet.member(1), fleet.member(2));
+			backups.forEach(Instance::crash);
+			fleet.member(0).stop();
+			fleet.later(2);
+			backups.forEach((it) -> fleet.startAt(it.host()));
+			fleet.until("the survivor has exited", () -> fleet.instances().size() == 2);
+			fleet.settle();
+			expect(!membership().lineage().predecessors().isEmpty(), "its state goes on");
+		});
+	}
+
+	@Test
+	void failedLookupDoesNotEndTheWaitForAStartingInstance() {
+		this.fleet.template().formsSmallGroups = true;
+		this.fleet.run(1, (fleet) -> {
+			fleet.setDnsDown(true);
+			fleet.start();
+			Instance stopping = fleet.member(0);
+			stopping.stop();
+			fleet.later(3);
+			fleet.setDnsDown(false);
+			fleet.until("it has exited", () -> !stopping.isUp());
+			fleet.settle();
+			expect(fleet.groups().size() == 1, "the group goes on");
 		});
 	}
 

@@ -65,8 +65,66 @@ class AutopilotVoterTests extends FleetStories {
 		this.fleet.run(1, (fleet) -> {
 			startBroken();
 			fleet.later(5);
-			expect(stop(fleet.member(0)) < 2, "it need not wait");
+			stop(fleet.member(0));
 			expectVoters(1);
+		});
+	}
+
+	@Test
+	void lastEligibleInstanceWaitsForItsReplacementBesideABrokenOne() {
+		this.fleet.template().formsSmallGroups = true;
+		this.fleet.run(1, (fleet) -> {
+			startBroken();
+			fleet.later(5);
+			Instance last = fleet.member(0);
+			last.stop();
+			fleet.later(5);
+			fleet.start();
+			fleet.until("it has exited", () -> !last.isUp());
+			expectVoters(2);
+		});
+	}
+
+	@Test
+	void crashedMemberDoesNotKeepTheLastInstancesFromHandingOver() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.member(2).kill();
+			Instance starting = startBroken();
+			startBroken();
+			fleet.later(5);
+			stop(fleet.member(0), fleet.member(1));
+			fleet.later(3);
+			expect(starting.report().available(), "the group goes on");
+		});
+	}
+
+	/**
+	 * The isolation decides which survivor is the first to propose.
+	 */
+	@Test
+	void eligibleSurvivorContinuesTheGroup() {
+		for (double isolation = 1; isolation < 4; isolation += 0.4) {
+			continueBesideBrokenInstances(new Fleet(FleetOptions.DEFAULTS, false), isolation);
+		}
+	}
+
+	private static void continueBesideBrokenInstances(Fleet fleet, double isolationSeconds) {
+		fleet.template().continuesOnStateLoss = true;
+		fleet.run(3, (running) -> {
+			fleet.template().readyAfterNanos = Template.NEVER;
+			Instance broken = fleet.start();
+			fleet.template().readyAfterNanos = 0;
+			fleet.later(5);
+			fleet.isolate(broken);
+			fleet.later(isolationSeconds);
+			for (Instance member : List.of(fleet.member(1), fleet.member(2))) {
+				member.kill();
+				fleet.startAt(member.host());
+			}
+			fleet.heal();
+			fleet.until("the group continues", () -> fleet.seen().contains("CONTINUED"));
+			fleet.later(0.1);
+			expect(!fleet.checker().voters().contains(broken.report().memberId()), "the broken instance has no vote");
 		});
 	}
 

@@ -21,7 +21,7 @@ class RecoveryMutationTests {
 							"this.applier.appliedNumber() + 1, this.state.commitNumber())"),
 					"keepsEntriesThatAreNotKnownToBeCommitted", "S30-WHOLE-LOG"),
 			new Mutation("lets automatic attempts interrupt an operator",
-					NaiveRule.replace("proposal.automatic() && this.attempt != null", "false"),
+					NaiveRule.replace("if (this.attempt != null && !this.attempt.automatic) { return true; }", ""),
 					"automaticAttemptsDoNotInterruptAnOperator", "STORY"),
 			// Each transition of a node with fixed addresses, and what it does to the
 			// disk

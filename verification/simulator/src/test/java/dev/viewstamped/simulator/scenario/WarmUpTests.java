@@ -38,7 +38,7 @@ class WarmUpTests {
 
 	@Test
 	void promotingColdStandbysIsCaught() {
-		NaiveRule.replace("&& normalCase.lag(memberId) <= state.limits().maxRequestsInFlight()", "")
+		NaiveRule.replace("return lagging ? LAGGING : HEALTHY;", "return HEALTHY;")
 			.isCaughtBy(getClass(), "groupServesUntilStandbysAreWarm", "the epoch has not ended");
 	}
 

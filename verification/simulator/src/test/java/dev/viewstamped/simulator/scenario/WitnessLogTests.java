@@ -8,6 +8,7 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
+import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -117,8 +118,8 @@ class WitnessLogTests {
 	}
 
 	/**
-	 * The standby D reports entries that B lacks, and restarts without them. It replaces
-	 * B before the witness has heard from it again.
+	 * The standby D reports entries that B lacks, and restarts without them while it
+	 * replaces * B, before the witness has heard from it again.
 	 */
 	@Test
 	void witnessKeepsWhatOnlyAnEarlierIncarnationOfAMemberHad() {
@@ -127,12 +128,18 @@ class WitnessLogTests {
 			.isolate(B)
 			.writes(2)
 			.later(0.4)
-			.drop(D, W)
+			.drop(D, W, Ping.class)
 			.drop(-1, D, Prepare.class, NewState.class)
+			.drop(A, W, Prepare.class, NewState.class)
+			.reconfigure(A, W, D)
+			.later(0.05)
 			.crash(D)
 			.restart(D)
-			.later(1)
-			.reconfigure(A, W, D)
+			.later(0.3)
+			.pass()
+			.isolate(B)
+			.drop(D, W, Ping.class)
+			.drop(-1, D, Prepare.class, NewState.class)
 			.eventuallyChecked(1)
 			.later(0.4)
 			.crash(A)

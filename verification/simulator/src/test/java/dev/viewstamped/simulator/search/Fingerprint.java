@@ -59,7 +59,7 @@ final class Fingerprint {
 			"BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber", "ViewChange.recorder",
 			"StepDown.lastProgressNanos", "Durability.watch", "FailureDetector.ownObstacle",
 			"NormalCase.acknowledgedNanos", "NormalCase.acknowledgedNumber", "InFlightRequests.lastSession",
-			"InFlightRequests.last", "LogApplier.firstCommitNumber");
+			"InFlightRequests.last", "LogApplier.firstCommitNumber", "Peer.lifecycle");
 
 	/**
 	 * The classes for reconfiguration, forced recovery, upgrades, pings, checkpoints and
@@ -68,7 +68,7 @@ final class Fingerprint {
 	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("Participants", "Epochs", "EpochAnnouncements",
 			"StandbyLifecycle", "LeadershipTransfer", "OperatorRequests", "Reconfiguration", "JoinRequests",
 			"PrimaryLink", "ForcedRecovery", "SuccessorVoter", "Readmission", "ReconfigurationProgress", "Restore",
-			"Upgrade", "UpgradeSuccession", "CheckpointPolicy");
+			"Upgrade", "UpgradeSuccession", "CheckpointPolicy", "IneligiblePrimary");
 
 	/** The classes that a replica no longer uses once it has state. */
 	private static final Set<String> WITHOUT_STATE = Set.of("Bootstrap", "CrashRecovery");

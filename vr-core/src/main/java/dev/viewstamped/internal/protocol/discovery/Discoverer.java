@@ -73,6 +73,8 @@ public final class Discoverer {
 
 	private boolean stopping;
 
+	private boolean roundFollowsStop;
+
 	/**
 	 * Whether a lookup has succeeded, or this process has had state. Until then, a group
 	 * that has probed it may be another installation's.
@@ -170,11 +172,11 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Return whether a round has found an instance that is starting and may take over.
-	 * Its port may not be open yet.
+	 * Return whether an instance may be starting that could take over. Its port may not
+	 * be open yet. A round that has failed, or began before the stop, rules out none.
 	 */
-	public synchronized boolean findsStartingInstance(Round round) {
-		return round.answer()
+	public synchronized boolean mayHaveStartingInstance(Round round) {
+		return !this.roundFollowsStop || round.lookupProblem() != null || round.answer()
 			.stream()
 			.anyMatch((address) -> round.results().get(address) instanceof ProbeResult.NoGroup
 					|| (round.results().get(address) instanceof ProbeResult.Unknown && !this.used.contains(address)));
@@ -206,6 +208,7 @@ public final class Discoverer {
 		targets.addAll(this.callers);
 		targets.addAll(this.named);
 		this.callers.clear();
+		this.roundFollowsStop = this.stopping;
 		if (this.attempt instanceof Decision.Form form && summary(report) == null) {
 			form.founders().members().forEach((founder) -> targets.add(founder.address()));
 		}

@@ -31,6 +31,8 @@ public final class EligibilityReporter
 
 	private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
+	private static final Duration MAX_CHECK_INTERVAL = Duration.ofSeconds(2);
+
 	private final ReplicaGroup group;
 
 	private final ApplicationContext context;
@@ -40,6 +42,8 @@ public final class EligibilityReporter
 	private final CountDownLatch eligible = new CountDownLatch(1);
 
 	private volatile boolean accepting;
+
+	private volatile boolean stopped;
 
 	private boolean hasWarned;
 
@@ -65,6 +69,7 @@ public final class EligibilityReporter
 
 	@Override
 	public void start() {
+		this.stopped = false;
 		if (!isEligible()) {
 			this.worker.start(this::reportWhenReady);
 		}
@@ -87,11 +92,15 @@ public final class EligibilityReporter
 		}
 	}
 
-	private void reportWhenReady() throws InterruptedException {
+	private void reportWhenReady() {
+		long pauseNanos = CHECK_INTERVAL.toNanos();
 		while (!this.accepting || !isHealthy()) {
-			LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
-			if (Thread.interrupted()) {
-				throw new InterruptedException();
+			LockSupport.parkNanos(pauseNanos);
+			if (this.stopped) {
+				return;
+			}
+			if (this.accepting) {
+				pauseNanos = Math.min(2 * pauseNanos, MAX_CHECK_INTERVAL.toNanos());
 			}
 		}
 		this.group.replica().onApplicationReady();
@@ -102,7 +111,7 @@ public final class EligibilityReporter
 		try {
 			return this.context.getBeanProvider(ReadinessCheck.class).stream().allMatch(ReadinessCheck::passes);
 		}
-		catch (RuntimeException | LinkageError ex) {
+		catch (Exception | Error ex) {
 			if (!this.hasWarned) {
 				this.hasWarned = true;
 				logger.warn(
@@ -117,12 +126,13 @@ public final class EligibilityReporter
 		return this.eligible.getCount() == 0;
 	}
 
-	void await() throws InterruptedException {
-		this.eligible.await();
+	boolean await(long millis) throws InterruptedException {
+		return this.eligible.await(millis, TimeUnit.MILLISECONDS);
 	}
 
 	@Override
 	public void stop() {
+		this.stopped = true;
 		this.worker.stop();
 	}
 

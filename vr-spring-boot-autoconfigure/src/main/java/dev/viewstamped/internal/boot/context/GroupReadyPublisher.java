@@ -117,7 +117,11 @@ public final class GroupReadyPublisher implements GroupExtension {
 					logger.info(
 							"The GroupInitializer '%s' needs a primary of this release, and is called again once the application is ready"
 								.formatted(name));
-					eligibility.await();
+					while (!eligibility.await(MAX_PAUSE_MILLIS)) {
+						logger.warn(
+								"The GroupInitializer '%s' still waits for the application to be ready. No runner and no indicator of the readiness group may wait for its result"
+									.formatted(name));
+					}
 					continue;
 				}
 				logger.error(

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.boot.diagnostics;
 
 import dev.viewstamped.CommandOutcomeUnknownException;
-import dev.viewstamped.GroupReadyEvent;
+import dev.viewstamped.GroupInitializer;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +22,8 @@ class EarlyCallFailureAnalyzer extends AbstractFailureAnalyzer<VrException> {
 		}
 		return new FailureAnalysis(
 				"A command or query that was sent during application startup failed: " + cause.getMessage(),
-				"Send it from an @EventListener method for " + GroupReadyEvent.class.getName()
-						+ ". That event is published once enough members of the group have started.",
+				"Send it from a " + GroupInitializer.class.getName()
+						+ " bean, which is called once enough members of the group have started.",
 				cause);
 	}
 

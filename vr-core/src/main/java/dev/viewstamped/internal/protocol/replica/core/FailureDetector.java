@@ -260,7 +260,7 @@ public final class FailureDetector {
 
 	/**
 	 * Return the state quota of the group, which is the smallest among its members and
-	 * the serving standbys that have been ready. A member that is down still counts, with
+	 * the serving standbys that are eligible. A member that is down still counts, with
 	 * the quota from its latest heartbeat, because it will have to recover the state.
 	 */
 	public long stateQuotaBytes() {
@@ -272,7 +272,7 @@ public final class FailureDetector {
 			}
 		}
 		for (Standby standby : this.state.participants().servingStandbys()) {
-			if (lifecycle(standby.memberId()) != Lifecycle.STARTING) {
+			if (isEligible(standby.memberId())) {
 				smallest = Math.min(smallest, this.state.peer(standby.memberId()).stateQuotaBytes);
 			}
 		}

@@ -109,8 +109,12 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	private Optional<MembershipDecision> relieve(Observed stopping) {
 		// The stopping member exits with its vote if its drain times out
 		long patienceNanos = Math.min(this.options.replaceAfterNanos(), this.options.drainTimeoutNanos() / 2);
-		// An instance that has never been ready is better than none
-		boolean hasEligible = Stream.concat(this.members.stream(), latestFirst()).anyMatch(Observed::isEligible);
+		// In the end, an instance that has never been ready is better than none
+		boolean hasEligible = Stream.concat(this.members.stream(), this.standbys.stream())
+			.anyMatch((replica) -> replica.isEligible() && !isDown(replica));
+		if (!hasEligible && stopping.stoppingNanos() < patienceNanos) {
+			return Optional.empty();
+		}
 		Predicate<Observed> allowed = (standby) -> standby.isEligible() || !hasEligible;
 		// In a rollout, the earlier standbys are about to stop too
 		boolean latestIsUnready = latestFirst().limit(1)

@@ -21,6 +21,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
@@ -182,8 +183,7 @@ public final class ForcedRecovery {
 		if (!this.state.options().continuesOnStateLoss()) {
 			return;
 		}
-		if (!this.state.status().hasLog() || !this.voter.hasState() || this.voter.isLeaving()
-				|| this.failureDetector.quorum().hasQuorum()) {
+		if (!triesAutomatically()) {
 			postpone(AUTOMATIC_AFTER_TIMEOUTS);
 			this.latest = (this.latest instanceof Refused) ? null : this.latest;
 		}
@@ -279,13 +279,32 @@ public final class ForcedRecovery {
 	}
 
 	public void on(ProposeSuccessor proposal) {
-		if (proposal.automatic() && this.attempt != null && !this.attempt.automatic && !hasEndedSurvey()) {
-			// Automatic attempts repeat, and would keep an operator's from ever finishing
+		if (proposal.automatic() && !hasEndedSurvey() && takesPrecedenceOver(proposal)) {
 			this.voter.putOff(proposal);
 		}
 		else if (this.voter.on(proposal, hasEndedSurvey()) && this.attempt != null) {
 			refuse(new Refused(Reason.IN_PROGRESS, List.of(new Member(proposal.header().from(), ""))));
 		}
+	}
+
+	/**
+	 * Automatic attempts repeat, and would keep an operator's from ever finishing. And
+	 * among equal logs, the only voter of the successor should be an application that
+	 * works.
+	 */
+	private boolean takesPrecedenceOver(ProposeSuccessor automatic) {
+		if (this.attempt != null && !this.attempt.automatic) {
+			return true;
+		}
+		return triesAutomatically() && this.state.kind() == MemberKind.FULL
+				&& this.failureDetector.isEligible(this.state.self())
+				&& !this.failureDetector.isEligible(automatic.header().from())
+				&& this.voter.ownVote(automatic.successor()).position().equals(automatic.position());
+	}
+
+	private boolean triesAutomatically() {
+		return this.state.options().continuesOnStateLoss() && this.state.status().hasLog() && this.voter.hasState()
+				&& !this.voter.isLeaving() && !this.failureDetector.quorum().hasQuorum();
 	}
 
 	public void on(SuccessorVote vote) {

@@ -88,7 +88,7 @@ public final class LeadershipTransfer {
 		if (this.state.participants().endsEpoch()) {
 			return "A reconfiguration is in progress and may change the primary. Wait until it completes.";
 		}
-		if (candidate(reason) == NONE) {
+		if (candidateOrFallback() == NONE) {
 			return "No backup is in contact with the primary, member " + this.state.self()
 					+ ", so none can take over. Check that another full member is running and reachable, that its disk works, and that its application has been ready.";
 		}
@@ -132,7 +132,7 @@ public final class LeadershipTransfer {
 		if (!this.inProgress) {
 			return;
 		}
-		int backup = candidate(this.reason);
+		int backup = candidateOrFallback();
 		boolean primary = this.state.isPrimary() && this.state.view() == this.view
 				&& !this.state.participants().endsEpoch();
 		boolean overdue = this.state.nowNanos() - this.startedNanos > this.state.timing().viewChangeTimeoutNanos();
@@ -161,9 +161,10 @@ public final class LeadershipTransfer {
 	 * A primary that stops falls back on a member that is still starting, since a view
 	 * change would choose one of those as well.
 	 */
-	private int candidate(Reason cause) {
+	private int candidateOrFallback() {
 		int eligible = candidate();
-		return (eligible == NONE && cause == Reason.PRIMARY_STOPPING) ? best(Lifecycle.STARTING) : eligible;
+		return (eligible == NONE && this.failureDetector.isStopping(this.state.self())) ? best(Lifecycle.STARTING)
+				: eligible;
 	}
 
 	private int best(Lifecycle lifecycle) {
