@@ -99,16 +99,17 @@ class AutopilotVoterTests extends FleetStories {
 	}
 
 	/**
-	 * The isolation decides which survivor is the first to propose.
+	 * The survivors retry in turns, so the time of the restart decides which one proposes
+	 * first.
 	 */
 	@Test
 	void eligibleSurvivorContinuesTheGroup() {
-		for (double isolation = 1; isolation < 4; isolation += 0.4) {
-			continueBesideBrokenInstances(new Fleet(FleetOptions.DEFAULTS, false), isolation);
+		for (int seconds = 2; seconds < 8; seconds++) {
+			continueBesideBrokenInstance(new Fleet(FleetOptions.DEFAULTS, false), seconds);
 		}
 	}
 
-	private static void continueBesideBrokenInstances(Fleet fleet, double isolationSeconds) {
+	private static void continueBesideBrokenInstance(Fleet fleet, double restartSeconds) {
 		fleet.template().continuesOnStateLoss = true;
 		fleet.run(3, (running) -> {
 			fleet.template().readyAfterNanos = Template.NEVER;
@@ -116,15 +117,15 @@ class AutopilotVoterTests extends FleetStories {
 			fleet.template().readyAfterNanos = 0;
 			fleet.later(5);
 			fleet.isolate(broken);
-			fleet.later(isolationSeconds);
-			for (Instance member : List.of(fleet.member(1), fleet.member(2))) {
-				member.kill();
-				fleet.startAt(member.host());
-			}
+			fleet.later(1.5);
+			List<Instance> crashed = List.of(fleet.member(0), fleet.member(1));
+			crashed.forEach(Instance::kill);
 			fleet.heal();
+			fleet.later(restartSeconds);
+			crashed.forEach((member) -> fleet.startAt(member.host()));
 			fleet.until("the group continues", () -> fleet.seen().contains("CONTINUED"));
 			fleet.later(0.1);
-			expect(!fleet.checker().voters().contains(broken.report().memberId()), "the broken instance has no vote");
+			expect(fleet.checker().voters().contains(2), "the eligible instance is the survivor");
 		});
 	}
 

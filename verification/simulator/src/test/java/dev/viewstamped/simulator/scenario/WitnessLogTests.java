@@ -118,8 +118,8 @@ class WitnessLogTests {
 	}
 
 	/**
-	 * The standby D reports entries that B lacks, and restarts without them while it
-	 * replaces * B, before the witness has heard from it again.
+	 * The standby D reports entries that B lacks, and restarts without them. It replaces
+	 * * B before a ping has shown that to anyone.
 	 */
 	@Test
 	void witnessKeepsWhatOnlyAnEarlierIncarnationOfAMemberHad() {
@@ -128,18 +128,13 @@ class WitnessLogTests {
 			.isolate(B)
 			.writes(2)
 			.later(0.4)
-			.drop(D, W, Ping.class)
+			.drop(D, W)
 			.drop(-1, D, Prepare.class, NewState.class)
-			.drop(A, W, Prepare.class, NewState.class)
-			.reconfigure(A, W, D)
-			.later(0.05)
+			.drop(D, A, Ping.class)
 			.crash(D)
 			.restart(D)
-			.later(0.3)
-			.pass()
-			.isolate(B)
-			.drop(D, W, Ping.class)
-			.drop(-1, D, Prepare.class, NewState.class)
+			.later(1)
+			.reconfigure(A, W, D)
 			.eventuallyChecked(1)
 			.later(0.4)
 			.crash(A)
