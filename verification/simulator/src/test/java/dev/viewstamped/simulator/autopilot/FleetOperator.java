@@ -34,7 +34,7 @@ final class FleetOperator {
 
 	/**
 	 * Repair the replicas that have stopped, or else recover from any survivor, or else
-	 * start anew.
+	 * start again.
 	 * @param attempt how often the operator has acted before
 	 */
 	void intervene(int attempt) {
@@ -55,7 +55,7 @@ final class FleetOperator {
 						(it) -> it.group() != null && it.replica().hasState() && it.replica().inside().opNumber() > 0),
 					"L12-LIVENESS-RECOVERED", "no survivor could continue: %s",
 					instances.stream().map((it) -> it + " " + it.condition()).toList());
-			this.fleet.note("STARTED_ANEW");
+			this.fleet.note("STARTED_AGAIN");
 			instances.forEach(Instance::kill);
 			instances.forEach((it) -> this.fleet.startAt(it.host()));
 		}
