@@ -123,9 +123,9 @@ final class CounterLoad {
 		}
 	}
 
-long failures() {
-return this.failed.get();
-}
+	long failures() {
+		return this.failed.get();
+	}
 
 	void stop() {
 		this.stopped = true;

@@ -13,16 +13,11 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The ordinary life of a group with discovery, under load.
- * See {@code CONTRIBUTING.md}.
+ * The ordinary life of a group with discovery, under load. See {@code CONTRIBUTING.md}.
  */
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "Network namespaces need root")
 class DiscoveryVerification extends ShopProcesses {
-
-
-
-
 
 	@Test
 	void groupManagesItsOwnMembers() throws Exception {
@@ -97,7 +92,7 @@ class DiscoveryVerification extends ShopProcesses {
 		this.load.endPhase("Outage of DNS");
 		int crashed = primary();
 		kill(crashed);
-long start = System.nanoTime();
+		long start = System.nanoTime();
 		await(() -> assertThat(members(this.serving.get(0))).containsExactlyInAnyOrderElementsOf(this.serving));
 		print("The crashed primary's place was filled without DNS (target: 3 s)", start);
 		publishAll();
@@ -151,31 +146,5 @@ long start = System.nanoTime();
 			await(() -> assertThat(this.customer.get(host, "/prices/tea").asInt()).isEqualTo(price));
 		}
 	}
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
 
 }

@@ -35,15 +35,15 @@ final class PrivateNetwork {
 	private final List<Integer> hosts = new ArrayList<>();
 
 	/** The hosts that look up short names below {@code staging}. */
-private final Set<Integer> staging = new HashSet<>();
+	private final Set<Integer> staging = new HashSet<>();
 
-private Path logs;
+	private Path logs;
 
-private @Nullable Process dns;
+	private @Nullable Process dns;
 
 	PrivateNetwork(Path directory) {
 		this.directory = directory;
-this.logs = directory;
+		this.logs = directory;
 	}
 
 	static String address(int host) {
@@ -57,8 +57,9 @@ this.logs = directory;
 	void create() throws IOException, InterruptedException {
 		Files.writeString(this.directory.resolve("resolv.conf"),
 				"nameserver %s\nsearch other.test %s\noptions ndots:5\n".formatted(address(HUB), DOMAIN));
-		Files.writeString(this.directory.resolve("staging.conf"), "nameserver %s\nsearch staging.%s\noptions ndots:5\n".formatted(address(HUB), DOMAIN));
-publish(Map.of());
+		Files.writeString(this.directory.resolve("staging.conf"),
+				"nameserver %s\nsearch staging.%s\noptions ndots:5\n".formatted(address(HUB), DOMAIN));
+		publish(Map.of());
 		addNamespace(HUB);
 		run(HUB, "ip link add hub type bridge");
 		configure(HUB, "hub");
@@ -71,12 +72,13 @@ publish(Map.of());
 	 */
 	Process start(int host, List<String> command) throws IOException, InterruptedException {
 		if (!this.hosts.contains(host)) {
-addNamespace(host);
-connect(host);
-}
-// The mount is visible only to this process
-		List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", name(host), "sh", "-c",
-				"mount --bind %s /etc/resolv.conf && exec \"$@\"".formatted(this.staging.contains(host) ? "staging.conf" : "resolv.conf"), "sh"));
+			addNamespace(host);
+			connect(host);
+		}
+		// The mount is visible only to this process
+		List<String> all = new ArrayList<>(
+				List.of("ip", "netns", "exec", name(host), "sh", "-c", "mount --bind %s /etc/resolv.conf && exec \"$@\""
+					.formatted(this.staging.contains(host) ? "staging.conf" : "resolv.conf"), "sh"));
 		all.addAll(command);
 		return launch("host-" + host, all);
 	}
@@ -94,7 +96,7 @@ connect(host);
 	}
 
 	void startDns() throws IOException {
-Files.deleteIfExists(log("dnsmasq"));
+		Files.deleteIfExists(log("dnsmasq"));
 		this.dns = launch("dnsmasq",
 				List.of("ip", "netns", "exec", name(HUB), "dnsmasq", "--no-daemon", "--conf-file=/dev/null",
 						"--no-resolv", "--no-hosts", "--local=/test/",
@@ -122,28 +124,31 @@ Files.deleteIfExists(log("dnsmasq"));
 		run(host, "iptables -F");
 	}
 
-/**
- * Send a host's connections to another host to a port of the test instead, as a sidecar would.
- */
-void intercept(int host, int target, int port) throws IOException, InterruptedException {
-run(host, "iptables -t nat -A OUTPUT -p tcp -d %s -j DNAT --to-destination %s:%s".formatted(address(target), address(TEST), port));
-}
+	/**
+	 * Send a host's connections to another host to a port of the test instead, as a
+	 * sidecar would.
+	 */
+	void intercept(int host, int target, int port) throws IOException, InterruptedException {
+		run(host, "iptables -t nat -A OUTPUT -p tcp -d %s -j DNAT --to-destination %s:%s".formatted(address(target),
+				address(TEST), port));
+	}
 
-/**
- * Let the next processes on a host resolve a short name as {@code name.staging}, as if they ran in another namespace.
- */
-void moveToStaging(int host) {
-this.staging.add(host);
-}
+	/**
+	 * Let the next processes on a host resolve a short name as {@code name.staging}, as
+	 * if they ran in another namespace.
+	 */
+	void moveToStaging(int host) {
+		this.staging.add(host);
+	}
 
-void keepLogsIn(Path folder) throws IOException {
-FileSystemUtils.deleteRecursively(folder);
-this.logs = Files.createDirectories(folder);
-}
+	void keepLogsIn(Path folder) throws IOException {
+		FileSystemUtils.deleteRecursively(folder);
+		this.logs = Files.createDirectories(folder);
+	}
 
-Path log(String name) {
-return this.logs.resolve(name + ".log");
-}
+	Path log(String name) {
+		return this.logs.resolve(name + ".log");
+	}
 
 	void delete() throws IOException, InterruptedException {
 		stopDns();

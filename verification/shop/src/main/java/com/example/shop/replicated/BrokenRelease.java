@@ -8,15 +8,16 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.stereotype.Component;
 
 /**
- * Turns the shop into a release that never becomes ready, and whose {@link Counter} fails.
+ * Turns the shop into a release that never becomes ready, and whose {@link Counter}
+ * fails.
  */
 @Component
 @ConditionalOnBooleanProperty("shop.broken")
 class BrokenRelease implements ApplicationRunner {
 
-@Override
-public void run(ApplicationArguments arguments) throws InterruptedException {
-new CountDownLatch(1).await();
-}
+	@Override
+	public void run(ApplicationArguments arguments) throws InterruptedException {
+		new CountDownLatch(1).await();
+	}
 
 }

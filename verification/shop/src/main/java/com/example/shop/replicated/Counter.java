@@ -21,14 +21,14 @@ class Counter {
 	private final boolean broken;
 
 	Counter(ReplicatedState state, Optional<BrokenRelease> brokenRelease) {
-this.broken = brokenRelease.isPresent();
+		this.broken = brokenRelease.isPresent();
 		this.value = state.value("counter", Long.class, 0L);
 	}
 
 	@ReplicatedCommand("counter.increment")
 	public long increment() {
-Assert.state(!this.broken, "This release is broken");
-this.value.set(this.value.get() + 1);
+		Assert.state(!this.broken, "This release is broken");
+		this.value.set(this.value.get() + 1);
 		return this.value.get();
 	}
 
