@@ -140,8 +140,8 @@ export function healthOf(node) {
 		return health(tone, `At risk: ${count}`, 'The group accepts writes, but one more failure would stop them.');
 	}
 	if (node.autopilot?.domainOfMajority) {
-		return health('warn', `At risk: most voters are in ${node.autopilot.domainOfMajority}`,
-			`The group has ${available} of ${size} members, but losing that failure domain would stop writes. Run instances in at least three.`);
+		return health('warn', `At risk: most voters are in “${node.autopilot.domainOfMajority}”`,
+			'Losing that failure domain would stop the group, and can lose acknowledged writes. Run instances in at least three failure domains.');
 	}
 	return health(tone, `${(available < size) ? 'Degraded' : 'Healthy'}: ${count}`,
 		`A write is acknowledged once ${formatCount(replication, 'member')} have it ${(node.storage === 'durable') ? 'on disk' : 'in memory'}.${

@@ -90,9 +90,10 @@ public final class ConditionText {
 			case BLOCKED ->
 				"No group forms until every discovered address has said that it has none. Waiting for " + subjects;
 			case UNMARKED -> "No group forms, because something other than this library answers at " + subjects
-					+ ". That may be a proxy, or a release with another context path, vr.transport.path or port. If it is a release without the starter, set vr.bootstrap=first-rollout for this one rollout. That setting loses the state of an existing group that cannot be reached";
+					+ ". That may be a proxy, or a release with another context path, vr.transport.path or port. Fix the proxy, undo the rollout, or remove the address from the name. "
+					+ "Only if it is a release without the starter, set vr.bootstrap=first-rollout for this one rollout. That setting loses the state of an existing group that cannot be reached";
 			case AWAITING_OTHERS -> "Only " + subjects
-					+ " can be found. They form a group once the discovered addresses have been the same for 15 s";
+					+ " can be found. A smaller group forms once the discovered addresses have been the same for 15 s";
 			case REFUSED -> "No instance has the state, and a new group is refused by " + subjects
 					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. "
 					+ "To form a new group, restart them with "
@@ -164,7 +165,7 @@ public final class ConditionText {
 					+ ((it.ownCommitNumber() < 0)
 							? "This replica has no state either. If possible, bring back a member that has it. Otherwise, run the "
 									+ "command that a survivor's condition gives, or restore a backup with vr.restore.from"
-							: "This replica has the state up to op %s and serves only stale reads. To save its state, run %s. %s"
+							: "This replica has the state up to op %s and serves only stale reads. Depending on vr.on-state-loss, it continues by itself once all replicas consent. To save its state, run %s. %s"
 								.formatted(it.ownCommitNumber(), staleBackup(),
 										recovery("To continue with it as a new group")));
 		}

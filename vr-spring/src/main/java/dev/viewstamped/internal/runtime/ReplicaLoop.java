@@ -127,7 +127,8 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 
 	private String whyUnavailable() {
 		return switch (this.node.state()) {
-			case DISCOVERING -> "This instance has not found group '" + this.publisher.group() + "' yet";
+			case DISCOVERING -> "This instance has not found group '" + this.publisher.group()
+					+ "' yet (during startup, send commands from a GroupInitializer)";
 			case JOINING -> "This replica has not joined group '" + this.publisher.group() + "' yet. "
 					+ new Diagnosis(Objects.requireNonNull(this.node.report().condition())).describe(false).message();
 			default -> "This instance has stopped";

@@ -120,8 +120,9 @@ public final class NodeWatch {
 				: "at most " + witness.maxLogBytes() / MEGABYTE + " MB of the log";
 		this.log.info(node + " in group '" + report.group() + "'"
 				+ (witness.kind().isWitness() ? " is a witness and" : "") + " keeps " + kept
-				+ ((storage != null) ? " on disk in " + storage.location() + ". " + durability(spare)
-						: " in memory only. " + survival(size, spare)));
+				+ ((storage != null) ? " on disk in " + storage
+					.location() + ". " + durability(spare) : " in memory only. "
+							+ ((member || size > 1) ? survival(size, spare) : "The group stops with its only member")));
 	}
 
 	private static String durability(int spare) {

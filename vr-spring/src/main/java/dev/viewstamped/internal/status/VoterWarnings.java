@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VoterWarnings {
 
+	private static final String ONLY_READY = ". An instance gets a vote only once its application has been ready";
+
 	private VoterWarnings() {
 	}
 
@@ -23,14 +25,16 @@ public final class VoterWarnings {
 		}
 		return (replica.configuration().size() == 2)
 				? "The group has two voters and tolerates no crash. A crash stops it, but a recovery at the other voter loses nothing. Run at least three instances"
-				: "The group has one voter and tolerates no crash. Run at least three instances";
+						+ ONLY_READY
+				: "The group has one voter and tolerates no crash. Run at least three instances" + ONLY_READY;
 	}
 
 	public static @Nullable String location(ReplicaReport replica) {
 		AutopilotReport autopilot = replica.membership().autopilot();
 		return (autopilot == null || autopilot.domainOfMajority() == null) ? null : "Most voters are in '"
 				+ autopilot.domainOfMajority()
-				+ "', so its loss stops the group and can lose acknowledged commands. Run instances in at least three failure domains";
+				+ "', so its loss stops the group and can lose acknowledged commands. Run instances in at least three failure domains"
+				+ ONLY_READY;
 	}
 
 	public static @Nullable String recovery(ReplicaReport replica) {

@@ -134,12 +134,15 @@ public final class VrPropertiesCheck {
 			checkRange("vr.discovery.min-instances", discovery.minInstances(), 1, Integer.MAX_VALUE, NUMBER_ACTION);
 		}
 		String location = Objects.requireNonNullElse(discovery.location(), "").strip();
-		if (location.getBytes(StandardCharsets.UTF_8).length > Placement.MAX_LOCATION_BYTES
-				|| location.split("/").length > Placement.MAX_DEPTH || location.contains("$(")) {
+		String fix = "Name the failure domains from the widest to the narrowest, for example 'zone-a/node-1'.";
+		if (location.contains("$(")) {
 			throw StartupException.ofProperty("vr.discovery.location", location,
-					"it has more than %s parts or %s bytes, or a variable that was not replaced"
-						.formatted(Placement.MAX_DEPTH, Placement.MAX_LOCATION_BYTES),
-					"Name the failure domains from the widest to the narrowest, for example 'zone-a/node-1'.");
+					"it has a variable that was not replaced", fix);
+		}
+		if (location.getBytes(StandardCharsets.UTF_8).length > Placement.MAX_LOCATION_BYTES
+				|| location.split("/").length > Placement.MAX_DEPTH) {
+			throw StartupException.ofProperty("vr.discovery.location", location, "it has more than %s parts or %s bytes"
+				.formatted(Placement.MAX_DEPTH, Placement.MAX_LOCATION_BYTES), fix);
 		}
 		checkRange("vr.discovery.replace-after", discovery.replaceAfter(), MIN_DURATION, MAX_DURATION, DURATION_ACTION);
 	}
