@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.protocol.model.Configuration;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
@@ -21,9 +22,13 @@ final class FleetOperator {
 
 	/**
 	 * Ask a replica for a forced recovery, and confirm the loss of the members that are
-	 * really gone.
+	 * really gone. As the guide says, the operator first compares the members that the
+	 * instances report.
 	 */
 	void recoverAt(Instance survivor) {
+		if (hasMovedOn(survivor)) {
+			return;
+		}
 		Set<Integer> gone = new TreeSet<>(this.fleet.usedIds());
 		this.fleet.instances()
 			.stream()
@@ -59,6 +64,26 @@ final class FleetOperator {
 			instances.forEach(Instance::kill);
 			instances.forEach((it) -> this.fleet.startAt(it.host()));
 		}
+	}
+
+	/**
+	 * Return whether the group has gone on with members that the survivor has never heard
+	 * of. No survey could show that.
+	 */
+	private boolean hasMovedOn(Instance survivor) {
+		if (survivor.group() == null) {
+			return false;
+		}
+		Configuration known = survivor.report().configuration();
+		return this.fleet.instances()
+			.stream()
+			.filter((it) -> it.group() == survivor.group() && it.replica().hasState()
+					&& it.report().configuration().epoch() > known.epoch())
+			.map((it) -> it.report().configuration())
+			.anyMatch((current) -> current.members()
+				.stream()
+				.filter((it) -> !known.contains(it.memberId()))
+				.count() >= current.majority());
 	}
 
 }

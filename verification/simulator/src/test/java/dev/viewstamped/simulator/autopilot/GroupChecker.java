@@ -118,6 +118,10 @@ final class GroupChecker {
 		}
 	}
 
+	void onEligible(int memberId) {
+		this.eligible.add(memberId);
+	}
+
 	void heard(int memberId) {
 		this.heardNanos.put(memberId, this.fleet.nowNanos());
 	}
@@ -269,6 +273,13 @@ final class GroupChecker {
 				: this.fleet.volume(survivor.host()).unappliedCommands();
 		CanonicalLog canon = this.safety.canon(this.id);
 		long lastCommitted = unapplied.isEmpty() ? outcome.lastOpNumber() : unapplied.get(0).opNumber() - 1;
+		if (own.inside().status() != Status.RECOVERING) {
+			// Later entries may differ from those that were committed
+			lastCommitted = Math.min(lastCommitted, survivor.report().appliedNumber());
+			if (this.fleet.options().durable()) {
+				this.safety.diskLost(own.memberId(), this.fleet.volume(survivor.host()).machine().model().contents());
+			}
+		}
 
 		List<Applied> kept = new ArrayList<>(canon.upTo(Math.min(lastCommitted, outcome.lastOpNumber())));
 		unapplied.stream()

@@ -78,6 +78,9 @@ final class Instance implements SimulatedNode.Environment {
 		if (!hangs()) {
 			this.fleet.events().after(this.readyAfterNanos, () -> {
 				this.eligible = true;
+				if (group() != null) {
+					group().onEligible(memberId());
+				}
 				this.process.command(Node::onReady);
 			});
 		}

@@ -3,6 +3,9 @@ package dev.viewstamped.simulator.scenario;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.ConfirmView;
 import dev.viewstamped.internal.protocol.message.ConfirmViewOk;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
@@ -267,6 +270,36 @@ class ReadLeaseTests {
 	void waitingForReleasedLeaseIsCaught() {
 		NaiveRule.replace("if (left && header.from()", "if (false && header.from()")
 			.isCaughtBy(getClass(), "leadershipTransferReleasesLease", "PRIMARY");
+	}
+
+	/**
+	 * A primary that has been replaced may exit before its next ping.
+	 */
+	@Test
+	void announcementOfNextEpochReleasesLease() {
+		Story.bootstrappedWithLeases(3)
+			.join(D)
+			.write()
+			.succeeds()
+			.later(1)
+			.readAt(A, Consistency.LEASE)
+			.completesWith(Outcome.OK)
+			.drop(A, -1, Ping.class, Pong.class, PrepareOk.class)
+			.drop(B, C, ConfirmView.class)
+			.reconfigure(B, C, D)
+			.later(0.05)
+			.transferLeadership(B)
+			.later(0.1)
+			.inspect(C, (report) -> assertThat(report.role()).isEqualTo(Role.PRIMARY))
+			.converges();
+	}
+
+	@Test
+	void releasingLeaseOnlyByPingIsCaught() {
+		NaiveRule
+			.replace("this.protocols.grant.onMessage(header);",
+					"if (message instanceof Ping) { this.protocols.grant.onMessage(header); }")
+			.isCaughtBy(getClass(), "announcementOfNextEpochReleasesLease", "PRIMARY");
 	}
 
 }

@@ -139,6 +139,7 @@ final class Dispatch {
 			}
 		}
 		else if (isFromLatestIncarnation(message)) {
+			this.protocols.grant.onMessage(header);
 			Sender sender = sender(header);
 			noteEpoch(message, sender);
 			route(message, sender);
@@ -234,7 +235,7 @@ final class Dispatch {
 		}
 		else if (route.shows() != Shows.NOTHING) {
 			this.protocols.failureDetector.recordContact(header.from());
-			this.protocols.grant.onMessage(header);
+
 		}
 		if (route.shows() == Shows.ITS_VIEW) {
 			this.protocols.stateTransfer.onNormalView(header.view());
