@@ -106,7 +106,7 @@ class GroupReadyEventTests {
 		assertThatExceptionOfType(ReplicaUnavailableException.class).isThrownBy(() -> application
 			.run("--vr.mode=client", "--vr.members=localhost:1", "--vr.timing.request-timeout=100ms"));
 		assertThat(output).contains("APPLICATION FAILED TO START")
-			.contains("@EventListener method for dev.viewstamped.GroupReadyEvent");
+			.contains("Send it from a dev.viewstamped.GroupInitializer");
 	}
 
 	record Double(int number) implements Command<Integer> {
