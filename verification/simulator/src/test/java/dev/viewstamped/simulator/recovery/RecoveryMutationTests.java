@@ -114,7 +114,8 @@ class RecoveryMutationTests {
 					"membersThatKnowOfASuccessorFormNoEmptyGroup", "STORY"),
 			new Mutation("continues by itself from a damaged disk",
 					NaiveRule.replace(
-							"this.state.status().hasLog() && this.voter.hasState() && !this.voter.isLeaving()", "!this.voter.isLeaving()"),
+							"this.state.status().hasLog() && this.voter.hasState() && !this.voter.isLeaving()",
+							"!this.voter.isLeaving()"),
 					"longestIntactPrefixIsRecoveredOnlyOnRequest", "S30-DAMAGE-IS-EXPLICIT"));
 
 	static final List<Mutation> CENSUS_MUTATIONS = List.of(
