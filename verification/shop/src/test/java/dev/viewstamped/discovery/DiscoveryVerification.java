@@ -107,16 +107,23 @@ class DiscoveryVerification extends ShopProcesses {
 	private void twoGroups() throws Exception {
 		List<Integer> younger = List.of(30, 31, 32);
 		JsonNode groupId = status(24).get("groupId");
-		this.network.publish(Map.of(NAME, this.serving, "split", younger));
+		List<Integer> older = List.copyOf(this.processes.keySet());
+		for (int host : older) {
+			this.network.separate(host, younger);
+		}
+		this.network.publish(Map.of(NAME, younger));
 		for (int host : younger) {
-			start(host, "split", "split");
+			start(host, NAME, "split");
 		}
 		younger.forEach(this::awaitReady);
 		assertThat(status(30).get("groupId")).isNotEqualTo(groupId);
 		Customer other = new Customer();
 		other.logIn(30);
 		assertThat(other.send(31, "POST", "/counter").body()).isEqualTo("1");
-		this.network.publish(Map.of(NAME, this.processes.keySet(), "split", this.processes.keySet()));
+		this.network.publish(Map.of(NAME, this.processes.keySet()));
+		for (int host : older) {
+			this.network.heal(host);
+		}
 		long start = System.nanoTime();
 		younger.forEach((host) -> awaitCondition(host, "yields to group " + groupId.asString()));
 		print("The younger group yielded", start);

@@ -120,6 +120,15 @@ final class PrivateNetwork {
 		run(host, "iptables -A OUTPUT -o vrdns ! -d " + address(TEST) + " -j DROP");
 	}
 
+	/**
+	 * Drop the packets that a host sends to some others.
+	 */
+	void separate(int host, List<Integer> others) throws IOException, InterruptedException {
+		for (int other : others) {
+			run(host, "iptables -A OUTPUT -d " + address(other) + " -j DROP");
+		}
+	}
+
 	void heal(int host) throws IOException, InterruptedException {
 		run(host, "iptables -F");
 	}
