@@ -8,32 +8,32 @@ public enum Transition {
 
 	// @formatter:off
 	/** The latest epoch lists this process, which recovers from the other members. */
-	RELOCATED  (State.DISCARD, Identity.KEEP, "the group is in an epoch in which this incarnation cannot take part"),
+	RELOCATED  (Disk.DISCARD, Identity.KEEP, "the group is in an epoch in which this incarnation cannot take part"),
 
 	/** The group does not list this process, which looks for it again. */
-	REMOVED    (State.DISCARD, Identity.DROP, "the group has removed it"),
+	REMOVED    (Disk.DISCARD, Identity.DROP, "the group has removed it"),
 
 	/** The process returns as a standby after another's forced recovery. */
-	READMITTED (State.DISCARD, Identity.KEEP, "the group has been recovered from another member's state"),
+	READMITTED (Disk.DISCARD, Identity.KEEP, "the group has been recovered from another member's state"),
 
 	/** The disk has the only durable copy until the founder has written its own. */
-	RECOVERED  (State.KEEP,    Identity.KEEP, "it continues as a new group"),
+	RECOVERED  (Disk.KEEP,    Identity.KEEP, "it continues as a new group"),
 
 	/** To the other members, the process looks like one that has restarted. */
-	REPAIRED   (State.DISCARD, Identity.KEEP, "an operator has asked for a repair"),
+	REPAIRED   (Disk.DISCARD, Identity.KEEP, "an operator has asked for a repair"),
 
 	/** The process waits, joins a group or takes part in forming one. */
-	REDIRECTED (State.DISCARD, Identity.DROP, "discovery finds no group that lists it");
+	REDIRECTED (Disk.DISCARD, Identity.DROP, "discovery finds no group that lists it");
 	// @formatter:on
 
-	private final State state;
+	private final Disk disk;
 
 	private final Identity identity;
 
 	private final String reason;
 
-	Transition(State state, Identity identity, String reason) {
-		this.state = state;
+	Transition(Disk disk, Identity identity, String reason) {
+		this.disk = disk;
 		this.identity = identity;
 		this.reason = reason;
 	}
@@ -43,7 +43,7 @@ public enum Transition {
 	 * so that nothing that was meant for this incarnation reaches the next one.
 	 */
 	public boolean discardsState() {
-		return this.state == State.DISCARD;
+		return this.disk == Disk.DISCARD;
 	}
 
 	/**
@@ -61,7 +61,7 @@ public enum Transition {
 		return this.reason;
 	}
 
-	private enum State {
+	private enum Disk {
 
 		KEEP, DISCARD
 

@@ -159,7 +159,8 @@ final class Discovery {
 			this.ownAddress = answer.stream().sorted().filter(this.settings.isOwn()).findFirst().orElse("");
 		}
 		boolean hasState = hasState();
-		Round round = new Round(answer, this.lookup.problem(), this.ownAddress, probe(targets(answer)));
+		Round round = new Round(answer, this.lookup.problem(), this.ownAddress,
+				probe(this.discoverer.targets(answer, replica())));
 		Platform platform = this.settings.platform();
 		if (platform != null && !hasState && !this.ownAddress.isEmpty()
 				&& round.groups().values().stream().allMatch(GroupSummary::stopped)) {
@@ -218,10 +219,6 @@ final class Discovery {
 		}
 	}
 
-	private Set<String> targets(List<String> answer) {
-		return this.discoverer.targets(answer, replica());
-	}
-
 	private Map<String, ProbeResult> probe(Set<String> targets) throws InterruptedException {
 		Probe request = this.discoverer.probe(this.ownAddress, replica());
 		Duration timeout = this.discoverer.probeTimeout();
@@ -261,13 +258,15 @@ final class Discovery {
 	 * Warn if the first answers show a group, and no release without this library.
 	 */
 	private void checkFirstRollout(Round round) {
+		if (!this.settings.firstRollout() || this.rolloutChecked) {
+			return;
+		}
 		boolean unmarked = round.results().values().stream().anyMatch(ProbeResult.Unmarked.class::isInstance);
 		boolean othersWait = round.results()
 			.values()
 			.stream()
 			.anyMatch((result) -> result instanceof ProbeResult.NoGroup it && !it.address().equals(this.ownAddress));
-		if (!this.settings.firstRollout() || this.rolloutChecked
-				|| (round.groups().isEmpty() && !unmarked && !othersWait)) {
+		if (round.groups().isEmpty() && !unmarked && !othersWait) {
 			return;
 		}
 		this.rolloutChecked = true;

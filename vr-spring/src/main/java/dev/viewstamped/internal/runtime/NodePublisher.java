@@ -43,7 +43,7 @@ final class NodePublisher {
 
 	private final ReplicaTransport transport;
 
-	private final ReplicaDisk storage;
+	private final ReplicaDisk disk;
 
 	private final Time time;
 
@@ -65,7 +65,7 @@ final class NodePublisher {
 	 * Create a publisher.
 	 * @param group the name of the group
 	 * @param transport the replica's connections
-	 * @param storage the replica's on-disk storage
+	 * @param disk the replica's directory
 	 * @param time the clock
 	 * @param viewChangeTimeoutNanos the time without a message after which a member
 	 * counts as out of contact
@@ -73,11 +73,11 @@ final class NodePublisher {
 	 * @param initial the replica's report before it has started
 	 * @param publisher the consumer of the reports
 	 */
-	NodePublisher(String group, ReplicaTransport transport, ReplicaDisk storage, Time time, long viewChangeTimeoutNanos,
+	NodePublisher(String group, ReplicaTransport transport, ReplicaDisk disk, Time time, long viewChangeTimeoutNanos,
 			OperatorCommands commands, ReplicaReport initial, Consumer<NodeReport> publisher) {
 		this.group = group;
 		this.transport = transport;
-		this.storage = storage;
+		this.disk = disk;
 		this.time = time;
 		this.viewChangeTimeoutNanos = viewChangeTimeoutNanos;
 		this.watch = new NodeWatch(logger, viewChangeTimeoutNanos);
@@ -170,7 +170,7 @@ final class NodePublisher {
 		this.last = report;
 		NodeReport node = new NodeReport(this.group, report, report.primary(),
 				(diagnosis != null) ? diagnosis.withCommands(this.commands) : null, connections, counters,
-				this.storage.report());
+				this.disk.report());
 		this.healthy = diagnosis == null && node.isAvailable();
 		this.publisher.accept(node);
 		this.watch.accept(node, now);

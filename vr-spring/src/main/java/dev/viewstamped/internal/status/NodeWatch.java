@@ -118,11 +118,11 @@ public final class NodeWatch {
 		WitnessReport witness = replica.membership().witness();
 		String kept = witness.kind().keepsState() ? "its state"
 				: "at most " + witness.maxLogBytes() / MEGABYTE + " MB of the log";
+		String inMemory = (member || size > 1) ? survival(size, spare) : "The group stops with its only member";
+		String where = (storage != null) ? " on disk in " + storage.location() + ". " + durability(spare)
+				: " in memory only. " + inMemory;
 		this.log.info(node + " in group '" + report.group() + "'"
-				+ (witness.kind().isWitness() ? " is a witness and" : "") + " keeps " + kept
-				+ ((storage != null) ? " on disk in " + storage
-					.location() + ". " + durability(spare) : " in memory only. "
-							+ ((member || size > 1) ? survival(size, spare) : "The group stops with its only member")));
+				+ (witness.kind().isWitness() ? " is a witness and" : "") + " keeps " + kept + where);
 	}
 
 	private static String durability(int spare) {

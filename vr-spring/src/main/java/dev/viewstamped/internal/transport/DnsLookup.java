@@ -52,7 +52,6 @@ public final class DnsLookup {
 	/**
 	 * Return the IPv4 addresses of a name, or its IPv6 addresses if it has none, so that
 	 * an instance with both appears once. Blocks.
-	 *
 	 */
 	public Answer resolve(String name) throws IOException {
 		try {

@@ -26,17 +26,17 @@ class RecoveryMutationTests {
 			// Each transition of a node with fixed addresses, and what it does to the
 			// disk
 			new Mutation("discards the survivor's disk",
-					NaiveRule.replace("RECOVERED (State.KEEP", "RECOVERED (State.DISCARD"),
+					NaiveRule.replace("RECOVERED (Disk.KEEP", "RECOVERED (Disk.DISCARD"),
 					"survivorKeepsItsDiskUntilTheSuccessorIsDurable", "STORY"),
 			new Mutation("keeps its disk in a repair",
-					NaiveRule.replace("REPAIRED (State.DISCARD", "REPAIRED (State.KEEP"),
+					NaiveRule.replace("REPAIRED (Disk.DISCARD", "REPAIRED (Disk.KEEP"),
 					"repairedMemberOfThePredecessorJoinsTheSuccessor", "L12-LIVENESS"),
 			new Mutation("returns with the predecessor's disk",
-					NaiveRule.replace("READMITTED (State.DISCARD", "READMITTED (State.KEEP")
+					NaiveRule.replace("READMITTED (Disk.DISCARD", "READMITTED (Disk.KEEP")
 						.and("&& state.persistentState().isOfIncarnationIn(location, memberId)", ""),
 					"consentingMemberReturnsWithoutItsOldState", "L12-LIVENESS", "S30-", "NOT-STOPPED"),
 			new Mutation("enters an epoch with the disk of another incarnation",
-					NaiveRule.replace("RELOCATED (State.DISCARD", "RELOCATED (State.KEEP")
+					NaiveRule.replace("RELOCATED (Disk.DISCARD", "RELOCATED (Disk.KEEP")
 						.and("&& state.persistentState().isOfIncarnationIn(location, memberId)", ""),
 					"incarnationThatAnEpochDoesNotListStartsOver", "L12-LIVENESS"),
 			new Mutation("skips no op-numbers",

@@ -73,6 +73,7 @@ public final class Discoverer {
 
 	private boolean stopping;
 
+	/** Whether the latest round began after the application had begun to stop. */
 	private boolean roundFollowsStop;
 
 	/**
@@ -209,10 +210,10 @@ public final class Discoverer {
 		targets.addAll(this.named);
 		this.callers.clear();
 		this.roundFollowsStop = this.stopping;
-		if (this.attempt instanceof Decision.Form form && summary(report) == null) {
+		GroupSummary own = summary(report);
+		if (this.attempt instanceof Decision.Form form && own == null) {
 			form.founders().members().forEach((founder) -> targets.add(founder.address()));
 		}
-		GroupSummary own = summary(report);
 		if (own != null) {
 			this.formerPeers = own.addresses();
 			this.used.addAll(this.formerPeers);
@@ -243,12 +244,11 @@ public final class Discoverer {
 			.values()
 			.stream()
 			.anyMatch((it) -> it instanceof ProbeResult.Unknown unknown && unknown.slow());
-		this.slowRounds = (running || summary(report) != null) ? 0
-				: Math.min(this.slowRounds + (slow ? 1 : 0), MAX_DOUBLINGS);
+		GroupSummary own = summary(report);
+		this.slowRounds = (running || own != null) ? 0 : Math.min(this.slowRounds + (slow ? 1 : 0), MAX_DOUBLINGS);
 		if (!round.groups().isEmpty()) {
 			this.firstGroup.onGroup();
 		}
-		GroupSummary own = summary(report);
 		Decision decision = (report != null && own != null) ? withState(round, own, report.memberId(), nowNanos)
 				: withoutState(round, report, nowNanos);
 		if (decision != null) {

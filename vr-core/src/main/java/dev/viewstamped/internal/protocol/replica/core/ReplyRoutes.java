@@ -43,13 +43,6 @@ public final class ReplyRoutes {
 	}
 
 	/**
-	 * Return the member that an origin {@linkplain #isMember stands for}.
-	 */
-	public static int memberOf(long origin) {
-		return (int) (-1L - origin);
-	}
-
-	/**
 	 * Return the forwarding member that an origin represents.
 	 */
 	public static int member(long origin) {

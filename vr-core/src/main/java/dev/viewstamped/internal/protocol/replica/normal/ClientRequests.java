@@ -215,7 +215,7 @@ public final class ClientRequests {
 				return Reason.NO_PRIMARY;
 			}
 			if (ReplyRoutes.isMember(arrival.origin())
-					&& this.releases.isNewerButStarting(ReplyRoutes.memberOf(arrival.origin()))
+					&& this.releases.isNewerButStarting(ReplyRoutes.member(arrival.origin()))
 					&& !this.applier.readsAll(request.payload())) {
 				return Reason.UNKNOWN_COMMAND;
 			}
