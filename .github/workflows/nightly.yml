@@ -44,6 +44,7 @@ jobs:
           - { name: state, tests: 'QuotaVerification,IdempotencyVerification,DeploymentVerification' }
           - { name: members, tests: 'BackupVerification,WitnessVerification,AutopilotVerification' }
           - { name: passing-faults, tests: 'BlockedLogVerification,BrokenLinkVerification,ClockStepVerification' }
+          - { name: overload, tests: OverloadVerification }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }
           - { name: discovery, tests: DiscoveryVerification, root: true }

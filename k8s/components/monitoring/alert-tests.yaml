@@ -145,6 +145,30 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrSlowNetwork"}', value: 1}]}
+- name: VrOverloaded
+  interval: 1m
+  input_series:
+  - series: vr_queue_refusals_total{job="vr", instance="vr-0"}
+    values: 0x19 100+100x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrOverloaded"}', value: 1}]}
+- name: VrSlowProcess
+  interval: 1m
+  input_series:
+  - series: vr_process_slow{job="vr", instance="vr-0"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrSlowProcess"}', value: 1}]}
+- name: VrCertificateExpiring
+  interval: 1m
+  input_series:
+  - series: vr_certificate_expiring{job="vr", instance="vr-0"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrCertificateExpiring"}', value: 1}]}
 - name: VrSlowDisk
   interval: 1m
   input_series:

@@ -126,6 +126,30 @@ spec:
       annotations:
         summary: Round trips to a replica take more than 150 ms.
         runbook: docs/operations.md#when-the-primary-fails
+    - alert: VrOverloaded
+      expr: rate(vr_queue_refusals_total[2m]) > 0
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: The primary keeps refusing commands as busy.
+        runbook: docs/operations.md#overload
+    - alert: VrSlowProcess
+      expr: vr_process_slow == 1
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: A replica is throttled, or collects garbage much of the time.
+        runbook: docs/operations.md#a-slow-process
+    - alert: VrCertificateExpiring
+      expr: vr_certificate_expiring == 1
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: A certificate of an instance is overdue for renewal.
+        runbook: docs/operations.md#faults
     - alert: VrSlowDisk
       expr: rate(vr_journal_sync_time_seconds_total[5m]) / rate(vr_journal_syncs_total[5m]) > 0.5
       for: 10m

@@ -62,6 +62,12 @@ public record GroupCondition(Code code, List<String> unreachable, String message
 		SLOW_DISK,
 
 		/**
+		 * The process often stalls, because it is throttled or collects garbage. It still
+		 * serves requests, but transfers leadership if another member is faster.
+		 */
+		SLOW_PROCESS,
+
+		/**
 		 * The files of the running replica were removed or replaced. It keeps serving,
 		 * and writes its state again.
 		 */

@@ -28,7 +28,7 @@ public final class Layers {
 			below("internal.", "map", "handler.failure", "handler", "handler.context", "handler.execution"),
 			below("internal.shard.", "model", "routing", "member", "transaction", "move directory"),
 			below("internal.", "shard", "template", "group web template.validation", "proxy"),
-			below("internal.feature.", "event timer idempotency maintenance activity backup cache", "lock",
+			below("internal.feature.", "event timer idempotency maintenance activity certificate backup cache", "lock",
 					"leader kubernetes session", "layout"),
 			below("", "integration shedlock"),
 			// vr-spring-boot-autoconfigure

@@ -1,6 +1,7 @@
 package dev.viewstamped.autoconfigure;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.function.Consumer;
 
 import dev.viewstamped.GroupMonitor;
@@ -11,9 +12,11 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.boot.config.GroupSettingsFactory;
 import dev.viewstamped.internal.boot.config.LocalHosts;
 import dev.viewstamped.internal.boot.config.OnReplicaCondition;
+import dev.viewstamped.internal.boot.config.OwnCertificates;
 import dev.viewstamped.internal.boot.config.PropertiesVrConnectionDetails;
 import dev.viewstamped.internal.boot.config.ShutdownTimeout;
 import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
+import dev.viewstamped.internal.feature.certificate.CertificateWatch;
 import dev.viewstamped.internal.boot.context.DrainLifecycle;
 import dev.viewstamped.internal.boot.context.EagerBeansPostProcessor;
 import dev.viewstamped.internal.boot.context.EligibilityReporter;
@@ -151,9 +154,14 @@ public final class VrAutoConfiguration {
 				this.context.getEnvironment(), sslBundles.getIfAvailable(), buildProperties.getIfUnique(),
 				heap.getIfAvailable(() -> HeapBudget.sharedBy(1)))
 			.create(this.context);
+		// A client does not need the web server classes
+		boolean listening = settings.replica() != null && this.context instanceof WebServerApplicationContext;
+		OwnCertificates certificates = new OwnCertificates(this.properties.transport().sslBundle(), listening,
+				this.context.getEnvironment(), sslBundles.getIfAvailable());
 		ReplicaGroupBuilder builder = ReplicaGroup.builder(settings)
-			// A client does not need the web server classes
-			.listening(settings.replica() != null && this.context instanceof WebServerApplicationContext)
+			.listening(listening)
+			.extension((group) -> new CertificateWatch(certificates,
+					() -> Instant.ofEpochSecond(0, group.time().wallClockNanos()), group.threads()))
 			.guards(guards.orderedStream().toList())
 			.observers(observers.orderedStream().toList())
 			.jsonCustomizers(this.context.getBeanProvider(VrJsonMapperCustomizer.class)

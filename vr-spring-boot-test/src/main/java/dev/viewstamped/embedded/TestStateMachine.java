@@ -106,6 +106,16 @@ final class TestStateMachine implements StateMachine {
 	}
 
 	@Override
+	public String kindOf(byte[] call) {
+		return this.service.kindOf(call);
+	}
+
+	@Override
+	public boolean isEssential(String kind) {
+		return this.service.isEssential(kind);
+	}
+
+	@Override
 	public boolean knows(byte[] command) {
 		return Arrays.equals(command, CLEAR) || this.service.knows(command);
 	}

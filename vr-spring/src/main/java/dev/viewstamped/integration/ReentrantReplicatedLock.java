@@ -26,6 +26,9 @@ final class ReentrantReplicatedLock implements DistributedLock {
 
 	private static final int RENEWALS_PER_TTL = 3;
 
+	/** The default time to live of Spring Integration's JDBC registry. */
+	private static final Duration MIN_REENTRY_TTL = Duration.ofSeconds(10);
+
 	private final String name;
 
 	private final ReplicatedLocks locks;
@@ -105,7 +108,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		Owner owner = owner();
 		Hold hold = this.holds.get(owner);
 		if (hold != null) {
-			if (!hold.ensureRemaining(ttl)) {
+			if (!hold.ensureRemaining((ttl != null) ? ttl : hold.reentryTtl())) {
 				throw lost("Unlock it as many times as it was locked before you acquire it again");
 			}
 			this.holds.put(owner, hold.plusCount(1));
@@ -127,7 +130,11 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		try {
 			// If a renewal throws, the scheduler logs the exception and still runs the
 			// next one
-			return scheduler.scheduleAtFixedRate(() -> lock.renew(ttl), period);
+			return scheduler.scheduleAtFixedRate(() -> {
+				if (lock.remaining().compareTo(ttl) < 0) {
+					lock.renew(ttl);
+				}
+			}, period);
 		}
 		catch (RuntimeException ex) {
 			lock.release();
@@ -222,6 +229,13 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	 */
 	record Hold(HeldLock lock, @Nullable Duration ttl, int count, @Nullable Future<?> renewal) {
 
+		/**
+		 * Return for how long a re-entry without a time to live holds the lock at least.
+		 */
+		Duration reentryTtl() {
+			return (this.ttl != null && this.ttl.compareTo(MIN_REENTRY_TTL) > 0) ? this.ttl : MIN_REENTRY_TTL;
+		}
+
 		Hold plusCount(int delta) {
 			return new Hold(this.lock, this.ttl, this.count + delta, this.renewal);
 		}
@@ -238,12 +252,11 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		}
 
 		/**
-		 * Ensure that the lock lasts for at least the given time, renewing it if
-		 * necessary.
+		 * Ensure that the lock lasts for at least the given time. This never shortens it.
 		 * @return {@code false} if the lock has been lost
 		 */
-		boolean ensureRemaining(@Nullable Duration time) {
-			return (time != null && this.lock.remaining().compareTo(time) >= 0) || renew(time);
+		boolean ensureRemaining(Duration time) {
+			return this.lock.remaining().compareTo(time) >= 0 || renew(time);
 		}
 
 	}

@@ -165,7 +165,7 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 	 * @param maxBatchBytes the maximum size of the entries in one message
 	 */
 	public static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes) {
-		return quiet(seed, replicas, maxBatchBytes, 300 * MILLI);
+		return quiet(seed, replicas, maxBatchBytes, 300 * MILLI, 16);
 	}
 
 	/**
@@ -173,13 +173,21 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 	 * the view-change timeout that applications have by default.
 	 */
 	public static SimulatorOptions quietWithDefaultTiming(long seed, int replicas) {
-		return quiet(seed, replicas, MAX_BATCH_BYTES, 1000 * MILLI);
+		return quiet(seed, replicas, MAX_BATCH_BYTES, 1000 * MILLI, 16);
 	}
 
-	private static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes, long timeoutNanos) {
+	/**
+	 * Return the options for a scripted run with the default timing, whose clients can
+	 * have many commands in flight.
+	 */
+	public static SimulatorOptions quietWithWindow(int replicas, int window) {
+		return quiet(1, replicas, MAX_BATCH_BYTES, 1000 * MILLI, window);
+	}
+
+	private static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes, long timeoutNanos, int window) {
 		return new SimulatorOptions(seed, replicas, 1, true, PacketOptions.reliable(), 0, false, 0, 0, 0, 0, 0,
-				timeoutNanos, 10, maxBatchBytes, 16, 64, 16, MAX_REPLY_BYTES, 600 * MILLI, 0, 100 * MILLI, 100,
-				Checkpointing.never(), Ballast.NONE, MILLI, null, 0, false, false, WitnessOptions.NONE);
+				timeoutNanos, 10, maxBatchBytes, window, 4 * window, 16, MAX_REPLY_BYTES, 600 * MILLI, 0, 100 * MILLI,
+				100, Checkpointing.never(), Ballast.NONE, MILLI, null, 0, false, false, WitnessOptions.NONE);
 	}
 
 	/**
@@ -305,6 +313,20 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 	}
 
 	/**
+	 * Return whether clients may send commands whose handlers take time.
+	 */
+	public boolean hasSlowHandlers() {
+		return this.faultNanos == 0 || random(this.seed, 32).nextInt(4) == 0;
+	}
+
+	/**
+	 * Return whether processes are throttled.
+	 */
+	public boolean throttles() {
+		return random(this.seed, 33).nextInt(4) == 0;
+	}
+
+	/**
 	 * Return whether some commands run off the event loop.
 	 */
 	public boolean commandsOffTheLoop() {
@@ -418,7 +440,8 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 				this.leases);
 		ReplicaLimits limits = new ReplicaLimits(this.maxRequestsInFlight, this.maxBatch, this.maxBatchBytes, window,
 				sessions, this.maxReplyBytes, this.minSessionIdleNanos, MAX_COMMAND_BYTES,
-				LONGEST_COMMAND * this.backgroundNanos, stateQuotaBytes(memberId));
+				hasSlowHandlers() ? 2 * this.viewChangeTimeoutNanos : LONGEST_COMMAND * this.backgroundNanos,
+				stateQuotaBytes(memberId));
 		return new ReplicaOptions(memberId, processId, new Configuration(0, members), mayBootstrap, timing, limits,
 				this.checkpoints);
 	}

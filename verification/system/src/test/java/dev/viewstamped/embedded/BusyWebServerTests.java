@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.ReplicatedCommand;
@@ -58,6 +61,43 @@ class BusyWebServerTests {
 		}
 	}
 
+	/**
+	 * The attempts to connect outlast their timeout in the web servers' queues.
+	 */
+	@Test
+	@Tag("thorough")
+	void restartedMemberWaitsForItsTurnAtBusyMembers() {
+		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(BusyApplication.class)
+			.property("server.tomcat.threads.max", THREADS)
+			.property("server.tomcat.threads.min-spare", THREADS)
+			.timeout(TIMEOUT)
+			.build()) {
+			cluster.start();
+			ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
+			try {
+				// Every request waits for at least 8 s, behind those of the previous wave
+				load.scheduleAtFixedRate(() -> List.of(0, 1).forEach((id) -> sendWave(cluster.baseUrl(id))), 0, 8,
+						TimeUnit.SECONDS);
+				List.of(0, 1).forEach((id) -> sendWave(cluster.baseUrl(id)));
+				cluster.kill(2);
+				cluster.restart(2);
+				cluster.awaitReady();
+			}
+			finally {
+				load.shutdownNow();
+				List.of(0, 1).forEach((id) -> servlet(cluster, id).release.countDown());
+			}
+		}
+	}
+
+	private static void sendWave(String baseUrl) {
+		for (int i = 0; i < THREADS; i++) {
+			Thread caller = new Thread(() -> call(baseUrl + "/hold?seconds=8"));
+			caller.setDaemon(true);
+			caller.start();
+		}
+	}
+
 	private static void holdAllThreads(EmbeddedVrCluster cluster, int memberId) {
 		for (int i = 0; i < THREADS; i++) {
 			Thread caller = new Thread(() -> call(cluster.baseUrl(memberId) + "/hold"), "caller-" + memberId + "-" + i);
@@ -104,7 +144,8 @@ class BusyWebServerTests {
 		protected void doGet(HttpServletRequest request, HttpServletResponse response) {
 			this.held.countDown();
 			try {
-				this.release.await();
+				String seconds = request.getParameter("seconds");
+				this.release.await((seconds != null) ? Long.parseLong(seconds) : Long.MAX_VALUE, TimeUnit.SECONDS);
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();

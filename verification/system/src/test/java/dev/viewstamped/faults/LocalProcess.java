@@ -88,6 +88,15 @@ final class LocalProcess {
 	}
 
 	/**
+	 * Let the process run for only 5 of every 100 ms, as a CPU limit would.
+	 * @return the process that throttles it until its input is closed
+	 */
+	Process throttle() throws IOException {
+		String script = "while kill -STOP $0; do sleep 0.095; kill -CONT $0; sleep 0.004; done & cat; kill $!; wait; kill -CONT $0";
+		return new ProcessBuilder("sh", "-c", script, Long.toString(this.process.pid())).start();
+	}
+
+	/**
 	 * Return the size of all objects that survive a full collection.
 	 */
 	long liveHeapBytes() throws IOException {

@@ -227,6 +227,39 @@ abstract class LockRegistryContract<R extends ExpirableLockRegistry<DistributedL
 	}
 
 	@Test
+	void reentryDoesNotShortenARenewedLock() throws InterruptedException {
+		assertThat(this.lock.tryLock(Duration.ZERO, SHORT)).isTrue();
+		this.registry.renewLock(KEY, LONG.multipliedBy(6));
+		this.lock.lock();
+		this.lock.unlock();
+		assertThat(this.remoteLock.tryLock(SHORT.toMillis() * 5, TimeUnit.MILLISECONDS)).isFalse();
+		this.lock.unlock();
+	}
+
+	@Test
+	void reentryWithoutATimeToLiveExtendsAShortLock() throws InterruptedException {
+		assertThat(this.lock.tryLock(Duration.ZERO, SHORT)).isTrue();
+		this.lock.lock();
+		assertThat(this.remoteLock.tryLock(SHORT.toMillis() * 5, TimeUnit.MILLISECONDS)).isFalse();
+		this.lock.unlock();
+		this.lock.unlock();
+	}
+
+	/**
+	 * The JDBC registry sets the time to live of the inner hold, and does not restore the
+	 * outer one.
+	 */
+	@Test
+	void reentryWithAShorterTimeToLive() throws InterruptedException {
+		assertThat(this.lock.tryLock(Duration.ZERO, LONG)).isTrue();
+		assertThat(this.lock.tryLock(Duration.ZERO, SHORT)).isTrue();
+		this.lock.unlock();
+		assertThat(this.remoteLock.tryLock(LONG.toMillis() / 2, TimeUnit.MILLISECONDS)).isTrue();
+		this.remoteLock.unlock();
+		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(this.lock::unlock);
+	}
+
+	@Test
 	void lostLockCanBeTakenAgainBeforeItIsUnlocked() throws InterruptedException {
 		loseLockToAnotherProcess();
 		assertThat(this.lock.tryLock()).isFalse();

@@ -56,6 +56,33 @@ class ReplicatedLockRegistryTests extends LockRegistryContract<ReplicatedLockReg
 		this.lock.unlock();
 	}
 
+	@Override
+	@Test
+	void reentryWithAShorterTimeToLive() throws InterruptedException {
+		assertThat(this.lock.tryLock(Duration.ZERO, LONG)).isTrue();
+		assertThat(this.lock.tryLock(Duration.ZERO, SHORT)).isTrue();
+		this.lock.unlock();
+		assertThat(this.remoteLock.tryLock(SHORT.toMillis() * 5, TimeUnit.MILLISECONDS)).isFalse();
+		this.lock.unlock();
+	}
+
+	@Test
+	void schedulerDoesNotShortenALockThatAReentryHasExtended() throws InterruptedException {
+		List<Runnable> renewals = new ArrayList<>();
+		ReplicatedLockRegistry renewing = registry(1);
+		renewing.setRenewalTaskScheduler(mock(TaskScheduler.class, (call) -> {
+			renewals.add(call.getArgument(0));
+			return mock(ScheduledFuture.class);
+		}));
+		DistributedLock renewed = renewing.obtain(KEY);
+		assertThat(renewed.tryLock(Duration.ZERO, SHORT)).isTrue();
+		assertThat(renewed.tryLock(Duration.ZERO, LONG)).isTrue();
+		renewals.forEach(Runnable::run);
+		assertThat(this.lock.tryLock(SHORT.toMillis() * 5, TimeUnit.MILLISECONDS)).isFalse();
+		renewed.unlock();
+		renewed.unlock();
+	}
+
 	@Test
 	void schedulerRenewsALockUntilItIsUnlocked() throws InterruptedException {
 		List<Runnable> renewals = new ArrayList<>();

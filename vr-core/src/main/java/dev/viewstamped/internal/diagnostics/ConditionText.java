@@ -35,6 +35,7 @@ public final class ConditionText {
 			case NO_QUORUM, RECOVERING, STATE_TRANSFER -> waiting(condition);
 			case STATE_LOST, RETIRED -> outOfService(condition);
 			case UNDER_REPLICATED -> underReplicated((Condition.UnderReplicated) condition);
+			case SLOW_PROCESS -> slowProcess((Condition.SlowProcess) condition);
 			case MISSING_ENTRIES -> missingEntries((Condition.MissingEntries) condition);
 			case GROUP_REPLACED -> ((Condition.GroupReplaced) condition).reason();
 			default -> fault(condition);
@@ -193,6 +194,13 @@ public final class ConditionText {
 				+ "start it with vr.join=%s instead of vr.members")
 			.formatted(it.address(), it.configuration().epoch(), addresses(it.configuration(), ", "),
 					addresses(it.configuration(), ","));
+	}
+
+	private static String slowProcess(Condition.SlowProcess condition) {
+		return "This process is slow: it has not been running for much of the last seconds. Check its CPU limit, its garbage collections, and whether its machine swaps"
+				+ (condition.primary()
+						? ". It is the primary, so all calls are slow. It transfers leadership only to a member that is faster, has been ready, and runs the same or a newer release, and waits longer each time"
+						: "");
 	}
 
 	private static String underReplicated(Condition.UnderReplicated condition) {

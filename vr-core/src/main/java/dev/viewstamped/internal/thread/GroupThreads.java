@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -32,22 +33,89 @@ public final class GroupThreads implements AutoCloseable {
 
 	private static final long IDLE_SECONDS = 30;
 
+	private static final long RESUME_NANOS = TimeUnit.SECONDS.toNanos(1);
+
 	private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
 
-	private final Scheduler scheduler = new Scheduler((task) -> newThread("scheduler", task));
+	private final Scheduler scheduler = new Scheduler((task) -> newReplaceableThread("scheduler", task));
+
+	private volatile Runnable fatalErrorListener = () -> {
+	};
 
 	/**
-	 * Create a thread without starting it.
+	 * Set what to call when work of the library has been lost to an uncaught failure, so
+	 * that only a restart of the process is sure to help.
+	 */
+	public void onFatalError(Runnable listener) {
+		this.fatalErrorListener = listener;
+	}
+
+	/**
+	 * Call that listener, unless the group is closed. The heap may be full for a moment,
+	 * so this tries until the listener finds memory.
+	 */
+	public void reportFatalError() {
+		while (!this.scheduler.isShutdown()) {
+			try {
+				this.fatalErrorListener.run();
+				return;
+			}
+			catch (OutOfMemoryError ex) {
+				LockSupport.parkNanos(RESUME_NANOS / 10);
+			}
+		}
+	}
+
+	/**
+	 * Create a thread without starting it. Nothing replaces it, so an uncaught failure is
+	 * {@linkplain #onFatalError fatal}.
 	 * @param name the name, without the prefix
 	 * @param task the task to run
 	 */
 	public Thread newThread(String name, Runnable task) {
+		Thread thread = newReplaceableThread(name, task);
+		thread.setUncaughtExceptionHandler((failed, failure) -> {
+			reportFatalError();
+			uncaught(failed, failure);
+		});
+		return thread;
+	}
+
+	private Thread newReplaceableThread(String name, Runnable task) {
 		Thread thread = new Thread(null, task, PREFIX + name, 0, false);
 		thread.setDaemon(true);
 		thread.setPriority(Thread.NORM_PRIORITY);
 		thread.setContextClassLoader(this.classLoader);
 		thread.setUncaughtExceptionHandler(GroupThreads::uncaught);
 		return thread;
+	}
+
+	/**
+	 * Run a task, and run it again after a pause whenever it fails. An interrupt ends the
+	 * pause early, and is left for the task.
+	 * @param task a task that can start over at any point
+	 */
+	public static void runUntilDone(Runnable task) {
+		while (true) {
+			try {
+				task.run();
+				return;
+			}
+			catch (RuntimeException | Error ex) {
+				// The pause comes first, because logging needs memory too
+				LockSupport.parkNanos(RESUME_NANOS);
+				logIfPossible("This thread has failed, and resumes its work", ex);
+			}
+		}
+	}
+
+	private static void logIfPossible(String message, Throwable failure) {
+		try {
+			logger.error(message, failure);
+		}
+		catch (OutOfMemoryError ex) {
+			// The work must go on, and there is no other place to report this
+		}
 	}
 
 	/**
@@ -68,7 +136,7 @@ public final class GroupThreads implements AutoCloseable {
 	 */
 	public ThreadFactory numbered(String name) {
 		AtomicInteger number = new AtomicInteger();
-		return (task) -> newThread(name + "-" + number.incrementAndGet(), task);
+		return (task) -> newReplaceableThread(name + "-" + number.incrementAndGet(), task);
 	}
 
 	/**
@@ -79,7 +147,7 @@ public final class GroupThreads implements AutoCloseable {
 	 */
 	public ThreadPoolExecutor singleThread(String name, int priority) {
 		return queuing(1, (task) -> {
-			Thread thread = newThread(name, task);
+			Thread thread = newReplaceableThread(name, task);
 			thread.setPriority(priority);
 			return thread;
 		});
@@ -134,7 +202,7 @@ public final class GroupThreads implements AutoCloseable {
 				task.run();
 			}
 			catch (Throwable ex) {
-				logger.error("A periodic task failed and will run again", ex);
+				logIfPossible("A periodic task failed and will run again", ex);
 			}
 		}, 0, delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
@@ -150,7 +218,7 @@ public final class GroupThreads implements AutoCloseable {
 	/**
 	 * Scheduler that logs the failures that would otherwise stay hidden in a future.
 	 */
-	private static final class Scheduler extends ScheduledThreadPoolExecutor {
+	private final class Scheduler extends ScheduledThreadPoolExecutor {
 
 		Scheduler(ThreadFactory factory) {
 			super(1, factory, new DiscardPolicy());
@@ -167,6 +235,13 @@ public final class GroupThreads implements AutoCloseable {
 				}
 				catch (ExecutionException ex) {
 					logger.error("A scheduled task failed", ex.getCause());
+					if (ex.getCause() instanceof Error) {
+						// It may not have scheduled its next run
+						reportFatalError();
+					}
+				}
+				catch (OutOfMemoryError ex) {
+					reportFatalError();
 				}
 				catch (InterruptedException ex) {
 					Thread.currentThread().interrupt();

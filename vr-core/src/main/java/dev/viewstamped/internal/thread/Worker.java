@@ -29,28 +29,45 @@ public final class Worker {
 	}
 
 	/**
-	 * Start a thread that runs a task once.
+	 * Start a thread that runs a task once. A failure of the task is fatal.
 	 */
 	public void start(Task task) {
-		Thread started = this.threads.newThread(this.name, () -> {
-			try {
-				task.run();
+		launch(() -> run(task));
+	}
+
+	/**
+	 * Start a thread that runs a task, and starts it over whenever it fails.
+	 */
+	public void startResuming(Task task) {
+		launch(() -> GroupThreads.runUntilDone(() -> {
+			if (!this.stopped) {
+				run(task);
 			}
-			catch (InterruptedException ex) {
-				logger.debug("The thread " + Thread.currentThread().getName() + " stops with its group");
-			}
-		});
+		}));
+	}
+
+	private void launch(Runnable task) {
+		Thread started = this.threads.newThread(this.name, task);
 		this.thread = started;
 		this.stopped = false;
 		started.start();
 	}
 
+	private static void run(Task task) {
+		try {
+			task.run();
+		}
+		catch (InterruptedException ex) {
+			logger.debug("The thread " + Thread.currentThread().getName() + " stops with its group");
+		}
+	}
+
 	/**
-	 * Start a thread that repeats a step. It also stops if the step consumes the
-	 * interrupt.
+	 * Start a thread that repeats a step, even after a failure. It also stops if the step
+	 * consumes the interrupt.
 	 */
 	public void startRepeating(Step step) {
-		start(() -> {
+		startResuming(() -> {
 			while (!this.stopped && this.thread == Thread.currentThread()) {
 				TimeUnit.NANOSECONDS.sleep(step.run().toNanos());
 			}

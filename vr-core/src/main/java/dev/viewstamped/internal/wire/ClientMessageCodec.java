@@ -63,6 +63,7 @@ public final class ClientMessageCodec {
 			out.writeNumber(request.requestNumber());
 			out.writeNumber(request.acknowledged());
 			out.writeNumber(request.attempt());
+			out.writeNumber(request.timeoutMillis());
 			ModelCodec.OPERATIONS.write(out, request.operation());
 			out.writeBytes(request.payload());
 		}, ClientMessageCodec::readRequest), new WireFormat<>(65, Reply.class, (out, reply) -> {
@@ -173,7 +174,7 @@ public final class ClientMessageCodec {
 	 */
 	private static Request readRequest(ByteReader in) throws MalformedDataException {
 		Request request = new Request(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(), in.readNumber(),
-				attempt(in), ModelCodec.OPERATIONS.read(in), in.readBytes());
+				attempt(in), in.readNumber(), ModelCodec.OPERATIONS.read(in), in.readBytes());
 		if (!CLIENT_OPERATIONS.contains(request.operation())) {
 			throw new MalformedDataException(
 					"Only the primary may issue " + request.operation() + ", but a client sent it");

@@ -98,13 +98,15 @@ public final class PeerMessageCodec {
 			LIFECYCLES.write(out, ping.lifecycle());
 			out.writeString(ping.location());
 			OBSTACLES.write(out, ping.obstacle());
+			out.writeBoolean(ping.stalling());
 			ModelCodec.write(out, ping.build());
 			out.writeLong(ping.stateQuotaBytes());
 			out.writeLong(ping.sentAtNanos());
 			write(out, ping.holdings());
 		}, (in) -> new Ping(readHeader(in), in.readBoolean(), LIFECYCLES.read(in),
-				in.readString(Placement.MAX_LOCATION_BYTES), OBSTACLES.read(in), ModelCodec.readBuild(in),
-				in.readLong(), in.readLong(), readHoldings(in))), type(2, Pong.class, (out, pong) -> {
+				in.readString(Placement.MAX_LOCATION_BYTES), OBSTACLES.read(in), in.readBoolean(),
+				ModelCodec.readBuild(in), in.readLong(), in.readLong(), readHoldings(in))),
+				type(2, Pong.class, (out, pong) -> {
 					out.writeLong(pong.sentAtNanos());
 					out.writeLong(pong.wallClockNanos());
 					out.writeLong(pong.monotonicNanos());

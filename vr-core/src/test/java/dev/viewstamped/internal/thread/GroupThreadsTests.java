@@ -1,9 +1,11 @@
 package dev.viewstamped.internal.thread;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.viewstamped.CapturedLog;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +58,32 @@ class GroupThreadsTests {
 		thread.start();
 		thread.join();
 		assertThat(this.log.text()).contains("Uncaught exception in thread vr-test", "deliberate");
+	}
+
+	@Test
+	void deathOfAThreadThatNothingReplacesIsFatal() throws InterruptedException {
+		AtomicInteger reports = new AtomicInteger();
+		this.threads.onFatalError(() -> {
+			if (reports.incrementAndGet() == 1) {
+				throw new OutOfMemoryError("The first report finds no memory either");
+			}
+		});
+		for (Thread thread : List.of(this.threads.numbered("pooled").newThread(GroupThreadsTests::fail),
+				this.threads.newThread("test", GroupThreadsTests::fail))) {
+			thread.start();
+			thread.join();
+		}
+		assertThat(reports).hasValue(2);
+	}
+
+	@Test
+	void errorInAScheduledTaskIsFatal() {
+		CompletableFuture<Void> reported = new CompletableFuture<>();
+		this.threads.onFatalError(() -> reported.complete(null));
+		this.threads.scheduler().execute(() -> {
+			throw new OutOfMemoryError("deliberate");
+		});
+		assertThat(reported).succeedsWithin(TIMEOUT);
 	}
 
 	@Test

@@ -31,6 +31,18 @@ class WorkerTests {
 	}
 
 	@Test
+	void stepIsRepeatedAfterAnError() throws InterruptedException {
+		CountDownLatch runs = new CountDownLatch(2);
+		this.worker.startRepeating(() -> {
+			runs.countDown();
+			throw new OutOfMemoryError("deliberate");
+		});
+		assertThat(runs.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+		this.worker.stop(TIMEOUT);
+		assertThat(this.worker.isAlive()).isFalse();
+	}
+
+	@Test
 	void stepThatConsumesInterruptIsNotRepeatedUntilNextStart() throws InterruptedException {
 		for (int start = 0; start < 2; start++) {
 			CountDownLatch running = new CountDownLatch(1);

@@ -16,6 +16,10 @@ const LATENCY = [
 	{ label: 'p99', color: '--warn', dashed: true, value: (sample) => sample.latencyMillis?.p99 },
 ];
 
+const QUEUE_DELAY = [{ label: 'oldest request', color: '--warn', filled: true, value: (sample) => sample.load?.queueDelayMillis }];
+
+const LOAD_SAMPLES = 10;
+
 /** Starts polling, and returns a function that builds the card. */
 export function activityCard(page, timeline) {
 	const feed = page.poll(loadSamples, { intervalMillis: 1000 });
@@ -24,6 +28,8 @@ export function activityCard(page, timeline) {
 			emptyText: 'Only a replica that serves knows this' }),
 		new Chart({ title: 'Latency of calls on this instance', series: LATENCY, format: formatDuration, signal: page.signal,
 			emptyText: 'No commands were called on this instance' }),
+		new Chart({ title: 'Queue delay at the primary', series: QUEUE_DELAY, format: formatDuration, signal: page.signal,
+			emptyText: 'Only the primary has a queue. Open its console' }),
 	];
 	let minutes = RANGES_IN_MINUTES[0];
 	const choose = (range) => {
@@ -39,8 +45,20 @@ export function activityCard(page, timeline) {
 	}, loaded(feed, (samples) => {
 		const marks = (timeline.data?.events ?? []).filter((event) => event.type === 'view-change')
 			.map((event) => ({ time: Date.parse(event.time), label: `View ${event.view}` }));
-		return el('.card-body.stack.tight', charts.map((chart) => chart.show(samples, marks, minutes * 60_000)));
+		return el('.card-body.stack.tight', charts.map((chart) => chart.show(samples, marks, minutes * 60_000)), loadSummary(samples));
 	}));
+}
+
+/** Says what has kept the primary busy in the last seconds. */
+function loadSummary(samples) {
+	const loads = samples.slice(-LOAD_SAMPLES).map((sample) => sample.load).filter(Boolean);
+	const sum = (some, value) => some.reduce((total, load) => total + value(load), 0);
+	const [busiest] = [...Map.groupBy(loads.filter((load) => load.busiest), (load) => load.busiest)]
+		.map(([command, own]) => ({ command, share: sum(own, (load) => load.busiestShare) / loads.length }))
+		.sort((a, b) => b.share - a.share);
+	const percent = Math.round(100 * busiest?.share);
+	return busiest && el('p.muted', `In the last ${loads.length} s, `, el('code', busiest.command),
+		` took the most of the primary's time: ${percent || 'under 1'} %. Requests refused as busy: ${formatNumber(sum(loads, (load) => load.refusals))}.`);
 }
 
 /** Asks only for the samples that are new. */

@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.replica.port.Time;
@@ -226,8 +227,8 @@ final class ClientLinks implements ShardLinks {
 			ClientOptions options = own.client().withLocateInterval(timeoutNanos / LOCATIONS_PER_VIEW_CHANGE_TIMEOUT);
 			TransportSettings transport = own.transport()
 				.forClientOf(LinkSettings.nameOf(own.links().name(), number), seeds.peers().size());
-			this.runtime = new ClientRuntime(options, transport, seeds, timeoutNanos, ClientLinks.this.time,
-					new SecureRandom(), ClientLinks.this.threads);
+			this.runtime = new ClientRuntime(options, transport, seeds, PayloadMapper::kindOf, timeoutNanos,
+					ClientLinks.this.time, new SecureRandom(), ClientLinks.this.threads);
 		}
 
 		void connectTo(ShardEntry group) {

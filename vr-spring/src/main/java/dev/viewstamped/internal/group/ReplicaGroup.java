@@ -120,6 +120,7 @@ public final class ReplicaGroup implements AutoCloseable {
 		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, settings.links().number(),
 				settings.transport().maxCommandBytes(), settings.layout(), replica != null && replica.inlineHandlers(),
 				System::nanoTime);
+		this.threads.onFatalError(onFatalError);
 		this.runtime = (replica != null)
 				? createReplica(replica, bootstrapPolicy.apply(replica.options()), onFatalError) : createClient();
 		ClientLinks links = new ClientLinks(settings, localLink(), this.time, this.threads);
@@ -137,12 +138,17 @@ public final class ReplicaGroup implements AutoCloseable {
 				new SecureRandom(), replica.join(), this.settings.discovery(), this.threads, onFatalError);
 		this.service.onFatalError(created::transferLeadership);
 		this.service.onFatalError(onFatalError);
+		this.threads.onFatalError(() -> {
+			created.transferLeadership();
+			onFatalError.run();
+		});
 		return created;
 	}
 
 	private ClientRuntime createClient() {
 		return new ClientRuntime(this.settings.client(), this.settings.transport(), this.settings.addresses(),
-				this.settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(), this.threads);
+				PayloadMapper::kindOf, this.settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(),
+				this.threads);
 	}
 
 	private ShardLink localLink() {

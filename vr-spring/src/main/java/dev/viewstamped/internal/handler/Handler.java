@@ -6,6 +6,7 @@ import java.lang.invoke.MethodType;
 
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.json.mapper.SingletonDeserializer;
+import dev.viewstamped.internal.support.Essential;
 import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.support.LongPoll;
 import dev.viewstamped.internal.support.StartupException;
@@ -71,6 +72,13 @@ public final class Handler {
 	 */
 	public boolean isLongPoll() {
 		return this.longPoll;
+	}
+
+	/**
+	 * Return whether the command type is {@link Essential}.
+	 */
+	public boolean isEssential() {
+		return Essential.class.isAssignableFrom(this.type.messageClass());
 	}
 
 	public HandlerCost cost() {

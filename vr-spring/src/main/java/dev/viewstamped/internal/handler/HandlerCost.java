@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.handler;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 /**
  * Moving estimate of a handler's execution time, which determines whether the handler
  * runs inline or on another thread. A handler is treated as slow until it has been
@@ -35,9 +37,22 @@ public final class HandlerCost {
 
 	private volatile int fastCallsLeft;
 
+	private final AtomicLong totalNanos = new AtomicLong();
+
 	HandlerCost(long fastNanos) {
 		this.fastNanos = fastNanos;
 		this.estimateNanos = INITIAL_ESTIMATE_FACTOR * fastNanos;
+	}
+
+	/**
+	 * Return how long this instance has executed the command, in total.
+	 */
+	public long totalNanos() {
+		return this.totalNanos.get();
+	}
+
+	public void addToTotal(long nanos) {
+		this.totalNanos.addAndGet(nanos);
 	}
 
 	public boolean isFast() {

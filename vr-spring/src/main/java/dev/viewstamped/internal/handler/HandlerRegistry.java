@@ -78,6 +78,14 @@ public final class HandlerRegistry {
 	 * Return the names of the queries that have a handler, in alphabetical order.
 	 * @return the wire names
 	 */
+	/**
+	 * Return how long this instance has executed a command, in total.
+	 */
+	public long executedNanos(String command) {
+		Handler handler = command(command);
+		return (handler != null) ? handler.cost().totalNanos() : 0;
+	}
+
 	public Set<String> queryNames() {
 		return this.queries.names();
 	}

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.handler;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
@@ -169,10 +170,17 @@ public final class PayloadMapper implements ValueMappers {
 	 * Return the name of the command or query in a payload.
 	 * @return the name, or {@code null} if the payload is too short to contain one
 	 */
-	public @Nullable String nameIn(byte[] payload) {
+	public static @Nullable String nameIn(byte[] payload) {
 		int start = CallEnvelope.end(payload) + Short.BYTES;
 		int end = startOfJson(payload);
 		return (end != -1) ? new String(payload, start, end - start, StandardCharsets.UTF_8) : null;
+	}
+
+	/**
+	 * Variant of {@link #nameIn} that returns an empty string if there is no name.
+	 */
+	public static String kindOf(byte[] payload) {
+		return Objects.requireNonNullElse(nameIn(payload), "");
 	}
 
 	/**

@@ -19,6 +19,8 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 
 	private final Mailbox mailbox;
 
+	private final GroupThreads threads;
+
 	private final ThreadPoolExecutor executor;
 
 	private final @Nullable BackgroundThreads shortWork;
@@ -36,19 +38,21 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 	 * @param threads creates the threads
 	 */
 	BackgroundThreads(Mailbox mailbox, GroupThreads threads) {
-		this(mailbox, threads.singleThread("background", Thread.MIN_PRIORITY),
-				new BackgroundThreads(mailbox, threads.singleThread("pages", Thread.MIN_PRIORITY)),
-				new BackgroundThreads(mailbox, threads.fixedPool("query", QUERY_THREADS)),
-				new BackgroundThreads(mailbox, threads.cachedPool("command")));
+		this(mailbox, threads, threads.singleThread("background", Thread.MIN_PRIORITY),
+				new BackgroundThreads(mailbox, threads, threads.singleThread("pages", Thread.MIN_PRIORITY)),
+				new BackgroundThreads(mailbox, threads, threads.fixedPool("query", QUERY_THREADS)),
+				new BackgroundThreads(mailbox, threads, threads.cachedPool("command")));
 	}
 
-	private BackgroundThreads(Mailbox mailbox, ThreadPoolExecutor executor) {
-		this(mailbox, executor, null, null, null);
+	private BackgroundThreads(Mailbox mailbox, GroupThreads threads, ThreadPoolExecutor executor) {
+		this(mailbox, threads, executor, null, null, null);
 	}
 
-	private BackgroundThreads(Mailbox mailbox, ThreadPoolExecutor executor, @Nullable BackgroundThreads shortWork,
-			@Nullable BackgroundThreads queries, @Nullable BackgroundThreads commands) {
+	private BackgroundThreads(Mailbox mailbox, GroupThreads threads, ThreadPoolExecutor executor,
+			@Nullable BackgroundThreads shortWork, @Nullable BackgroundThreads queries,
+			@Nullable BackgroundThreads commands) {
 		this.mailbox = mailbox;
+		this.threads = threads;
 		this.executor = executor;
 		this.shortWork = shortWork;
 		this.queries = queries;
@@ -91,7 +95,13 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 			deliver(() -> done.accept(result));
 		}
 		catch (Throwable ex) {
-			deliver(() -> failed.accept(ex));
+			try {
+				deliver(() -> failed.accept(ex));
+			}
+			catch (OutOfMemoryError undelivered) {
+				// The replica would wait for this result forever
+				this.threads.reportFatalError();
+			}
 		}
 	}
 

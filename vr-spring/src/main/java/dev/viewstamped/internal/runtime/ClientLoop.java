@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
+import dev.viewstamped.internal.protocol.client.ClientSessions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
 import dev.viewstamped.internal.status.Diagnosis;
@@ -13,6 +14,7 @@ import dev.viewstamped.internal.status.NodeWatch;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.ClientTransport;
 import dev.viewstamped.internal.transport.ConnectionReport;
+import dev.viewstamped.internal.transport.TransportSettings;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -40,13 +42,16 @@ final class ClientLoop implements EventLoop.Handler {
 
 	private final LongSupplier nanoTime;
 
+	private final Runnable onFatalError;
+
 	private long publishedNanos;
 
 	/** Whether the last tick has published a report. */
 	private boolean published;
 
 	ClientLoop(String group, ClientSessions sessions, ClientTransport transport, CompletionThreads completions,
-			LongSupplier nanoTime, long graceNanos, Consumer<NodeReport> publisher) {
+			LongSupplier nanoTime, long graceNanos, Consumer<NodeReport> publisher, Runnable onFatalError) {
+		this.onFatalError = onFatalError;
 		this.group = group;
 		this.sessions = sessions;
 		this.transport = transport;
@@ -67,7 +72,7 @@ final class ClientLoop implements EventLoop.Handler {
 			this.sessions.onMessage(member.target(), member.message());
 		}
 		else if (event instanceof LoopEvent.Call call) {
-			this.sessions.dispatch(call);
+			call.dispatch(this.sessions);
 		}
 		else if (event instanceof LoopEvent.Members members) {
 			this.transport.updateTargets(members.members());
@@ -86,7 +91,7 @@ final class ClientLoop implements EventLoop.Handler {
 
 	@Override
 	public long idleNanos() {
-		boolean idle = this.published && this.sessions.primary() >= 0 && this.completions.isIdle();
+		boolean idle = this.published && this.sessions.first().primary() >= 0 && this.completions.isIdle();
 		return idle ? this.sessions.idleNanos() : 0;
 	}
 
@@ -99,14 +104,17 @@ final class ClientLoop implements EventLoop.Handler {
 
 	@Override
 	public void onGap(Mailbox mailbox, long nanos) {
-		this.transport.reset();
-		mailbox.dropOutdated();
+		if (nanos > TransportSettings.LONGEST_PAUSE.toNanos()) {
+			this.transport.reset();
+		}
+		mailbox.dropArrived();
 	}
 
 	@Override
 	public void onStop(Mailbox mailbox, @Nullable Throwable failure) {
 		try {
 			if (failure != null) {
+				this.onFatalError.run();
 				logger.error("The client of group '" + this.group + "' is stopping because its event loop failed",
 						failure);
 				publish(new Condition.Failed(Activity.EVENT_LOOP, 0, failure));
@@ -121,7 +129,7 @@ final class ClientLoop implements EventLoop.Handler {
 	}
 
 	private void publish(@Nullable Condition failure) {
-		int primary = (failure == null) ? this.sessions.primary() : -1;
+		int primary = (failure == null) ? this.sessions.first().primary() : -1;
 		List<ConnectionReport> connections = this.transport.connections();
 		Diagnosis diagnosis = (failure != null) ? new Diagnosis(failure) : null;
 		if (failure == null && primary < 0) {

@@ -2,13 +2,17 @@ package dev.viewstamped.internal.runtime;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.client.ClientSessions;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.discovery.Discoverer;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
@@ -59,15 +63,16 @@ public final class ClientRuntime implements NodeRuntime {
 	 * @param clientOptions the client options
 	 * @param transportSettings the connection settings
 	 * @param addresses the member addresses
-	 * @param gapNanos how long the loop may pause before the connections are
-	 * re-established
+	 * @param kinds returns the kind of a command
+	 * @param gapNanos how long the loop may pause before the messages that have arrived
+	 * meanwhile are outdated
 	 * @param time the clocks
 	 * @param random the source of IDs and challenges, which must be unpredictable and
 	 * thread-safe
 	 * @param threads creates the threads
 	 */
 	public ClientRuntime(ClientOptions clientOptions, TransportSettings transportSettings, MemberAddresses addresses,
-			long gapNanos, Time time, RandomGenerator random, GroupThreads threads) {
+			Function<byte[], String> kinds, long gapNanos, Time time, RandomGenerator random, GroupThreads threads) {
 		Mailbox mailbox = new Mailbox(transportSettings.maxQueueBytes());
 		this.mailbox = mailbox;
 		this.discovery = new Worker(threads, "discovery");
@@ -75,12 +80,13 @@ public final class ClientRuntime implements NodeRuntime {
 		this.transport = new ClientTransport(transportSettings, addresses, mailbox, mailbox.selector(), random,
 				time::monotonicNanos, threads);
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
-		ClientSessions sessions = new ClientSessions(clientOptions, this.transport, loopTime, random);
+		ClientSessions sessions = new ClientSessions(() -> new ClientSession(clientOptions, this.transport, loopTime,
+				random, new SplittableRandom(random.nextLong())), kinds);
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), null, -1, null, List.of(),
 				new TransportCounters(0, 0, 0, 0), null), (task) -> threads.newThread("status", task).start());
 		Outage outage = new Outage(time::monotonicNanos);
 		ClientLoop handler = new ClientLoop(transportSettings.group(), sessions, this.transport, completions,
-				time::monotonicNanos, gapNanos, outage.andThen(this.status::publish));
+				time::monotonicNanos, gapNanos, outage.andThen(this.status::publish), threads::reportFatalError);
 		this.loop = new EventLoop("client-loop", mailbox, handler, loopTime, gapNanos, threads);
 		LoopClient calls = new LoopClient(this.loop, completions, loopTime, mailbox::onCall);
 		this.client = outage.guard(calls);

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.runtime;
 import java.time.Duration;
 import java.util.Objects;
 
+import dev.viewstamped.internal.protocol.replica.core.StallWatch;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,9 @@ final class EventLoop {
 	private volatile boolean running = true;
 
 	private long lastTickNanos;
+
+	/** How long the loop has been allowed to sleep since it last read the clock. */
+	private long plannedSleepNanos;
 
 	/** Whether the last round has ticked after its events. */
 	private boolean ticked;
@@ -127,7 +131,8 @@ final class EventLoop {
 			boolean more = this.handler.flush();
 			this.lastTickNanos = this.time.readClock();
 			while (this.running) {
-				this.mailbox.await(more ? 0 : sleepNanos());
+				this.plannedSleepNanos = more ? 0 : sleepNanos();
+				this.mailbox.await(this.plannedSleepNanos);
 				if (this.running) {
 					more = round();
 				}
@@ -186,10 +191,15 @@ final class EventLoop {
 	private boolean readClock() {
 		long lastNanos = this.time.inputNanos();
 		long sinceNanos = this.time.readClock() - lastNanos;
+		long stalledNanos = sinceNanos - this.plannedSleepNanos;
+		this.plannedSleepNanos = 0;
+		if (stalledNanos > StallWatch.MIN_STALL_NANOS) {
+			this.handler.onStall(stalledNanos);
+		}
 		if (sinceNanos <= this.gapNanos) {
 			return true;
 		}
-		this.handler.onGap(this.mailbox, sinceNanos);
+		this.handler.onGap(this.mailbox, stalledNanos);
 		this.time.readClock();
 		return false;
 	}
@@ -228,9 +238,15 @@ final class EventLoop {
 		boolean flush();
 
 		/**
+		 * Called when the loop has not run for a noticeable time.
+		 */
+		default void onStall(long nanos) {
+		}
+
+		/**
 		 * Called when the loop has not run for a long time.
 		 * @param mailbox the events that were queued in the meantime
-		 * @param nanos the length of the gap
+		 * @param nanos how long the loop has certainly been paused
 		 */
 		void onGap(Mailbox mailbox, long nanos);
 

@@ -10,7 +10,7 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
-import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.client.ClientSessions;
 import dev.viewstamped.internal.protocol.client.Completion;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
@@ -86,14 +86,17 @@ final class LoopClient implements VrClient {
 
 	@Override
 	public CompletableFuture<Reply> submit(byte[] command, Duration timeout) {
-		return put(command.length, timeout, (session, nanos, call) -> session.submit(command, nanos, call));
+		return put(command.length, timeout,
+				(sessions, nanos, call) -> (this.secondSession ? sessions.second() : sessions.forCommand(command))
+					.submit(command, nanos, call));
 	}
 
 	@Override
 	public CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber,
 			Duration timeout) {
 		return put(query.length, timeout,
-				(session, nanos, call) -> session.query(query, consistency, afterOpNumber, nanos, call));
+				(sessions, nanos, call) -> (this.secondSession ? sessions.second() : sessions.first()).query(query,
+						consistency, afterOpNumber, nanos, call));
 	}
 
 	/**
@@ -107,8 +110,8 @@ final class LoopClient implements VrClient {
 	CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
 			int replicationQuorumMax, Duration timeout) {
 		List<String> copy = List.copyOf(members);
-		return put(0, timeout, (session, nanos, call) -> session.operate(command, expectedEpoch, copy,
-				replicationQuorumMax, nanos, call));
+		return put(0, timeout, (sessions, nanos, call) -> sessions.first()
+			.operate(command, expectedEpoch, copy, replicationQuorumMax, nanos, call));
 	}
 
 	private void complete(Runnable completion) {
@@ -149,7 +152,7 @@ final class LoopClient implements VrClient {
 	 */
 	private interface Start<T> {
 
-		void start(ClientSession session, long timeoutNanos, Completion<T> call);
+		void start(ClientSessions sessions, long timeoutNanos, Completion<T> call);
 
 	}
 
@@ -182,11 +185,6 @@ final class LoopClient implements VrClient {
 			return this.bytes;
 		}
 
-		@Override
-		public boolean usesSecondSession() {
-			return LoopClient.this.secondSession;
-		}
-
 		/**
 		 * Take responsibility for completing this call. Once the session has the call,
 		 * only the session may complete it, because the call may have been sent.
@@ -198,13 +196,13 @@ final class LoopClient implements VrClient {
 		}
 
 		@Override
-		public void dispatch(ClientSession session) {
+		public void dispatch(ClientSessions sessions) {
 			if (!claim()) {
 				return;
 			}
 			long remainingNanos = this.deadlineNanos - LoopClient.this.time.inputNanos();
 			if (remainingNanos > 0) {
-				this.start.start(session, remainingNanos, this);
+				this.start.start(sessions, remainingNanos, this);
 			}
 			else {
 				failed(new ReplicaUnavailableException("The call timed out in the local queue and was not executed"));

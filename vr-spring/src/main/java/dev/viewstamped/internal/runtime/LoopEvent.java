@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.node.Node;
-import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.client.ClientSessions;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Message;
@@ -320,17 +320,9 @@ sealed interface LoopEvent {
 	non-sealed interface Call extends LoopEvent {
 
 		/**
-		 * Pass the call to the session.
+		 * Pass the call to its session.
 		 */
-		void dispatch(ClientSession session);
-
-		/**
-		 * Return whether the call belongs to the second of the {@link ClientSessions}.
-		 * @return {@code false} for the first session
-		 */
-		default boolean usesSecondSession() {
-			return false;
-		}
+		void dispatch(ClientSessions sessions);
 
 		/**
 		 * Fail this call, which never reached the client session.

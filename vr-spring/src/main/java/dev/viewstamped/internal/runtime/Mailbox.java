@@ -36,6 +36,9 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 
 	private static final int SMALL_CALL_BYTES = 64 * 1024;
 
+	/** Enough to empty the buffers of a socket. A sender of more than that is alive. */
+	private static final int MAX_DRAINING_POLLS = 64;
+
 	private final Queue<LoopEvent> events = new ConcurrentLinkedQueue<>();
 
 	private final AtomicInteger size = new AtomicInteger();
@@ -181,6 +184,19 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	 */
 	void dropOutdated() {
 		removeIf((event) -> !event.survivesGap());
+	}
+
+	/**
+	 * Variant of {@link #dropOutdated()} that also drops the messages in the sockets.
+	 * They have arrived during a pause, so their senders may have failed since.
+	 */
+	void dropArrived() {
+		int polls = 0;
+		do {
+			dropOutdated();
+		}
+		while (this.selector.poll() && ++polls < MAX_DRAINING_POLLS);
+		dropOutdated();
 	}
 
 	/**

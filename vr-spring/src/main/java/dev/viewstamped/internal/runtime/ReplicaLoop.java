@@ -26,6 +26,7 @@ import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.status.Diagnosis;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.ClientTransport;
+import dev.viewstamped.internal.transport.TransportSettings;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -108,7 +109,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 			forReplica.handle(replica);
 		}
 		else if (event instanceof LoopEvent.Call call && isRunning()) {
-			running().sessions().dispatch(call);
+			call.dispatch(running().sessions());
 		}
 		else if (event instanceof LoopEvent.Task task && isRunning()) {
 			task.task().run();
@@ -182,16 +183,28 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	}
 
 	@Override
+	public void onStall(long nanos) {
+		Replica replica = this.node.replica();
+		if (replica != null) {
+			replica.onStall(nanos);
+		}
+	}
+
+	@Override
 	public void onGap(Mailbox mailbox, long nanos) {
+		boolean reconnects = nanos > TransportSettings.LONGEST_PAUSE.toNanos();
 		if (this.node.state() != Node.State.DISCOVERING) {
-			logger.warn(this.publisher.name() + " was paused for about " + TimeUnit.NANOSECONDS.toMillis(nanos)
-					+ " ms and is reopening its connections. If this happens repeatedly, check for long garbage "
-					+ "collections, slow handlers or a stalling machine");
+			logger.warn(this.publisher.name() + " was paused for at least " + TimeUnit.NANOSECONDS.toMillis(nanos)
+					+ " ms" + (reconnects ? " and is reopening its connections" : "")
+					+ ". If this happens repeatedly, check for long garbage collections, a CPU limit or a stalling machine");
 		}
-		if (this.joining != null) {
-			this.joining.reset();
+		if (reconnects) {
+			if (this.joining != null) {
+				this.joining.reset();
+			}
+			this.context.transport().reset();
 		}
-		resetConnections();
+		mailbox.dropArrived();
 		Replica replica = this.node.replica();
 		if (replica != null) {
 			replica.onGap();

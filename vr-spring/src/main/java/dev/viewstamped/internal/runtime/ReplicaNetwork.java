@@ -6,6 +6,7 @@ import java.util.Queue;
 import java.util.Set;
 
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
+import dev.viewstamped.internal.protocol.client.ClientSessions;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;

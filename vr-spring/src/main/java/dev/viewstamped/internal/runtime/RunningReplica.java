@@ -1,6 +1,10 @@
 package dev.viewstamped.internal.runtime;
 
+import java.util.SplittableRandom;
+
 import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.client.ClientSessions;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
@@ -32,7 +36,8 @@ final class RunningReplica {
 		this.background = new BackgroundThreads(context.mailbox(), context.threads());
 		this.replica = new Replica(options, this.network, context.time(), context.random(), stateMachine,
 				this.background, storage);
-		this.sessions = new ClientSessions(clientOptions, this.network, context.time(), context.random());
+		this.sessions = new ClientSessions(() -> new ClientSession(clientOptions, this.network, context.time(),
+				context.random(), new SplittableRandom(context.random().nextLong())), stateMachine::kindOf);
 	}
 
 	Replica replica() {

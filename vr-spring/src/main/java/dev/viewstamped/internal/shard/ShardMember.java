@@ -282,6 +282,11 @@ public final class ShardMember implements Transactions {
 	}
 
 	@Override
+	public boolean isEssential(String name) {
+		return handles(name) && !name.equals(ShardCodec.nameOf(ShardMessage.Lock.class));
+	}
+
+	@Override
 	public HandlerResult execute(String name, byte[] payload, Invocation invocation, SpeculativeState head,
 			StateQuota quota) {
 		ShardCommand command = new ShardCommand(name, invocation, stateOf(head::entries), quota);

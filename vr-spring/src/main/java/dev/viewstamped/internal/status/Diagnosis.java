@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Diagnosis(Condition condition, List<ConnectionReport> unreachable, OperatorCommands commands) {
 
+	private static final String MAY_BE_ALIVE = "Their connections are still open, so they may only be busy or paused. Check their request threads, CPU and garbage collections. Stop a process that hangs for good";
+
 	public Diagnosis(Condition condition, List<ConnectionReport> unreachable) {
 		this(condition, unreachable, OperatorCommands.GENERIC);
 	}
@@ -44,6 +46,14 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable,
 	}
 
 	/**
+	 * Return whether enough silent members for a quorum still have open connections.
+	 */
+	boolean missingMayBeAlive() {
+		return this.condition instanceof Condition.NoQuorum it
+				&& this.unreachable.stream().filter(ConnectionReport::open).count() >= it.missing();
+	}
+
+	/**
 	 * Describe the condition for operators.
 	 * @param durable whether the replica stores its state on disk
 	 */
@@ -56,7 +66,8 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable,
 				.collect(Collectors.joining(", ", (code() == Code.NO_QUORUM) ? ": " : ". Unreachable: ", ""));
 		}
 		if (this.condition instanceof Condition.NoQuorum it && it.lasting()) {
-			message += ". " + text.ifMajorityIsGone(it.gone());
+
+			message += ". " + (missingMayBeAlive() ? MAY_BE_ALIVE : text.ifMajorityIsGone(it.gone()));
 		}
 		return new GroupCondition(code(),
 				this.unreachable.stream().filter((it) -> it.problem() != null).map(ConnectionReport::address).toList(),
@@ -132,7 +143,7 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable,
 		}
 		return (peer.silentNanos() < 0) ? new ConnectionReport(memberId, address, false, "no answer yet")
 				: new ConnectionReport(memberId, address, false, null,
-						Math.max(1, TimeUnit.NANOSECONDS.toSeconds(peer.silentNanos())));
+						Math.max(1, TimeUnit.NANOSECONDS.toSeconds(peer.silentNanos())), false);
 	}
 
 }

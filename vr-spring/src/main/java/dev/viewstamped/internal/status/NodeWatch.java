@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.status;
 
 import java.time.Instant;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -102,7 +102,7 @@ public final class NodeWatch {
 		Diagnosis diagnosis = report.diagnosis();
 		ReplicaReport replica = report.replica();
 		if (replica != null) {
-			return Collections.singletonList(replica.condition());
+			return Arrays.asList(replica.condition(), diagnosis != null && diagnosis.missingMayBeAlive());
 		}
 		return (diagnosis == null) ? List.of() : List.of(diagnosis.condition(),
 				diagnosis.unreachable().stream().map(ConnectionReport::failure).toList());

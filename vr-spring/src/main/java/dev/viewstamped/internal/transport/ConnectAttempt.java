@@ -2,63 +2,87 @@ package dev.viewstamped.internal.transport;
 
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
 
 /**
- * A single attempt to connect to a replica. Opens the socket and performs the TLS and
- * WebSocket handshakes, all of which block. Each attempt resolves the host name again.
+ * A single attempt to open a WebSocket to a replica. It connects and performs the TLS and
+ * WebSocket handshakes on a thread of its own, because all of them block. Each attempt
+ * resolves the host name again.
  */
 final class ConnectAttempt {
 
 	private final TransportContext context;
 
-	private final OutboundConnection connection;
-
 	private final URI endpoint;
 
 	private final OutboundSocket socket;
 
-	ConnectAttempt(TransportContext context, OutboundConnection connection, URI base) throws IOException {
+	private final long startedNanos;
+
+	private final CompletableFuture<ByteSocket> upgraded = new CompletableFuture<>();
+
+	ConnectAttempt(TransportContext context, URI endpoint) throws IOException {
 		this.context = context;
-		this.connection = connection;
-		String path = connection.role().isMember() ? "peer" : "client";
-		this.endpoint = URI.create(base + (base.toString().endsWith("/") ? "" : "/") + path);
-		this.socket = new OutboundSocket(context, this.endpoint);
+		this.endpoint = endpoint;
+		this.startedNanos = context.nanoTime();
+		this.socket = new OutboundSocket(context, endpoint);
 	}
 
 	/**
-	 * Connect, and block until the connection closes. Reports any failure to the
-	 * connection.
+	 * Start the attempt.
+	 * @param timeout the time for the TCP connection. The rest takes until it is
+	 * abandoned
 	 */
-	void run(int timeoutMillis) {
-		try {
-			DirectFrameSocket opened = open(timeoutMillis);
-			opened.start();
-			opened.awaitClosed();
-		}
-		catch (ConnectFailedException ex) {
-			this.connection.fail(ex);
-		}
-		catch (IOException | RuntimeException ex) {
-			this.connection.fail(this.socket.explain("WebSocket upgrade", ex));
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
+	void start(Duration timeout) {
+		this.context.thread("connect", () -> {
+			try {
+				this.upgraded.complete(upgrade(timeout));
+			}
+			catch (ConnectFailedException ex) {
+				this.upgraded.completeExceptionally(ex);
+			}
+			catch (IOException | RuntimeException | OutOfMemoryError ex) {
+				this.upgraded.completeExceptionally(this.socket.explain("WebSocket upgrade", ex));
+			}
+		}).start();
 	}
 
-	private DirectFrameSocket open(int timeoutMillis) throws IOException, ConnectFailedException {
-		ByteSocket connected = this.socket.connect(timeoutMillis);
+	private ByteSocket upgrade(Duration timeout) throws IOException, ConnectFailedException {
+		ByteSocket connected = this.socket.connect((int) timeout.toMillis());
 		WebSocketUpgrade upgrade = new WebSocketUpgrade(this.endpoint, this.context.random());
 		connected.write(upgrade.request());
 		upgrade.readResponse(connected::read);
-		return new DirectFrameSocket(this.context, this.connection, connected, this.context.random(),
-				this.endpoint.toString());
+		return connected;
+	}
+
+	URI endpoint() {
+		return this.endpoint;
+	}
+
+	Duration age() {
+		return Duration.ofNanos(this.context.nanoTime() - this.startedNanos);
 	}
 
 	/**
-	 * Abort the attempt, whatever stage it has reached. Does not block.
+	 * Return a future for the socket, which fails with a {@link ConnectFailedException}.
+	 */
+	CompletableFuture<ByteSocket> upgraded() {
+		return this.upgraded;
+	}
+
+	/**
+	 * Return whether the remote machine has accepted the connection, but its server has
+	 * not answered yet.
+	 */
+	boolean isQueued() {
+		return this.socket.hasConnected() && !this.upgraded.isDone();
+	}
+
+	/**
+	 * Close the socket, whatever stage it has reached. Does not block.
 	 */
 	void abandon() {
 		this.socket.close();

@@ -239,7 +239,7 @@ abstract class Connection {
 	final void closeIfStuck() {
 		FrameSocket socket = this.frameSocket;
 		if (socket != null) {
-			socket.abandonIfStuck(this.context.settings().ioTimeout());
+			socket.abandonIfStuck(this.context.settings().silenceTimeout());
 		}
 		cutIfStuck();
 	}

@@ -61,8 +61,8 @@ final class ConnectionHandler implements WebSocketHandler {
 	@Override
 	public void afterConnectionEstablished(WebSocketSession session) {
 		Connection connection = connection(session);
-		connection.opened(new SessionFrameSocket(session, this.context.settings().ioTimeout(), this.context.writers(),
-				() -> connection.cut(CloseStatus.SERVER_ERROR, "sending failed")));
+		connection.opened(new SessionFrameSocket(session, this.context.settings().silenceTimeout(),
+				this.context.writers(), () -> connection.cut(CloseStatus.SERVER_ERROR, "sending failed")));
 	}
 
 	@Override

@@ -56,7 +56,7 @@ final class ConnectionProblem {
 	}
 
 	synchronized ConnectionReport report(int memberId, String address, boolean connected,
-			@Nullable OutboundConnection connection) {
+			@Nullable OutboundConnection connection, boolean unanswered) {
 		long now = this.context.nanoTime();
 		long silentNanos = 0;
 		if (this.waiting && now - this.waitingSince > CONNECT_GRACE_NANOS) {
@@ -66,8 +66,12 @@ final class ConnectionProblem {
 				&& now - connection.lastReceivedNanos() > SILENCE_NANOS) {
 			silentNanos = now - connection.lastReceivedNanos();
 		}
-		return new ConnectionReport(memberId, address, connected, (silentNanos > 0) ? null : this.description,
-				Duration.ofNanos(silentNanos).toSeconds());
+		if (silentNanos == 0) {
+			return new ConnectionReport(memberId, address, connected, this.description);
+		}
+		return new ConnectionReport(memberId, address, connected,
+				unanswered ? "it accepts connections, so it is busy or paused" : null,
+				Duration.ofNanos(silentNanos).toSeconds(), unanswered || !this.waiting);
 	}
 
 }

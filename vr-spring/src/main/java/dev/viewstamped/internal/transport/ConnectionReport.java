@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param failure the latest failure, if any
  * @param silentSeconds how long the member has been unresponsive, or 0 if it is
  * responding
+ * @param open whether an unresponsive member still has an open connection, so that its
+ * process may be running
  */
 public record ConnectionReport(int memberId, String address, boolean connected, @Nullable String failure,
-		long silentSeconds) {
+		long silentSeconds, boolean open) {
 
 	public ConnectionReport(int memberId, String address, boolean connected, @Nullable String failure) {
-		this(memberId, address, connected, failure, 0);
+		this(memberId, address, connected, failure, 0, false);
 	}
 
 	/**
@@ -25,7 +27,10 @@ public record ConnectionReport(int memberId, String address, boolean connected, 
 	 * @return the description, or {@code null} if the connection is healthy
 	 */
 	public @Nullable String problem() {
-		return (this.silentSeconds > 0) ? "no answer for " + this.silentSeconds + " s" : this.failure;
+		if (this.silentSeconds == 0) {
+			return this.failure;
+		}
+		return "no answer for " + this.silentSeconds + " s" + ((this.failure != null) ? "; " + this.failure : "");
 	}
 
 }

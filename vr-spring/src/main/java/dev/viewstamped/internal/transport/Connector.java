@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,8 @@ final class Connector {
 
 	private final ConnectionProblem problem;
 
+	private final ConnectAttempts attempts;
+
 	private volatile String address;
 
 	private @Nullable OutboundConnection current;
@@ -79,11 +82,12 @@ final class Connector {
 		this.onOpen = onOpen;
 		this.listener = listener;
 		this.problem = new ConnectionProblem(context);
+		this.attempts = new ConnectAttempts(context, role);
 		this.address = context.addressBook().describeAddress(memberId);
 	}
 
 	void start() {
-		this.context.thread("connector-" + this.memberId, this::run).start();
+		this.context.thread("connector-" + this.memberId, () -> GroupThreads.runUntilDone(this::run)).start();
 	}
 
 	int memberId() {
@@ -100,7 +104,7 @@ final class Connector {
 			connection = (this.processId != null) ? this.current : null;
 		}
 		return this.problem.report(memberId, address(), connected,
-				(this.role == ConnectionRole.PEER) ? connection : null);
+				(this.role == ConnectionRole.PEER) ? connection : null, this.attempts.areUnanswered());
 	}
 
 	/**
@@ -119,8 +123,9 @@ final class Connector {
 	}
 
 	/**
-	 * Connect immediately unless already connected. An unanswered connect attempt is
-	 * aborted, since it may target the member's previous address. Does not block.
+	 * Connect immediately unless already connected. An unanswered connect attempt is no
+	 * longer waited for, since it may target the member's previous address. Does not
+	 * block.
 	 */
 	void expedite() {
 		OutboundConnection connect;
@@ -175,6 +180,9 @@ final class Connector {
 		catch (InterruptedException ex) {
 			logger.debug("Stopped connecting to member " + this.memberId);
 		}
+		finally {
+			this.attempts.close();
+		}
 	}
 
 	/**
@@ -222,7 +230,7 @@ final class Connector {
 		}
 		this.problem.onConnecting();
 		try {
-			connection.connect(base, this.context.settings().connectTimeout());
+			connection.connect(base, this.context.settings().connectTimeout(), this.attempts);
 			connection.outcome().join();
 			if (!isClosed()) {
 				logger.info("Connection to " + this.other + " is down: " + connection.closeReason());

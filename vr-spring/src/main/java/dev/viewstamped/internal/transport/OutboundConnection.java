@@ -66,21 +66,32 @@ final class OutboundConnection extends Connection {
 
 	/**
 	 * Connect to the remote end, and block until the connection closes.
-	 * @param timeout the time allowed for connecting and completing the handshake
+	 * @param timeout the time allowed for opening the socket, and again for the handshake
 	 */
-	void connect(URI base, Duration timeout) {
+	void connect(URI base, Duration timeout, ConnectAttempts attempts) {
 		context().add(this);
-		context().after(timeout, () -> fail(ConnectFailedException.timedOut()));
 		try {
-			ConnectAttempt attempt = new ConnectAttempt(context(), this, base);
+			ConnectAttempt attempt = attempts.open(base, timeout, this.outcome);
 			this.connectAttempt = attempt;
 			if (isCut()) {
 				attempt.abandon();
+				return;
 			}
-			attempt.run((int) timeout.toMillis());
+			context().after(timeout, () -> fail(ConnectFailedException.timedOut()));
+			DirectFrameSocket socket = new DirectFrameSocket(context(), this, attempt.upgraded().join(),
+					context().random(), attempt.endpoint().toString());
+			socket.start();
+			socket.awaitClosed();
+		}
+		catch (ConnectFailedException ex) {
+			fail(ex);
 		}
 		catch (IllegalArgumentException | IOException ex) {
 			fail(ConnectFailedException.of("cannot connect: " + ex.getMessage()));
+		}
+		catch (InterruptedException ex) {
+			fail(ConnectFailedException.of("interrupted"));
+			Thread.currentThread().interrupt();
 		}
 	}
 

@@ -10,6 +10,8 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.security.NoSuchAlgorithmException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -24,6 +26,8 @@ import dev.viewstamped.internal.transport.websocket.ByteSocket;
 import dev.viewstamped.internal.transport.websocket.ChannelSocket;
 import dev.viewstamped.internal.transport.websocket.TlsSocket;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * A blocking socket to an endpoint of another instance, with TLS if its scheme is
@@ -41,7 +45,7 @@ final class OutboundSocket implements AutoCloseable {
 
 	private final ChannelSocket socket;
 
-	private boolean connected;
+	private volatile boolean connected;
 
 	private volatile boolean closed;
 
@@ -99,12 +103,21 @@ final class OutboundSocket implements AutoCloseable {
 		this.socket.close();
 	}
 
-	ConnectFailedException explain(String activity, Exception failure) {
+	ConnectFailedException explain(String activity, Throwable failure) {
 		if (failure instanceof SocketTimeoutException || this.closed) {
 			return ConnectFailedException.timedOut();
 		}
 		if (failure instanceof UnknownHostException) {
 			return ConnectFailedException.of("unknown host " + HostAndPort.of(this.endpoint).host());
+		}
+		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+		if (cause instanceof CertificateExpiredException) {
+			return ConnectFailedException.of("TLS failed: its certificate has expired (" + cause.getMessage() + ")",
+					". Renew the certificate of that instance");
+		}
+		if (cause instanceof CertificateNotYetValidException) {
+			return ConnectFailedException
+				.of("TLS failed: its certificate is not valid yet (" + cause.getMessage() + ")", ". Check the clocks");
 		}
 		if (failure instanceof SSLException) {
 			return ConnectFailedException.of("TLS failed: " + failure.getMessage(),

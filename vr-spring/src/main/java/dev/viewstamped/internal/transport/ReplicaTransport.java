@@ -298,7 +298,14 @@ public final class ReplicaTransport implements AutoCloseable {
 		OutboundConnection connection = new OutboundConnection(this.context, ConnectionRole.PROBE, memberId,
 				MemberAddresses.hostAndPort(base), (self, other) -> self.cut(CloseStatus.NORMAL, "probe"));
 		Duration timeout = this.context.settings().connectTimeout().dividedBy(2);
-		this.context.thread("probe-" + memberId, () -> connection.connect(base, timeout)).start();
+		this.context.thread("probe-" + memberId, () -> {
+			try (ConnectAttempts attempts = new ConnectAttempts(this.context, ConnectionRole.PROBE)) {
+				connection.connect(base, timeout, attempts);
+			}
+			catch (OutOfMemoryError ex) {
+				connection.fail(ConnectFailedException.of("out of memory"));
+			}
+		}).start();
 		return connection.outcome();
 	}
 

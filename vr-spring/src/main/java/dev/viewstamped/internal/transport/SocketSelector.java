@@ -29,6 +29,7 @@ public final class SocketSelector {
 
 	private final Consumer<SelectionKey> onReady = (key) -> {
 		this.sleeping = false;
+		this.served = true;
 		((Runnable) key.attachment()).run();
 	};
 
@@ -38,6 +39,8 @@ public final class SocketSelector {
 	private volatile @Nullable Thread loop;
 
 	private volatile boolean sleeping;
+
+	private boolean served;
 
 	public SocketSelector(Backlog backlog) {
 		this.backlog = backlog;
@@ -73,6 +76,16 @@ public final class SocketSelector {
 		catch (IOException ex) {
 			throw new UncheckedIOException("The event loop cannot wait for its sockets", ex);
 		}
+	}
+
+	/**
+	 * Serve the sockets that are ready, without sleeping. Must be called on the loop.
+	 * @return whether any was, or has more to read
+	 */
+	public boolean poll() {
+		this.served = false;
+		select(0, () -> true);
+		return this.served || !this.tasks.isEmpty();
 	}
 
 	private Selector open() throws IOException {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * rotated at runtime
  * @param maxCommandBytes the maximum size of a command, in bytes
  * @param maxQueueBytes the maximum size of a connection's send queue, in bytes
- * @param ioTimeout how long a send may block before the connection is aborted
+ * @param ioTimeout how long a running process may take to read or answer
  */
 public record TransportSettings(String group, int memberId, UUID processId, int memberCount, SharedSecret secret,
 		SharedSecret clientSecret, @Nullable Supplier<SSLContext> sslContext, int maxCommandBytes, int maxQueueBytes,
@@ -37,6 +37,12 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	 * The member ID of a process that is not a member.
 	 */
 	public static final int NO_MEMBER = -1;
+
+	/**
+	 * The longest pause of a process that costs no connection. After a longer one, its
+	 * machine may have been suspended or moved, and it reconnects.
+	 */
+	public static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
 	private static final int SMALLEST_MAX_FRAME_BYTES = QueryReply.MAX_RESULT_BYTES + (1 << 20);
 
@@ -95,20 +101,19 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	}
 
 	/**
-	 * Return the timeout for a connect attempt, from name resolution to the end of the
-	 * handshake.
+	 * Return the timeout for opening a WebSocket, and for the handshake that follows.
 	 */
 	Duration connectTimeout() {
 		return (this.ioTimeout.compareTo(MIN_CONNECT_TIMEOUT) > 0) ? this.ioTimeout : MIN_CONNECT_TIMEOUT;
 	}
 
 	/**
-	 * Return how long a peer may be silent before its connection is closed. Peers send
-	 * heartbeats more often than this. The same timeout limits how long a client's frame
-	 * may take to arrive.
+	 * Return how long the remote end may neither send nor receive before its connection
+	 * is closed. Peers send heartbeats more often than this. The same timeout limits how
+	 * long a client's frame may take to arrive.
 	 */
 	Duration silenceTimeout() {
-		return connectTimeout().multipliedBy(2);
+		return LONGEST_PAUSE.plus(this.ioTimeout.multipliedBy(2));
 	}
 
 	@Override

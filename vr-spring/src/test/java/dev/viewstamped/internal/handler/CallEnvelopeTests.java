@@ -54,7 +54,7 @@ class CallEnvelopeTests {
 		assertThat(read.principal()).isEqualTo(ANN);
 		assertThat(read.headers()).isUnmodifiable().isEqualTo(Map.of("h", "1"));
 		assertThat(read.trace()).isEqualTo(Map.of("t", ""));
-		assertThat(this.mapper.nameIn(payload)).isEqualTo("put");
+		assertThat(PayloadMapper.nameIn(payload)).isEqualTo("put");
 		assertThat(this.mapper.decode(payload, this.type)).isEqualTo(new Put("v"));
 		assertThat(this.mapper.readsAll(payload, this.type)).isTrue();
 	}
@@ -72,7 +72,7 @@ class CallEnvelopeTests {
 		for (int length = 0; length < envelope.length; length++) {
 			byte[] truncated = Arrays.copyOf(envelope, length);
 			assertThat(CallEnvelope.in(truncated)).isNull();
-			assertThat(this.mapper.nameIn(truncated)).isNull();
+			assertThat(PayloadMapper.nameIn(truncated)).isNull();
 		}
 	}
 
@@ -83,7 +83,7 @@ class CallEnvelopeTests {
 			byte[] damaged = intact.clone();
 			damaged[damage / 256] = (byte) damage;
 			CallEnvelope.in(damaged);
-			this.mapper.nameIn(damaged);
+			PayloadMapper.nameIn(damaged);
 		}));
 	}
 

@@ -41,7 +41,7 @@ class PayloadMapperTests {
 		assertThat(payload).startsWith(0, 0, name.length);
 		assertThat(new String(payload, 3, payload.length - 3, StandardCharsets.UTF_8))
 			.isEqualTo("späße.put{\"key\":\"k\",\"amount\":7}");
-		assertThat(this.mapper.nameIn(payload)).isEqualTo("späße.put");
+		assertThat(PayloadMapper.nameIn(payload)).isEqualTo("späße.put");
 		assertThat(this.mapper.decode(payload, commandType(Put.class))).isEqualTo(new Put("k", 7));
 	}
 
@@ -107,11 +107,11 @@ class PayloadMapperTests {
 
 	@Test
 	void nameInTruncatedPayloadIsNull() {
-		assertThat(this.mapper.nameIn(new byte[0])).isNull();
-		assertThat(this.mapper.nameIn(new byte[] { 0 })).isNull();
-		assertThat(this.mapper.nameIn(new byte[] { 0, 0, 2, 'a' })).isNull();
-		assertThat(this.mapper.nameIn(new byte[] { 0, (byte) 0xff, (byte) 0xff, 'a' })).isNull();
-		assertThat(this.mapper.nameIn(new byte[] { 0, 0, 1, 'a' })).isEqualTo("a");
+		assertThat(PayloadMapper.nameIn(new byte[0])).isNull();
+		assertThat(PayloadMapper.nameIn(new byte[] { 0 })).isNull();
+		assertThat(PayloadMapper.nameIn(new byte[] { 0, 0, 2, 'a' })).isNull();
+		assertThat(PayloadMapper.nameIn(new byte[] { 0, (byte) 0xff, (byte) 0xff, 'a' })).isNull();
+		assertThat(PayloadMapper.nameIn(new byte[] { 0, 0, 1, 'a' })).isEqualTo("a");
 	}
 
 	@Test

@@ -12,6 +12,7 @@ import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.client.ClientSessions;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Reply;
@@ -37,7 +38,7 @@ class LoopClientTests {
 	@Test
 	void startedCallStaysWithSessionWhenLoopStops() {
 		CompletableFuture<Reply> reply = client((call) -> {
-			call.dispatch(this.session);
+			call.dispatch(new ClientSessions(() -> this.session, (command) -> ""));
 			this.loop.requestStop();
 			return true;
 		}).submit(new byte[1], TIMEOUT);
@@ -54,7 +55,7 @@ class LoopClientTests {
 			.withThrowableThat()
 			.withCauseInstanceOf(ReplicaUnavailableException.class)
 			.withMessageContaining("was not executed");
-		queued.get(0).dispatch(this.session);
+		queued.get(0).dispatch(new ClientSessions(() -> this.session, (command) -> ""));
 		assertThat(this.session.pending()).isZero();
 	}
 
@@ -78,7 +79,7 @@ class LoopClientTests {
 	@Test
 	void blockingCallIsCompletedOnLoopThread() {
 		VrClient client = client((call) -> {
-			call.dispatch(this.session);
+			call.dispatch(new ClientSessions(() -> this.session, (command) -> ""));
 			return true;
 		});
 		assertThat(submitAndTimeOut(client.waiting())).isCompletedExceptionally();
@@ -103,7 +104,7 @@ class LoopClientTests {
 	private Duration effectiveTimeout(Duration timeout) {
 		this.time.nanos = 1;
 		client((call) -> {
-			call.dispatch(this.session);
+			call.dispatch(new ClientSessions(() -> this.session, (command) -> ""));
 			return true;
 		}).submit(new byte[1], timeout);
 		long step = Duration.ofMillis(1).toNanos();

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.runtime;
 
-import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.client.ClientSessions;
 
 /**
  * An event for tests that only queue and dispatch it.
@@ -11,7 +11,7 @@ import dev.viewstamped.internal.protocol.client.ClientSession;
 record NamedCall(String name, long bytes) implements LoopEvent.Call {
 
 	@Override
-	public void dispatch(ClientSession session) {
+	public void dispatch(ClientSessions session) {
 		throw new AssertionError("This test has no session");
 	}
 

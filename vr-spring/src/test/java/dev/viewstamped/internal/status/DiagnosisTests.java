@@ -68,6 +68,22 @@ public class DiagnosisTests {
 	}
 
 	@Test
+	void recoveryIsOfferedOnlyIfTooFewMembersCanBeAlive() {
+		ReplicaReport replica = replica(Status.NORMAL, 1, new Condition.NoQuorum(1, 3, true, List.of()), peer(1, -1),
+				peer(2, -1));
+		ConnectionReport refused = new ConnectionReport(1, "a:1", false, "connection refused");
+		assertThat(diagnose(replica, List.of(refused, new ConnectionReport(2, "b:1", false, null, 6, true)), null))
+			.extracting(GroupCondition::message)
+			.asString()
+			.contains("busy or paused")
+			.doesNotContain("recovery");
+		assertThat(diagnose(replica, List.of(refused, new ConnectionReport(2, "b:1", false, null, 6, false)), null))
+			.extracting(GroupCondition::message)
+			.asString()
+			.contains("recovery");
+	}
+
+	@Test
 	void conditionOfABrokenLinkNamesThePrimary() {
 		ReplicaReport replica = replica(Status.NORMAL, 3, new Condition.PrimaryUnreachable(1), peer(1, 0), peer(2, 0));
 		GroupCondition condition = diagnose(replica, List.of(new ConnectionReport(1, "host1:8080", true, null),
@@ -174,7 +190,8 @@ public class DiagnosisTests {
 				new Condition.OtherMembers(List.of(0), List.of(1)),
 				new Condition.DigestMismatch(new CheckpointId(new Viewstamp(0, 0, 1), digest), digest, List.of(1, 2)),
 				new Condition.LogMismatch(1, 2), new Condition.Outdated(Versions.FIRST, Versions.FIRST),
-				new Condition.SlowDisk(1, false), new Condition.FilesLost("The directory has lost files"),
+				new Condition.SlowDisk(1, false), new Condition.SlowProcess(true), new Condition.SlowProcess(false),
+				new Condition.FilesLost("The directory has lost files"),
 				new Condition.DiskFailed("The disk is full", null), new Condition.UnderReplicated(2, 9, 5, List.of(1)),
 				new Condition.MissingEntries(6, 9, List.of(0)), new Condition.SeveralWitnesses(List.of(1, 2)),
 				new Condition.OtherKind(true), new Condition.OtherKind(false),

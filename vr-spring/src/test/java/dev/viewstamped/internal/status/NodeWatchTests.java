@@ -76,7 +76,8 @@ class NodeWatchTests {
 	@Test
 	void growingPeerSilenceIsNotLoggedAsProgress(CapturedOutput output) {
 		for (int second = 0; second < 9; second++) {
-			Diagnosis shown = new Diagnosis(RECOVERING, List.of(new ConnectionReport(1, "b", false, null, second + 1)));
+			Diagnosis shown = new Diagnosis(RECOVERING,
+					List.of(new ConnectionReport(1, "b", false, null, second + 1, false)));
 			NodeReport report = report(3, RECOVERING);
 			this.watch.accept(new NodeReport(report.group(), report.replica(), -1, shown, report.connections(),
 					report.counters(), null), second * SECOND);
@@ -144,7 +145,7 @@ class NodeWatchTests {
 	private static NodeReport client(@Nullable String failure, long silentSeconds) {
 		return new NodeReport("config", null, -1,
 				new Diagnosis(new Condition.NoPrimary(-1),
-						List.of(new ConnectionReport(-1, "a:1", false, failure, silentSeconds))),
+						List.of(new ConnectionReport(-1, "a:1", false, failure, silentSeconds, false))),
 				List.of(), new TransportCounters(0, 0, 0, 0), null);
 	}
 

@@ -142,7 +142,8 @@ class ConnectionFairnessTests {
 			socket.send(new byte[1 << 16]);
 		}
 		assertThatBystanderIsServed();
-		assertThatItIsCutAfter(deaf, this.settings.ioTimeout());
+		assertThat(this.settings.silenceTimeout()).isGreaterThan(TransportSettings.LONGEST_PAUSE);
+		assertThatItIsCutAfter(deaf, this.settings.silenceTimeout());
 		assertThat(deaf.channel().isOpen()).isFalse();
 	}
 

@@ -162,7 +162,11 @@ class ConnectionVersionTests {
 				}, () -> {
 				}));
 		URI base = URI.create("ws://localhost:" + node.port + "/vr");
-		context.thread("connecting", () -> connection.connect(base, Duration.ofSeconds(30))).start();
+		context
+			.thread("connecting",
+					() -> connection.connect(base, Duration.ofSeconds(30),
+							new ConnectAttempts(context, connection.role())))
+			.start();
 		return connection;
 	}
 
@@ -181,10 +185,10 @@ class ConnectionVersionTests {
 		Header header = new Header(TransportNode.GROUP_ID, 0, 0, from.member().memberId(), 1);
 		eventually().untilAsserted(() -> {
 			from.transport.send(to.member().memberId(), new Ping(header, true, Lifecycle.ELIGIBLE, "", Obstacle.NONE,
-					BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
+					false, BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
 			from.transport.flush();
-			assertThat(to.peerMessages).contains(new Ping(header, true, Lifecycle.ELIGIBLE, "", Obstacle.NONE, BUILD,
-					Long.MAX_VALUE, 7, Holdings.UNKNOWN));
+			assertThat(to.peerMessages).contains(new Ping(header, true, Lifecycle.ELIGIBLE, "", Obstacle.NONE, false,
+					BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN));
 		});
 	}
 

@@ -186,22 +186,23 @@ class HostileConnectionTests {
 		PeerMessage message = new Forward(new Header(TransportNode.GROUP_ID, 0, 0, 0, 1),
 				new Request(TransportNode.GROUP_ID, TransportNode.GROUP_ID, 1, 1, 0, 1, Operation.COMMAND, payload));
 		AtomicLong slowest = new AtomicLong();
+		long droppedBefore = this.first.transport.counters().dropped();
 		try {
 			// The socket buffers absorb the first messages, so keep sending until the
-			// connection is dropped
+			// queue is full
 			eventually().pollInterval(Duration.ofMillis(1)).until(() -> {
 				long start = System.nanoTime();
 				this.first.transport.send(1, message);
 				this.first.transport.flush();
 				slowest.accumulateAndGet(System.nanoTime() - start, Math::max);
-				return !this.first.transport.connections().get(0).connected();
+				return this.first.transport.counters().dropped() > droppedBefore;
 			});
 		}
 		finally {
 			stalled.countDown();
 		}
 		assertThat(Duration.ofNanos(slowest.get())).isLessThan(Duration.ofSeconds(1));
-		assertThat(this.first.transport.counters().dropped()).isPositive();
+		assertThat(this.first.transport.connections().get(0).connected()).isTrue();
 		assertThatMessagesFlow();
 	}
 
@@ -338,7 +339,11 @@ class HostileConnectionTests {
 				}, () -> {
 				}));
 		URI base = URI.create("ws://localhost:" + this.first.port + "/vr");
-		context.thread("connecting", () -> connection.connect(base, Duration.ofSeconds(30))).start();
+		context
+			.thread("connecting",
+					() -> connection.connect(base, Duration.ofSeconds(30),
+							new ConnectAttempts(context, connection.role())))
+			.start();
 		eventually().until(connection::isEstablished);
 		return connection;
 	}

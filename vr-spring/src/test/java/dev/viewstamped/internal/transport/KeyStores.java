@@ -36,8 +36,9 @@ public final class KeyStores {
 	 * Create a PKCS12 key store that trusts its own certificate.
 	 * @param name the alias and common name of the certificate
 	 * @param file the file to write
+	 * @param options further options of keytool
 	 */
-	public static void create(String name, Path file)
+	public static void create(String name, Path file, String... options)
 			throws IOException, InterruptedException, GeneralSecurityException {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
@@ -47,6 +48,7 @@ public final class KeyStores {
 		}
 		command.addAll(Arrays.asList("-genkeypair", "-alias", name, "-keyalg", "EC", "-dname", "CN=" + name, "-ext",
 				"SAN=dns:localhost", "-keystore", file.toString(), "-storetype", "PKCS12", "-storepass", PASSWORD));
+		command.addAll(List.of(options));
 		Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
 		String output = new String(process.getInputStream().readAllBytes());
 		assertThat(process.waitFor()).as(output).isZero();

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.transport;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -34,6 +35,8 @@ class TlsConnectionTests {
 	private final AtomicIntegerArray ports = new AtomicIntegerArray(2);
 
 	private final List<AutoCloseable> resources = new ArrayList<>();
+
+	private String serverStore = "server";
 
 	@BeforeAll
 	static void createKeyStores() throws Exception {
@@ -94,6 +97,19 @@ class TlsConnectionTests {
 	}
 
 	@Test
+	void expiredCertificateIsNamedAsSuch() throws Exception {
+		// A certificate that is trusted directly is not checked for its dates
+		Files.copy(store("server"), store("expired"));
+		KeyStores.create("expired", store("expired"), "-signer", "server", "-startdate", "-10d", "-validity", "5");
+		this.serverStore = "expired";
+		node(0, "localhost", context("server"));
+		TransportNode second = node(1, "localhost", context("server"));
+		eventually().untilAsserted(() -> assertThat(second.transport.connections().get(0).problem())
+			.contains("its certificate has expired", "Renew")
+			.doesNotContain("must trust"));
+	}
+
+	@Test
 	void certificateIsCheckedWithoutABundleToo() {
 		node(0, "localhost", null);
 		TransportNode second = node(1, "localhost", null);
@@ -107,8 +123,9 @@ class TlsConnectionTests {
 				1 << 20, 1 << 22, Duration.ofSeconds(2));
 		TransportNode node = new TransportNode(settings,
 				() -> List.of(address(host, this.ports.get(0)), address(host, this.ports.get(1))),
-				"server.ssl.key-store=" + store("server"), "server.ssl.key-store-password=" + KeyStores.PASSWORD,
-				"server.ssl.key-store-type=PKCS12");
+				"server.ssl.key-store=" + store(this.serverStore),
+				"server.ssl.key-store-password=" + KeyStores.PASSWORD, "server.ssl.key-store-type=PKCS12",
+				"server.ssl.key-alias=" + this.serverStore);
 		this.resources.add(node);
 		this.ports.set(memberId, node.port);
 		node.transport.start();

@@ -17,6 +17,7 @@ import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
+import dev.viewstamped.internal.protocol.replica.port.QueueReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
@@ -162,7 +163,7 @@ public final class FabricatedReplica implements ReplicaInternals {
 				opNumber(), commit, commit, this.configuration, new QuorumReport(this.configuration.size() / 2 + 1, 3),
 				null, List.of(),
 				new ReplicaStatistics(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0,
-						ClockReport.NONE, StateQuota.NONE, List.of()),
+						ClockReport.NONE, StateQuota.NONE, QueueReport.NONE, List.of()),
 				new MembershipReport(false, new GroupChange(this.configuration.epoch(), this.phase, List.of(), null),
 						null, List.of(), Versions.FIRST, UpgradeReport.NONE));
 	}
@@ -256,8 +257,9 @@ public final class FabricatedReplica implements ReplicaInternals {
 
 	static ReplicaReport report(int memberId, Status status, Role role, long view, long op, long commit, long applied) {
 		return new ReplicaReport(GROUP, memberId, role, status, view, MEMBERS.primary(view), op, commit, applied,
-				MEMBERS, new QuorumReport(2, 3), null, List.of(), new ReplicaStatistics(0, op - commit, 0, 1, 0,
-						CheckpointReport.NONE, null, 0, 0, ClockReport.NONE, StateQuota.NONE, List.of()),
+				MEMBERS, new QuorumReport(2, 3), null, List.of(),
+				new ReplicaStatistics(0, op - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, ClockReport.NONE,
+						StateQuota.NONE, QueueReport.NONE, List.of()),
 				false);
 	}
 

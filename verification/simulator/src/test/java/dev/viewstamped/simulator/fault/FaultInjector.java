@@ -63,6 +63,12 @@ public final class FaultInjector {
 		repeat(options.clogIntervalNanos(), this::clog);
 		repeat(options.clientCrashIntervalNanos(), this::crashClient);
 		repeat(3 * options.pauseIntervalNanos(), this::setClock);
+		if (options.hasSlowHandlers()) {
+			repeat(3 * options.viewChangeTimeoutNanos(), this::overload);
+		}
+		if (options.throttles()) {
+			repeat(4 * options.viewChangeTimeoutNanos(), this::throttle);
+		}
 		if (options.stepsClocks()) {
 			new ClockSteps(this, this.cluster).start();
 		}
@@ -252,6 +258,38 @@ public final class FaultInjector {
 		});
 	}
 
+	/**
+	 * Let a client send up to ten times as many slow commands as the primary can execute.
+	 */
+	private void overload() {
+		if (this.workload.clients().isEmpty()) {
+			return;
+		}
+		count(Kind.OVERLOAD);
+		long timeoutMillis = this.cluster.options().viewChangeTimeoutNanos() / 1_000_000;
+		long millis = timeoutMillis / (4 << this.random.nextInt(3)) * (1 + this.random.nextInt(2));
+		long intervalNanos = (long) (millis * 1e6 / this.random.nextDouble(1.5, 10));
+		SimulatedClient client = this.workload.pick(this.random);
+		for (long nanos = 2 * durationNanos(); nanos > 0; nanos -= intervalNanos) {
+			this.cluster.events().after(nanos, () -> {
+				if (this.active && client.isRunning()) {
+					this.workload.submitSlow(client, millis);
+				}
+			});
+		}
+	}
+
+	private void throttle() {
+		SimulatedReplica primary = this.cluster.primary();
+		if (primary != null) {
+			count(Kind.THROTTLING);
+			long endNanos = this.cluster.events().nowNanos() + this.random.nextLong(4_000_000_000L);
+			primary.loop()
+				.throttle(this.random.nextLong(5, 30),
+						() -> this.active && this.cluster.events().nowNanos() < endNanos);
+		}
+	}
+
 	private void partition() {
 		List<Integer> ids = this.cluster.present().stream().map(SimulatedReplica::memberId).toList();
 		int members = ids.size();
@@ -389,11 +427,11 @@ public final class FaultInjector {
 	public enum Kind {
 
 		CRASH, KILL, POWER_LOSS, LOST_DISK, CORRUPT_SECTOR, SYNC_ERROR, FULL_DISK, READ_ERROR, HANGING_DISK,
-		DELETED_FILES, PAUSE, LINK, ONE_WAY_LINK, ISOLATION, ONE_WAY_ISOLATION, HALVES, ONE_WAY_HALVES, RANDOM,
-		ONE_WAY_RANDOM, BRIDGE, ONE_WAY_BRIDGE, RING, ONE_WAY_RING, CLOGGED_LINK, BROKEN_CONNECTION, CLIENT_ISOLATION,
-		CLIENT_CRASH, CLOCK_STEP_FORWARD, CLOCK_STEP_BACK, CLOCKS_STEP_BY_MINUTES, CLOCKS_STEP_BY_DAYS,
-		WRONG_CLOCK_RATE, NEWER_RELEASE, OLDER_RELEASE, SESSION_EVICTION, REPEATED_REQUEST, LEFT_CRASHED, LEFT_PAUSED,
-		LEFT_ISOLATED, LEFT_DEAF, LEFT_MUTE, LEFT_WITH_ONE_LINK;
+		DELETED_FILES, PAUSE, THROTTLING, OVERLOAD, LINK, ONE_WAY_LINK, ISOLATION, ONE_WAY_ISOLATION, HALVES,
+		ONE_WAY_HALVES, RANDOM, ONE_WAY_RANDOM, BRIDGE, ONE_WAY_BRIDGE, RING, ONE_WAY_RING, CLOGGED_LINK,
+		BROKEN_CONNECTION, CLIENT_ISOLATION, CLIENT_CRASH, CLOCK_STEP_FORWARD, CLOCK_STEP_BACK, CLOCKS_STEP_BY_MINUTES,
+		CLOCKS_STEP_BY_DAYS, WRONG_CLOCK_RATE, NEWER_RELEASE, OLDER_RELEASE, SESSION_EVICTION, REPEATED_REQUEST,
+		LEFT_CRASHED, LEFT_PAUSED, LEFT_ISOLATED, LEFT_DEAF, LEFT_MUTE, LEFT_WITH_ONE_LINK;
 
 		public String text() {
 			return name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -48,6 +48,16 @@ record ObservedService(ServiceStateMachine service, SimulatedMember member,
 	}
 
 	@Override
+	public String kindOf(byte[] call) {
+		return this.service.kindOf(call);
+	}
+
+	@Override
+	public boolean isEssential(String kind) {
+		return this.service.isEssential(kind);
+	}
+
+	@Override
 	public boolean knows(byte[] command) {
 		return this.service.knows(command);
 	}

@@ -290,6 +290,11 @@ final class SimulatedMember implements SimulatedLoop.Host {
 	}
 
 	@Override
+	public void onStall(long nanos) {
+		replica().onStall(nanos);
+	}
+
+	@Override
 	public void onGap() {
 		replica().onGap();
 	}

@@ -53,6 +53,7 @@ public final class SimulatedBackground implements BackgroundExecutor {
 	public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
 		// StrictMath gives the same result on every JDK and processor
 		long nanos = (long) (-StrictMath.log(1 - this.random.nextDouble()) * this.meanNanos);
+		nanos += (work instanceof Slow<T> slow) ? slow.nanos() : 0;
 		long now = this.events.nowNanos();
 		this.busyUntilNanos = (this.ordered ? Math.max(this.busyUntilNanos, now) : now) + nanos;
 		this.events.after(this.busyUntilNanos - now, () -> this.loop.accept(() -> {
@@ -79,6 +80,20 @@ public final class SimulatedBackground implements BackgroundExecutor {
 	 */
 	long doneCount() {
 		return this.doneCount;
+	}
+
+	/**
+	 * Work that takes a given time in addition to the random one.
+	 *
+	 * @param <T> the type of the result
+	 */
+	public record Slow<T>(long nanos, Supplier<T> work) implements Supplier<T> {
+
+		@Override
+		public T get() {
+			return this.work.get();
+		}
+
 	}
 
 }

@@ -1,7 +1,9 @@
 package dev.viewstamped.simulator.process;
 
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.protocol.replica.core.StallWatch;
 import dev.viewstamped.simulator.EventLog;
 import dev.viewstamped.simulator.EventQueue;
 import dev.viewstamped.simulator.SimulatedTime;
@@ -16,6 +18,11 @@ public final class SimulatedLoop {
 	private static final long TICK_NANOS = 5_000_000;
 
 	private static final long MAX_FLUSH_DELAY_NANOS = 100_000;
+
+	/** Production resets after ten timeouts, which few pauses of a run reach. */
+	private static final int RESET_TIMEOUTS = 2;
+
+	private static final long THROTTLE_PERIOD_NANOS = 100_000_000;
 
 	private final Host process;
 
@@ -110,6 +117,25 @@ public final class SimulatedLoop {
 		this.pausedAtNanos = this.events.nowNanos();
 	}
 
+	/**
+	 * Let the process run only for the given part of each period of 100 ms, for as long
+	 * as a condition holds.
+	 */
+	public void throttle(long runningMillis, BooleanSupplier lasts) {
+		int incarnation = this.process.incarnation();
+		if (this.paused || !this.process.isUp() || !lasts.getAsBoolean()) {
+			return;
+		}
+		pause();
+		long sinceNanos = this.pausedAtNanos;
+		this.events.after(THROTTLE_PERIOD_NANOS - runningMillis * 1_000_000, () -> {
+			if (isCurrent(incarnation) && this.paused && this.pausedAtNanos == sinceNanos) {
+				resume();
+				this.events.after(runningMillis * 1_000_000, () -> throttle(runningMillis, lasts));
+			}
+		});
+	}
+
 	void suspend() {
 		pause();
 		this.suspended = true;
@@ -123,9 +149,14 @@ public final class SimulatedLoop {
 		boolean noticed = !this.suspended;
 		this.suspended = false;
 		this.clock.resume();
+		if (noticed && gapNanos > StallWatch.MIN_STALL_NANOS) {
+			step(() -> this.process.onStall(gapNanos));
+		}
 		if (noticed && gapNanos > this.viewChangeTimeoutNanos) {
 			this.waiting.dropMessages();
-			this.process.closeConnections();
+			if (gapNanos > RESET_TIMEOUTS * this.viewChangeTimeoutNanos) {
+				this.process.closeConnections();
+			}
 			step(this.process::onGap);
 		}
 		this.waiting.run(this.process::isUp);
@@ -265,6 +296,8 @@ public final class SimulatedLoop {
 		boolean flush();
 
 		void onGap();
+
+		void onStall(long nanos);
 
 		/**
 		 * Close the connections from clients.

@@ -333,6 +333,13 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	}
 
 	@Override
+	public void onStall(long nanos) {
+		if (hasReplica()) {
+			replica().onStall(nanos);
+		}
+	}
+
+	@Override
 	public void onGap() {
 		if (hasReplica()) {
 			replica().onGap();

@@ -59,7 +59,9 @@ final class Fingerprint {
 			"BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber", "ViewChange.recorder",
 			"StepDown.lastProgressNanos", "Durability.watch", "FailureDetector.ownObstacle",
 			"NormalCase.acknowledgedNanos", "NormalCase.acknowledgedNumber", "InFlightRequests.lastSession",
-			"InFlightRequests.last", "LogApplier.firstCommitNumber", "Peer.lifecycle");
+			"InFlightRequests.last", "LogApplier.firstCommitNumber", "Peer.lifecycle",
+			"CommandSequencer.executingSinceNanos", "CommandQueue.busyUntilNanos", "CommandQueue.reviewNanos",
+			"CommandQueue.arrivals", "CommandQueue.lanes", "ClientRequests.refusals");
 
 	/**
 	 * The classes for reconfiguration, forced recovery, upgrades, pings, checkpoints and
@@ -68,7 +70,8 @@ final class Fingerprint {
 	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("Participants", "Epochs", "EpochAnnouncements",
 			"StandbyLifecycle", "LeadershipTransfer", "OperatorRequests", "Reconfiguration", "JoinRequests",
 			"PrimaryLink", "ForcedRecovery", "SuccessorVoter", "Readmission", "ReconfigurationProgress", "Restore",
-			"Upgrade", "UpgradeSuccession", "CheckpointPolicy", "IneligiblePrimary");
+			"Upgrade", "UpgradeSuccession", "CheckpointPolicy", "IneligiblePrimary", "SlowPrimary", "StallWatch",
+			"CommandCost");
 
 	/** The classes that a replica no longer uses once it has state. */
 	private static final Set<String> WITHOUT_STATE = Set.of("Bootstrap", "CrashRecovery");

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
+import dev.viewstamped.simulator.EventQueue;
 import dev.viewstamped.simulator.Simulator;
 import dev.viewstamped.simulator.SimulatorOptions;
 import dev.viewstamped.simulator.network.PacketOptions;
@@ -75,6 +76,15 @@ public abstract class FaultStory<S extends FaultStory<S>> {
 	 */
 	public S suspend(int... members) {
 		return each(members, SimulatedReplica::suspend);
+	}
+
+	/**
+	 * Let the processes of members run for only 5 of every 100 ms.
+	 */
+	public S throttle(long viewChangeTimeouts, int... members) {
+		EventQueue events = this.simulator.cluster().events();
+		long endNanos = events.nowNanos() + this.simulator.timeouts(viewChangeTimeouts);
+		return each(members, (replica) -> replica.loop().throttle(5, () -> events.nowNanos() < endNanos));
 	}
 
 	public S resume(int... members) {

@@ -20,6 +20,7 @@ import dev.viewstamped.simulator.SimulatorOptions;
 import dev.viewstamped.simulator.disk.DiskOptions;
 import dev.viewstamped.simulator.history.Invocation;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
+import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.PacketScript.Selector;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.process.SimulatedReplica;
@@ -246,6 +247,18 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
+	 * Start a story with a bootstrapped group that has the default timing, and in which
+	 * each member has executed a command.
+	 * @param window the number of commands that a session can have in flight
+	 */
+	public static Story withWindow(int window) {
+		Story story = new Story(SimulatorOptions.quietWithWindow(3, window)).eventuallyBootstrapped(3);
+		// Like a real connection, the network keeps the many batches of a burst in order
+		story.simulator.cluster().packets().setOptions(new PacketOptions(200_000, 0, 0, 0, 0, 0, 0, 10_000));
+		return story.writeAt(0).succeeds().writeAt(1).succeeds().writeAt(2).succeeds();
+	}
+
+	/**
 	 * Wait until the members have measured the rates of each other's clocks, and assert
 	 * that the primary holds a lease.
 	 */
@@ -315,6 +328,14 @@ public final class Story extends ChangeStory<Story> {
 
 	public Story readAt(int member, Consistency consistency) {
 		return perform(() -> this.last = local(member).query("get k0", consistency));
+	}
+
+	/**
+	 * Submit a new command from the client in a member's process, without waiting for it.
+	 * @param millis how long its handler takes
+	 */
+	public Invocation submitAt(int member, long millis) {
+		return this.simulator.workload().submitSlow(local(member), millis);
 	}
 
 	/**

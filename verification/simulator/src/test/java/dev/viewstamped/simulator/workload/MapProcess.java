@@ -256,7 +256,7 @@ final class MapProcess implements HostedService {
 	@Override
 	public void executing(Invocation invocation, byte[] command) {
 		PayloadMapper mapper = this.replica.mapper();
-		Class<?> type = Objects.requireNonNull(COMMANDS.get(mapper.nameIn(command)));
+		Class<?> type = Objects.requireNonNull(COMMANDS.get(PayloadMapper.nameIn(command)));
 		Object decoded = mapper.decode(command, mapper.typeOf(HandlerKind.COMMAND, type));
 		ReplicaReport report = this.process.replica().report();
 		Viewstamp viewstamp = new Viewstamp(report.configuration().epoch(), report.view(), invocation.opNumber());

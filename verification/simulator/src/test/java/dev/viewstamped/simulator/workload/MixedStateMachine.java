@@ -87,6 +87,16 @@ public final class MixedStateMachine implements StateMachine {
 	}
 
 	@Override
+	public String kindOf(byte[] call) {
+		return of(call).kindOf(call);
+	}
+
+	@Override
+	public boolean isEssential(String kind) {
+		return this.service.isEssential(kind);
+	}
+
+	@Override
 	public boolean knows(byte[] command) {
 		return of(command).knows(command);
 	}

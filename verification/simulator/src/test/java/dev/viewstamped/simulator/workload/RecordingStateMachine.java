@@ -36,6 +36,7 @@ import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.check.Progress;
 import dev.viewstamped.simulator.check.RestoredState;
 import dev.viewstamped.simulator.history.Value;
+import dev.viewstamped.simulator.process.SimulatedBackground;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,8 @@ import org.jspecify.annotations.Nullable;
 public final class RecordingStateMachine implements StateMachine {
 
 	private static final int OFF_LOOP_INTERVAL = 3;
+
+	static final String SLOW = "ms-";
 
 	private final StateMaps maps = new StateMaps();
 
@@ -238,12 +241,34 @@ public final class RecordingStateMachine implements StateMachine {
 		SimulatedHandler handler = new SimulatedHandler(state, invocation, this.writes, this.tokens.nextLong(1L << 40),
 				this.speculativeState.size());
 		String text = text(command);
-		if (!this.detachesCommands || this.detachable++ % OFF_LOOP_INTERVAL != 0) {
+		long slowNanos = slowNanos(text);
+		if (slowNanos == 0 && (!this.detachesCommands || this.detachable++ % OFF_LOOP_INTERVAL != 0)) {
 			return HandlerResult.of(handler.execute(text));
 		}
 		this.counter.accept(Progress.Kind.COMMAND_OFF_THE_LOOP);
 		this.running = new Running(handler, text);
-		return HandlerResult.deferred(() -> handler.execute(text));
+		return HandlerResult.deferred(new SimulatedBackground.Slow<>(slowNanos, () -> handler.execute(text)));
+	}
+
+	/**
+	 * Return how long the handler of a command takes. The value of a slow one starts with
+	 * that time, as in {@code put k0 50ms-c7}.
+	 */
+	private static long slowNanos(String command) {
+		int end = command.indexOf(SLOW);
+		return (end < 0) ? 0 : 1_000_000 * Long.parseLong(command.substring(command.lastIndexOf(' ') + 1, end));
+	}
+
+	/**
+	 * Return the kind of a command, which is the time that its handler takes.
+	 */
+	static String kind(byte[] command) {
+		return slowNanos(text(command)) + " ns";
+	}
+
+	@Override
+	public String kindOf(byte[] call) {
+		return kind(call);
 	}
 
 	@Override

@@ -13,6 +13,7 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientSession;
+import dev.viewstamped.internal.protocol.client.ClientSessions;
 import dev.viewstamped.internal.protocol.client.Completion;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Evicted;
@@ -50,7 +51,7 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 
 	private final Targets targets;
 
-	private final ClientSession session;
+	private final ClientSessions sessions;
 
 	private final Set<Invocation> pending = new LinkedHashSet<>();
 
@@ -84,7 +85,9 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 			.subList(0, (home != null) ? 0 : cluster.options().replicas());
 		this.targets = new Targets(cluster, this, initialMembers.stream().map(SimulatedReplica::address).toList());
 		RandomGenerator random = cluster.splitRandom();
-		this.session = new ClientSession(cluster.options().clientOptions(), this, time, random, random);
+		this.sessions = new ClientSessions(
+				() -> new ClientSession(cluster.options().clientOptions(), this, time, random, random),
+				RecordingStateMachine::kind);
 	}
 
 	@Override
@@ -128,14 +131,14 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 			}
 			int target = (this.home != null) ? 0 : this.targets.indexOf(replica);
 			if (target >= 0) {
-				this.session.onMessage(target, message);
+				this.sessions.onMessage(target, message);
 			}
 		}
 	}
 
 	void tick() {
 		if (isRunning()) {
-			this.session.tick();
+			this.sessions.tick();
 		}
 	}
 
@@ -178,15 +181,16 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 
 	public Invocation submit(String command) {
 		Invocation invocation = invoke(command, null, 0);
-		this.session.submit(RecordingStateMachine.bytes(command), this.cluster.options().requestTimeoutNanos(),
-				new CommandCompletion(invocation));
+		byte[] bytes = RecordingStateMachine.bytes(command);
+		this.sessions.forCommand(bytes)
+			.submit(bytes, this.cluster.options().requestTimeoutNanos(), new CommandCompletion(invocation));
 		return invocation;
 	}
 
 	public Invocation query(String query, Consistency consistency) {
 		long after = (consistency == Consistency.CAUSAL) ? this.lastOpNumber : 0;
 		Invocation invocation = invoke(query, consistency, after);
-		this.session.query(RecordingStateMachine.bytes(query), consistency, after,
+		session().query(RecordingStateMachine.bytes(query), consistency, after,
 				this.cluster.options().requestTimeoutNanos(), new QueryCompletion(invocation));
 		return invocation;
 	}
@@ -195,7 +199,7 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 	 * Return the client session, for calls that are not recorded in the history.
 	 */
 	public ClientSession session() {
-		return this.session;
+		return this.sessions.first();
 	}
 
 	/**
@@ -247,7 +251,7 @@ public final class SimulatedClient implements ClientNetwork, ClientEndpoint {
 	/**
 	 * Return whether the client's process is alive and not paused.
 	 */
-	boolean isRunning() {
+	public boolean isRunning() {
 		return !this.dead && (this.home == null
 				|| (this.home.isUp() && this.home.incarnation() == this.homeIncarnation && !this.home.isPaused()));
 	}

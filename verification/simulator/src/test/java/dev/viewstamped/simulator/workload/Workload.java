@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.simulator.history.Invocation;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.SimulatorOptions;
 import dev.viewstamped.simulator.history.HistoryChecker;
@@ -92,6 +93,14 @@ public final class Workload implements ProcessListener {
 			this.clients.add(client);
 			client.submit(nextPut());
 		}
+	}
+
+	/**
+	 * Submit a command whose handler takes time.
+	 */
+	public Invocation submitSlow(SimulatedClient client, long millis) {
+		return client.submit("put k" + this.random.nextInt(KEYS) + " " + millis + RecordingStateMachine.SLOW + "c"
+				+ ++this.lastCommand);
 	}
 
 	/**

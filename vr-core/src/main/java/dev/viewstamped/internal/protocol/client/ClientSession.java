@@ -22,6 +22,7 @@ import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client of a replica group (VR Revisited §4.1 and §4.5). It executes each command at
@@ -278,6 +279,17 @@ public final class ClientSession {
 	 */
 	public int pending() {
 		return this.commands.size() + this.queries.size() + this.operations.size();
+	}
+
+	boolean hasCommands() {
+		return this.commands.size() > 0;
+	}
+
+	/**
+	 * Return the command that keeps the window from moving on, if that is filling up.
+	 */
+	byte @Nullable [] crowdingCommand() {
+		return this.commands.crowding();
 	}
 
 	/**

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Client-side sliding window of commands. It numbers, sends and completes the commands in
@@ -60,6 +61,9 @@ final class CommandWindow {
 
 	private long repliedNanos;
 
+	/** The latest request that the primary could not have executed in time. */
+	private long overloadedNumber;
+
 	private boolean dispatching;
 
 	CommandWindow(ClientOptions options, Routing routing, Registration registration, Backoff backoff, long now) {
@@ -88,8 +92,29 @@ final class CommandWindow {
 						+ " commands. The command was not sent and was not applied. Try again later", true));
 			return;
 		}
+		if (isWindowFull() && this.overloadedNumber > acknowledged()) {
+			// It would wait for a slot, and then be refused too
+			request.completion()
+				.failed(new CommandRejectedException(
+						"The group is overloaded. The command was not sent and was not applied. Try again later",
+						true));
+			return;
+		}
 		this.queue.add(request);
 		dispatch(now);
+	}
+
+	/**
+	 * Return the oldest command if it and the later ones take more than half of the
+	 * window. The window cannot move on before that command completes.
+	 */
+	byte @Nullable [] crowding() {
+		long taken = this.lastNumber - acknowledged() + this.queue.size();
+		if (taken <= Math.max(1, this.options.window() / 2)) {
+			return null;
+		}
+		PendingRequest oldest = this.inFlight.get(acknowledged() + 1);
+		return ((oldest != null) ? oldest : this.queue.element()).payload();
 	}
 
 	/**
@@ -151,6 +176,9 @@ final class CommandWindow {
 		PendingRequest request = this.inFlight.get(refused.requestNumber());
 		if (request == null || !request.refused(refused.attempt(), refused.reason())) {
 			return;
+		}
+		if (refused.reason() == Reason.OVERLOADED) {
+			this.overloadedNumber = Math.max(this.overloadedNumber, request.number());
 		}
 		if (request.isCertainlyNotLogged() && isFinal(request, refused.reason())) {
 			this.inFlight.remove(request);
@@ -229,6 +257,7 @@ final class CommandWindow {
 		}
 		this.queue.addAll(waiting);
 		this.lastNumber = 0;
+		this.overloadedNumber = 0;
 		this.acknowledged = 0;
 		this.acknowledgedToGroup = 0;
 		return unknown;
@@ -276,7 +305,7 @@ final class CommandWindow {
 
 	private boolean isFinal(PendingRequest request, Reason reason) {
 		return switch (reason) {
-			case TOO_LARGE, UNKNOWN_COMMAND -> true;
+			case TOO_LARGE, UNKNOWN_COMMAND, OVERLOADED -> true;
 			case BUSY -> request.busyRefusals() >= MAX_BUSY_REFUSALS;
 			case NO_PRIMARY -> false;
 		};

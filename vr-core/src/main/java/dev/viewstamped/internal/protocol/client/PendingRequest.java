@@ -48,7 +48,12 @@ final class PendingRequest extends PendingOperation<Reply> {
 	@Override
 	Request message(long now) {
 		return new Request(this.registration.groupId(), this.registration.client(), this.registration.session(),
-				number(), this.completedUpTo.getAsLong(), attempts(), Operation.COMMAND, this.payload);
+				number(), this.completedUpTo.getAsLong(), attempts(), remainingMillis(now), Operation.COMMAND,
+				this.payload);
+	}
+
+	byte[] payload() {
+		return this.payload;
 	}
 
 	/**
@@ -98,7 +103,7 @@ final class PendingRequest extends PendingOperation<Reply> {
 		this.refusedUpTo += run;
 		this.refusedBeyond = (run < Long.SIZE) ? this.refusedBeyond >>> run : 0;
 		this.lastRefusal = reason;
-		if (reason == Reason.BUSY) {
+		if (reason.isBusy()) {
 			this.busyRefusals++;
 		}
 		return true;
@@ -148,6 +153,9 @@ final class PendingRequest extends PendingOperation<Reply> {
 		return switch (this.lastRefusal) {
 			case BUSY -> new CommandRejectedException(
 					refused + "the group is busy. The command was not applied. Try again later", true);
+			case OVERLOADED -> new CommandRejectedException(refused
+					+ "the group is overloaded, and would not have executed the command in time. The command was not applied. Try again later",
+					true);
 			case NO_PRIMARY -> new ReplicaUnavailableException(
 					refused + "no primary is currently accepting commands. The command was not applied");
 			case TOO_LARGE -> new CommandRejectedException(

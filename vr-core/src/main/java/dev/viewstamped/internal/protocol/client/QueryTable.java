@@ -39,7 +39,7 @@ final class QueryTable extends PendingTable<PendingQuery> {
 			return;
 		}
 		switch (refused.reason()) {
-			case BUSY, NO_PRIMARY -> {
+			case BUSY, OVERLOADED, NO_PRIMARY -> {
 				scheduleRetry(query, refused.reason(), now);
 				if (query.busyRefusals() >= CommandWindow.MAX_BUSY_REFUSALS) {
 					reject(query, CommandRejectedException.Reason.BUSY, "the replica is overloaded. Try again later");

@@ -130,7 +130,7 @@ abstract class RetransmittedMessage {
 			routing.onTimeout(this.target, this.sentNanos);
 			return routing.after(this.target);
 		}
-		if (this.latestRefusal == Reason.BUSY) {
+		if (this.latestRefusal.isBusy()) {
 			return routing.first();
 		}
 		routing.suspect(this.target);

@@ -14,14 +14,16 @@ import dev.viewstamped.internal.protocol.model.Obstacle;
  * @param lifecycle the stage of the sender's application
  * @param location the sender's failure domains, or an empty string
  * @param obstacle why the sender does not acknowledge entries
+ * @param stalling whether the sender's process has stalled a lot recently
  * @param build the software that the sender runs
  * @param stateQuotaBytes the maximum state size that the sender can hold, or
  * {@link Long#MAX_VALUE} if its release has no quota
  * @param sentAtNanos the sender's monotonic clock, which the response echoes
  * @param holdings the sender's kind, and the committed entries that it can supply
  */
-public record Ping(Header header, boolean normal, Lifecycle lifecycle, String location, Obstacle obstacle, Build build,
-		long stateQuotaBytes, long sentAtNanos, Holdings holdings) implements PeerMessage {
+public record Ping(Header header, boolean normal, Lifecycle lifecycle, String location, Obstacle obstacle,
+		boolean stalling, Build build, long stateQuotaBytes, long sentAtNanos,
+		Holdings holdings) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -37,7 +37,14 @@ public record Refused(UUID client, long requestNumber, int attempt, Reason reaso
 		/**
 		 * There is no handler for the command or query.
 		 */
-		UNKNOWN_COMMAND
+		UNKNOWN_COMMAND,
+
+		/** The command would not have finished before its caller stops waiting. */
+		OVERLOADED;
+
+		public boolean isBusy() {
+			return this == BUSY || this == OVERLOADED;
+		}
 
 	}
 

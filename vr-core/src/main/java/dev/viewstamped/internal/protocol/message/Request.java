@@ -16,10 +16,19 @@ import dev.viewstamped.internal.protocol.model.Operation;
  * @param acknowledged the request number up to which all of the client's requests have
  * completed
  * @param attempt the number of this transmission attempt, starting at 1
+ * @param timeoutMillis how much longer the caller waits, or 0 if there is no limit
  * @param operation the requested operation
  * @param payload the command
  */
 public record Request(UUID groupId, UUID client, long session, long requestNumber, long acknowledged, int attempt,
-		Operation operation, byte[] payload) implements ClientMessage {
+		long timeoutMillis, Operation operation, byte[] payload) implements ClientMessage {
+
+	/**
+	 * Create a request without a time limit.
+	 */
+	public Request(UUID groupId, UUID client, long session, long requestNumber, long acknowledged, int attempt,
+			Operation operation, byte[] payload) {
+		this(groupId, client, session, requestNumber, acknowledged, attempt, 0, operation, payload);
+	}
 
 }

@@ -78,7 +78,9 @@ final class Conditions {
 			return disk;
 		}
 		boolean fetching = this.protocols.stateTransfer.isActive() || this.protocols.stateTransfer.report() != null;
-		return fetching ? progress(Code.STATE_TRANSFER) : this.state.witnesses().warning();
+		Condition condition = fetching ? progress(Code.STATE_TRANSFER) : this.state.witnesses().warning();
+		return (condition == null && this.state.stalls().isSlow(this.state.nowNanos()))
+				? new Condition.SlowProcess(this.state.isPrimary()) : condition;
 	}
 
 	/**

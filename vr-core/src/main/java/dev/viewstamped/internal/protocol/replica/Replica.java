@@ -234,6 +234,7 @@ public final class Replica {
 		this.protocols.operators.proceed();
 		this.protocols.succession.tick(this.protocols.reconfiguration.warmUp() == null);
 		this.protocols.ineligiblePrimary.proceed();
+		this.protocols.slowPrimary.tick();
 		this.protocols.standbyLifecycle.tick();
 		this.protocols.fence.tick();
 		this.protocols.forcedRecovery.tick();
@@ -275,8 +276,8 @@ public final class Replica {
 		if (this.protocols.sequencer.mustWait()) {
 			// Operator requests go first, so that waiting commands cannot starve them
 			this.protocols.operators.proceed();
-			this.protocols.sequencer.resume();
 		}
+		this.protocols.sequencer.resume();
 		// Send before flushing the log, so that the backups write while the primary does
 		this.protocols.normalCase.flush();
 		if (this.state.durability().flush() || this.state.quorums().size() == 1) {
@@ -343,6 +344,15 @@ public final class Replica {
 			this.state.durability().stored(sequence);
 			this.protocols.normalCase.advanceCommit();
 		}
+	}
+
+	/**
+	 * Handle a time in which the event loop should have run, but did not.
+	 * @param nanos its length
+	 */
+	public void onStall(long nanos) {
+		this.state.readClock();
+		this.state.stalls().record(nanos, this.state.nowNanos());
 	}
 
 	/**

@@ -45,6 +45,7 @@ import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 import dev.viewstamped.internal.protocol.replica.transfer.TransferSources;
 import dev.viewstamped.internal.protocol.replica.view.IneligiblePrimary;
 import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
+import dev.viewstamped.internal.protocol.replica.view.SlowPrimary;
 import dev.viewstamped.internal.protocol.replica.view.UpgradeSuccession;
 import dev.viewstamped.internal.protocol.replica.view.ViewChange;
 import dev.viewstamped.internal.protocol.state.StateMachine;
@@ -89,6 +90,8 @@ final class SubProtocols implements Transitions.Listener {
 	final UpgradeSuccession succession;
 
 	final IneligiblePrimary ineligiblePrimary;
+
+	final SlowPrimary slowPrimary;
 
 	final Epochs epochs;
 
@@ -154,6 +157,7 @@ final class SubProtocols implements Transitions.Listener {
 				this.normalCase, this.sequencer, this.viewChange);
 		this.succession = new UpgradeSuccession(state, this.releases, leadershipTransfer);
 		this.ineligiblePrimary = new IneligiblePrimary(state, this.failureDetector, leadershipTransfer);
+		this.slowPrimary = new SlowPrimary(state, this.failureDetector, this.releases, leadershipTransfer);
 		this.requests = new ClientRequests(state, this.routes, this.applier, this.normalCase, this.sequencer,
 				leadershipTransfer::isInProgress, this.checkpoints, this.releases);
 		this.clientReads = new ClientReads(state, this.applier, this.routes, this.requests, this.reads, this.releases,

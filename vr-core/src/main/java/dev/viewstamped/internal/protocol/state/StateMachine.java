@@ -37,6 +37,23 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Return the kind of a command or query. Kinds get equal shares of an overloaded
+	 * replica's time, so calls of one kind should cost about the same.
+	 * @param call the command or query, which must not be modified
+	 */
+	default String kindOf(byte[] call) {
+		return "call";
+	}
+
+	/**
+	 * Return whether the commands of a kind free something that others wait for. They are
+	 * not shed, however long they have to wait.
+	 */
+	default boolean isEssential(String kind) {
+		return false;
+	}
+
+	/**
 	 * Return whether the service has a handler for a query.
 	 * @param query the query, which must not be modified
 	 * @return {@code false} if {@link #answer} would only report that there is no handler

@@ -35,7 +35,12 @@ final class ActivityPart implements EndpointPart {
 			.with("commands", sample.commandsPerSecond())
 			.with("latencyMillis", sample.latency(),
 					(it) -> new JsonObject().with("p50", NodeDescription.millis(it.medianNanos()))
-						.with("p99", NodeDescription.millis(it.p99Nanos())));
+						.with("p99", NodeDescription.millis(it.p99Nanos())))
+			.with("load", sample.load(),
+					(it) -> new JsonObject().with("queueDelayMillis", NodeDescription.millis(it.queueDelayNanos()))
+						.with("refusals", it.refusals())
+						.with("busiest", it.busiest())
+						.with("busiestShare", it.busiestShare()));
 	}
 
 }

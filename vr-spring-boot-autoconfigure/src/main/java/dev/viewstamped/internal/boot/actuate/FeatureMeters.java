@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.cache.CacheExtension;
 import dev.viewstamped.internal.feature.cache.ReplicatedCaches;
+import dev.viewstamped.internal.feature.certificate.CertificateWatch;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
 import dev.viewstamped.internal.feature.idempotency.IdempotencyExtension;
@@ -20,8 +21,8 @@ import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
- * Binds the meters of timers, events, HTTP sessions, caches, backups, partitions and the
- * state quota.
+ * Binds the meters of commands, certificates, timers, events, HTTP sessions, caches,
+ * backups, partitions and the state quota.
  */
 public final class FeatureMeters implements MeterBinder {
 
@@ -35,6 +36,13 @@ public final class FeatureMeters implements MeterBinder {
 	public void bindTo(MeterRegistry registry) {
 		Meters meters = new Meters(registry);
 		this.group.extension(BackupExtension.class).ifPresent((backups) -> BackupMeters.bind(meters, backups));
+		this.group.extension(CertificateWatch.class).filter(CertificateWatch::hasCertificate).ifPresent((watch) -> {
+			meters.in("seconds")
+				.gauge("vr.certificate.expiry", "Time until the first certificate of this instance expires", watch,
+						(it) -> it.remaining().toSeconds());
+			meters.gauge("vr.certificate.expiring", "Whether a certificate of this instance is overdue for renewal",
+					watch, (it) -> it.isExpiring() ? 1 : 0);
+		});
 		if (this.group.settings().isWitness()) {
 			return;
 		}
@@ -51,6 +59,12 @@ public final class FeatureMeters implements MeterBinder {
 					"Changes that event listener beans missed because they were too slow", events,
 					EventExtension::missed));
 		if (this.group.hasReplica()) {
+			for (String command : service.registry().commandNames()) {
+				meters.in("seconds")
+					.tagged("command", command)
+					.counter("vr.command.time", "Time for which this replica has executed the command as the primary",
+							service, (it) -> it.registry().executedNanos(command) / 1e9);
+			}
 			Backlog backlog = new Backlog(this.group);
 			bindTimers(meters, timers, backlog);
 			bindIdempotency(meters, this.group.extension(IdempotencyExtension.class).orElseThrow().store());

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateArea;
@@ -125,6 +126,14 @@ public class VrMeterBinder implements MeterBinder {
 		gauge(meters, "vr.applied", "Op-number of the last applied entry", ReplicaReport::appliedNumber);
 		gauge(meters, "vr.requests.pending", "Log entries that are not committed yet",
 				(replica) -> replica.statistics().pendingRequests());
+		gauge(meters, "vr.queue.size", "Requests that wait for their turn at this replica",
+				(replica) -> replica.statistics().queue().size());
+		gauge(meters.in(SECONDS), "vr.queue.delay", "How long the oldest of those requests has waited",
+				(replica) -> seconds(replica.statistics().queue().delayNanos()));
+		meters.counter("vr.queue.refusals", "Times that this replica has refused a request as busy", this.node,
+				(node) -> replica(node, (replica) -> replica.statistics().queue().refusals()));
+		gauge(meters, "vr.process.slow", "Whether this process often stalls",
+				(replica) -> (replica.condition() instanceof Condition.SlowProcess) ? 1 : 0);
 		gauge(meters, "vr.sessions", "Open client sessions", (replica) -> replica.statistics().sessions());
 		gauge(meters, "vr.quorum.reachable", "Reachable members, including this one",
 				(replica) -> replica.quorum().reachable());

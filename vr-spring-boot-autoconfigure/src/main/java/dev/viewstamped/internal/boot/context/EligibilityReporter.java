@@ -71,7 +71,7 @@ public final class EligibilityReporter
 	public void start() {
 		this.stopped = false;
 		if (!isEligible()) {
-			this.worker.start(this::reportWhenReady);
+			this.worker.startResuming(this::reportWhenReady);
 		}
 	}
 

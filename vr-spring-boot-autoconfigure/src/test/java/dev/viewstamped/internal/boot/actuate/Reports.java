@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.QueueReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
@@ -105,7 +106,7 @@ public final class Reports {
 				new ReplicaReport(groupId, 0, role, status, 6, primary, 128, 126, 125, CONFIGURATION,
 						new QuorumReport(2, reachable), condition, peers,
 						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, clocks,
-								StateQuota.NONE, List.of()),
+								StateQuota.NONE, QueueReport.NONE, List.of()),
 						false),
 				primary, (condition != null) ? new Diagnosis(condition) : null, CONNECTIONS, COUNTERS, null);
 	}
@@ -122,8 +123,9 @@ public final class Reports {
 				4711, 10, 0, 0, 0);
 		return new NodeReport("config",
 				new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125, CONFIGURATION,
-						new QuorumReport(2, 2), null, List.of(), new ReplicaStatistics(4, 2, 9, 29, 4096, checkpoints,
-								transfer, 21, 99_000, ClockReport.NONE, StateQuota.NONE, List.of()),
+						new QuorumReport(2, 2), null, List.of(),
+						new ReplicaStatistics(4, 2, 9, 29, 4096, checkpoints, transfer, 21, 99_000, ClockReport.NONE,
+								StateQuota.NONE, QueueReport.NONE, List.of()),
 						false),
 				1, null, CONNECTIONS, COUNTERS, storage);
 	}
@@ -151,7 +153,7 @@ public final class Reports {
 				new ReplicaReport(GROUP_ID, 0, role, status, 6, primary, 128, 126, 125, configuration,
 						new QuorumReport(2, 2), null, peers,
 						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, ClockReport.NONE,
-								StateQuota.NONE, List.of()),
+								StateQuota.NONE, QueueReport.NONE, List.of()),
 						new MembershipReport(false, change(phase), CONFIGURATION, standbys, Versions.FIRST,
 								new UpgradeReport(new Build(new Versions(2, 2), "1.10"), Versions.FIRST, "member 3"))),
 				primary, null, connections, COUNTERS, null);

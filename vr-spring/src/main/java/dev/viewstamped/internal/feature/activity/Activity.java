@@ -4,14 +4,19 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.support.LibraryNames;
+import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.template.CommandObserver;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,8 @@ public final class Activity implements CommandObserver, GroupExtension.Factory {
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
 	private final LatencyHistogram latencies = new LatencyHistogram();
+
+	private final LoadMeter loadMeter = new LoadMeter();
 
 	private final Deque<Sample> samples = new ArrayDeque<>();
 
@@ -55,7 +62,7 @@ public final class Activity implements CommandObserver, GroupExtension.Factory {
 				// Ends when the group closes its threads
 				group.threads()
 					.repeat(INTERVAL,
-							() -> sample(group.node().report().replica(),
+							() -> sample(group.node().report().replica(), totals(group.service().registry()),
 									TimeUnit.NANOSECONDS.toMillis(group.time().wallClockNanos()),
 									group.time().monotonicNanos()));
 			}
@@ -63,7 +70,12 @@ public final class Activity implements CommandObserver, GroupExtension.Factory {
 		};
 	}
 
-	synchronized void sample(@Nullable ReplicaReport replica, long epochMillis, long nowNanos) {
+	private static Map<String, Long> totals(HandlerRegistry handlers) {
+		return handlers.commandNames().stream().collect(Collectors.toMap(Function.identity(), handlers::executedNanos));
+	}
+
+	synchronized void sample(@Nullable ReplicaReport replica, Map<String, Long> executedNanos, long epochMillis,
+			long nowNanos) {
 		ReplicaReport before = this.previous;
 		Long commands = null;
 		if (replica != null && before != null && continues(before, replica)) {
@@ -73,11 +85,15 @@ public final class Activity implements CommandObserver, GroupExtension.Factory {
 		// Without a quorum the rate is known to be 0, but a replica that starts must
 		// catch up first
 		this.previous = (replica != null && (replica.available() || commands != null)) ? replica : null;
+		Load load = (replica != null)
+				? this.loadMeter.sample(replica.statistics().queue(), executedNanos, nowNanos - this.previousNanos)
+				: null;
 		this.previousNanos = nowNanos;
 		if (this.samples.size() == MAX_SAMPLES) {
 			this.samples.removeFirst();
 		}
-		this.samples.addLast(new Sample(epochMillis, commands, this.latencies.drain()));
+		this.samples.addLast(new Sample(epochMillis, commands, this.latencies.drain(),
+				(replica != null && replica.role() == Role.PRIMARY) ? load : null));
 	}
 
 	/**
@@ -108,8 +124,23 @@ public final class Activity implements CommandObserver, GroupExtension.Factory {
 	 * cannot tell
 	 * @param latency the latency of this instance's calls, or {@code null} if none
 	 * completed
+	 * @param load the load on this instance, or {@code null} if it is not the primary
 	 */
-	public record Sample(long epochMillis, @Nullable Long commandsPerSecond, @Nullable Latency latency) {
+	public record Sample(long epochMillis, @Nullable Long commandsPerSecond, @Nullable Latency latency,
+			@Nullable Load load) {
+
+	}
+
+	/**
+	 * The load on the primary in one second.
+	 *
+	 * @param queueDelayNanos how long the oldest queued request had waited at its end
+	 * @param refusals how often a request was refused as busy
+	 * @param busiest the command that took the most time, if any ran
+	 * @param busiestShare the fraction of the second that it took
+	 */
+	public record Load(long queueDelayNanos, long refusals, @Nullable String busiest, double busiestShare) {
+
 	}
 
 	/**

@@ -14,6 +14,7 @@ import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.support.Essential;
 import dev.viewstamped.internal.support.LongPoll;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +77,7 @@ public final class InvalidationLog implements GroupExtension {
 	 * @param key the {@link KeyHash}, or {@code null} for all keys
 	 */
 	@UsesGlobalState
-	record Invalidation(UUID origin, int cache, @Nullable Long key) implements Command<Void> {
+	record Invalidation(UUID origin, int cache, @Nullable Long key) implements Command<Void>, Essential {
 	}
 
 	@UsesGlobalState

@@ -90,7 +90,7 @@ final class ChangePollers {
 		}
 		Worker worker = new Worker(this.group.threads(), (number == 0) ? "event-poll" : "event-poll-" + number);
 		this.workers.put(number, worker);
-		worker.start(polling);
+		worker.startResuming(polling);
 	}
 
 	/**

@@ -298,7 +298,7 @@ final class EventListeners {
 	}
 
 	private void start(Runnable task, String name) {
-		Thread thread = this.groupThreads.newThread(name, task);
+		Thread thread = this.groupThreads.newThread(name, () -> GroupThreads.runUntilDone(task));
 		this.threads.add(thread);
 		thread.start();
 

@@ -17,6 +17,7 @@ import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
@@ -80,7 +81,8 @@ public final class LeaderElection implements GroupExtension {
 			.stream()
 			.map((role) -> new Candidate(role.getKey(), role.getValue(), this.locks.get(), this.lease, this.threads))
 			.toList();
-		this.candidates.forEach((candidate) -> this.threads.newThread(candidate).start());
+		this.candidates
+			.forEach((candidate) -> this.threads.newThread(() -> GroupThreads.runUntilDone(candidate)).start());
 	}
 
 	@Override

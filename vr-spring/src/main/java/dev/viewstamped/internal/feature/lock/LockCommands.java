@@ -6,6 +6,7 @@ import java.util.UUID;
 import dev.viewstamped.Command;
 import dev.viewstamped.Query;
 import dev.viewstamped.UsesGlobalState;
+import dev.viewstamped.internal.support.Essential;
 import dev.viewstamped.internal.support.LongPoll;
 
 /**
@@ -27,7 +28,8 @@ final class LockCommands {
 	 * result is {@code false} for an unknown session
 	 */
 	@UsesGlobalState
-	record RenewSession(UUID session, String process, long leaseMillis, boolean opens) implements Command<Boolean> {
+	record RenewSession(UUID session, String process, long leaseMillis,
+			boolean opens) implements Command<Boolean>, Essential {
 
 	}
 
@@ -40,7 +42,7 @@ final class LockCommands {
 	 * voids this command, or 0 to expire the lease unconditionally
 	 */
 	@UsesGlobalState
-	record EndLease(LockRequestId id, long renewed) implements Command<Boolean> {
+	record EndLease(LockRequestId id, long renewed) implements Command<Boolean>, Essential {
 
 	}
 
@@ -85,7 +87,7 @@ final class LockCommands {
 	 */
 	@UsesGlobalState
 	record RenewLock(LockRequestId id, long number, long leaseMillis, boolean last,
-			boolean reacquires) implements Command<Boolean> {
+			boolean reacquires) implements Command<Boolean>, Essential {
 
 	}
 
@@ -97,7 +99,7 @@ final class LockCommands {
 	 * @param id the ID of the lock request
 	 */
 	@UsesGlobalState
-	record ReleaseLock(LockRequestId id) implements Command<Boolean> {
+	record ReleaseLock(LockRequestId id) implements Command<Boolean>, Essential {
 
 	}
 
@@ -108,7 +110,7 @@ final class LockCommands {
 	 * @param ids the IDs of the lock requests
 	 */
 	@UsesGlobalState
-	record ReleaseLocks(List<LockRequestId> ids) implements Command<Integer> {
+	record ReleaseLocks(List<LockRequestId> ids) implements Command<Integer>, Essential {
 
 	}
 

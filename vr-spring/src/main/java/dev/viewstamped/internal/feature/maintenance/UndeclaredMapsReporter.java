@@ -32,7 +32,7 @@ public final class UndeclaredMapsReporter implements GroupExtension {
 	@Override
 	public void start() {
 		if (this.group.hasReplica()) {
-			this.worker.start(this::reportWhenAvailable);
+			this.worker.startResuming(this::reportWhenAvailable);
 		}
 	}
 

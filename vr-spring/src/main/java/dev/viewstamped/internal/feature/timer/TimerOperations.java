@@ -60,7 +60,7 @@ public final class TimerOperations {
 	private ListedTimer describe(UUID key, ScheduledCommand timer, boolean values) {
 		// The library's own commands contain session IDs, which are credentials
 		boolean shown = values && !isOwn(timer);
-		String command = String.valueOf(this.mapper.nameIn(timer.command()));
+		String command = String.valueOf(PayloadMapper.nameIn(timer.command()));
 		String json = shown ? PayloadMapper.jsonIn(timer.command()) : null;
 		TimerFailure failure = this.failed.find(key);
 		if (failure == null) {
@@ -71,7 +71,7 @@ public final class TimerOperations {
 	}
 
 	private boolean isOwn(ScheduledCommand timer) {
-		return String.valueOf(this.mapper.nameIn(timer.command())).startsWith(LibraryNames.PREFIX);
+		return String.valueOf(PayloadMapper.nameIn(timer.command())).startsWith(LibraryNames.PREFIX);
 	}
 
 	/**

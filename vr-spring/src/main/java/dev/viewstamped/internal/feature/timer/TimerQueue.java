@@ -81,7 +81,7 @@ final class TimerQueue implements AttachedEntries {
 		if (!(stored instanceof ScheduledCommand timer)) {
 			return;
 		}
-		String name = String.valueOf(this.mapper.nameIn(timer.command()));
+		String name = String.valueOf(PayloadMapper.nameIn(timer.command()));
 		Handler handler = this.registry.command(name);
 		if (handler == null) {
 			// A feature of the library need not be enabled
@@ -207,12 +207,12 @@ final class TimerQueue implements AttachedEntries {
 		// Fails unless the timer is global, or a leftover of a partition that has moved
 		Partition named = (owner != null) ? firstPartitionOf(found.command()) : null;
 		// Only a partition from the decoded command knows its key, for the message
-		viewOf(Objects.equals(named, owner) ? named : owner, this.mapper.nameIn(found.command()));
+		viewOf(Objects.equals(named, owner) ? named : owner, PayloadMapper.nameIn(found.command()));
 		return owner == null && remove(timer, null);
 	}
 
 	private @Nullable Partition firstPartitionOf(byte[] command) {
-		Handler handler = this.registry.command(this.mapper.nameIn(command));
+		Handler handler = this.registry.command(PayloadMapper.nameIn(command));
 		return (handler != null) ? new DecodedCall(handler, command, this.mapper).footprint().first() : null;
 	}
 

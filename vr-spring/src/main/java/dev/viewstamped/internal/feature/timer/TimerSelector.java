@@ -182,7 +182,7 @@ final class TimerSelector {
 			skipUntil(key, nowNanos);
 			return null;
 		}
-		Handler handler = this.registry.command(this.mapper.nameIn(command));
+		Handler handler = this.registry.command(PayloadMapper.nameIn(command));
 		if (handler != null && this.mapper.canDecode(command, handler.type())) {
 			if (this.waiting.queue(id, owner, () -> partitionsOf(handler, command))) {
 				pass(key);
@@ -201,7 +201,7 @@ final class TimerSelector {
 			this.rescanNanos = nowNanos + RESCAN_NANOS;
 		}
 		this.waiting.remove(id);
-		skip(key, this.mapper.nameIn(command));
+		skip(key, PayloadMapper.nameIn(command));
 		return null;
 	}
 

@@ -329,13 +329,15 @@ final class CommandExecution {
 	}
 
 	private void recordDuration(long nanos) {
+		this.handler.cost().addToTotal(nanos);
 		// Replays must not make a slow handler look fast enough for the loop
 		if (!this.context.isReplayed()) {
 			this.handler.cost().record(nanos);
 		}
 		if (nanos > SLOW_NANOS && !this.handler.isOwn()) {
-			logger.warn("The command '%s' took %s ms in %s and delayed other commands. Keep handlers short"
-				.formatted(this.handler.name(), TimeUnit.NANOSECONDS.toMillis(nanos), this.handler));
+			logger.warn(
+					"The command '%s' took %s ms in %s and delayed other commands. Keep handlers short. If this one is, the process was paused or throttled"
+						.formatted(this.handler.name(), TimeUnit.NANOSECONDS.toMillis(nanos), this.handler));
 		}
 	}
 

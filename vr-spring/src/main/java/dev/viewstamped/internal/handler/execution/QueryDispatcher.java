@@ -5,12 +5,13 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.internal.handler.CallEnvelope;
-import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.json.UnreadableJsonException;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.SlotPage;
@@ -40,7 +41,7 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 	private static final long LOCK_WAIT_MILLIS = 1000;
 
 	boolean answers(byte[] query) {
-		String name = this.environment.mapper().nameIn(query);
+		String name = PayloadMapper.nameIn(query);
 		return this.registry.query(name) != null || LocalSnapshots.QUERY.equals(name)
 				|| this.environment.plugins().transactions().handles(name);
 	}
@@ -51,7 +52,7 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 			return HandlerResult.of(this.environment.mapper().encodeUnreadableEnvelope(HandlerKind.QUERY));
 		}
 		Transactions transactions = this.environment.plugins().transactions();
-		String name = this.environment.mapper().nameIn(query);
+		String name = PayloadMapper.nameIn(query);
 		Handler handler = this.registry.query(name);
 		if (handler == null && name != null && transactions.handles(name)) {
 			return transactions.answer(name, query, this.views.get());

@@ -274,8 +274,19 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public boolean knows(byte[] command) {
-		String name = this.mapper.nameIn(command);
+		String name = PayloadMapper.nameIn(command);
 		return handlerOf(name, command) != null || isPluggedIn(name);
+	}
+
+	@Override
+	public String kindOf(byte[] call) {
+		return PayloadMapper.kindOf(call);
+	}
+
+	@Override
+	public boolean isEssential(String kind) {
+		Handler handler = this.registry.command(kind);
+		return (handler != null) ? handler.isEssential() : this.plugins.transactions().isEssential(kind);
 	}
 
 	private boolean isPluggedIn(@Nullable String name) {
@@ -291,7 +302,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public boolean readsAll(byte[] command) {
-		String name = this.mapper.nameIn(command);
+		String name = PayloadMapper.nameIn(command);
 		Handler handler = handlerOf(name, command);
 		if (handler == null) {
 			return isPluggedIn(name);
@@ -315,7 +326,7 @@ public final class ServiceStateMachine implements StateMachine {
 	public HandlerResult execute(Invocation invocation, byte[] command) {
 		this.maps.seal();
 		this.execution = null;
-		String name = this.mapper.nameIn(command);
+		String name = PayloadMapper.nameIn(command);
 		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), layout(),
 				Reservations.addedTo(this.speculative));
 		Handler handler = handlerOf(name, command);

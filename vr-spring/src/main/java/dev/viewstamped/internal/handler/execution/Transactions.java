@@ -55,6 +55,14 @@ public interface Transactions {
 	}
 
 	/**
+	 * Return whether a name is that of a command that carries on or ends a transaction, a
+	 * move or a pause, in contrast to one that asks for locks.
+	 */
+	default boolean isEssential(String name) {
+		return false;
+	}
+
+	/**
 	 * Execute a command that this instance {@link #handles}.
 	 * @param name the name of the command
 	 * @param command the command

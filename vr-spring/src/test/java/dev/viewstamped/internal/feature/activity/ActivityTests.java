@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.activity;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -8,6 +9,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
+import dev.viewstamped.internal.protocol.replica.port.QueueReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
@@ -67,10 +69,10 @@ class ActivityTests {
 	private void sample(Status status, long applied, long transferredPages) {
 		this.seconds++;
 		ReplicaStatistics statistics = new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null,
-				transferredPages, 0, ClockReport.NONE, StateQuota.NONE, List.of());
+				transferredPages, 0, ClockReport.NONE, StateQuota.NONE, QueueReport.NONE, List.of());
 		this.activity.sample(new ReplicaReport(new UUID(1, 1), 0, Role.BACKUP, status, 0, 0, applied, applied, applied,
 				new Configuration(0, List.of(new Member(0, "a:1"))), new QuorumReport(1, 1), null, List.of(),
-				statistics, false), this.seconds * 1000, this.seconds * 1_000_000_000);
+				statistics, false), Map.of(), this.seconds * 1000, this.seconds * 1_000_000_000);
 	}
 
 }

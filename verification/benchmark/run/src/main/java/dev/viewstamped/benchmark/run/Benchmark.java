@@ -96,6 +96,9 @@ public final class Benchmark {
 		if (plan.hasIdleCost()) {
 			attempt(IdleCost.NAME, this::measureIdleCost);
 		}
+		if (plan.hasOverload()) {
+			attempt(Overload.NAME, () -> Overload.measure(this.options, this.results));
+		}
 		if (plan.hasOrderCost()) {
 			attempt(OrderCost.NAME, () -> OrderCost.measure(this.options, this.results));
 		}

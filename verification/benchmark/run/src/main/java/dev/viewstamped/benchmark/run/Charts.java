@@ -53,7 +53,9 @@ final class Charts {
 				new BarChart("Throughput with the features and values of production (more is better)",
 						List.of(production())),
 				OrderCost.NAME,
-				new BarChart("CPU time to replace a line of an order (less is better)", List.of(orderCost())));
+				new BarChart("CPU time to replace a line of an order (less is better)", List.of(orderCost())),
+				Overload.NAME,
+				new BarChart("Successful commands per second, by offered load (more is better)", List.of(overload())));
 		List<Path> files = new ArrayList<>();
 		for (Map.Entry<String, BarChart> chart : charts.entrySet()) {
 			Path file = Files.createDirectories(directory).resolve(chart.getKey() + ".svg");
@@ -104,6 +106,15 @@ final class Charts {
 		return List.of(costs("Microseconds per command", all, (series) -> this.results.figure(series, Metric.COST)),
 				costs("Relative to plain Jackson in the same turn", all,
 						(series) -> this.results.ratio(series, List.of(OrderCost.FLOOR), Metric.COST)));
+	}
+
+	private List<Panel> overload() {
+		List<Bar> bars = this.results.series(Overload.NAME)
+			.stream()
+			.map((series) -> new Bar(series.row(), this.results.figure(series, Metric.THROUGHPUT), true))
+			.toList();
+		return bars.isEmpty() ? List.of() : List.of(new Panel("A handler of %d ms, of which %d fit into a second"
+			.formatted(Overload.HANDLER_MILLIS, Overload.CAPACITY), bars));
 	}
 
 	private static Panel costs(String title, List<Series> all, Function<Series, Figure> figure) {

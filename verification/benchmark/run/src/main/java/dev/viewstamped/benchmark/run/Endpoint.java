@@ -38,19 +38,23 @@ record Endpoint(int port) {
 	}
 
 	long get(String path) throws IOException, InterruptedException {
-		return number(call("GET", path));
+		return Long.parseLong(text(call("GET", path)));
 	}
 
 	long post(String path) throws IOException, InterruptedException {
-		return number(call("POST", path));
+		return Long.parseLong(postForText(path));
 	}
 
-	private long number(HttpResponse<String> response) throws IOException {
+	String postForText(String path) throws IOException, InterruptedException {
+		return text(call("POST", path));
+	}
+
+	private String text(HttpResponse<String> response) throws IOException {
 		if (response.statusCode() != 200) {
 			throw new IOException(
 					"%s returned %d: %s".formatted(response.uri(), response.statusCode(), response.body()));
 		}
-		return Long.parseLong(response.body());
+		return response.body();
 	}
 
 	private HttpResponse<String> call(String method, String path) throws IOException, InterruptedException {

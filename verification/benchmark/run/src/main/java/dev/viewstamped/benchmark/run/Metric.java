@@ -47,6 +47,9 @@ enum Metric {
 	/** The longest time without an acknowledgement. */
 	GAP("longest gap ms"),
 
+	/** The share of the calls that neither succeeded nor were refused. */
+	UNKNOWN("unknown outcomes %"),
+
 	/** The operations that failed. */
 	ERRORS("errors"),
 

@@ -32,6 +32,8 @@ final class Plan {
 
 	private boolean orderCost;
 
+	private boolean overload;
+
 	Plan(Options options) {
 		Map<String, Lineup> standard = standardLineups(options.clients());
 		List<Row> selected = new ArrayList<>();
@@ -49,6 +51,9 @@ final class Plan {
 			else if (name.equals(OrderCost.NAME)) {
 				this.orderCost = true;
 			}
+			else if (name.equals(Overload.NAME)) {
+				this.overload = true;
+			}
 			else {
 				throw new IllegalArgumentException(
 						"There is no row '%s'. 'bench.rows' may list the lineups %s and the rows %s, or be 'all'"
@@ -59,7 +64,8 @@ final class Plan {
 	}
 
 	private List<String> all() {
-		return Stream.concat(this.rows.names().stream(), Stream.of(IdleCost.NAME, OrderCost.NAME)).toList();
+		return Stream.concat(this.rows.names().stream(), Stream.of(IdleCost.NAME, OrderCost.NAME, Overload.NAME))
+			.toList();
 	}
 
 	private Map<String, Lineup> standardLineups(List<Integer> clients) {
@@ -114,6 +120,10 @@ final class Plan {
 
 	boolean hasIdleCost() {
 		return this.idleCost;
+	}
+
+	boolean hasOverload() {
+		return this.overload;
 	}
 
 	boolean hasOrderCost() {

@@ -99,13 +99,12 @@ final class Report {
 
 	private Table settings() {
 		Rows rows = new Rows();
-		return new Table(List.of("row", "settings"),
-				this.results.series()
-					.stream()
-					.filter((series) -> !series.lineup().equals(OrderCost.NAME))
-					.map((series) -> List.of(series.row(), rows.get(series.row()).settings()))
-					.distinct()
-					.toList());
+		return new Table(List.of("row", "settings"), this.results.series()
+			.stream()
+			.filter((series) -> !series.lineup().equals(OrderCost.NAME) && !series.lineup().equals(Overload.NAME))
+			.map((series) -> List.of(series.row(), rows.get(series.row()).settings()))
+			.distinct()
+			.toList());
 	}
 
 	private Figure ratio(Series series, List<String> others) {

@@ -201,6 +201,13 @@ public final class FailureDetector {
 	}
 
 	/**
+	 * Return whether another member has last reported that its process stalls.
+	 */
+	public boolean isStalling(int memberId) {
+		return peer(memberId).stalling;
+	}
+
+	/**
 	 * Return the build that another member last reported.
 	 */
 	public Build build(int memberId) {
@@ -245,6 +252,7 @@ public final class FailureDetector {
 		peer.lifecycle = ping.lifecycle();
 		peer.location = ping.location();
 		peer.obstacle = ping.obstacle();
+		peer.stalling = ping.stalling();
 		peer.normalView = ping.normal() ? ping.header().view() : -1;
 		peer.stateQuotaBytes = ping.stateQuotaBytes();
 		this.state.witnesses().record(ping.header().from(), ping.holdings());
@@ -301,7 +309,8 @@ public final class FailureDetector {
 			this.lastPingNanos = this.state.nowNanos();
 			long quotaBytes = this.state.kind().keepsState() ? this.state.limits().stateQuotaBytes() : Long.MAX_VALUE;
 			send(new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, location(this.state.self()),
-					this.ownObstacle, this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
+					this.ownObstacle, this.state.stalls().isStalling(this.state.nowNanos()),
+					this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
 					this.state.witnesses().own()));
 		}
 	}

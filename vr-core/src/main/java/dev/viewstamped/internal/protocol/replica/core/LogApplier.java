@@ -182,6 +182,10 @@ public final class LogApplier {
 		return this.stateMachine.knows(command);
 	}
 
+	public String kindOf(byte[] call) {
+		return this.stateMachine.kindOf(call);
+	}
+
 	/**
 	 * Return whether the service can decode every part of a known command.
 	 */

@@ -77,6 +77,9 @@ public final class Peer {
 	/** Why the peer did not acknowledge entries at its last ping. */
 	Obstacle obstacle = Obstacle.NONE;
 
+	/** Whether the peer's process was stalling at its last ping. */
+	boolean stalling;
+
 	/** The release and versions in the peer's last ping. */
 	Build build = Build.OLDEST;
 

@@ -47,6 +47,8 @@ public final class ReplicaState {
 
 	private final ClusterClock clocks;
 
+	private final StallWatch stalls = new StallWatch();
+
 	private final Witnesses witnesses = new Witnesses(this);
 
 	private final int self;
@@ -166,6 +168,10 @@ public final class ReplicaState {
 
 	public BootstrapConsent bootstrapConsent() {
 		return this.bootstrapConsent;
+	}
+
+	public StallWatch stalls() {
+		return this.stalls;
 	}
 
 	public ClusterClock clocks() {

@@ -86,7 +86,7 @@ public final class JoinRequests {
 			}
 			else {
 				// If the queue is full, the request is dropped and the process retries
-				this.sequencer.await(message.processId(), 0, () -> on(origin, message));
+				this.sequencer.await(message.processId(), () -> on(origin, message));
 			}
 		}
 		else if (this.requests.canForward(origin)) {

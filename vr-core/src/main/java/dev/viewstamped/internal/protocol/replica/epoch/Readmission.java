@@ -54,7 +54,7 @@ public final class Readmission {
 				.ignored(request, "this replica is not the primary of a group that waits for the sender");
 		}
 		else if (this.sequencer.mustWait()) {
-			this.sequencer.await(request.processId(), 0, () -> on(request));
+			this.sequencer.await(request.processId(), () -> on(request));
 		}
 		else if (this.reconfiguration.isIdle()) {
 			Standby listed = membership.standby(memberId);

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
+import dev.viewstamped.internal.protocol.replica.port.QueueReport;
 import dev.viewstamped.internal.protocol.replica.session.CachedReply;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
@@ -44,6 +45,9 @@ public final class ClientRequests {
 
 	private final Releases releases;
 
+	/** How often this replica has refused a request as busy. */
+	private long refusals;
+
 	public ClientRequests(ReplicaState state, ReplyRoutes routes, LogApplier applier, NormalCase normalCase,
 			CommandSequencer sequencer, BooleanSupplier isTransferringLeadership, Checkpoints checkpoints,
 			Releases releases) {
@@ -71,6 +75,7 @@ public final class ClientRequests {
 			this.routes.learn(request.client(), origin);
 			Reason reason = admitOrReply(arrival);
 			if (reason != null) {
+				this.refusals += reason.isBusy() ? 1 : 0;
 				refuse(origin, request, reason);
 			}
 		}
@@ -249,11 +254,22 @@ public final class ClientRequests {
 			return Reason.BUSY;
 		}
 		if (this.sequencer.mustWait()) {
-			boolean queued = this.sequencer.await(arrival.key(), bytes, () -> on(arrival));
-			return queued ? null : Reason.BUSY;
+			return this.sequencer.await(queued(arrival, bytes));
 		}
 		ChangeSignal signal = this.sequencer.append(arrival);
-		return (signal == null || this.sequencer.park(arrival, bytes, signal, () -> on(arrival))) ? null : Reason.BUSY;
+		return (signal == null || this.sequencer.park(queued(arrival, bytes), signal)) ? null : Reason.BUSY;
+	}
+
+	private QueuedRequest queued(CommandSequencer.Arrival arrival, int bytes) {
+		return this.sequencer.describe(arrival, bytes, () -> on(arrival), (reason) -> {
+			// The other refusals only say that a later transmission has taken the place
+			this.refusals += (reason == Reason.OVERLOADED) ? 1 : 0;
+			refuse(arrival.origin(), arrival.request(), reason);
+		});
+	}
+
+	public QueueReport report() {
+		return this.sequencer.report(this.refusals);
 	}
 
 	private void refuse(long origin, Request request, Reason reason) {

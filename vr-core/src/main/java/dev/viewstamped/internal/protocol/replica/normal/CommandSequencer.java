@@ -1,12 +1,11 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -19,6 +18,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Failed.Activity;
+import dev.viewstamped.internal.protocol.replica.port.QueueReport;
 import dev.viewstamped.internal.protocol.replica.session.SessionLimits;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
  * step.
  * <p>
  * A command that may be slow runs on another thread. Until it completes, nothing is
- * appended and requests are queued here, while all other work continues. Its outcome
- * counts only if the view and the end of the log are unchanged. A command that takes too
- * long is aborted, and its entry records that. Pauses of the whole process barely count
- * towards the time limit.
+ * appended and requests wait in the {@link CommandQueue}, while all other work continues.
+ * Its outcome counts only if the view and the end of the log are unchanged. A command
+ * that takes too long is aborted, and its entry records that. Pauses of the whole process
+ * barely count towards the time limit.
  */
 public final class CommandSequencer {
 
@@ -69,6 +69,8 @@ public final class CommandSequencer {
 	/** The period of the {@link CatchUpThrottle}, in view-change timeouts. */
 	private static final int THROTTLE_TIMEOUTS = 10;
 
+	private static final long NANOS_PER_MILLI = 1_000_000;
+
 	private final ReplicaState state;
 
 	private final StateMachine stateMachine;
@@ -85,14 +87,17 @@ public final class CommandSequencer {
 
 	private final CatchUpThrottle throttle;
 
-	/** Queued requests, in order of arrival. */
-	private final Map<Object, Waiting> waiting = new LinkedHashMap<>();
-
-	private long waitingBytes;
+	private final CommandQueue queue;
 
 	private final ParkedRequests parked;
 
 	private boolean resuming;
+
+	/** Whether a command has been executed in the loop's current batch of input. */
+	private boolean executing;
+
+	/** When the first of those commands arrived. */
+	private long executingSinceNanos;
 
 	private long enteredNanos;
 
@@ -117,6 +122,8 @@ public final class CommandSequencer {
 		this.failureDetector = failureDetector;
 		this.background = background;
 		this.parked = new ParkedRequests(state.limits().maxRequestsInFlight(), state.options().maxUncommittedBytes());
+		this.queue = new CommandQueue(state.limits().maxRequestsInFlight(), state.options().maxUncommittedBytes(),
+				this.parked::count, state.nowNanos());
 		this.throttle = new CatchUpThrottle(state.options().maxUncommittedBytes(),
 				THROTTLE_TIMEOUTS * state.timing().viewChangeTimeoutNanos());
 	}
@@ -130,14 +137,17 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Return whether a request that arrives now must be queued.
+	 * Return whether a request that arrives now must be queued. A flood of fast commands
+	 * is queued too, so that it neither keeps the loop from sending nor hides from the
+	 * queue's rules in the loop's input.
 	 */
 	public boolean mustWait() {
-		return isBlocked() || (!this.resuming && hasQueued());
+		return isBlocked() || (!this.resuming && (hasQueued()
+				|| (this.executing && this.state.nowNanos() - this.executingSinceNanos > LogApplier.MAX_NANOS)));
 	}
 
 	private boolean hasQueued() {
-		return !this.waiting.isEmpty() || this.parked.hasSignalled();
+		return !this.queue.isEmpty() || this.parked.hasSignalled();
 	}
 
 	/**
@@ -187,7 +197,7 @@ public final class CommandSequencer {
 	 * Return whether an earlier transmission of a request is queued.
 	 */
 	boolean isWaiting(Arrival arrival) {
-		return this.waiting.containsKey(arrival.key());
+		return this.queue.contains(arrival.key());
 	}
 
 	/**
@@ -201,51 +211,72 @@ public final class CommandSequencer {
 	 * Park a request for which {@link #append(Arrival)} has returned a signal.
 	 * @return {@code false} if too many requests are parked
 	 */
-	boolean park(Arrival arrival, int bytes, ChangeSignal signal, Runnable retry) {
-		return this.parked.add(arrival.key(), bytes, signal, retry);
+	boolean park(QueuedRequest request, ChangeSignal signal) {
+		return this.parked.add(request, signal);
+	}
+
+	/**
+	 * Queue a request that is not a client's until it can be processed. It is dropped if
+	 * the queue is full.
+	 * @param key identifies the request, so that a retransmission is not queued twice
+	 * @param retry processes the request again when its turn comes
+	 */
+	public void await(Object key, Runnable retry) {
+		await(new QueuedRequest(key, 0, "", 0, 0, retry, (reason) -> {
+		}));
 	}
 
 	/**
 	 * Queue a request until it can be processed.
-	 * @param key identifies the request, so that a retransmission is not queued twice
-	 * @param bytes the memory that the request uses
-	 * @param retry processes the request again when its turn comes
-	 * @return {@code false} if the queue is full
+	 * @return the reason for refusing it, or {@code null}
 	 */
-	public boolean await(Object key, int bytes, Runnable retry) {
-		if (this.waiting.containsKey(key)) {
-			return true;
-		}
-		if (this.waiting.size() >= this.state.limits().maxRequestsInFlight()
-				|| this.waitingBytes + bytes > this.state.options().maxUncommittedBytes()) {
-			return false;
-		}
-		this.waiting.put(key, new Waiting(bytes, retry));
-		this.waitingBytes += bytes;
-		return true;
+	@Nullable Reason await(QueuedRequest request) {
+		return this.queue.add(request, this.state.nowNanos());
+	}
+
+	/**
+	 * Describe a client's request for the queue.
+	 */
+	QueuedRequest describe(Arrival arrival, int bytes, Runnable retry, Consumer<Reason> refuse) {
+		Request request = arrival.request();
+		String kind = kindOf(request);
+		long timeoutNanos = (kind.isEmpty() || this.stateMachine.isEssential(kind)) ? 0
+				: NANOS_PER_MILLI * Math.min(request.timeoutMillis(), Integer.MAX_VALUE);
+		return new QueuedRequest(arrival.key(), request.attempt(), kind, bytes, timeoutNanos, retry, refuse);
+	}
+
+	private String kindOf(Request request) {
+		return (request.operation() == Operation.COMMAND) ? this.stateMachine.kindOf(request.payload()) : "";
+	}
+
+	/**
+	 * Report on the queue.
+	 * @param refusals how often the primary has refused a request as busy
+	 */
+	QueueReport report(long refusals) {
+		return new QueueReport(this.queue.size(), this.queue.delayNanos(this.state.nowNanos()), refusals);
 	}
 
 	/**
 	 * Process queued requests until one of them runs on another thread or the event loop
-	 * needs to do other work.
+	 * needs to do other work. Called at the end of each batch of input.
 	 */
 	public void resume() {
+		this.executing = false;
+		if (!canResume()) {
+			return;
+		}
 		long startNanos = this.state.time().monotonicNanos();
 		this.resuming = true;
-		while (!isBlocked() && hasQueued() && this.state.time().monotonicNanos() - startNanos < LogApplier.MAX_NANOS) {
-			if (this.parked.hasSignalled()) {
-				// Such a request has been queued before, and others may wait for its
-				// locks
-				this.parked.retryNext();
-				continue;
+		for (long now = startNanos; canResume()
+				&& now - startNanos < LogApplier.MAX_NANOS; now = this.state.time().monotonicNanos()) {
+			while (this.parked.hasSignalled()) {
+				this.queue.resume(this.parked.removeSignalled(), now);
 			}
-			Iterator<Waiting> first = this.waiting.values().iterator();
-			Waiting next = first.next();
-			first.remove();
-			this.waitingBytes -= next.bytes;
-			next.retry.run();
+			this.queue.processNext(now);
 		}
 		this.resuming = false;
+		this.executing = false;
 	}
 
 	/**
@@ -266,7 +297,7 @@ public final class CommandSequencer {
 		if (logFull || this.applier.inFlight().payloadBytes() > maxBytes) {
 			return true;
 		}
-		return mustWait() ? this.waitingBytes + bytes > maxBytes
+		return mustWait() ? this.queue.bytes() + bytes > maxBytes
 				: !this.throttle.admits(bytes, isMemberCatchingUp(), this.state.nowNanos());
 	}
 
@@ -309,6 +340,12 @@ public final class CommandSequencer {
 				this.applier.appliedMembership().versions().level(),
 				this.applier.appliedMembership().versions().protocol(), this.failureDetector.stateQuotaBytes(),
 				this.releases.isNewerElsewhere());
+		if (!this.executing) {
+			this.executing = true;
+			this.executingSinceNanos = this.state.nowNanos();
+		}
+		// Only commands that others may wait for are measured
+		long startNanos = this.resuming ? this.state.time().monotonicNanos() : this.state.nowNanos();
 		HandlerResult handlerResult;
 		try {
 			handlerResult = this.stateMachine.execute(invocation, request.payload());
@@ -321,11 +358,15 @@ public final class CommandSequencer {
 		Supplier<byte[]> work = handlerResult.work();
 		if (payload != null) {
 			append(arrival, timestampNanos, payload);
+			if (this.resuming) {
+				charge(request, startNanos);
+			}
 		}
 		else if (work != null) {
 			Running started = new Running(arrival, timestampNanos, this.state.epoch(), this.state.view(),
-					this.state.log().lastViewstamp());
+					this.state.log().lastViewstamp(), startNanos);
 			this.running = started;
+			this.queue.started(kindOf(request), startNanos);
 			this.runningNanos = 0;
 			this.measuredNanos = this.state.nowNanos();
 			this.background.run(work, (result) -> completed(started, result), (failure) -> {
@@ -349,10 +390,16 @@ public final class CommandSequencer {
 	private void completed(Running completed, byte[] payload) {
 		if (this.running == completed) {
 			this.running = null;
+			charge(completed.arrival.request(), completed.startNanos);
 			if (isCurrent(completed)) {
 				append(completed.arrival, completed.timestampNanos, payload);
 			}
 		}
+	}
+
+	private void charge(Request command, long startNanos) {
+		long now = this.state.time().monotonicNanos();
+		this.queue.executed(kindOf(command), now - startNanos, now);
 	}
 
 	private boolean isCurrent(Running command) {
@@ -403,6 +450,7 @@ public final class CommandSequencer {
 	}
 
 	public void tick() {
+		this.queue.tick(this.state.nowNanos());
 		Running current = this.running;
 		if (current == null) {
 			return;
@@ -417,6 +465,7 @@ public final class CommandSequencer {
 		}
 		else if (this.runningNanos > timeoutNanos) {
 			this.running = null;
+			charge(current.arrival.request(), current.startNanos);
 			append(current.arrival, current.timestampNanos, this.stateMachine.abort());
 		}
 	}
@@ -440,14 +489,8 @@ public final class CommandSequencer {
 	 * A command that is running on another thread, and the end of the log when it
 	 * started.
 	 */
-	private record Running(Arrival arrival, long timestampNanos, long epoch, long view, Viewstamp after) {
-
-	}
-
-	/**
-	 * A queued request.
-	 */
-	private record Waiting(int bytes, Runnable retry) {
+	private record Running(Arrival arrival, long timestampNanos, long epoch, long view, Viewstamp after,
+			long startNanos) {
 
 	}
 

@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
+import java.util.HashMap;
+import java.util.Map;
+
 import dev.viewstamped.internal.protocol.replica.core.WaitingRoom;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 
@@ -14,7 +17,9 @@ final class ParkedRequests {
 
 	private final long maxBytes;
 
-	private final WaitingRoom<Object, Request> parked = new WaitingRoom<>();
+	private final WaitingRoom<Object, QueuedRequest> parked = new WaitingRoom<>();
+
+	private final Map<String, Integer> counts = new HashMap<>();
 
 	private long bytes;
 
@@ -31,16 +36,21 @@ final class ParkedRequests {
 		return this.parked.all().contains(key);
 	}
 
+	int count(String kind) {
+		return this.counts.getOrDefault(kind, 0);
+	}
+
 	/**
 	 * Park a request.
 	 * @return {@code false} if too many requests are parked
 	 */
-	boolean add(Object key, int requestBytes, ChangeSignal signal, Runnable retry) {
-		if (this.parked.all().size() >= this.maxRequests || this.bytes + requestBytes > this.maxBytes) {
+	boolean add(QueuedRequest request, ChangeSignal signal) {
+		if (this.parked.all().size() >= this.maxRequests || this.bytes + request.bytes() > this.maxBytes) {
 			return false;
 		}
-		this.parked.add(key, new Request(requestBytes, retry), signal);
-		this.bytes += requestBytes;
+		this.parked.add(request.key(), request, signal);
+		this.bytes += request.bytes();
+		this.counts.merge(request.kind(), 1, Integer::sum);
 		return true;
 	}
 
@@ -49,12 +59,13 @@ final class ParkedRequests {
 	}
 
 	/**
-	 * Process the request that was signalled first.
+	 * Remove the request that was signalled first.
 	 */
-	void retryNext() {
-		Request request = this.parked.remove(this.parked.due().iterator().next());
+	QueuedRequest removeSignalled() {
+		QueuedRequest request = this.parked.remove(this.parked.due().iterator().next());
 		this.bytes -= request.bytes();
-		request.retry().run();
+		this.counts.merge(request.kind(), -1, Integer::sum);
+		return request;
 	}
 
 	/**
@@ -62,9 +73,6 @@ final class ParkedRequests {
 	 */
 	void signalAll() {
 		this.parked.all().forEach(this.parked::markDue);
-	}
-
-	private record Request(int bytes, Runnable retry) {
 	}
 
 }

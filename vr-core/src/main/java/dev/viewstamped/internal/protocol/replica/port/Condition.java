@@ -432,6 +432,15 @@ public sealed interface Condition {
 	}
 
 	/**
+	 * The process has often not run when it should have.
+	 *
+	 * @param primary whether it is the primary nevertheless
+	 */
+	record SlowProcess(boolean primary) implements Condition {
+
+	}
+
+	/**
 	 * Files of the storage were removed or replaced, and the replica is writing its state
 	 * again.
 	 *

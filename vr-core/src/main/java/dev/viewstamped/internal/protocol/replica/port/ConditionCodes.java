@@ -32,6 +32,7 @@ final class ConditionCodes {
 		assign(Code.OUTDATED, Condition.Outdated.class);
 		assign(Code.STORAGE_ERROR, Condition.DiskFailed.class);
 		assign(Code.SLOW_DISK, Condition.SlowDisk.class);
+		assign(Code.SLOW_PROCESS, Condition.SlowProcess.class);
 		assign(Code.FILES_LOST, Condition.FilesLost.class);
 		assign(Code.HANDLER_ERROR, Condition.Failed.class);
 	}

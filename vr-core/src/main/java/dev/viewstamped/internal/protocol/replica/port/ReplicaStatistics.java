@@ -21,17 +21,18 @@ import org.jspecify.annotations.Nullable;
  * @param transferredBytes the total size of those pages
  * @param clock the clocks of the group
  * @param quota the size of the applied state, and its quota
+ * @param queue the requests that wait for this replica as the primary
  * @param latestViewChanges the latest completed view changes, oldest first
  */
 public record ReplicaStatistics(long viewChanges, long pendingRequests, int sessions, long firstOpNumber, long logBytes,
 		CheckpointReport checkpoints, @Nullable TransferReport transfer, long transferredPages, long transferredBytes,
-		ClockReport clock, StateQuota quota, List<ViewChangeReport> latestViewChanges) {
+		ClockReport clock, StateQuota quota, QueueReport queue, List<ViewChangeReport> latestViewChanges) {
 
 	/**
 	 * The statistics of a replica that has done nothing yet.
 	 */
 	public static final ReplicaStatistics NONE = new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0,
-			ClockReport.NONE, StateQuota.NONE, List.of());
+			ClockReport.NONE, StateQuota.NONE, QueueReport.NONE, List.of());
 
 	/**
 	 * Return a copy of these statistics with no work in progress.
@@ -39,7 +40,7 @@ public record ReplicaStatistics(long viewChanges, long pendingRequests, int sess
 	public ReplicaStatistics asIdle() {
 		return new ReplicaStatistics(this.viewChanges, 0, this.sessions, this.firstOpNumber, this.logBytes,
 				this.checkpoints, null, this.transferredPages, this.transferredBytes, this.clock, this.quota,
-				this.latestViewChanges);
+				new QueueReport(0, 0, this.queue.refusals()), this.latestViewChanges);
 	}
 
 }

@@ -63,6 +63,9 @@ public record ViewChangeReport(long epoch, long view, int primary, int previousP
 		 */
 		NOT_READY,
 
+		/** The primary transferred leadership because its process was slow. */
+		SLOW_PROCESS,
+
 		/** This replica transferred leadership to a member that runs a newer release. */
 		UPGRADE,
 

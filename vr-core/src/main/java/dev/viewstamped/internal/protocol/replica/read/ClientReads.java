@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.read;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.viewstamped.ReadOptions.Consistency;
@@ -40,7 +42,10 @@ public final class ClientReads {
 
 	private final Releases releases;
 
-	private final SlowQueries slowQueries;
+	private final BackgroundExecutor background;
+
+	/** One queue for each kind of query, so that a slow kind delays only itself. */
+	private final Map<String, SlowQueries> slowQueries = new LinkedHashMap<>();
 
 	public ClientReads(ReplicaState state, LogApplier applier, ReplyRoutes routes, ClientRequests requests, Reads reads,
 			Releases releases, BackgroundExecutor background) {
@@ -50,7 +55,7 @@ public final class ClientReads {
 		this.requests = requests;
 		this.reads = reads;
 		this.releases = releases;
-		this.slowQueries = new SlowQueries(state, routes, background);
+		this.background = background;
 	}
 
 	public void on(long origin, QueryRequest request) {
@@ -69,18 +74,23 @@ public final class ClientReads {
 	 */
 	public void forget(long origin) {
 		this.reads.forget(origin);
-		this.slowQueries.forget(origin);
+		this.slowQueries.values().forEach((queue) -> queue.forget(origin));
 	}
 
 	public void tick() {
-		this.slowQueries.tick();
+		this.slowQueries.values().forEach(SlowQueries::tick);
 	}
 
 	/**
 	 * Return the time until a query needs a tick.
 	 */
 	public long idleNanos() {
-		return this.slowQueries.isEmpty() ? this.reads.idleNanos() : 0;
+		return this.slowQueries.values().stream().allMatch(SlowQueries::isEmpty) ? this.reads.idleNanos() : 0;
+	}
+
+	private SlowQueries queueFor(QueryRequest request) {
+		return this.slowQueries.computeIfAbsent(this.applier.kindOf(request.payload()),
+				(kind) -> new SlowQueries(this.state, this.routes, this.background));
 	}
 
 	private void reply(long origin, QueryRequest request, long epoch, long view, long opNumber, byte[] result) {
@@ -167,7 +177,7 @@ public final class ClientReads {
 				reply(this.origin, this.request, epoch, view, opNumber, immediateResult);
 			}
 			else if (work != null) {
-				ClientReads.this.slowQueries.add(this.origin, this.request, work,
+				queueFor(this.request).add(this.origin, this.request, work,
 						(to, result) -> reply(to, this.request, epoch, view, opNumber, result),
 						(to, reason) -> ClientReads.this.refuse(to, this.request, reason));
 			}

@@ -146,7 +146,11 @@ final class SlowQueries {
 			Key key = this.waiting.keySet().iterator().next();
 			SlowQuery query = Objects.requireNonNull(this.waiting.remove(key));
 			long now = this.state.time().inputNanos();
-			if (query.remainingNanos(now) > 0) {
+			if (!this.running.isEmpty()
+					&& query.remainingNanos(now) <= (this.running.size() + 2) * this.intervalNanos) {
+				query.refuse(Reason.BUSY);
+			}
+			else if (query.remainingNanos(now) > 0) {
 				if (this.running.isEmpty()) {
 					this.lastEndNanos = now;
 					// New queries may be slower than the previous ones

@@ -150,8 +150,8 @@ public final class LeadershipTransfer {
 	/**
 	 * Return the best successor among the full members that are in contact, are eligible
 	 * and have a working disk, or {@link #NONE} if there is none. Backups that keep up
-	 * rank first, then those with the newest release, then those that have acknowledged
-	 * the most entries.
+	 * rank first, then those with the newest release, then those whose process does not
+	 * stall, then those that have acknowledged the most entries.
 	 */
 	int candidate() {
 		return best(Lifecycle.ELIGIBLE);
@@ -192,7 +192,13 @@ public final class LeadershipTransfer {
 			return isNewer(backup);
 		}
 		int newer = this.releases.compare(backup, other);
-		return newer > 0 || (newer == 0 && this.normalCase.lag(backup) < this.normalCase.lag(other));
+		if (newer != 0) {
+			return newer > 0;
+		}
+		if (this.failureDetector.isStalling(backup) != this.failureDetector.isStalling(other)) {
+			return this.failureDetector.isStalling(other);
+		}
+		return this.normalCase.lag(backup) < this.normalCase.lag(other);
 	}
 
 	private boolean isNewer(int backup) {

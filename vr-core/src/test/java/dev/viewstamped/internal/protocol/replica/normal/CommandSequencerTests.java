@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Configuration;
@@ -57,7 +58,7 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 	private final Replica replica = new Replica(new ReplicaOptions(0, new UUID(0, 9),
 			new Configuration(0, List.of(new Member(0, "a"))), true,
 			new ReplicaTiming(100 * MILLI, VIEW_CHANGE_TIMEOUT, false),
-			new ReplicaLimits(8192, 512, 1 << 19, 8192, 8, 1 << 26, 0, 1 << 16, 2_000_000_000), Checkpointing.never()),
+			new ReplicaLimits(8192, 512, 1 << 19, 16384, 8, 1 << 26, 0, 1 << 16, 2_000_000_000), Checkpointing.never()),
 			this, this, new Random(1), this, this, Storage.NONE);
 
 	private UUID group = new UUID(0, 0);
@@ -127,6 +128,74 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 		assertThat(this.abortCount).isEqualTo(1);
 	}
 
+	@Test
+	void essentialCommandIsNotShed() {
+		request(1, "slow");
+		request(2, "unlock", 500);
+		request(3, "quick", 500);
+		tick(200, 5 * MILLI);
+		assertThat(this.replies).contains(new Refused(CLIENT, 3, 1, Refused.Reason.OVERLOADED));
+		this.completions.remove().run();
+		this.replica.flush();
+		assertThat(executed()).containsExactly(1L, 2L);
+	}
+
+	@Test
+	void fullQueueHasRoomForOtherKinds() {
+		request(1, "slow");
+		for (int n = 2; n <= 8194; n++) {
+			request(n, "quick", 5000);
+		}
+		request(8195, "other", 5000);
+		assertThat(this.replies).filteredOn(Refused.class::isInstance)
+			.containsExactly(new Refused(CLIENT, 8194, 1, Refused.Reason.BUSY));
+	}
+
+	/**
+	 * These commands run on the loop, so no other thread makes them wait.
+	 */
+	@Test
+	void floodOfQuickCommandsDoesNotStarveOthers() {
+		long before = this.nowNanos;
+		for (int n = 1; n <= 3000; n++) {
+			request(n, "quick");
+		}
+		request(3001, "other");
+		while (!executed().contains(3001L)) {
+			this.replica.flush();
+		}
+		assertThat(this.nowNanos - before).isLessThan(200 * MILLI);
+	}
+
+	@Test
+	void shortQueueKeepsTheOrderOfArrival() {
+		request(1, "slow");
+		for (int n = 2; n <= 100; n++) {
+			request(n, (n % 10 == 0) ? "other" : "quick");
+		}
+		this.completions.remove().run();
+		tick(5, MILLI);
+		assertThat(executed()).hasSize(100).isSorted();
+	}
+
+	private List<Long> executed() {
+		return this.replies.stream()
+			.filter(Reply.class::isInstance)
+			.map((reply) -> ((Reply) reply).requestNumber())
+			.filter((number) -> number > 0)
+			.toList();
+	}
+
+	@Override
+	public String kindOf(byte[] call) {
+		return Entries.text(call);
+	}
+
+	@Override
+	public boolean isEssential(String kind) {
+		return kind.equals("unlock");
+	}
+
 	private void tick(int times, long intervalNanos) {
 		for (int i = 0; i < times; i++) {
 			this.nowNanos += intervalNanos;
@@ -136,8 +205,12 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 	}
 
 	private void request(long number, String command) {
-		this.replica.onClientMessage(5,
-				new Request(this.group, CLIENT, this.session, number, 0, 1, Operation.COMMAND, Entries.bytes(command)));
+		request(number, command, 0);
+	}
+
+	private void request(long number, String command, long timeoutMillis) {
+		this.replica.onClientMessage(5, new Request(this.group, CLIENT, this.session, number, 0, 1, timeoutMillis,
+				Operation.COMMAND, Entries.bytes(command)));
 	}
 
 	@Override

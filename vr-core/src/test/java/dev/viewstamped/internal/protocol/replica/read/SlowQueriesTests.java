@@ -168,6 +168,21 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 			.doesNotContain(5L);
 	}
 
+	@Test
+	void floodOfOneKindDoesNotStarveAnother() {
+		for (int number = 1; number <= 200; number++) {
+			query(5, number, 5000);
+		}
+		this.replica.onClientMessage(5, new QueryRequest(CLIENT, 201, Consistency.STALE, 0, 5000, new byte[1]));
+		work(3);
+		assertThat(replies(QueryReply.class)).extracting(QueryReply::queryNumber).contains(201L);
+	}
+
+	@Override
+	public String kindOf(byte[] call) {
+		return call.length + " bytes";
+	}
+
 	private <T extends ClientMessage> List<T> replies(Class<T> type) {
 		return this.replies.stream().filter(type::isInstance).map(type::cast).toList();
 	}

@@ -1,0 +1,151 @@
+package dev.viewstamped.simulator.scenario;
+
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.model.Lifecycle;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.process.Releases;
+import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The primary's process is throttled, or collects garbage most of the time. It still
+ * sends enough heartbeats, so in the paper it keeps its role, and every call is slow.
+ * <p>
+ * Our rule: it transfers leadership to a member that is not slow, and waits twice as long
+ * each time.
+ */
+class SlowPrimaryTests {
+
+	private static final int A = 0;
+
+	private static final int B = 1;
+
+	private static final int C = 2;
+
+	@Test
+	void throttledPrimaryHandsOverAndSaysWhy() {
+		Story.withWindow(16)
+			.throttle(10, A)
+			.later(5)
+			.inspect(A, (report) -> assertThat(report.role()).as("role").isEqualTo(Role.BACKUP))
+			.inspect(A, SlowPrimaryTests::assertSlow)
+			.writeAt(C)
+			.later(0.02)
+			.hasSucceeded()
+			.later(20)
+			.inspect(A, (report) -> assertThat(report.condition()).isNull())
+			.converges();
+	}
+
+	@Test
+	void keepingTheRoleIsCaught() {
+		NaiveRule.replace("this.state.isPrimary() && this.state.stalls().isSlow(now)", "false")
+			.isCaughtBy(getClass(), "throttledPrimaryHandsOverAndSaysWhy", "role");
+	}
+
+	@Test
+	void primaryWithLongCollectionsHandsOver() {
+		Story story = Story.withWindow(16);
+		for (int collection = 0; collection < 10; collection++) {
+			story.pause(A).later(0.4).resume(A).later(0.5);
+		}
+		story.inspect(A, (report) -> assertThat(report.role()).isEqualTo(Role.BACKUP));
+	}
+
+	@Test
+	void occasionalPausesChangeNothing() {
+		Story story = Story.withWindow(16);
+		for (int collection = 0; collection < 10; collection++) {
+			story.pause(A).later(0.7).resume(A).later(3);
+		}
+		story.inspect(A, (report) -> assertThat(report.view()).isZero());
+	}
+
+	@Test
+	void primaryStaysIfAllAreSlow() {
+		Story.withWindow(16)
+			.throttle(30, A, B, C)
+			.later(20)
+			.inspect(A, (report) -> assertThat(report.view()).as("view").isZero())
+			.inspect(A, SlowPrimaryTests::assertSlow);
+	}
+
+	@Test
+	void handingOverToASlowMemberIsCaught() {
+		NaiveRule.replace("&& !this.failureDetector.isStalling(successor)", "")
+			.isCaughtBy(getClass(), "primaryStaysIfAllAreSlow", "view");
+	}
+
+	@Test
+	void slowBackupIsPassedOver() {
+		Story.withWindow(16)
+			.throttle(10, A, B)
+			.later(6)
+			.inspect(C, (report) -> assertThat(report.role()).isEqualTo(Role.PRIMARY));
+	}
+
+	@Test
+	void primaryStaysIfTheOthersAreNotEligible() {
+		Story.withWindow(16)
+			.happens((cluster) -> List.of(B, C)
+				.forEach((id) -> cluster.replica(id).replica().announce(Lifecycle.STARTING)))
+			.throttle(20, A)
+			.later(10)
+			.inspect(A, (report) -> assertThat(report.view()).isZero());
+	}
+
+	@Test
+	void primaryStaysIfTheOthersRunAnOlderRelease() {
+		Story.withWindow(16)
+			.happens((cluster) -> cluster.releases().set(B, Releases.NEWEST))
+			.crash(B)
+			.restart(B)
+			.eventuallyPrimary(B)
+			.throttle(20, B)
+			.later(10)
+			.inspect(B, (report) -> assertThat(report.view()).as("view").isOne())
+			.inspect(B, SlowPrimaryTests::assertSlow);
+	}
+
+	@Test
+	void handingOverToAnOlderReleaseIsCaught() {
+		NaiveRule.replace("&& this.releases.compare(successor, this.state.self()) >= 0", "")
+			.isCaughtBy(getClass(), "primaryStaysIfTheOthersRunAnOlderRelease", "view");
+	}
+
+	/**
+	 * The handlers cause the collections, so every primary is slow.
+	 */
+	@Test
+	void leadershipDoesNotCircleIfItIsWhatMakesAMemberSlow() {
+		Story story = Story.withWindow(16);
+		int[] transfers = { 0, 0 };
+		int[] primary = { A };
+		for (int second = 0; second < 200; second++) {
+			int before = primary[0];
+			story.pause(before)
+				.later(0.5)
+				.resume(before)
+				.later(0.1)
+				.inspect(C, (report) -> primary[0] = Math.max(0, report.primary()));
+			transfers[second / 100] += (primary[0] != before) ? 1 : 0;
+		}
+		assertThat(transfers[1]).as("late transfers").isLessThan(4).isLessThan(transfers[0]);
+	}
+
+	@Test
+	void constantWaitsAreCaught() {
+		NaiveRule.replace("1L << Math.min(this.transfers, MAX_DOUBLINGS)", "1L")
+			.isCaughtBy(getClass(), "leadershipDoesNotCircleIfItIsWhatMakesAMemberSlow", "late transfers");
+	}
+
+	private static void assertSlow(ReplicaReport report) {
+		assertThat(report.condition()).isNotNull().extracting((it) -> it.code().label()).isEqualTo("slow-process");
+	}
+
+}

@@ -1,0 +1,134 @@
+package dev.viewstamped.internal.protocol.client;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sessions of one client, which share its connections. The window of a session cannot
+ * move past a command that waits at the primary. So when one kind of command fills the
+ * window, it keeps that session to itself, and the other kinds continue in another one.
+ */
+public final class ClientSessions {
+
+	private static final int MAX_DEDICATED = 8;
+
+	private final Supplier<ClientSession> factory;
+
+	private final Function<byte[], String> kinds;
+
+	private final List<ClientSession> all = new ArrayList<>();
+
+	private final ClientSession first;
+
+	/** The sessions that each serve one kind, until they have no commands. */
+	private final Map<String, ClientSession> dedicated = new LinkedHashMap<>();
+
+	private final Deque<ClientSession> spare = new ArrayDeque<>();
+
+	private ClientSession shared;
+
+	private @Nullable ClientSession second;
+
+	private boolean closed;
+
+	/**
+	 * Create a client with one session.
+	 * @param factory creates a session
+	 * @param kinds returns the kind of a command
+	 */
+	public ClientSessions(Supplier<ClientSession> factory, Function<byte[], String> kinds) {
+		this.factory = factory;
+		this.kinds = kinds;
+		this.first = factory.get();
+		this.all.add(this.first);
+		this.shared = this.first;
+	}
+
+	/**
+	 * Return the session for queries and operator requests.
+	 */
+	public ClientSession first() {
+		return this.first;
+	}
+
+	/**
+	 * Return a session for calls that must never wait behind those of the others.
+	 */
+	public ClientSession second() {
+		if (this.second == null) {
+			this.second = create();
+		}
+		return this.second;
+	}
+
+	/**
+	 * Return the session to which to submit a command.
+	 */
+	public ClientSession forCommand(byte[] command) {
+		byte[] crowding = this.shared.crowdingCommand();
+		if (crowding == null && this.dedicated.isEmpty()) {
+			return this.shared;
+		}
+		String kind = this.kinds.apply(command);
+		ClientSession own = this.dedicated.get(kind);
+		if (own != null) {
+			return own;
+		}
+		if (crowding != null && this.dedicated.size() < MAX_DEDICATED) {
+			String crowdingKind = this.kinds.apply(crowding);
+			if (!crowdingKind.equals(kind) && this.dedicated.putIfAbsent(crowdingKind, this.shared) == null) {
+				this.shared = this.spare.isEmpty() ? create() : this.spare.pop();
+			}
+		}
+		return this.shared;
+	}
+
+	private ClientSession create() {
+		ClientSession session = this.factory.get();
+		this.all.add(session);
+		if (this.closed) {
+			session.close();
+		}
+		return session;
+	}
+
+	/**
+	 * Pass a message to the sessions, each of which ignores those for other clients.
+	 */
+	public void onMessage(int target, ClientMessage message) {
+		// A completion may submit a command, and so add a session
+		for (int i = 0; i < this.all.size(); i++) {
+			this.all.get(i).onMessage(target, message);
+		}
+	}
+
+	public void tick() {
+		for (int i = 0; i < this.all.size(); i++) {
+			this.all.get(i).tick();
+		}
+		this.dedicated.values().removeIf((session) -> !session.hasCommands() && this.spare.add(session));
+	}
+
+	public long idleNanos() {
+		long nanos = Long.MAX_VALUE;
+		for (ClientSession session : this.all) {
+			nanos = Math.min(nanos, session.idleNanos());
+		}
+		return nanos;
+	}
+
+	public void close() {
+		this.closed = true;
+		List.copyOf(this.all).forEach(ClientSession::close);
+	}
+
+}

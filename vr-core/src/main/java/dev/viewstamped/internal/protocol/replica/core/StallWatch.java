@@ -1,0 +1,55 @@
+package dev.viewstamped.internal.protocol.replica.core;
+
+/**
+ * Decides when this process counts as slow, from the times in which its event loop did
+ * not run. Stalls fill a bucket that leaks while the loop runs. It fills if they take
+ * more than a fifth of the time: in two seconds if the process is throttled to 5 %.
+ */
+public final class StallWatch {
+
+	private static final long SECOND_NANOS = 1_000_000_000L;
+
+	/** Shorter delays are normal on a busy machine. */
+	public static final long MIN_STALL_NANOS = 50_000_000;
+
+	/** One long pause says little about the next seconds. */
+	private static final long MAX_STALL_NANOS = SECOND_NANOS / 2;
+
+	private static final int WEIGHT = 4;
+
+	private static final long SLOW_NANOS = 8 * SECOND_NANOS;
+
+	private long levelNanos;
+
+	private long stalledNanos;
+
+	/** Whether the bucket has been full since it was last empty. */
+	private boolean slow;
+
+	/**
+	 * Record a stall that has just ended.
+	 */
+	public void record(long nanos, long now) {
+		long before = levelNanos(now - nanos);
+		this.levelNanos = Math.min(SLOW_NANOS, before + WEIGHT * Math.min(nanos, MAX_STALL_NANOS));
+		this.slow = (this.slow && before > 0) || this.levelNanos == SLOW_NANOS;
+		this.stalledNanos = now;
+	}
+
+	private long levelNanos(long now) {
+		return Math.max(0, this.levelNanos - Math.max(0, now - this.stalledNanos));
+	}
+
+	public boolean isSlow(long now) {
+		return this.slow && levelNanos(now) > 0;
+	}
+
+	/**
+	 * Return whether the process has stalled so much that it should not take over from a
+	 * slow one.
+	 */
+	boolean isStalling(long now) {
+		return levelNanos(now) > SECOND_NANOS;
+	}
+
+}

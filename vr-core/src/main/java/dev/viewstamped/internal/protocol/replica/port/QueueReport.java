@@ -1,0 +1,14 @@
+package dev.viewstamped.internal.protocol.replica.port;
+
+/**
+ * The requests that wait for the primary.
+ *
+ * @param size the number of requests in the queue
+ * @param delayNanos how long the oldest of them has waited
+ * @param refusals how often the replica has refused a request as busy
+ */
+public record QueueReport(int size, long delayNanos, long refusals) {
+
+	public static final QueueReport NONE = new QueueReport(0, 0, 0);
+
+}

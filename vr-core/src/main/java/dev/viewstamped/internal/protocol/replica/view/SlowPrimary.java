@@ -1,0 +1,72 @@
+package dev.viewstamped.internal.protocol.replica.view;
+
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.Releases;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
+
+/**
+ * Makes a primary whose process is slow transfer leadership to a member that is not. It
+ * waits twice as long each time, because the role itself may be what makes a process
+ * slow. Not in the paper, where a primary stays for as long as it sends anything.
+ */
+public final class SlowPrimary {
+
+	private static final int WAIT_TIMEOUTS = 4;
+
+	private static final int MAX_DOUBLINGS = 8;
+
+	/** After this long without a transfer, the earlier ones no longer count. */
+	private static final int FORGET_TIMEOUTS = 4096;
+
+	private final ReplicaState state;
+
+	private final FailureDetector failureDetector;
+
+	private final Releases releases;
+
+	private final LeadershipTransfer leadershipTransfer;
+
+	/** When this replica was last not a slow primary, or started a transfer. */
+	private long sinceNanos;
+
+	private long transferredNanos;
+
+	private int transfers;
+
+	public SlowPrimary(ReplicaState state, FailureDetector failureDetector, Releases releases,
+			LeadershipTransfer leadershipTransfer) {
+		this.state = state;
+		this.failureDetector = failureDetector;
+		this.releases = releases;
+		this.leadershipTransfer = leadershipTransfer;
+	}
+
+	public void tick() {
+		long now = this.state.nowNanos();
+		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos();
+		boolean slow = this.state.isPrimary() && this.state.stalls().isSlow(now);
+		if (!slow) {
+			this.sinceNanos = now;
+			return;
+		}
+		if (now - this.transferredNanos > FORGET_TIMEOUTS * timeoutNanos) {
+			this.transfers = 0;
+		}
+		long waitNanos = WAIT_TIMEOUTS * timeoutNanos * ((1L << Math.min(this.transfers, MAX_DOUBLINGS)) - 1);
+		if (now - this.sinceNanos >= waitNanos && hasSuccessor()
+				&& this.leadershipTransfer.start(Reason.SLOW_PROCESS) == null) {
+			this.sinceNanos = now;
+			this.transferredNanos = now;
+			this.transfers++;
+		}
+	}
+
+	private boolean hasSuccessor() {
+		int successor = this.leadershipTransfer.candidate();
+		return successor != LeadershipTransfer.NONE && this.leadershipTransfer.keepsUp(successor)
+				&& !this.failureDetector.isStalling(successor)
+				&& this.releases.compare(successor, this.state.self()) >= 0;
+	}
+
+}

@@ -1,0 +1,116 @@
+package dev.viewstamped.internal.transport;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The successive attempts to open a WebSocket to one replica. If all request threads of
+ * its server are busy, an attempt waits in that server's queue, possibly for longer than
+ * its timeout. The oldest such attempt keeps its place, while new ones go on, because the
+ * silence may as well be that of a proxy or of a machine that is gone.
+ */
+final class ConnectAttempts implements AutoCloseable {
+
+	private static final Duration MAX_QUEUED = Duration.ofMinutes(5);
+
+	private final TransportContext context;
+
+	private final String path;
+
+	/** The attempt that keeps its place. */
+	private @Nullable ConnectAttempt queued;
+
+	private volatile @Nullable ConnectAttempt latest;
+
+	/** Whether the attempt before the latest one was accepted, but not answered. */
+	private volatile boolean unanswered;
+
+	ConnectAttempts(TransportContext context, ConnectionRole role) {
+		this.context = context;
+		this.path = role.isMember() ? "peer" : "client";
+	}
+
+	/**
+	 * Make an attempt, and wait until it or the queued one has an answer.
+	 * @param cancelled ends the wait early
+	 * @return the attempt that has succeeded
+	 */
+	ConnectAttempt open(URI base, Duration timeout, CompletableFuture<?> cancelled)
+			throws ConnectFailedException, IOException, InterruptedException {
+		URI endpoint = URI.create(base + (base.toString().endsWith("/") ? "" : "/") + this.path);
+		ConnectAttempt older = this.queued;
+		if (older != null && (!older.endpoint().equals(endpoint) || older.upgraded().isCompletedExceptionally()
+				|| older.age().compareTo(MAX_QUEUED) > 0)) {
+			close();
+			older = null;
+		}
+		ConnectAttempt fresh = new ConnectAttempt(this.context, endpoint);
+		this.latest = fresh;
+		ConnectAttempt chosen = null;
+		try {
+			fresh.start(timeout);
+			awaitAny(timeout, cancelled, fresh.upgraded(), ((older != null) ? older : fresh).upgraded());
+			this.unanswered = fresh.isQueued();
+			if (older != null && older.upgraded().isDone() && !older.upgraded().isCompletedExceptionally()) {
+				this.unanswered = false;
+				this.queued = null;
+				chosen = older;
+			}
+			else if (fresh.upgraded().isDone()) {
+				close();
+				fresh.upgraded().get();
+				chosen = fresh;
+			}
+			else if (older == null && fresh.isQueued()) {
+				this.queued = fresh;
+			}
+		}
+		catch (ExecutionException ex) {
+			throw (ConnectFailedException) Objects.requireNonNull(ex.getCause());
+		}
+		finally {
+			if (fresh != chosen && fresh != this.queued) {
+				fresh.abandon();
+			}
+		}
+		if (chosen == null) {
+			throw ConnectFailedException.timedOut();
+		}
+		return chosen;
+	}
+
+	private static void awaitAny(Duration timeout, CompletableFuture<?>... futures) throws InterruptedException {
+		CountDownLatch done = new CountDownLatch(1);
+		CompletableFuture.anyOf(futures).whenComplete((result, failure) -> done.countDown());
+		done.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+	}
+
+	/**
+	 * Return whether the remote machine accepts connections that its server does not
+	 * answer. May be called on any thread.
+	 */
+	boolean areUnanswered() {
+		ConnectAttempt attempt = this.latest;
+		return this.unanswered || (attempt != null && attempt.isQueued());
+	}
+
+	/**
+	 * Abandon the queued attempt.
+	 */
+	@Override
+	public void close() {
+		if (this.queued != null) {
+			this.queued.abandon();
+			this.queued = null;
+		}
+	}
+
+}
