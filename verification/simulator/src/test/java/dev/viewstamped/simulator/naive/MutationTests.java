@@ -49,6 +49,16 @@ class MutationTests {
 			Mutation.of("accepts a commit-number beyond its log",
 					NaiveRule.replace("Math.min(knownCommitNumber, this.log.opNumber())", "knownCommitNumber"),
 					"EXECUTED-COMMIT-OP"),
+			Mutation.of("refuses a command as busy that stays in the queue",
+					NaiveRule.replace("scheduleReview(lane, slot); return null;", """
+							scheduleReview(lane, slot);
+							return (lane.size() > 3) ? Reason.OVERLOADED : null;"""), "DID-NOT-HAPPEN"),
+			Mutation.of("takes one refusal for overload as final", NaiveRule.replace(
+					"request.isCertainlyNotLogged() && isFinal(request, refused.reason())",
+					"(request.isCertainlyNotLogged() || refused.reason() == Reason.OVERLOADED) && isFinal(request, refused.reason())")
+				.and("if (!isCertainlyNotLogged()) {",
+						"if (!isCertainlyNotLogged() && this.lastRefusal != Reason.OVERLOADED) {"),
+					"DID-NOT-HAPPEN"),
 			Mutation.of("accepts a lower commit-number",
 					NaiveRule.replace("if (reached > this.commitNumber)", "if (reached != this.commitNumber)"),
 					"EXECUTED-COMMIT-OP", "MONOTONE-COMMIT"),
