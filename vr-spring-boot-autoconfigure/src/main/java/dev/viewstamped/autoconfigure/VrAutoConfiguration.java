@@ -16,7 +16,6 @@ import dev.viewstamped.internal.boot.config.OwnCertificates;
 import dev.viewstamped.internal.boot.config.PropertiesVrConnectionDetails;
 import dev.viewstamped.internal.boot.config.ShutdownTimeout;
 import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
-import dev.viewstamped.internal.feature.certificate.CertificateWatch;
 import dev.viewstamped.internal.boot.context.DrainLifecycle;
 import dev.viewstamped.internal.boot.context.EagerBeansPostProcessor;
 import dev.viewstamped.internal.boot.context.EligibilityReporter;
@@ -30,6 +29,7 @@ import dev.viewstamped.internal.boot.context.LivenessReporter;
 import dev.viewstamped.internal.boot.web.WebFluxCheck;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.cache.InvalidationLog;
+import dev.viewstamped.internal.feature.certificate.CertificateWatch;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.idempotency.IdempotencyExtension;
 import dev.viewstamped.internal.feature.idempotency.IdempotencySettings;
@@ -57,6 +57,7 @@ import dev.viewstamped.internal.web.ConnectionDrain;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -64,12 +65,15 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnThreading;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.thread.Threading;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -78,6 +82,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.util.unit.DataSize;
+import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.socket.WebSocketHandler;
 
 /**
@@ -91,6 +96,9 @@ import org.springframework.web.socket.WebSocketHandler;
 @EnableConfigurationProperties(VrProperties.class)
 @Import({ ErrorHandlingConfiguration.class, ContextPropagationConfiguration.class, HandlerProxyRegistrar.class })
 public final class VrAutoConfiguration {
+
+	/** The default of both Tomcat and Jetty. */
+	private static final int DEFAULT_REQUEST_THREADS = 200;
 
 	private final VrProperties properties;
 
@@ -138,6 +146,18 @@ public final class VrAutoConfiguration {
 	@ConditionalOnMissingBean(VrConnectionDetails.class)
 	PropertiesVrConnectionDetails vrConnectionDetails(Environment environment) {
 		return new PropertiesVrConnectionDetails(this.properties, environment, LocalHosts.hostName());
+	}
+
+	@Bean
+	@ConditionalOnWebApplication(type = Type.SERVLET)
+	@ConditionalOnThreading(Threading.PLATFORM)
+	SmartInitializingSingleton vrRequestThreadProtection(ReplicaGroup group, Environment environment) {
+		Binder binder = Binder.get(environment);
+		int threads = binder.bind("server.tomcat.threads.max", Integer.class)
+			.orElseGet(() -> binder.bind("server.jetty.threads.max", Integer.class).orElse(DEFAULT_REQUEST_THREADS));
+		return () -> group.template()
+			.requestThreads()
+			.protect(threads, () -> RequestContextHolder.getRequestAttributes() != null);
 	}
 
 	@Bean

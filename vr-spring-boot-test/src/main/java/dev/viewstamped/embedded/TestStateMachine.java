@@ -59,7 +59,8 @@ final class TestStateMachine implements StateMachine {
 		}
 		return this.service.execute(new Invocation(invocation.opNumber(), timeNanos, invocation.client(),
 				invocation.session(), invocation.requestNumber(), invocation.repeated(), invocation.level(),
-				invocation.protocol(), invocation.stateQuotaBytes(), invocation.newerElsewhere()), command);
+				invocation.protocol(), invocation.stateQuotaBytes(), invocation.newerElsewhere(), invocation.late()),
+				command);
 	}
 
 	private byte[] clear() {

@@ -121,6 +121,14 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		return lock != null;
 	}
 
+	/**
+	 * Return whether a lock lasts as long as it would after a renewal. A holder counts on
+	 * 5 % less than a time to live, to allow for clock drift.
+	 */
+	private static boolean outlasts(HeldLock lock, Duration ttl) {
+		return lock.remaining().compareTo(ttl.minus(ttl.dividedBy(20))) >= 0;
+	}
+
 	private @Nullable Future<?> scheduleRenewal(HeldLock lock, @Nullable Duration ttl) {
 		TaskScheduler scheduler = this.renewalScheduler.get();
 		if (scheduler == null || ttl == null) {
@@ -131,7 +139,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 			// If a renewal throws, the scheduler logs the exception and still runs the
 			// next one
 			return scheduler.scheduleAtFixedRate(() -> {
-				if (lock.remaining().compareTo(ttl) < 0) {
+				if (!outlasts(lock, ttl)) {
 					lock.renew(ttl);
 				}
 			}, period);
@@ -256,7 +264,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		 * @return {@code false} if the lock has been lost
 		 */
 		boolean ensureRemaining(Duration time) {
-			return this.lock.remaining().compareTo(time) >= 0 || renew(time);
+			return outlasts(this.lock, time) || renew(time);
 		}
 
 	}

@@ -37,7 +37,7 @@ public final class GroupThreads implements AutoCloseable {
 
 	private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
 
-	private final Scheduler scheduler = new Scheduler((task) -> newReplaceableThread("scheduler", task));
+	private final Scheduler scheduler = new Scheduler((task) -> newThread("scheduler", task));
 
 	private volatile Runnable fatalErrorListener = () -> {
 	};
@@ -234,11 +234,11 @@ public final class GroupThreads implements AutoCloseable {
 					future.get();
 				}
 				catch (ExecutionException ex) {
-					logger.error("A scheduled task failed", ex.getCause());
 					if (ex.getCause() instanceof Error) {
 						// It may not have scheduled its next run
 						reportFatalError();
 					}
+					logger.error("A scheduled task failed", ex.getCause());
 				}
 				catch (OutOfMemoryError ex) {
 					reportFatalError();

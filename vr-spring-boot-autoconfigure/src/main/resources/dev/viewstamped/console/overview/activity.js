@@ -2,7 +2,7 @@
 
 import { read } from '../endpoint.js';
 import { loaded } from '../parts.js';
-import { card, dialog, el, formatDuration, formatNumber, table, time } from '../ui.js';
+import { banner, card, dialog, el, formatDuration, formatNumber, table, time } from '../ui.js';
 import { Chart } from './chart.js';
 
 const HISTORY_MILLIS = 600_000;
@@ -16,7 +16,7 @@ const LATENCY = [
 	{ label: 'p99', color: '--warn', dashed: true, value: (sample) => sample.latencyMillis?.p99 },
 ];
 
-const QUEUE_DELAY = [{ label: 'oldest request', color: '--warn', filled: true, value: (sample) => sample.load?.queueDelayMillis }];
+const QUEUE_DELAY = [{ label: 'oldest request', color: '--accent', filled: true, value: (sample) => sample.load?.queueDelayMillis }];
 
 const LOAD_SAMPLES = 10;
 
@@ -45,20 +45,23 @@ export function activityCard(page, timeline) {
 	}, loaded(feed, (samples) => {
 		const marks = (timeline.data?.events ?? []).filter((event) => event.type === 'view-change')
 			.map((event) => ({ time: Date.parse(event.time), label: `View ${event.view}` }));
-		return el('.card-body.stack.tight', charts.map((chart) => chart.show(samples, marks, minutes * 60_000)), loadSummary(samples));
+		return el('.card-body.stack.tight', loadSummary(samples), charts.map((chart) => chart.show(samples, marks, minutes * 60_000)));
 	}));
 }
 
-/** Says what has kept the primary busy in the last seconds. */
+/** Says what has kept the primary busy in the last seconds, and warns if it has refused requests. */
 function loadSummary(samples) {
 	const loads = samples.slice(-LOAD_SAMPLES).map((sample) => sample.load).filter(Boolean);
-	const sum = (some, value) => some.reduce((total, load) => total + value(load), 0);
-	const [busiest] = [...Map.groupBy(loads.filter((load) => load.busiest), (load) => load.busiest)]
-		.map(([command, own]) => ({ command, share: sum(own, (load) => load.busiestShare) / loads.length }))
-		.sort((a, b) => b.share - a.share);
-	const percent = Math.round(100 * busiest?.share);
-	return busiest && el('p.muted', `In the last ${loads.length} s, `, el('code', busiest.command),
-		` took the most of the primary's time: ${percent || 'under 1'} %. Requests refused as busy: ${formatNumber(sum(loads, (load) => load.refusals))}.`);
+	const sum = (values) => values.reduce((total, value) => total + value, 0);
+	const [busiest] = [...Map.groupBy(loads.flatMap((load) => Object.entries(load.shares)), ([command]) => command)]
+		.map(([command, shares]) => ({ command, percent: Math.round(100 * sum(shares.map(([, share]) => share)) / loads.length) }))
+		.sort((a, b) => b.percent - a.percent);
+	const refusals = sum(loads.map((load) => load.refusals));
+	const text = (busiest?.percent > 0) ? ['The busiest command, ', el('code', busiest.command), `, took ${busiest.percent} % of the primary's time.`] : [];
+	if (refusals > 0) {
+		return banner('warn', `Overloaded: ${formatNumber(refusals)} requests were refused in the last ${loads.length} s. `, ...text);
+	}
+	return text.length > 0 && el('p.muted', ...text);
 }
 
 /** Asks only for the samples that are new. */

@@ -2,6 +2,8 @@ package dev.viewstamped.internal.handler;
 
 import java.util.concurrent.atomic.AtomicLong;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Moving estimate of a handler's execution time, which determines whether the handler
  * runs inline or on another thread. A handler is treated as slow until it has been
@@ -28,6 +30,8 @@ public final class HandlerCost {
 
 	private static final int WEIGHT = 8;
 
+	private static final long WARNING_INTERVAL_NANOS = 10_000_000_000L;
+
 	/** The number of fast calls required before another slow call is ignored. */
 	private static final int FAST_CALLS = 32;
 
@@ -36,6 +40,8 @@ public final class HandlerCost {
 	private volatile long estimateNanos;
 
 	private volatile int fastCallsLeft;
+
+	private volatile @Nullable Long warnedNanos;
 
 	private final AtomicLong totalNanos = new AtomicLong();
 
@@ -49,6 +55,18 @@ public final class HandlerCost {
 	 */
 	public long totalNanos() {
 		return this.totalNanos.get();
+	}
+
+	/**
+	 * Return whether to log a slow call, which happens at most once in ten seconds.
+	 */
+	public boolean isWarningDue(long nowNanos) {
+		Long warned = this.warnedNanos;
+		boolean due = warned == null || nowNanos - warned >= WARNING_INTERVAL_NANOS;
+		if (due) {
+			this.warnedNanos = nowNanos;
+		}
+		return due;
 	}
 
 	public void addToTotal(long nanos) {

@@ -75,10 +75,6 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Return the names of the queries that have a handler, in alphabetical order.
-	 * @return the wire names
-	 */
-	/**
 	 * Return how long this instance has executed a command, in total.
 	 */
 	public long executedNanos(String command) {
@@ -86,6 +82,10 @@ public final class HandlerRegistry {
 		return (handler != null) ? handler.cost().totalNanos() : 0;
 	}
 
+	/**
+	 * Return the names of the queries that have a handler, in alphabetical order.
+	 * @return the wire names
+	 */
 	public Set<String> queryNames() {
 		return this.queries.names();
 	}

@@ -37,6 +37,8 @@ public final class NodeWatch {
 
 	private final QuotaWatch quota;
 
+	private final OverloadWatch overload;
+
 	private @Nullable NodeReport last;
 
 	/** The member whose storage mode has been logged. */
@@ -58,6 +60,7 @@ public final class NodeWatch {
 		this.conditions = new ConditionWatch(log, graceNanos);
 		this.clocks = new ClockWatch(log, graceNanos);
 		this.quota = new QuotaWatch(log);
+		this.overload = new OverloadWatch(log);
 	}
 
 	/**
@@ -86,6 +89,7 @@ public final class NodeWatch {
 				.forEach((decision) -> this.log.info(name(report) + ": " + DecisionText.of(decision)));
 			logStatus(report, replica);
 			this.quota.accept(name(report), replica.statistics().quota());
+			this.overload.accept(name(report), replica.statistics().queue(), now);
 			this.clocks.accept(name(report), report.clock(), replica.available(), now);
 		}
 		boolean stopped = replica != null && replica.status() == Status.STOPPED;

@@ -84,6 +84,8 @@ public class VrTemplate implements VrOperations {
 
 	private final CallValidator validator;
 
+	private final RequestThreads requestThreads;
+
 	/**
 	 * Create a template.
 	 * @param router sends each call to its group
@@ -109,7 +111,12 @@ public class VrTemplate implements VrOperations {
 		this.observer = observer;
 		this.propagation = propagation;
 		this.validator = validator;
+		this.requestThreads = new RequestThreads(requestTimeout, System::nanoTime);
 		this.reads = (snapshots != null) ? new LocalReads(snapshots, this::awaitReply, requestTimeout) : null;
+	}
+
+	public RequestThreads requestThreads() {
+		return this.requestThreads;
 	}
 
 	public boolean validates() {
@@ -302,11 +309,24 @@ public class VrTemplate implements VrOperations {
 	}
 
 	private <R extends @Nullable Object> CommandResult<R> awaitCommand(Call call) {
-		return this.<R>send(true, call, this.requestTimeout).await(this.threads, this.requestTimeout.plus(MARGIN));
+		return await(call, () -> this.<R>send(true, call, this.requestTimeout));
 	}
 
 	private <R extends @Nullable Object> QueryResult<R> awaitQuery(Call call, ReadOptions options) {
-		return this.<R>send(true, call, options).await(this.threads, this.requestTimeout.plus(MARGIN));
+		return await(call, () -> this.<R>send(true, call, options));
+	}
+
+	private <A, T> T await(Call call, Supplier<PendingCall<A, T>> send) {
+		return this.requestThreads.block(call.name(),
+				(refusal) -> ((refusal == null) ? send.get() : this.<A, T>refused(call, refusal)).await(this.threads,
+						this.requestTimeout.plus(MARGIN)));
+	}
+
+	private <A, T> PendingCall<A, T> refused(Call call, RuntimeException reason) {
+		return new PendingCall<>(call.kind(), call.name(), this.observer, CallScope.NONE,
+				() -> CompletableFuture.<A>failedFuture(reason), (reply) -> {
+					throw reason;
+				});
 	}
 
 	private <R extends @Nullable Object> PendingCall<Reply, CommandResult<R>> send(boolean blocking, Call call,
@@ -333,8 +353,7 @@ public class VrTemplate implements VrOperations {
 		checkMaySend(call.name());
 		RuntimeException invalid = this.validator.findViolations(call);
 		if (invalid != null) {
-			return new PendingCall<>(call.kind(), call.name(), this.observer, CallScope.NONE,
-					() -> CompletableFuture.<A>failedFuture(invalid), result);
+			return refused(call, invalid);
 		}
 		Footprint footprint = call.type().partitions().footprintOf(call.name(), call.message());
 		OutgoingCall outgoing = this.propagation.send(call.kind(), call.name());

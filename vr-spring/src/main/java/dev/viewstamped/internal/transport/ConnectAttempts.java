@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,8 @@ final class ConnectAttempts implements AutoCloseable {
 
 	private volatile @Nullable ConnectAttempt latest;
 
+	private final AtomicBoolean outdated = new AtomicBoolean();
+
 	/** Whether the attempt before the latest one was accepted, but not answered. */
 	private volatile boolean unanswered;
 
@@ -47,8 +50,9 @@ final class ConnectAttempts implements AutoCloseable {
 			throws ConnectFailedException, IOException, InterruptedException {
 		URI endpoint = URI.create(base + (base.toString().endsWith("/") ? "" : "/") + this.path);
 		ConnectAttempt older = this.queued;
-		if (older != null && (!older.endpoint().equals(endpoint) || older.upgraded().isCompletedExceptionally()
-				|| older.age().compareTo(MAX_QUEUED) > 0)) {
+		boolean outdated = this.outdated.getAndSet(false);
+		if (older != null && (outdated || !older.endpoint().equals(endpoint)
+				|| older.upgraded().isCompletedExceptionally() || older.age().compareTo(MAX_QUEUED) > 0)) {
 			close();
 			older = null;
 		}
@@ -59,15 +63,16 @@ final class ConnectAttempts implements AutoCloseable {
 			fresh.start(timeout);
 			awaitAny(timeout, cancelled, fresh.upgraded(), ((older != null) ? older : fresh).upgraded());
 			this.unanswered = fresh.isQueued();
-			if (older != null && older.upgraded().isDone() && !older.upgraded().isCompletedExceptionally()) {
+			if (older != null && !this.outdated.get() && older.upgraded().isDone()
+					&& !older.upgraded().isCompletedExceptionally()) {
 				this.unanswered = false;
 				this.queued = null;
 				chosen = older;
 			}
 			else if (fresh.upgraded().isDone()) {
-				close();
 				fresh.upgraded().get();
 				chosen = fresh;
+				close();
 			}
 			else if (older == null && fresh.isQueued()) {
 				this.queued = fresh;
@@ -100,6 +105,14 @@ final class ConnectAttempts implements AutoCloseable {
 	boolean areUnanswered() {
 		ConnectAttempt attempt = this.latest;
 		return this.unanswered || (attempt != null && attempt.isQueued());
+	}
+
+	/**
+	 * Do not use the attempts so far, because the address may lead elsewhere now. May be
+	 * called on any thread.
+	 */
+	void startOver() {
+		this.outdated.set(true);
 	}
 
 	/**

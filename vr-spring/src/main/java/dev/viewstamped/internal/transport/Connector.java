@@ -111,6 +111,7 @@ final class Connector {
 	 * Close the current connection and reconnect immediately. Does not block.
 	 */
 	void reconnect(String reason) {
+		this.attempts.startOver();
 		OutboundConnection connection;
 		synchronized (this) {
 			this.expedite = true;

@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
+import dev.viewstamped.internal.protocol.replica.port.QueueReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
@@ -93,6 +94,15 @@ class NodeWatchTests {
 		this.watch.accept(report(3, null), SECOND + 2);
 		assertThat(lines(output, "'recovering' is resolved")).hasSize(1);
 		assertThat(output).doesNotContain("no-quorum");
+	}
+
+	@Test
+	void overloadIsLoggedOnceAMinute(CapturedOutput output) {
+		OverloadWatch overload = new OverloadWatch(LogFactory.getLog(getClass()));
+		for (int second = 0; second < 100; second++) {
+			overload.accept("Member 0", new QueueReport(9, SECOND, 10L * second), second * SECOND);
+		}
+		assertThat(lines(output, "is overloaded")).hasSize(2).last().asString().contains("refused 600 requests");
 	}
 
 	@Test

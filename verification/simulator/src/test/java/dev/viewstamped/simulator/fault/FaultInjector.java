@@ -273,7 +273,7 @@ public final class FaultInjector {
 		for (long nanos = 2 * durationNanos(); nanos > 0; nanos -= intervalNanos) {
 			this.cluster.events().after(nanos, () -> {
 				if (this.active && client.isRunning()) {
-					this.workload.submitSlow(client, millis);
+					this.workload.submitSlow(client, millis, "slow");
 				}
 			});
 		}

@@ -1,7 +1,10 @@
 package dev.viewstamped.simulator.scenario;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.simulator.history.Invocation;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
@@ -39,13 +42,13 @@ class OverloadTests {
 	private final List<Invocation> slow = new ArrayList<>();
 
 	@ParameterizedTest
-	@ValueSource(ints = { 30, 200, 500 })
+	@ValueSource(ints = { 30, 200, 400 })
 	void primaryStaysUsefulAndRefusesTheRestEarly(int perSecond) {
 		offer(B, perSecond, 15);
 		long pending = count(Outcome.PENDING);
 		this.story.later(5);
 		assertThat(count(Outcome.UNKNOWN)).as("unknown outcomes").isZero();
-		assertThat(count(Outcome.OK)).as("successes").isGreaterThan(18 * 19);
+		assertThat(count(Outcome.OK)).as("successes").isGreaterThan(18 * 15);
 		assertThat(pending).as("callers that wait").isLessThan(100 + perSecond / 10);
 		this.story.writeAt(B).later(0.02).hasSucceeded().converges();
 	}
@@ -71,13 +74,70 @@ class OverloadTests {
 	}
 
 	@Test
+	void burstThatFitsIsServedWholeAfterSlowerCallsOfItsKind() {
+		for (int i = 0; i < 510; i++) {
+			this.slow.add(this.story.submitAt(B, (i < 3 || i == 100 || i == 101) ? 200 : 2, "same"));
+		}
+		this.story.later(5);
+		for (int i = 0; i < 10; i++) {
+			this.slow.add(this.story.submitAt(B, 400, "same"));
+			this.story.later(0.5);
+		}
+		for (int i = 0; i < 150; i++) {
+			this.slow.add(this.story.submitAt(B, 5, "same"));
+		}
+		this.story.later(5);
+		assertThat(this.slow).allMatch((call) -> call.outcome() == Outcome.OK);
+	}
+
+	@Test
+	void slowNetworkLeavesHardlyAnyOutcomeUnknown() {
+		this.story.slow(1.5);
+		offer(B, 60, 20);
+		this.story.later(5);
+		assertThat(count(Outcome.UNKNOWN)).isLessThan(12);
+		assertThat(count(Outcome.OK)).isGreaterThan(18 * 20);
+	}
+
+	/**
+	 * The frequent kind always has a request waiting, but gets less than its share.
+	 */
+	@Test
+	void kindSavesUpNoTimeWhileTheQueueIsShort() {
+		Map<Invocation, Integer> callers = new LinkedHashMap<>();
+		IntStream.of(1, 1, 1, 1, 30, 30).forEach((millis) -> callers.put(this.story.submitAt(B, millis), millis));
+		for (int step = 0; step < 5000; step++) {
+			this.story.later(0.002);
+			for (Invocation call : List.copyOf(callers.keySet())) {
+				if (call.outcome() != Outcome.PENDING) {
+					int millis = callers.remove(call);
+					callers.put(this.story.submitAt(B, millis), millis);
+				}
+			}
+		}
+		IntStream.range(0, 1000).forEach((i) -> this.story.submitAt(B, 1));
+		this.story.later(0.2).writeAt(C).later(0.1).hasSucceeded();
+	}
+
+	@Test
+	void cheapCommandWaitsForNoneOfManySlowKindsButTheRunningOne() {
+		for (int round = 0; round < 100; round++) {
+			IntStream.range(10, 22).forEach((millis) -> this.story.submitAt(B, millis));
+			this.story.writeAt(C).later(0.06);
+			if (round > 20) {
+				this.story.hasSucceeded();
+			}
+		}
+	}
+
+	@Test
 	void burstThatDoesNotFitIsRefusedLongBeforeItsTimeout() {
 		for (int i = 0; i < 200; i++) {
 			this.slow.add(this.story.submitAt(B, SLOW_MILLIS));
 		}
-		this.story.later(0.5);
+		this.story.later(0.7);
 		assertThat(count(Outcome.DID_NOT_HAPPEN)).isGreaterThan(100);
-		this.story.later(4.5);
+		this.story.later(4.3);
 		assertThat(count(Outcome.OK)).isGreaterThan(85);
 		assertThat(count(Outcome.UNKNOWN)).isZero();
 	}

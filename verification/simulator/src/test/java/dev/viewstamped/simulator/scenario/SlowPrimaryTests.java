@@ -58,6 +58,15 @@ class SlowPrimaryTests {
 	}
 
 	@Test
+	void primaryWithRarerButLongerCollectionsHandsOver() {
+		Story story = Story.withWindow(16);
+		for (int collection = 0; collection < 6; collection++) {
+			story.pause(A).later(0.85).resume(A).later(2);
+		}
+		story.inspect(A, (report) -> assertThat(report.role()).isEqualTo(Role.BACKUP));
+	}
+
+	@Test
 	void occasionalPausesChangeNothing() {
 		Story story = Story.withWindow(16);
 		for (int collection = 0; collection < 10; collection++) {

@@ -61,7 +61,7 @@ final class Fingerprint {
 			"NormalCase.acknowledgedNanos", "NormalCase.acknowledgedNumber", "InFlightRequests.lastSession",
 			"InFlightRequests.last", "LogApplier.firstCommitNumber", "Peer.lifecycle",
 			"CommandSequencer.executingSinceNanos", "CommandQueue.busyUntilNanos", "CommandQueue.reviewNanos",
-			"CommandQueue.arrivals", "CommandQueue.lanes", "ClientRequests.refusals");
+			"CommandQueue.arrivals", "CommandQueue.lanes", "ClientRequests.refusals", "ClientReads.refusals");
 
 	/**
 	 * The classes for reconfiguration, forced recovery, upgrades, pings, checkpoints and

@@ -335,7 +335,11 @@ public final class Story extends ChangeStory<Story> {
 	 * @param millis how long its handler takes
 	 */
 	public Invocation submitAt(int member, long millis) {
-		return this.simulator.workload().submitSlow(local(member), millis);
+		return submitAt(member, millis, Long.toString(millis));
+	}
+
+	public Invocation submitAt(int member, long millis, String kind) {
+		return this.simulator.workload().submitSlow(local(member), millis, kind);
 	}
 
 	/**

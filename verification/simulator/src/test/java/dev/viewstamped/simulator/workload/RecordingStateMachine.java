@@ -252,7 +252,7 @@ public final class RecordingStateMachine implements StateMachine {
 
 	/**
 	 * Return how long the handler of a command takes. The value of a slow one starts with
-	 * that time, as in {@code put k0 50ms-c7}.
+	 * that time, as in {@code put k0 50ms-kind-c7}.
 	 */
 	private static long slowNanos(String command) {
 		int end = command.indexOf(SLOW);
@@ -260,10 +260,12 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Return the kind of a command, which is the time that its handler takes.
+	 * Return the kind of a command. All that name none are of the same kind.
 	 */
 	static String kind(byte[] command) {
-		return slowNanos(text(command)) + " ns";
+		String text = text(command);
+		int start = text.indexOf(SLOW);
+		return (start < 0) ? "plain" : text.substring(start + SLOW.length(), text.lastIndexOf('-'));
 	}
 
 	@Override
@@ -399,7 +401,7 @@ public final class RecordingStateMachine implements StateMachine {
 	public String call(Viewstamp viewstamp, long timestampNanos, String command) {
 		long opNumber = viewstamp.opNumber();
 		Invocation invocation = new Invocation(opNumber, timestampNanos, new UUID(0, 1), 1, opNumber, false, 0,
-				Versions.OLDEST_PROTOCOL, Long.MAX_VALUE, false);
+				Versions.OLDEST_PROTOCOL, Long.MAX_VALUE, false, false);
 		byte[] payload = Objects.requireNonNull(execute(invocation, bytes(command)).result());
 		appended(opNumber, payload);
 		return SimulatedHandler.withoutToken(text(apply(viewstamp, timestampNanos, payload)));

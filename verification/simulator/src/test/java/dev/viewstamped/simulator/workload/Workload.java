@@ -98,9 +98,9 @@ public final class Workload implements ProcessListener {
 	/**
 	 * Submit a command whose handler takes time.
 	 */
-	public Invocation submitSlow(SimulatedClient client, long millis) {
-		return client.submit("put k" + this.random.nextInt(KEYS) + " " + millis + RecordingStateMachine.SLOW + "c"
-				+ ++this.lastCommand);
+	public Invocation submitSlow(SimulatedClient client, long millis, String kind) {
+		return client.submit("put k" + this.random.nextInt(KEYS) + " " + millis + RecordingStateMachine.SLOW + kind
+				+ "-c" + ++this.lastCommand);
 	}
 
 	/**

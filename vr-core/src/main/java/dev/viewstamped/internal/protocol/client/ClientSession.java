@@ -289,7 +289,7 @@ public final class ClientSession {
 	 * Return the command that keeps the window from moving on, if that is filling up.
 	 */
 	byte @Nullable [] crowdingCommand() {
-		return this.commands.crowding();
+		return this.commands.crowding(this.time.inputNanos());
 	}
 
 	/**

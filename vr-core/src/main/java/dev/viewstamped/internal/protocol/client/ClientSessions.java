@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientSessions {
 
-	private static final int MAX_DEDICATED = 8;
+	private static final int MAX_DEDICATED = 32;
 
 	private final Supplier<ClientSession> factory;
 

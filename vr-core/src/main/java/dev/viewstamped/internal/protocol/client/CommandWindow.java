@@ -33,6 +33,9 @@ final class CommandWindow {
 
 	private static final byte[] NO_PAYLOAD = {};
 
+	/** Until a command has waited this long, later ones are not sent past it. */
+	private static final long OVERDUE_NANOS = 100_000_000;
+
 	private final ClientOptions options;
 
 	private final Routing routing;
@@ -60,9 +63,6 @@ final class CommandWindow {
 	private long activeNanos;
 
 	private long repliedNanos;
-
-	/** The latest request that the primary could not have executed in time. */
-	private long overloadedNumber;
 
 	private boolean dispatching;
 
@@ -92,29 +92,23 @@ final class CommandWindow {
 						+ " commands. The command was not sent and was not applied. Try again later", true));
 			return;
 		}
-		if (isWindowFull() && this.overloadedNumber > acknowledged()) {
-			// It would wait for a slot, and then be refused too
-			request.completion()
-				.failed(new CommandRejectedException(
-						"The group is overloaded. The command was not sent and was not applied. Try again later",
-						true));
-			return;
-		}
+
 		this.queue.add(request);
 		dispatch(now);
 	}
 
 	/**
-	 * Return the oldest command if it and the later ones take more than half of the
-	 * window. The window cannot move on before that command completes.
+	 * Return the oldest command if it is overdue, and it and the later ones take more
+	 * than half of the window. The window cannot move on before that command completes.
 	 */
-	byte @Nullable [] crowding() {
+	byte @Nullable [] crowding(long now) {
 		long taken = this.lastNumber - acknowledged() + this.queue.size();
 		if (taken <= Math.max(1, this.options.window() / 2)) {
 			return null;
 		}
 		PendingRequest oldest = this.inFlight.get(acknowledged() + 1);
-		return ((oldest != null) ? oldest : this.queue.element()).payload();
+		oldest = (oldest != null) ? oldest : this.queue.element();
+		return (now - oldest.submittedNanos() > OVERDUE_NANOS) ? oldest.payload() : null;
 	}
 
 	/**
@@ -177,9 +171,7 @@ final class CommandWindow {
 		if (request == null || !request.refused(refused.attempt(), refused.reason())) {
 			return;
 		}
-		if (refused.reason() == Reason.OVERLOADED) {
-			this.overloadedNumber = Math.max(this.overloadedNumber, request.number());
-		}
+
 		if (request.isCertainlyNotLogged() && isFinal(request, refused.reason())) {
 			this.inFlight.remove(request);
 			dispatch(now);
@@ -257,7 +249,7 @@ final class CommandWindow {
 		}
 		this.queue.addAll(waiting);
 		this.lastNumber = 0;
-		this.overloadedNumber = 0;
+
 		this.acknowledged = 0;
 		this.acknowledgedToGroup = 0;
 		return unknown;

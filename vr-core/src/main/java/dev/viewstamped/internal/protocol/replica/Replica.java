@@ -249,7 +249,7 @@ public final class Replica {
 	 */
 	public long idleNanos() {
 		boolean idle = this.state.isNormal() && this.state.log().opNumber() == this.protocols.applier.appliedNumber()
-				&& !this.protocols.sequencer.mustWait() && !this.protocols.stateTransfer.isActive();
+				&& !this.protocols.sequencer.mustQueue() && !this.protocols.stateTransfer.isActive();
 		if (!idle) {
 			return 0;
 		}

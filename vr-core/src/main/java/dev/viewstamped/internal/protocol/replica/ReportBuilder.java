@@ -59,7 +59,8 @@ final class ReportBuilder {
 				this.protocols.checkpoints.report(), this.protocols.stateTransfer.report(), transfer.receivedPages(),
 				transfer.receivedBytes(), this.state.clocks().report(),
 				this.protocols.applier.quota(this.protocols.failureDetector.stateQuotaBytes()),
-				this.protocols.requests.report(), this.protocols.viewChange.completed());
+				this.protocols.requests.report().plus(this.protocols.clientReads.report()),
+				this.protocols.viewChange.completed());
 	}
 
 	private MembershipReport membership() {

@@ -157,7 +157,7 @@ final class SubProtocols implements Transitions.Listener {
 				this.normalCase, this.sequencer, this.viewChange);
 		this.succession = new UpgradeSuccession(state, this.releases, leadershipTransfer);
 		this.ineligiblePrimary = new IneligiblePrimary(state, this.failureDetector, leadershipTransfer);
-		this.slowPrimary = new SlowPrimary(state, this.failureDetector, this.releases, leadershipTransfer);
+		this.slowPrimary = new SlowPrimary(state, leadershipTransfer);
 		this.requests = new ClientRequests(state, this.routes, this.applier, this.normalCase, this.sequencer,
 				leadershipTransfer::isInProgress, this.checkpoints, this.releases);
 		this.clientReads = new ClientReads(state, this.applier, this.routes, this.requests, this.reads, this.releases,

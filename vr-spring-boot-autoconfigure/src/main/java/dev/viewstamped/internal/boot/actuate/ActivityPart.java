@@ -39,8 +39,7 @@ final class ActivityPart implements EndpointPart {
 			.with("load", sample.load(),
 					(it) -> new JsonObject().with("queueDelayMillis", NodeDescription.millis(it.queueDelayNanos()))
 						.with("refusals", it.refusals())
-						.with("busiest", it.busiest())
-						.with("busiestShare", it.busiestShare()));
+						.with("shares", it.shares()));
 	}
 
 }

@@ -136,10 +136,10 @@ public final class Activity implements CommandObserver, GroupExtension.Factory {
 	 *
 	 * @param queueDelayNanos how long the oldest queued request had waited at its end
 	 * @param refusals how often a request was refused as busy
-	 * @param busiest the command that took the most time, if any ran
-	 * @param busiestShare the fraction of the second that it took
+	 * @param shares the commands that took the most time, with their fractions of the
+	 * second
 	 */
-	public record Load(long queueDelayNanos, long refusals, @Nullable String busiest, double busiestShare) {
+	public record Load(long queueDelayNanos, long refusals, Map<String, Double> shares) {
 
 	}
 

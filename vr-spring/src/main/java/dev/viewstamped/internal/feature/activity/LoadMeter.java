@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.feature.activity;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 import dev.viewstamped.internal.protocol.replica.port.QueueReport;
@@ -8,6 +9,8 @@ import dev.viewstamped.internal.protocol.replica.port.QueueReport;
  * Derives the load on the primary from the totals that grow between two samples.
  */
 final class LoadMeter {
+
+	private static final int MAX_COMMANDS = 5;
 
 	private Map<String, Long> executedNanos = Map.of();
 
@@ -19,21 +22,20 @@ final class LoadMeter {
 	 * @param elapsedNanos the time since the previous sample
 	 */
 	Activity.Load sample(QueueReport queue, Map<String, Long> totals, long elapsedNanos) {
-		String busiest = null;
-		long busiestNanos = 0;
-		for (Map.Entry<String, Long> total : totals.entrySet()) {
-			long nanos = total.getValue() - this.executedNanos.getOrDefault(total.getKey(), total.getValue());
-			if (nanos > busiestNanos) {
-				busiest = total.getKey();
-				busiestNanos = nanos;
-			}
-		}
+		Map<String, Double> shares = new LinkedHashMap<>();
+		totals.entrySet()
+			.stream()
+			.map((total) -> Map.entry(total.getKey(),
+					total.getValue() - this.executedNanos.getOrDefault(total.getKey(), total.getValue())))
+			.filter((time) -> time.getValue() > 0)
+			.sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+			.limit(MAX_COMMANDS)
+			.forEach((time) -> shares.put(time.getKey(), (double) time.getValue() / Math.max(1, elapsedNanos)));
 		// A new incarnation counts from 0
 		long refused = Math.max(0, queue.refusals() - this.refusals);
 		this.executedNanos = totals;
 		this.refusals = queue.refusals();
-		return new Activity.Load(queue.delayNanos(), refused, busiest,
-				Math.min(1, (double) busiestNanos / Math.max(1, elapsedNanos)));
+		return new Activity.Load(queue.delayNanos(), refused, shares);
 	}
 
 }

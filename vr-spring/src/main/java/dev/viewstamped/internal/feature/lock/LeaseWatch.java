@@ -136,20 +136,28 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	}
 
 	private void watch() {
-		if (this.primary.getAsBoolean()) {
-			long now = this.time.monotonicNanos();
-			double lead = Math.min(this.clockLead.getAsDouble(), MAX_LEAD);
-			this.leases.forEach((id, watched) -> {
-				if (now - watched.sinceNanos() >= watched.waitNanos() * lead) {
-					this.leases.replace(id, watched, watched.resendingAfter(now));
-					expire(id, watched.renewed());
-				}
-			});
+		try {
+			if (this.primary.getAsBoolean()) {
+				expireOverdue();
+			}
 		}
-		this.watching.set(false);
-		if (!this.leases.isEmpty() && this.watching.compareAndSet(false, true)) {
-			scheduleWatch();
+		finally {
+			this.watching.set(false);
+			if (!this.leases.isEmpty() && this.watching.compareAndSet(false, true)) {
+				scheduleWatch();
+			}
 		}
+	}
+
+	private void expireOverdue() {
+		long now = this.time.monotonicNanos();
+		double lead = Math.min(this.clockLead.getAsDouble(), MAX_LEAD);
+		this.leases.forEach((id, watched) -> {
+			if (now - watched.sinceNanos() >= watched.waitNanos() * lead) {
+				this.leases.replace(id, watched, watched.resendingAfter(now));
+				expire(id, watched.renewed());
+			}
+		});
 	}
 
 	private void expire(LockRequestId id, long renewed) {

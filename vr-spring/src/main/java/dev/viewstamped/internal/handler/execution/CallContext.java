@@ -153,7 +153,7 @@ public final class CallContext implements InternalCommandContext {
 	@Override
 	public void reserve(Object job, @Nullable Partition partition) {
 		this.reservation = new Transactions.Claim(job, job.toString(), Footprint.NONE.with(partition), null, 0,
-				this.invocation.timestampNanos());
+				this.invocation.timestampNanos(), false);
 	}
 
 	Transactions.@Nullable Claim reservation() {

@@ -334,9 +334,10 @@ final class CommandExecution {
 		if (!this.context.isReplayed()) {
 			this.handler.cost().record(nanos);
 		}
-		if (nanos > SLOW_NANOS && !this.handler.isOwn()) {
+		if (nanos > SLOW_NANOS && !this.handler.isOwn()
+				&& this.handler.cost().isWarningDue(this.environment.nanoTime().getAsLong())) {
 			logger.warn(
-					"The command '%s' took %s ms in %s and delayed other commands. Keep handlers short. If this one is, the process was paused or throttled"
+					"The command '%s' took %s ms in %s and delayed other commands. Keep handlers short, or check whether the process was paused"
 						.formatted(this.handler.name(), TimeUnit.NANOSECONDS.toMillis(nanos), this.handler));
 		}
 	}

@@ -368,7 +368,8 @@ public final class ServiceStateMachine implements StateMachine {
 			return Admission.LOCAL;
 		}
 		Transactions.Claim claim = new Transactions.Claim(origin.claimKey(), origin.handler().name(), footprint,
-				origin.envelope().routing().groupId(), origin.firstRequest().sinceNanos(), invocation.timestampNanos());
+				origin.envelope().routing().groupId(), origin.firstRequest().sinceNanos(), invocation.timestampNanos(),
+				invocation.late() && !origin.isScheduled());
 		return this.plugins.transactions().admit(claim, this.speculative);
 	}
 

@@ -144,9 +144,11 @@ public interface Transactions {
 	 * @param groupId the ID that the caller expects this group to have, if any
 	 * @param sinceNanos when the call first asked. Older calls get a lock first
 	 * @param nowNanos the group's time. Both are in nanoseconds since the Unix epoch
+	 * @param late whether the caller cannot wait any longer
 	 */
 	record Claim(Object key, String command, Footprint footprint, @Nullable UUID groupId, long sinceNanos,
-			long nowNanos) {
+			long nowNanos, boolean late) {
+
 	}
 
 }

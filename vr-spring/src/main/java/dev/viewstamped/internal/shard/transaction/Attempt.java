@@ -192,6 +192,10 @@ final class Attempt {
 		if (this.failure != null) {
 			return;
 		}
+		if (isLocking() && this.waiting.size() == 1) {
+			abort(reason);
+			return;
+		}
 		this.waiting.remove(turn);
 		this.context.statistics().aborted.incrementAndGet();
 		releaseIfDone();

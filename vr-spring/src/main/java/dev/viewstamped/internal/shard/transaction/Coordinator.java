@@ -75,6 +75,9 @@ public final class Coordinator {
 	}
 
 	public Admission admit(Claim claim, ShardState head) {
+		if (claim.late()) {
+			return giveUp(claim);
+		}
 		Turn turn = this.pending.get(claim.key());
 		if (turn != null && !turn.attempt().hasDismissed(turn)) {
 			return resume(turn, claim, head);
@@ -89,6 +92,20 @@ public final class Coordinator {
 		this.queue.leave(claim.key());
 		obstacle = head.obstacleToTransactions();
 		return (obstacle != null) ? Admission.of(obstacle) : begin(claim, head, turn != null);
+	}
+
+	/**
+	 * End the wait of a command while its caller can still learn that it has not
+	 * happened.
+	 */
+	private Admission giveUp(Claim claim) {
+		Deferral reason = Deferral.busy("its partitions could not be locked within its timeout");
+		Turn turn = this.pending.remove(claim.key());
+		this.queue.leave(claim.key());
+		if (turn != null && !turn.attempt().hasDismissed(turn)) {
+			turn.attempt().abort(turn, reason);
+		}
+		return Admission.of(reason);
 	}
 
 	/**

@@ -57,6 +57,14 @@ class ActivityTests {
 	}
 
 	@Test
+	void loadIsWhatHasGrownSinceThePreviousSample() {
+		LoadMeter meter = new LoadMeter();
+		meter.sample(new QueueReport(0, 0, 5), Map.of("a", 900L, "b", 0L, "c", 7L), 1000);
+		assertThat(meter.sample(new QueueReport(3, 40, 12), Map.of("a", 1000L, "b", 750L, "c", 7L), 1000))
+			.isEqualTo(new Activity.Load(40, 7, Map.of("a", 0.1, "b", 0.75)));
+	}
+
+	@Test
 	void keepsTenMinutes() {
 		for (int i = 0; i < 700; i++) {
 			sample(Status.NORMAL, i, 0);

@@ -147,7 +147,7 @@ class FailedTimersTests {
 		ServiceStateMachine service = this.replica.service();
 		long op = ++this.opNumber;
 		service.execute(new Invocation(op, op * 1000, new UUID(1, 1), 1, op, false, 0, Versions.NEWEST_PROTOCOL,
-				Long.MAX_VALUE, false), Timers.runCommand());
+				Long.MAX_VALUE, false, false), Timers.runCommand());
 		byte[] timedOut = service.abort();
 		service.appended(op, timedOut);
 		this.replica.apply(op, timedOut);

@@ -228,9 +228,9 @@ public final class ServiceReplica {
 	}
 
 	public byte[] execute(long opNumber, byte[] command) {
-		byte[] payload = result(
-				this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos, CLIENT, 1,
-						opNumber, false, 3, Versions.NEWEST_PROTOCOL, this.quotaBytes, this.newerElsewhere), command));
+		byte[] payload = result(this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos,
+				CLIENT, 1, opNumber, false, 3, Versions.NEWEST_PROTOCOL, this.quotaBytes, this.newerElsewhere, false),
+				command));
 		this.service.appended(opNumber, payload);
 		return payload;
 	}
@@ -238,7 +238,7 @@ public final class ServiceReplica {
 	public static Invocation invocation(long opNumber, boolean repeated) {
 
 		return new Invocation(opNumber, opNumber * 1000, CLIENT, 1, opNumber, repeated, 3, Versions.NEWEST_PROTOCOL,
-				Long.MAX_VALUE, false);
+				Long.MAX_VALUE, false, false);
 	}
 
 	/**

@@ -13,7 +13,7 @@ public final class StallWatch {
 	public static final long MIN_STALL_NANOS = 50_000_000;
 
 	/** One long pause says little about the next seconds. */
-	private static final long MAX_STALL_NANOS = SECOND_NANOS / 2;
+	private static final long MAX_STALL_NANOS = SECOND_NANOS;
 
 	private static final int WEIGHT = 4;
 

@@ -62,7 +62,7 @@ public final class ClientRequests {
 	}
 
 	public void on(long origin, Request request) {
-		on(new CommandSequencer.Arrival(origin, request, false));
+		on(new CommandSequencer.Arrival(origin, request, false, this.state.nowNanos(), false));
 	}
 
 	private void on(CommandSequencer.Arrival arrival) {
@@ -93,7 +93,7 @@ public final class ClientRequests {
 	 * entry
 	 */
 	public void onForwarded(long origin, Request request, boolean backupReplies) {
-		on(new CommandSequencer.Arrival(origin, request, backupReplies));
+		on(new CommandSequencer.Arrival(origin, request, backupReplies, this.state.nowNanos(), false));
 	}
 
 	private void forwardRequest(long origin, Request request) {
@@ -253,11 +253,16 @@ public final class ClientRequests {
 			.refusesLarge(bytes, this.checkpoints.isLogFull(CommandSequencer.LARGE_COMMANDS_FRACTION))) {
 			return Reason.BUSY;
 		}
-		if (this.sequencer.mustWait()) {
+		if (this.sequencer.refusesFlood(arrival.request(), bytes,
+				this.checkpoints.isLogFull(CommandSequencer.LARGE_COMMANDS_FRACTION))) {
+			return Reason.BUSY;
+		}
+		if (this.sequencer.mustQueue()) {
 			return this.sequencer.await(queued(arrival, bytes));
 		}
 		ChangeSignal signal = this.sequencer.append(arrival);
-		return (signal == null || this.sequencer.park(queued(arrival, bytes), signal)) ? null : Reason.BUSY;
+		return (signal == null || this.sequencer.park(arrival, queued(arrival.parked(), bytes), signal)) ? null
+				: Reason.BUSY;
 	}
 
 	private QueuedRequest queued(CommandSequencer.Arrival arrival, int bytes) {

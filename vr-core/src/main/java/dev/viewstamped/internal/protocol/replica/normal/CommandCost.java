@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
+import java.util.Arrays;
+
 /**
  * Estimates how long one kind of command takes, from its latest executions. The longest
  * of them is ignored, because it may have been the first call or a pause of the process.
@@ -7,6 +9,9 @@ package dev.viewstamped.internal.protocol.replica.normal;
 final class CommandCost {
 
 	private static final int SAMPLES = 16;
+
+	/** After this many executions, the earlier ones no longer raise the typical time. */
+	static final int RENEWING_SAMPLES = SAMPLES / 2;
 
 	/**
 	 * An estimate expires, because a kind that is refused for its cost is not measured.
@@ -27,17 +32,13 @@ final class CommandCost {
 		expire(now);
 		this.recordedNanos = now;
 		this.samples[(int) (this.count++ % SAMPLES)] = nanos;
-		int size = (int) Math.min(this.count, SAMPLES);
-		long sum = 0;
-		long longest = 0;
-		long second = 0;
-		for (int i = 0; i < size; i++) {
-			sum += this.samples[i];
-			second = Math.max(second, Math.min(longest, this.samples[i]));
-			longest = Math.max(longest, this.samples[i]);
+		long[] sorted = Arrays.copyOf(this.samples, (int) Math.min(this.count, SAMPLES));
+		Arrays.sort(sorted);
+		int size = sorted.length - 1;
+		if (size > 0) {
+			this.typicalNanos = Math.min(sorted[(size - 1) / 2], Arrays.stream(sorted, 0, size).sum() / size);
+			this.highNanos = sorted[size - 1];
 		}
-		this.typicalNanos = (sum - longest) / Math.max(1, size - 1);
-		this.highNanos = second;
 	}
 
 	void expire(long now) {
@@ -53,7 +54,7 @@ final class CommandCost {
 	}
 
 	/**
-	 * Return the mean time, or 0 if it is not known yet.
+	 * Return the lower of the mean and the median time, or 0 if it is not known yet.
 	 */
 	long typicalNanos() {
 		return this.typicalNanos;

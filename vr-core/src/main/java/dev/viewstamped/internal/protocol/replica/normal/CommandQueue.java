@@ -2,11 +2,12 @@ package dev.viewstamped.internal.protocol.replica.normal;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.ToIntFunction;
 
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
@@ -29,7 +30,9 @@ final class CommandQueue {
 	/** For how long a request may wait before others can overtake it. */
 	private static final long IN_ORDER_NANOS = 100_000_000;
 
-	/** By how much a lane may exceed its share before it is overtaken. */
+	/**
+	 * By how much all lanes together may exceed their shares before they are overtaken.
+	 */
 	private static final long TOLERANCE_NANOS = 20_000_000;
 
 	/**
@@ -123,11 +126,20 @@ final class CommandQueue {
 		}
 		Lane lane = lane(request.kind());
 		lane.cost.expire(now);
-		Slot slot = new Slot(request, this.arrivals++, request.timeoutNanos(), now);
+		long timeoutNanos = request.timeoutNanos();
+		Slot slot = new Slot(request, this.arrivals++, timeoutNanos,
+				now + timeoutNanos - Math.min(timeoutNanos / REPLY_DIVISOR, MAX_REPLY_NANOS), now);
 		if (isFull(lane, slot)) {
 			return Reason.BUSY;
 		}
-		if (slot.isLate(lane.cost, waitNanos(lane, lane.waiting.size(), now), now)) {
+		if (lane.size() == 0 && this.parked.applyAsInt(lane.kind) == 0) {
+			lane.endBacklog();
+		}
+		// A backlog that has overflowed is no burst. Keeping it at half of the timeout
+		// leaves time for slow commits and networks, and frees the callers' threads
+		int factor = (slot.timeoutNanos <= 2 * lane.shedTimeoutNanos) ? 2 : 1;
+		if (slot.isLate(lane.cost, factor * finishesInNanos(lane, lane.waiting.size(), now), now)) {
+			lane.shed(slot);
 			return Reason.OVERLOADED;
 		}
 		enter(lane, lane.waiting, slot);
@@ -138,10 +150,12 @@ final class CommandQueue {
 	/**
 	 * Put a request that was parked at the front of its lane. It is not shed, because
 	 * others may wait for its locks.
+	 * @param lateNanos when it must give up, which orders it among the other such
+	 * requests
 	 */
-	void resume(QueuedRequest request, long now) {
+	void resume(QueuedRequest request, long lateNanos, long now) {
 		Lane lane = lane(request.kind());
-		enter(lane, lane.resumed, new Slot(request, Long.MIN_VALUE + this.arrivals++, 0, now));
+		enter(lane, lane.resumed, new Slot(request, Long.MIN_VALUE + this.arrivals++, 0, lateNanos, now));
 	}
 
 	private Lane lane(String kind) {
@@ -150,7 +164,7 @@ final class CommandQueue {
 
 	private boolean isFull(Lane lane, Slot slot) {
 		double used = fraction(size() + 1, this.bytes + slot.request.bytes());
-		boolean mayUseReserve = !slot.sheddable
+		boolean mayUseReserve = !slot.isSheddable()
 				|| fraction(lane.size(), lane.bytes + slot.request.bytes()) < SHORT_LANE;
 		return used > (mayUseReserve ? WITH_RESERVE : 1);
 	}
@@ -160,22 +174,26 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Estimate when a request can start. Each other lane takes as much time as its own,
-	 * unless it runs out of requests.
+	 * Estimate when a request will have finished. Each other lane takes as much time as
+	 * its own, unless it runs out of requests.
 	 * @param position the number of requests that wait before it in its lane
+	 * @return the time, or 0 until the backlog itself has shown what its commands cost
 	 */
-	private long waitNanos(Lane own, int position, long now) {
-		long ownNanos = own.workNanos(position + this.parked.applyAsInt(own.kind));
+	private long finishesInNanos(Lane own, int position, long now) {
+		if (own.executions <= CommandCost.RENEWING_SAMPLES) {
+			return 0;
+		}
+		long ownNanos = own.workNanos(position + 1 + this.parked.applyAsInt(own.kind));
 		long nanos = Math.max(0, this.busyUntilNanos - now) + ownNanos;
 		for (Lane other : this.active) {
 			if (other != own) {
-				nanos += Math.min(other.workNanos(other.waiting.size()), ownNanos + own.cost.typicalNanos());
+				nanos += Math.min(other.workNanos(other.waiting.size()), ownNanos);
 			}
 		}
 		return nanos;
 	}
 
-	private void enter(Lane lane, Deque<Slot> part, Slot slot) {
+	private void enter(Lane lane, Queue<Slot> part, Slot slot) {
 		if (lane.size() == 0) {
 			lane.usedNanos = Math.max(lane.usedNanos, this.virtualNanos);
 			this.active.add(lane);
@@ -203,6 +221,7 @@ final class CommandQueue {
 		Slot slot = (lane.resumed.isEmpty() ? lane.waiting : lane.resumed).remove();
 		left(lane, slot);
 		if (slot.isLate(lane.cost, 0, now)) {
+			lane.shed(slot);
 			slot.request.refuse().accept(Reason.OVERLOADED);
 		}
 		else {
@@ -221,7 +240,7 @@ final class CommandQueue {
 		boolean fair = delayNanos(now) > IN_ORDER_NANOS;
 		Lane next = null;
 		for (Lane lane : this.active) {
-			boolean overtaken = fair && lane.finishNanos() - leastNanos > TOLERANCE_NANOS;
+			boolean overtaken = fair && lane.finishNanos() - leastNanos > TOLERANCE_NANOS / this.active.size();
 			if (!overtaken && (next == null || lane.head().arrival < next.head().arrival)) {
 				next = lane;
 			}
@@ -246,6 +265,12 @@ final class CommandQueue {
 		lane.usedNanos = Math.max(lane.usedNanos, (lane.size() == 0) ? this.virtualNanos : 0)
 				+ (lane.cost.hasSamples() ? nanos : 0);
 		lane.cost.record(nanos, now);
+		lane.executions++;
+		for (Lane other : this.active) {
+			// A lane that got less while the queue was served in order has no claim later
+			other.usedNanos = Math.max(other.usedNanos,
+					this.virtualNanos - other.cost.typicalNanos() - TOLERANCE_NANOS);
+		}
 		this.busyUntilNanos = now;
 	}
 
@@ -261,7 +286,8 @@ final class CommandQueue {
 			int position = 0;
 			for (int left = lane.waiting.size(); left > 0; left--) {
 				Slot slot = lane.waiting.remove();
-				if (slot.isLate(lane.cost, waitNanos(lane, position, now), now)) {
+				if (slot.isLate(lane.cost, finishesInNanos(lane, position, now), now)) {
+					lane.shed(slot);
 					left(lane, slot);
 					slot.request.refuse().accept(Reason.OVERLOADED);
 				}
@@ -275,7 +301,7 @@ final class CommandQueue {
 	}
 
 	private void scheduleReview(Lane lane, Slot slot) {
-		if (slot.sheddable) {
+		if (slot.isSheddable()) {
 			this.reviewNanos = earlier(this.reviewNanos, slot.deadlineNanos - lane.cost.pessimisticNanos());
 		}
 	}
@@ -293,17 +319,32 @@ final class CommandQueue {
 
 		private final CommandCost cost = new CommandCost();
 
-		private final Deque<Slot> resumed = new ArrayDeque<>();
+		private final Queue<Slot> resumed = new PriorityQueue<>(Slot::compareUrgency);
 
-		private final Deque<Slot> waiting = new ArrayDeque<>();
+		private final Queue<Slot> waiting = new ArrayDeque<>();
 
 		private long bytes;
 
 		/** The time that the lane has used. It saves none up while it is empty. */
 		private long usedNanos;
 
+		/** How many commands have been executed during the current backlog. */
+		private long executions;
+
+		/** The longest timeout of a request that was shed during the current backlog. */
+		private long shedTimeoutNanos;
+
 		private Lane(String kind) {
 			this.kind = kind;
+		}
+
+		private void endBacklog() {
+			this.executions = 0;
+			this.shedTimeoutNanos = 0;
+		}
+
+		private void shed(Slot slot) {
+			this.shedTimeoutNanos = Math.max(this.shedTimeoutNanos, slot.timeoutNanos);
 		}
 
 		private int size() {
@@ -336,24 +377,33 @@ final class CommandQueue {
 
 		private final long sinceNanos;
 
-		private final boolean sheddable;
+		private final long timeoutNanos;
 
 		/** When the execution must have ended for the reply to arrive in time. */
 		private final long deadlineNanos;
 
 		private QueuedRequest request;
 
-		private Slot(QueuedRequest request, long arrival, long timeoutNanos, long now) {
+		private Slot(QueuedRequest request, long arrival, long timeoutNanos, long deadlineNanos, long now) {
 			this.request = request;
 			this.arrival = arrival;
 			this.sinceNanos = now;
-			this.sheddable = timeoutNanos > 0;
-			this.deadlineNanos = now + timeoutNanos - Math.min(timeoutNanos / REPLY_DIVISOR, MAX_REPLY_NANOS);
+
+			this.timeoutNanos = timeoutNanos;
+			this.deadlineNanos = deadlineNanos;
 		}
 
-		private boolean isLate(CommandCost cost, long waitNanos, long now) {
-			return this.sheddable
-					&& Math.max(waitNanos + cost.typicalNanos(), cost.pessimisticNanos()) > this.deadlineNanos - now;
+		private int compareUrgency(Slot other) {
+			return (this.deadlineNanos != other.deadlineNanos) ? Long.signum(this.deadlineNanos - other.deadlineNanos)
+					: Long.compare(this.arrival, other.arrival);
+		}
+
+		private boolean isSheddable() {
+			return this.timeoutNanos > 0;
+		}
+
+		private boolean isLate(CommandCost cost, long finishesInNanos, long now) {
+			return isSheddable() && Math.max(finishesInNanos, cost.pessimisticNanos()) > this.deadlineNanos - now;
 		}
 
 		/**

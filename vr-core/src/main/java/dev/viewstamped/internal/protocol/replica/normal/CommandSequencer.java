@@ -71,6 +71,9 @@ public final class CommandSequencer {
 
 	private static final long NANOS_PER_MILLI = 1_000_000;
 
+	/** The longest time that a parked request keeps for reporting that it gives up. */
+	private static final long MAX_GIVING_UP_NANOS = 500 * NANOS_PER_MILLI;
+
 	private final ReplicaState state;
 
 	private final StateMachine stateMachine;
@@ -98,6 +101,12 @@ public final class CommandSequencer {
 
 	/** When the first of those commands arrived. */
 	private long executingSinceNanos;
+
+	/** The kind that has sent most of the bytes since the log came near a limit. */
+	private String floodKind = "";
+
+	/** By how many bytes it leads the other kinds. */
+	private long floodBytes;
 
 	private long enteredNanos;
 
@@ -144,6 +153,14 @@ public final class CommandSequencer {
 	public boolean mustWait() {
 		return isBlocked() || (!this.resuming && (hasQueued()
 				|| (this.executing && this.state.nowNanos() - this.executingSinceNanos > LogApplier.MAX_NANOS)));
+	}
+
+	/**
+	 * Variant of {@link #mustWait()} for a client's request. It must also pass the queue
+	 * while others are parked, because it may end up behind them.
+	 */
+	public boolean mustQueue() {
+		return mustWait() || (!this.resuming && !this.parked.isEmpty());
 	}
 
 	private boolean hasQueued() {
@@ -211,8 +228,24 @@ public final class CommandSequencer {
 	 * Park a request for which {@link #append(Arrival)} has returned a signal.
 	 * @return {@code false} if too many requests are parked
 	 */
-	boolean park(QueuedRequest request, ChangeSignal signal) {
-		return this.parked.add(request, signal);
+	boolean park(Arrival arrival, QueuedRequest request, ChangeSignal signal) {
+		return this.parked.add(request, signal, this.state.nowNanos(), nanosUntilLate(arrival));
+	}
+
+	/**
+	 * Return for how much longer a request may stay parked.
+	 */
+	private long nanosUntilLate(Arrival arrival) {
+		long timeoutNanos = timeoutNanos(arrival.request());
+		if (timeoutNanos == 0) {
+			return Long.MAX_VALUE;
+		}
+		return timeoutNanos - (this.state.nowNanos() - arrival.arrivedNanos())
+				- Math.min(timeoutNanos / 4, MAX_GIVING_UP_NANOS);
+	}
+
+	private static long timeoutNanos(Request request) {
+		return NANOS_PER_MILLI * Math.min(request.timeoutMillis(), Integer.MAX_VALUE);
 	}
 
 	/**
@@ -240,8 +273,7 @@ public final class CommandSequencer {
 	QueuedRequest describe(Arrival arrival, int bytes, Runnable retry, Consumer<Reason> refuse) {
 		Request request = arrival.request();
 		String kind = kindOf(request);
-		long timeoutNanos = (kind.isEmpty() || this.stateMachine.isEssential(kind)) ? 0
-				: NANOS_PER_MILLI * Math.min(request.timeoutMillis(), Integer.MAX_VALUE);
+		long timeoutNanos = (kind.isEmpty() || this.stateMachine.isEssential(kind)) ? 0 : timeoutNanos(request);
 		return new QueuedRequest(arrival.key(), request.attempt(), kind, bytes, timeoutNanos, retry, refuse);
 	}
 
@@ -270,9 +302,7 @@ public final class CommandSequencer {
 		this.resuming = true;
 		for (long now = startNanos; canResume()
 				&& now - startNanos < LogApplier.MAX_NANOS; now = this.state.time().monotonicNanos()) {
-			while (this.parked.hasSignalled()) {
-				this.queue.resume(this.parked.removeSignalled(), now);
-			}
+			this.parked.resumeSignalled(this.queue, now);
 			this.queue.processNext(now);
 		}
 		this.resuming = false;
@@ -287,6 +317,33 @@ public final class CommandSequencer {
 	}
 
 	/**
+	 * Return whether a small command must be refused as busy, because its kind has sent
+	 * most of the bytes since the log came near a limit. The rest is kept for other
+	 * kinds.
+	 * @param logFull whether the log exceeds {@link #LARGE_COMMANDS_FRACTION} of its
+	 * limit
+	 */
+	boolean refusesFlood(Request request, int bytes, boolean logFull) {
+		if (!isNearlyFull(logFull) || request.operation() != Operation.COMMAND) {
+			this.floodBytes = 0;
+			return false;
+		}
+		// The majority vote of Boyer and Moore
+		String kind = kindOf(request);
+		this.floodBytes += kind.equals(this.floodKind) ? bytes : -bytes;
+		if (this.floodBytes < 0) {
+			this.floodKind = kind;
+			this.floodBytes = 0;
+		}
+		return this.floodBytes > bytes && kind.equals(this.floodKind) && !this.stateMachine.isEssential(kind);
+	}
+
+	private boolean isNearlyFull(boolean logFull) {
+		return logFull || this.applier.inFlight().payloadBytes() > LARGE_COMMANDS_FRACTION
+				* this.state.options().maxUncommittedBytes();
+	}
+
+	/**
 	 * Return whether a large command must be refused as busy. Large commands may use only
 	 * a fraction of each byte limit, so that a flood of them leaves capacity for logins
 	 * and lock renewals.
@@ -294,7 +351,7 @@ public final class CommandSequencer {
 	 */
 	boolean refusesLarge(int bytes, boolean logFull) {
 		double maxBytes = LARGE_COMMANDS_FRACTION * this.state.options().maxUncommittedBytes();
-		if (logFull || this.applier.inFlight().payloadBytes() > maxBytes) {
+		if (isNearlyFull(logFull)) {
 			return true;
 		}
 		return mustWait() ? this.queue.bytes() + bytes > maxBytes
@@ -339,7 +396,7 @@ public final class CommandSequencer {
 				request.session(), request.requestNumber(), request.attempt() > 1 && hasJustTakenOver(),
 				this.applier.appliedMembership().versions().level(),
 				this.applier.appliedMembership().versions().protocol(), this.failureDetector.stateQuotaBytes(),
-				this.releases.isNewerElsewhere());
+				this.releases.isNewerElsewhere(), arrival.wasParked() && nanosUntilLate(arrival) <= 0);
 		if (!this.executing) {
 			this.executing = true;
 			this.executingSinceNanos = this.state.nowNanos();
@@ -451,6 +508,7 @@ public final class CommandSequencer {
 
 	public void tick() {
 		this.queue.tick(this.state.nowNanos());
+		this.parked.tick(this.state.nowNanos());
 		Running current = this.running;
 		if (current == null) {
 			return;
@@ -501,8 +559,14 @@ public final class CommandSequencer {
 	 * @param request the request
 	 * @param backupReplies whether the forwarding member replies when it applies the
 	 * entry
+	 * @param arrivedNanos when it arrived
+	 * @param wasParked whether it has waited for a signal
 	 */
-	record Arrival(long origin, Request request, boolean backupReplies) {
+	record Arrival(long origin, Request request, boolean backupReplies, long arrivedNanos, boolean wasParked) {
+
+		Arrival parked() {
+			return new Arrival(this.origin, this.request, this.backupReplies, this.arrivedNanos, true);
+		}
 
 		/**
 		 * Return a key that is the same for every transmission of the request.

@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 
 import dev.viewstamped.internal.protocol.replica.core.WaitingRoom;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
@@ -20,6 +22,9 @@ final class ParkedRequests {
 	private final WaitingRoom<Object, QueuedRequest> parked = new WaitingRoom<>();
 
 	private final Map<String, Integer> counts = new HashMap<>();
+
+	/** When the callers of the requests are about to give up. */
+	private final Map<Object, Long> lateNanos = new LinkedHashMap<>();
 
 	private long bytes;
 
@@ -42,16 +47,29 @@ final class ParkedRequests {
 
 	/**
 	 * Park a request.
+	 * @param maxNanos the time after which it is processed again without its signal, if
+	 * that is positive
 	 * @return {@code false} if too many requests are parked
 	 */
-	boolean add(QueuedRequest request, ChangeSignal signal) {
+	boolean add(QueuedRequest request, ChangeSignal signal, long now, long maxNanos) {
 		if (this.parked.all().size() >= this.maxRequests || this.bytes + request.bytes() > this.maxBytes) {
 			return false;
 		}
 		this.parked.add(request.key(), request, signal);
 		this.bytes += request.bytes();
 		this.counts.merge(request.kind(), 1, Integer::sum);
+		if (maxNanos > 0 && maxNanos != Long.MAX_VALUE) {
+			this.lateNanos.put(request.key(), now + maxNanos);
+		}
 		return true;
+	}
+
+	void tick(long now) {
+		this.lateNanos.forEach((key, nanos) -> {
+			if (now - nanos >= 0) {
+				this.parked.markDue(key);
+			}
+		});
 	}
 
 	boolean hasSignalled() {
@@ -59,13 +77,15 @@ final class ParkedRequests {
 	}
 
 	/**
-	 * Remove the request that was signalled first.
+	 * Move the requests that were signalled into the queue.
 	 */
-	QueuedRequest removeSignalled() {
-		QueuedRequest request = this.parked.remove(this.parked.due().iterator().next());
-		this.bytes -= request.bytes();
-		this.counts.merge(request.kind(), -1, Integer::sum);
-		return request;
+	void resumeSignalled(CommandQueue queue, long now) {
+		while (hasSignalled()) {
+			QueuedRequest request = this.parked.remove(this.parked.due().iterator().next());
+			this.bytes -= request.bytes();
+			this.counts.merge(request.kind(), -1, Integer::sum);
+			queue.resume(request, Objects.requireNonNullElse(this.lateNanos.remove(request.key()), now), now);
+		}
 	}
 
 	/**

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
 /**
- * The requests that wait for the primary.
+ * The commands and queries that wait at a replica.
  *
  * @param size the number of requests in the queue
  * @param delayNanos how long the oldest of them has waited
@@ -10,5 +10,10 @@ package dev.viewstamped.internal.protocol.replica.port;
 public record QueueReport(int size, long delayNanos, long refusals) {
 
 	public static final QueueReport NONE = new QueueReport(0, 0, 0);
+
+	public QueueReport plus(QueueReport other) {
+		return new QueueReport(this.size + other.size, Math.max(this.delayNanos, other.delayNanos),
+				this.refusals + other.refusals);
+	}
 
 }

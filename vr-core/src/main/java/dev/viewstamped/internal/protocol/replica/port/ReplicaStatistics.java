@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param transferredBytes the total size of those pages
  * @param clock the clocks of the group
  * @param quota the size of the applied state, and its quota
- * @param queue the requests that wait for this replica as the primary
+ * @param queue the requests that wait at this replica
  * @param latestViewChanges the latest completed view changes, oldest first
  */
 public record ReplicaStatistics(long viewChanges, long pendingRequests, int sessions, long firstOpNumber, long logBytes,

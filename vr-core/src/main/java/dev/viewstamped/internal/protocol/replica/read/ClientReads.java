@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.protocol.replica.port.QueueReport;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 
@@ -46,6 +47,9 @@ public final class ClientReads {
 
 	/** One queue for each kind of query, so that a slow kind delays only itself. */
 	private final Map<String, SlowQueries> slowQueries = new LinkedHashMap<>();
+
+	/** How often this replica has refused a query as busy. */
+	private long refusals;
 
 	public ClientReads(ReplicaState state, LogApplier applier, ReplyRoutes routes, ClientRequests requests, Reads reads,
 			Releases releases, BackgroundExecutor background) {
@@ -88,6 +92,13 @@ public final class ClientReads {
 		return this.slowQueries.values().stream().allMatch(SlowQueries::isEmpty) ? this.reads.idleNanos() : 0;
 	}
 
+	public QueueReport report() {
+		return this.slowQueries.values()
+			.stream()
+			.map(SlowQueries::report)
+			.reduce(new QueueReport(0, 0, this.refusals), QueueReport::plus);
+	}
+
 	private SlowQueries queueFor(QueryRequest request) {
 		return this.slowQueries.computeIfAbsent(this.applier.kindOf(request.payload()),
 				(kind) -> new SlowQueries(this.state, this.routes, this.background));
@@ -104,6 +115,7 @@ public final class ClientReads {
 	}
 
 	private void refuse(long origin, QueryRequest request, Reason reason) {
+		this.refusals += reason.isBusy() ? 1 : 0;
 		this.routes.reply(origin, new QueryRefused(request.client(), request.queryNumber(), reason));
 	}
 

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.QueueReport;
 
 /**
  * Queue of queries that are too slow for the event loop. Other threads run them a few at
@@ -130,6 +131,15 @@ final class SlowQueries {
 		}
 	}
 
+	/**
+	 * Report on the waiting queries, without their refusals.
+	 */
+	QueueReport report() {
+		long now = this.state.nowNanos();
+		return new QueueReport(this.waiting.size(),
+				this.waiting.values().stream().findFirst().map((oldest) -> now - oldest.sinceNanos).orElse(0L), 0);
+	}
+
 	boolean isEmpty() {
 		return this.running.isEmpty() && this.waiting.isEmpty();
 	}
@@ -146,15 +156,15 @@ final class SlowQueries {
 			Key key = this.waiting.keySet().iterator().next();
 			SlowQuery query = Objects.requireNonNull(this.waiting.remove(key));
 			long now = this.state.time().inputNanos();
-			if (!this.running.isEmpty()
+			if (this.running.size() >= this.background.parallelism()
 					&& query.remainingNanos(now) <= (this.running.size() + 2) * this.intervalNanos) {
 				query.refuse(Reason.BUSY);
 			}
 			else if (query.remainingNanos(now) > 0) {
 				if (this.running.isEmpty()) {
 					this.lastEndNanos = now;
-					// New queries may be slower than the previous ones
-					this.intervalNanos = Math.max(this.intervalNanos, AHEAD_NANOS);
+					// New queries may be slower or faster than the previous ones
+					this.intervalNanos = AHEAD_NANOS;
 				}
 				dispatch(key, query);
 			}

@@ -136,7 +136,8 @@ public final class LeadershipTransfer {
 		boolean primary = this.state.isPrimary() && this.state.view() == this.view
 				&& !this.state.participants().endsEpoch();
 		boolean overdue = this.state.nowNanos() - this.startedNanos > this.state.timing().viewChangeTimeoutNanos();
-		if (!primary || (overdue && !this.sequencer.isRunning())) {
+		boolean pointless = this.reason == Reason.SLOW_PROCESS && !hasFasterCandidate();
+		if (!primary || pointless || (overdue && !this.sequencer.isRunning())) {
 			this.inProgress = false;
 		}
 		else if (backup != NONE && this.normalCase.lag(backup) == 0 && !this.sequencer.isRunning()
@@ -155,6 +156,16 @@ public final class LeadershipTransfer {
 	 */
 	int candidate() {
 		return best(Lifecycle.ELIGIBLE);
+	}
+
+	/**
+	 * Return whether the best successor could relieve a slow primary, and would not
+	 * transfer leadership back.
+	 */
+	boolean hasFasterCandidate() {
+		int successor = candidate();
+		return successor != NONE && keepsUp(successor) && !this.failureDetector.isStalling(successor)
+				&& this.releases.compare(successor, this.state.self()) >= 0;
 	}
 
 	/**

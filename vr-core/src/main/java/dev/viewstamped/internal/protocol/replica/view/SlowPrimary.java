@@ -1,7 +1,5 @@
 package dev.viewstamped.internal.protocol.replica.view;
 
-import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
-import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 
@@ -21,10 +19,6 @@ public final class SlowPrimary {
 
 	private final ReplicaState state;
 
-	private final FailureDetector failureDetector;
-
-	private final Releases releases;
-
 	private final LeadershipTransfer leadershipTransfer;
 
 	/** When this replica was last not a slow primary, or started a transfer. */
@@ -34,11 +28,9 @@ public final class SlowPrimary {
 
 	private int transfers;
 
-	public SlowPrimary(ReplicaState state, FailureDetector failureDetector, Releases releases,
-			LeadershipTransfer leadershipTransfer) {
+	public SlowPrimary(ReplicaState state, LeadershipTransfer leadershipTransfer) {
 		this.state = state;
-		this.failureDetector = failureDetector;
-		this.releases = releases;
+
 		this.leadershipTransfer = leadershipTransfer;
 	}
 
@@ -54,19 +46,12 @@ public final class SlowPrimary {
 			this.transfers = 0;
 		}
 		long waitNanos = WAIT_TIMEOUTS * timeoutNanos * ((1L << Math.min(this.transfers, MAX_DOUBLINGS)) - 1);
-		if (now - this.sinceNanos >= waitNanos && hasSuccessor()
+		if (now - this.sinceNanos >= waitNanos && this.leadershipTransfer.hasFasterCandidate()
 				&& this.leadershipTransfer.start(Reason.SLOW_PROCESS) == null) {
 			this.sinceNanos = now;
 			this.transferredNanos = now;
 			this.transfers++;
 		}
-	}
-
-	private boolean hasSuccessor() {
-		int successor = this.leadershipTransfer.candidate();
-		return successor != LeadershipTransfer.NONE && this.leadershipTransfer.keepsUp(successor)
-				&& !this.failureDetector.isStalling(successor)
-				&& this.releases.compare(successor, this.state.self()) >= 0;
 	}
 
 }

@@ -29,6 +29,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import org.junit.jupiter.api.Test;
@@ -168,6 +169,15 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 	}
 
 	@Test
+	void parkedCommandLearnsInTimeThatItsCallerGivesUp() {
+		request(1, "locked", 2000);
+		tick(290, 5 * MILLI);
+		assertThat(executed()).isEmpty();
+		tick(20, 5 * MILLI);
+		assertThat(executed()).containsExactly(1L);
+	}
+
+	@Test
 	void shortQueueKeepsTheOrderOfArrival() {
 		request(1, "slow");
 		for (int n = 2; n <= 100; n++) {
@@ -222,6 +232,19 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 	public HandlerResult execute(Invocation invocation, byte[] command) {
 		if (Entries.text(command).equals("slow")) {
 			return HandlerResult.deferred(() -> command);
+		}
+		if (Entries.text(command).equals("locked") && !invocation.late()) {
+			return HandlerResult.parked(new ChangeSignal() {
+
+				@Override
+				public void subscribe(Runnable listener) {
+				}
+
+				@Override
+				public void unsubscribe(Runnable listener) {
+				}
+
+			});
 		}
 		this.nowNanos += MILLI / 2;
 		return HandlerResult.of(command);

@@ -1,0 +1,104 @@
+package dev.viewstamped.internal.template;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.internal.support.LibraryNames;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps slow calls from taking all request threads of a web server. The primary cannot
+ * see that overload: the few hundred calls that reach it fit into their timeouts, while
+ * all other requests wait in the server's queue. Thread-safe.
+ * <p>
+ * Once blocked calls hold three quarters of the threads, a slow one is refused if it and
+ * the time that it may have waited for its thread would exceed the timeout.
+ */
+public final class RequestThreads {
+
+	/** A call is slow if it takes more than this fraction of the timeout. */
+	private static final int SLOW_DIVISOR = 5;
+
+	private final long timeoutNanos;
+
+	private final LongSupplier nanoTime;
+
+	private final AtomicInteger blocked = new AtomicInteger();
+
+	/**
+	 * How long the latest call of each name has taken while many threads were blocked.
+	 */
+	private final Map<String, Long> latencies = new ConcurrentHashMap<>();
+
+	private volatile int limit = Integer.MAX_VALUE;
+
+	private volatile BooleanSupplier isRequestThread = () -> false;
+
+	/** Since when the threads have been scarce. */
+	private volatile @Nullable Long scarceNanos;
+
+	RequestThreads(Duration timeout, LongSupplier nanoTime) {
+		this.timeoutNanos = timeout.toNanos();
+		this.nanoTime = nanoTime;
+	}
+
+	/**
+	 * Start to protect a pool.
+	 * @param size the number of its threads
+	 * @param isRequestThread returns whether the calling thread belongs to it
+	 */
+	public void protect(int size, BooleanSupplier isRequestThread) {
+		this.limit = Math.max(1, size - Math.max(1, size / 4));
+		this.isRequestThread = isRequestThread;
+	}
+
+	/**
+	 * Make a call that blocks the calling thread.
+	 * @param call makes the call, or fails it with the given exception if there is one
+	 */
+	<T> T block(String name, Function<@Nullable CommandRejectedException, T> call) {
+		if (!this.isRequestThread.getAsBoolean() || name.startsWith(LibraryNames.PREFIX)) {
+			return call.apply(null);
+		}
+		long startNanos = this.nanoTime.getAsLong();
+		if (mustRefuse(name, startNanos)) {
+			return call.apply(new CommandRejectedException(
+					"The call '%s' was not sent and was not applied, because slow calls already block %s request threads of this instance. Try again later"
+						.formatted(name, this.limit),
+					true));
+		}
+		boolean crowded = this.blocked.incrementAndGet() > this.limit / 2;
+		try {
+			return call.apply(null);
+		}
+		finally {
+			if (crowded) {
+				this.latencies.put(name, this.nanoTime.getAsLong() - startNanos);
+			}
+			if (this.blocked.decrementAndGet() <= this.limit / 2 && this.scarceNanos != null) {
+				this.scarceNanos = null;
+				this.latencies.clear();
+			}
+		}
+	}
+
+	private boolean mustRefuse(String name, long now) {
+		if (this.blocked.get() < this.limit) {
+			return false;
+		}
+		Long sinceNanos = this.scarceNanos;
+		if (sinceNanos == null) {
+			this.scarceNanos = now;
+			return false;
+		}
+		long latencyNanos = this.latencies.getOrDefault(name, 0L);
+		return latencyNanos > this.timeoutNanos / SLOW_DIVISOR && now - sinceNanos + latencyNanos > this.timeoutNanos;
+	}
+
+}

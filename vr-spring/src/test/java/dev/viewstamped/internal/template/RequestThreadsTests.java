@@ -1,0 +1,63 @@
+package dev.viewstamped.internal.template;
+
+import java.time.Duration;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link RequestThreads}. Nested calls stand for calls that block at once.
+ */
+class RequestThreadsTests {
+
+	private long millis;
+
+	private final RequestThreads threads = new RequestThreads(Duration.ofSeconds(5), () -> this.millis * 1_000_000);
+
+	RequestThreadsTests() {
+		this.threads.protect(8, () -> true);
+	}
+
+	@Test
+	void slowCallIsRefusedOnceThreadsHaveBeenScarceForTooLong() {
+		whileBlocked(6, () -> {
+			assertThat(isServed("slow", 2000)).isTrue();
+			assertThat(isServed("slow", 2000)).as("a burst that fits").isTrue();
+			assertThat(isServed("slow", 2000)).isFalse();
+			assertThat(isServed("cheap", 10)).isTrue();
+			assertThat(isServed("cheap", 10)).isTrue();
+		});
+		whileBlocked(6, () -> assertThat(isServed("slow", 2000)).as("the next burst").isTrue());
+	}
+
+	@Test
+	void slowCallsAreServedWhileThreadsAreLeft() {
+		whileBlocked(5, () -> assertThat(IntStream.range(0, 10)).allMatch((i) -> isServed("slow", 4000)));
+	}
+
+	@Test
+	void fastCallsMayTakeAllThreads() {
+		whileBlocked(7, () -> assertThat(IntStream.range(0, 100)).allMatch((i) -> isServed("fast", 500)));
+	}
+
+	private boolean isServed(String name, long takesMillis) {
+		return this.threads.block(name, (refusal) -> {
+			this.millis += (refusal == null) ? takesMillis : 0;
+			return refusal == null;
+		});
+	}
+
+	private void whileBlocked(int calls, Runnable action) {
+		if (calls == 0) {
+			action.run();
+			return;
+		}
+		this.threads.block("blocked", (refusal) -> {
+			whileBlocked(calls - 1, action);
+			return true;
+		});
+	}
+
+}
