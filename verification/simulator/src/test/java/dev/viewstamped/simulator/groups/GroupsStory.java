@@ -350,7 +350,7 @@ final class GroupsStory {
 	static @Nullable Request requestOf(Packet packet, String command) {
 		Message message = (packet.message() instanceof Forward forward) ? forward.message() : packet.message();
 		return (message instanceof Request request && request.payload().length > 0
-				&& command.equals(MAPPER.nameIn(request.payload()))) ? request : null;
+				&& command.equals(PayloadMapper.nameIn(request.payload()))) ? request : null;
 	}
 
 	/**
