@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.simulator.history.Invocation;
@@ -110,7 +111,7 @@ class OverloadTests {
 			this.story.later(0.002);
 			for (Invocation call : List.copyOf(callers.keySet())) {
 				if (call.outcome() != Outcome.PENDING) {
-					int millis = callers.remove(call);
+					int millis = Objects.requireNonNull(callers.remove(call));
 					callers.put(this.story.submitAt(B, millis), millis);
 				}
 			}
