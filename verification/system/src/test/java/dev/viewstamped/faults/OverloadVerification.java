@@ -209,7 +209,8 @@ class OverloadVerification extends AbstractRegisterVerification {
 			kill(victim);
 			startMember(victim, arguments);
 		}
-		awaitService();
+		// The second port may have lost its poller, which belongs to Tomcat
+		await("the member serves", () -> call(victim, "cheap").status == 200);
 		this.loaded = false;
 		checkCalls();
 	}
