@@ -288,7 +288,7 @@ class OverloadVerification extends AbstractRegisterVerification {
 	private void checkCalls() {
 		List<Call> finished = List.copyOf(this.calls);
 		for (int id = 0; id < 3; id++) {
-			JsonNode counts = RetryingClient.get(SECOND_PORT + id, "/counts", JsonNode.class);
+			JsonNode counts = RetryingClient.get(id, "/counts", JsonNode.class);
 			for (Call call : finished) {
 				assertThat(counts.path(Integer.toString(call.number)).asInt(0))
 					.as("executions of %s at member %d", call, id)
