@@ -32,6 +32,7 @@
 		<module>vr-core</module>
 		<module>vr-spring</module>
 		<module>vr-spring-boot-autoconfigure</module>
+		<module>vr-spring-boot-starter-core</module>
 		<module>vr-spring-boot-starter</module>
 		<module>vr-spring-boot-test</module>
 		<module>sample-config-service</module>
@@ -42,7 +43,8 @@
 		<maven.compiler.release>17</maven.compiler.release>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-		<spring-boot.version>4.2.0</spring-boot.version>
+		<!-- What the published POMs ask for. Gradle takes the highest version of each dependency, so a later one would upgrade the application. The profile "sources" sets the version of this build. -->
+		<spring-boot.version>4.0.0</spring-boot.version>
 		<archunit.version>1.4.1</archunit.version>
 		<kubernetes-client.version>7.8.0</kubernetes-client.version>
 		<null.checks>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</null.checks>
@@ -79,6 +81,11 @@
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-autoconfigure</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-starter-core</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>
@@ -132,6 +139,18 @@
 	</dependencyManagement>
 
 	<profiles>
+		<profile>
+			<!-- Active in this build, but not in a POM that comes from a repository. -->
+			<id>sources</id>
+			<activation>
+				<file>
+					<exists>${basedir}/pom.xml</exists>
+				</file>
+			</activation>
+			<properties>
+				<spring-boot.version>4.2.0</spring-boot.version>
+			</properties>
+		</profile>
 		<profile>
 			<!-- Quick feedback: the tests of vr-core and vr-spring that are not tagged "slow". Skips the null and format checks, which are slow. -->
 			<id>quick</id>
@@ -382,6 +401,16 @@
 			<properties>
 				<skipTests>true</skipTests>
 			</properties>
+		</profile>
+		<profile>
+			<!-- Builds one application for each web stack, and runs only their tests. See docs/compatibility.md. -->
+			<id>stacks</id>
+			<properties>
+				<skipTests>true</skipTests>
+			</properties>
+			<modules>
+				<module>verification/stacks</module>
+			</modules>
 		</profile>
 		<profile>
 			<!-- Runs only the simulator's random runs, searches and mutations. See CONTRIBUTING.md. -->

@@ -19,6 +19,7 @@
 		<module>system</module>
 		<module>booking</module>
 		<module>shop</module>
+		<module>webflux</module>
 	</modules>
 
 	<properties>

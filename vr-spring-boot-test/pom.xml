@@ -16,7 +16,12 @@
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-starter-core</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-starter</artifactId>
+			<optional>true</optional>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>

@@ -71,6 +71,11 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<groupId>io.projectreactor</groupId>
+			<artifactId>reactor-core</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>com.github.ben-manes.caffeine</groupId>
 			<artifactId>caffeine</artifactId>
 			<optional>true</optional>
@@ -172,6 +177,53 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<!-- Fuzzes the decoders: mvn -pl vr-spring -am -Pfuzz -DskipTests verify -->
+			<id>fuzz</id>
+			<properties>
+				<fuzz.seconds>60</fuzz.seconds>
+			</properties>
+			<dependencies>
+				<dependency>
+					<groupId>com.code-intelligence</groupId>
+					<artifactId>jazzer</artifactId>
+					<version>0.30.0</version>
+					<scope>test</scope>
+				</dependency>
+			</dependencies>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<version>3.5.0</version>
+						<executions>
+							<execution>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>${java.home}/bin/java</executable>
+									<workingDirectory>${project.build.directory}</workingDirectory>
+									<classpathScope>test</classpathScope>
+									<arguments>
+										<argument>-Xmx256m</argument>
+										<argument>-classpath</argument>
+										<classpath/>
+										<argument>com.code_intelligence.jazzer.Jazzer</argument>
+										<argument>--target_class=dev.viewstamped.internal.transport.DecoderFuzzer</argument>
+										<argument>--instrumentation_includes=dev.viewstamped.**</argument>
+										<argument>-max_total_time=${fuzz.seconds}</argument>
+										<argument>-timeout=10</argument>
+									</arguments>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 		<profile>
 			<id>quick</id>
 			<properties>

@@ -31,6 +31,32 @@ jobs:
           mvn -B -ntp -pl verification/simulator -am -Psimulate verify
           -Dseeds=5000 -DfirstSeed=$((GITHUB_RUN_NUMBER * 5000 + 1)) ${TEST:+"-Dtest=$TEST"}
 
+  stacks:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: Web stacks, options: -Pstacks }
+          - { name: Fuzzing, options: -pl vr-spring -am -Pfuzz -DskipTests -Dfuzz.seconds=1200 }
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp ${{ matrix.options }} verify
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs-stacks-${{ strategy.job-index }}
+          path: |
+            verification/stacks/run/target/instances/*/*.log
+            vr-spring/target/crash-*
+
   processes:
     name: Processes (${{ matrix.name }})
     runs-on: ubuntu-24.04

@@ -16,6 +16,11 @@
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-starter</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-test</artifactId>
 			<scope>test</scope>
 		</dependency>

@@ -23,9 +23,11 @@ public final class Layers {
 			DATA, below("internal.protocol.", "replica", "client discovery"),
 			below("internal.", "thread diagnostics", "storage wire", "node"),
 			// vr-spring
-			below("internal.", "transport.websocket", "transport.tomcat", "transport", "status", "runtime", "support"),
+			below("internal.", "transport.websocket", "transport.tomcat transport.http", "transport", "status",
+					"runtime", "support"),
 			below("internal.", "json.check", "json.mapper", "json.direct", "json", "map.key"),
 			below("internal.", "map", "handler.failure", "handler", "handler.context", "handler.execution"),
+			below("", "reactive"),
 			below("internal.shard.", "model", "routing", "member", "transaction", "move directory"),
 			below("internal.", "shard", "template", "group web template.validation", "proxy"),
 			below("internal.feature.", "event timer idempotency maintenance activity certificate backup cache", "lock",
@@ -33,7 +35,7 @@ public final class Layers {
 			below("", "integration shedlock"),
 			// vr-spring-boot-autoconfigure
 			below("internal.", "embedded.demo"),
-			below("internal.boot.", "actuate config diagnostics", "web", "console", "context"),
+			below("internal.boot.", "config diagnostics", "actuate", "web", "console", "context"),
 			below("", "autoconfigure", "internal.embedded"),
 			// vr-spring-boot-test
 			below("", "embedded"))

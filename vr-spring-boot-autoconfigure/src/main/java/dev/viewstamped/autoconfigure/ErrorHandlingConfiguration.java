@@ -8,6 +8,7 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.failure.AllowedExceptions;
 import dev.viewstamped.internal.web.CauseExceptionResolver;
 import dev.viewstamped.internal.web.ProblemExceptionResolver;
+import dev.viewstamped.internal.web.ProblemWebExceptionHandler;
 import jakarta.validation.executable.ExecutableValidator;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -26,7 +27,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
  * Configures which exceptions reach the caller as themselves, the validation of calls,
- * and the default responses of Spring MVC.
+ * and the default responses of Spring MVC and WebFlux.
  */
 @Configuration(proxyBeanMethods = false)
 class ErrorHandlingConfiguration {
@@ -74,6 +75,17 @@ class ErrorHandlingConfiguration {
 				}
 
 			};
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = Type.REACTIVE)
+	static class WebFluxConfiguration {
+
+		@Bean
+		ProblemWebExceptionHandler vrProblemWebExceptionHandler(ReplicaGroup group) {
+			return new ProblemWebExceptionHandler(() -> group.service().propagation().traceId());
 		}
 
 	}

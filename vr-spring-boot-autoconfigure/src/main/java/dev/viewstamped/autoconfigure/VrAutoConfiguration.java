@@ -15,7 +15,10 @@ import dev.viewstamped.internal.boot.config.OnReplicaCondition;
 import dev.viewstamped.internal.boot.config.OwnCertificates;
 import dev.viewstamped.internal.boot.config.PropertiesVrConnectionDetails;
 import dev.viewstamped.internal.boot.config.ShutdownTimeout;
+import dev.viewstamped.internal.boot.config.TransportPort;
+import dev.viewstamped.internal.boot.config.TransportPortPostProcessor;
 import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
+import dev.viewstamped.internal.boot.config.WebStack;
 import dev.viewstamped.internal.boot.context.DrainLifecycle;
 import dev.viewstamped.internal.boot.context.EagerBeansPostProcessor;
 import dev.viewstamped.internal.boot.context.EligibilityReporter;
@@ -74,8 +77,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.thread.Threading;
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
@@ -94,7 +97,8 @@ import org.springframework.web.socket.WebSocketHandler;
 @ConditionalOnClass({ JsonMapper.class, WebSocketHandler.class })
 @ConditionalOnBooleanProperty(name = "vr.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(VrProperties.class)
-@Import({ ErrorHandlingConfiguration.class, ContextPropagationConfiguration.class, HandlerProxyRegistrar.class })
+@Import({ ErrorHandlingConfiguration.class, ContextPropagationConfiguration.class, ReactorConfiguration.class,
+		HandlerProxyRegistrar.class })
 public final class VrAutoConfiguration {
 
 	/** The default of both Tomcat and Jetty. */
@@ -138,8 +142,13 @@ public final class VrAutoConfiguration {
 
 	@Bean
 	@ConditionalOnWebApplication(type = Type.SERVLET)
-	static WebFluxCheck vrWebFluxCheck(ConfigurableListableBeanFactory beanFactory, Environment environment) {
-		return new WebFluxCheck(beanFactory, environment);
+	static WebFluxCheck vrWebFluxCheck(Environment environment) {
+		return new WebFluxCheck(environment);
+	}
+
+	@Bean
+	static TransportPortPostProcessor vrTransportPortPostProcessor(ConfigurableApplicationContext context) {
+		return new TransportPortPostProcessor(context);
 	}
 
 	@Bean
@@ -174,8 +183,8 @@ public final class VrAutoConfiguration {
 				this.context.getEnvironment(), sslBundles.getIfAvailable(), buildProperties.getIfUnique(),
 				heap.getIfAvailable(() -> HeapBudget.sharedBy(1)))
 			.create(this.context);
-		// A client does not need the web server classes
-		boolean listening = settings.replica() != null && this.context instanceof WebServerApplicationContext;
+		boolean listening = settings.replica() != null && (TransportPort.of(this.context.getEnvironment()).own()
+				|| WebStack.of(this.context) == WebStack.SERVLET);
 		OwnCertificates certificates = new OwnCertificates(this.properties.transport().sslBundle(), listening,
 				this.context.getEnvironment(), sslBundles.getIfAvailable());
 		ReplicaGroupBuilder builder = ReplicaGroup.builder(settings)
@@ -227,7 +236,7 @@ public final class VrAutoConfiguration {
 		Environment environment = this.context.getEnvironment();
 		Duration lease = this.properties.locks().lease();
 		String host = LocalHosts.hostName();
-		return new LockExtension(group, lease, () -> host + ":" + PropertiesVrConnectionDetails.serverPort(environment),
+		return new LockExtension(group, lease, () -> host + ":" + TransportPort.of(environment).number(),
 				ShutdownTimeout.of(environment, lease));
 	}
 

@@ -37,7 +37,7 @@ public final class VrConsoleAutoConfiguration {
 		}
 		else if (!context.containsBean("dispatcherServlet")) {
 			logger.warn("'vr.console.enabled' is true, but the console is not served because it requires Spring MVC. "
-					+ "Use the console of a replica instead");
+					+ "Use the console of a servlet application of this group, or /actuator/vr");
 		}
 	}
 

@@ -2,15 +2,17 @@ package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.internal.boot.actuate.VrEndpointWebExtension;
 import dev.viewstamped.internal.boot.actuate.WriteAuthorization;
+import dev.viewstamped.internal.boot.console.BackupHandlerMapping;
 import dev.viewstamped.internal.boot.console.ConsoleFiles;
 import dev.viewstamped.internal.boot.console.ConsoleHandlerMapping;
 import dev.viewstamped.internal.boot.console.ConsoleSettings;
 import dev.viewstamped.internal.boot.console.CrossSiteWriteInterceptor;
-import dev.viewstamped.internal.boot.console.CrossSiteWriteWebFilter;
 import dev.viewstamped.internal.boot.console.DemoHandler;
+import dev.viewstamped.internal.boot.console.EndpointWebFilter;
 import dev.viewstamped.internal.boot.console.ExposedEndpoint;
 import dev.viewstamped.internal.boot.console.OpenEndpointWarning;
 import dev.viewstamped.internal.embedded.demo.Demo;
+import dev.viewstamped.internal.group.ReplicaGroup;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.CorsEndpointProperties;
@@ -43,6 +45,9 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
 @EnableConfigurationProperties(CorsEndpointProperties.class)
 class VrManagementContextConfiguration {
 
+	/** Before the Actuator's mapping, which takes every path below the endpoint. */
+	private static final int ORDER = -101;
+
 	@Bean
 	ExposedEndpoint vrExposedEndpoint(ObjectProvider<WebEndpointsSupplier> endpoints,
 			WebEndpointProperties properties) {
@@ -59,9 +64,6 @@ class VrManagementContextConfiguration {
 	@ConditionalOnWebApplication(type = Type.SERVLET)
 	@ConditionalOnClass(DispatcherServlet.class)
 	static class WebMvcConfiguration {
-
-		/** Before the Actuator's mapping, which takes every path below the endpoint. */
-		private static final int ORDER = -101;
 
 		@Bean
 		MappedInterceptor vrCrossSiteWriteInterceptor(ExposedEndpoint endpoint, CorsEndpointProperties cors) {
@@ -106,8 +108,14 @@ class VrManagementContextConfiguration {
 	static class WebFluxConfiguration {
 
 		@Bean
-		CrossSiteWriteWebFilter vrCrossSiteWriteWebFilter(ExposedEndpoint endpoint, CorsEndpointProperties cors) {
-			return new CrossSiteWriteWebFilter(endpoint, cors.toCorsConfiguration());
+		EndpointWebFilter vrEndpointWebFilter(ExposedEndpoint endpoint, CorsEndpointProperties cors) {
+			return new EndpointWebFilter(endpoint, cors.toCorsConfiguration());
+		}
+
+		@Bean
+		BackupHandlerMapping vrBackupHandlerMapping(ExposedEndpoint endpoint, WriteAuthorization authorization,
+				ReplicaGroup group) {
+			return new BackupHandlerMapping(endpoint, authorization, group, ORDER);
 		}
 
 	}

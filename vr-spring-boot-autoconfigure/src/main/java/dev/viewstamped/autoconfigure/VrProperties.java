@@ -396,8 +396,11 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	/**
 	 * Settings for connections between members.
 	 *
-	 * @param path Path of the WebSocket endpoints on the application's port, relative to
-	 * the context path.
+	 * @param port Port on which the replica itself accepts the connections of its group,
+	 * or 0 for a random one. Unset, a servlet application shares its own port, and any
+	 * other uses 7640 if it has peers.
+	 * @param path Path of the replica's endpoints. On the application's port, it is
+	 * relative to the context path.
 	 * @param secret Shared secret with which both ends of a connection between members
 	 * authenticate each other. Not required if all members run on this machine, in which
 	 * case only local connections are accepted. Must have at least 16 characters.
@@ -407,20 +410,21 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * so that connections from other machines need no secret. Anyone who can reach it can
 	 * then read and modify all data, and impersonate members.
 	 * @param sslBundle Name of the SSL bundle used to encrypt outbound connections. On a
-	 * replica, defaults to the SSL bundle of its port, if there is one.
+	 * replica, defaults to 'server.ssl.bundle'. If it has a key, it also secures
+	 * 'vr.transport.port'.
 	 * @param customizeTomcat Whether the library may change the application's embedded
 	 * Tomcat: replace its default protocol handler, close its port early during a
 	 * graceful shutdown, and take over the sockets of the group's own connections.
 	 */
-	public record Transport(@DefaultValue("/vr") String path, @Nullable String secret, @Nullable String acceptedSecret,
-			@DefaultValue("false") boolean trustedNetwork, @Nullable String sslBundle,
+	public record Transport(@Nullable Integer port, @DefaultValue("/vr") String path, @Nullable String secret,
+			@Nullable String acceptedSecret, @DefaultValue("false") boolean trustedNetwork, @Nullable String sslBundle,
 			@DefaultValue("true") boolean customizeTomcat) {
 
 		@Override
 		public String toString() {
-			return "Transport[path=" + this.path + ", secret=" + hidden(this.secret) + ", acceptedSecret="
-					+ hidden(this.acceptedSecret) + ", trustedNetwork=" + this.trustedNetwork + ", sslBundle="
-					+ this.sslBundle + ", customizeTomcat=" + this.customizeTomcat + "]";
+			return "Transport[port=" + this.port + ", path=" + this.path + ", secret=" + hidden(this.secret)
+					+ ", acceptedSecret=" + hidden(this.acceptedSecret) + ", trustedNetwork=" + this.trustedNetwork
+					+ ", sslBundle=" + this.sslBundle + ", customizeTomcat=" + this.customizeTomcat + "]";
 		}
 
 	}

@@ -3,6 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.time.Clock;
 
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.session.AttributeSerializer;
 import dev.viewstamped.internal.feature.session.SessionRequestFilter;
 import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.group.GroupExtension;
@@ -11,7 +12,6 @@ import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -33,10 +33,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.convert.ConversionService;
-import org.springframework.core.convert.support.GenericConversionService;
-import org.springframework.core.serializer.DefaultDeserializer;
-import org.springframework.core.serializer.support.DeserializingConverter;
-import org.springframework.core.serializer.support.SerializingConverter;
 import org.springframework.security.core.session.SessionRegistry;
 import org.springframework.session.SessionIdGenerator;
 import org.springframework.session.SessionRepository;
@@ -79,7 +75,7 @@ public final class VrSessionAutoConfiguration {
 			ObjectProvider<SessionRepositoryCustomizer<ReplicatedSessionRepository>> customizers,
 			ApplicationContext context) {
 		ReplicatedSessionRepository repository = new ReplicatedSessionRepository(vr,
-				serializer.getIfAvailable(() -> javaSerialization(context.getClassLoader())),
+				serializer.getIfAvailable(() -> AttributeSerializer.javaSerialization(context.getClassLoader())),
 				idGenerator.getIfAvailable(UuidSessionIdGenerator::getInstance), Clock.systemUTC());
 		timeout.ifAvailable((configured) -> PropertyMapper.get()
 			.from(configured::getTimeout)
@@ -104,14 +100,6 @@ public final class VrSessionAutoConfiguration {
 	@Bean
 	FilterRegistrationBean<Filter> vrSessionServletReachedFilter() {
 		return new FilterRegistrationBean<>(SessionRequestFilter.lastInChain());
-	}
-
-	private static ConversionService javaSerialization(@Nullable ClassLoader classLoader) {
-		GenericConversionService serializer = new GenericConversionService();
-		serializer.addConverter(Object.class, byte[].class, new SerializingConverter());
-		serializer.addConverter(byte[].class, Object.class,
-				new DeserializingConverter(new DefaultDeserializer(classLoader)));
-		return serializer;
 	}
 
 	/**

@@ -2,33 +2,40 @@ package dev.viewstamped.autoconfigure;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
-import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.internal.boot.actuate.LocalOperations;
 import dev.viewstamped.internal.boot.config.OnReplicaCondition;
+import dev.viewstamped.internal.boot.config.PortTls;
 import dev.viewstamped.internal.boot.config.SecretCheck;
 import dev.viewstamped.internal.boot.config.TransportPath;
+import dev.viewstamped.internal.boot.config.TransportPort;
 import dev.viewstamped.internal.boot.web.CurlCommands;
-import dev.viewstamped.internal.boot.web.LocalConnections;
+import dev.viewstamped.internal.boot.web.HealthProbes;
+import dev.viewstamped.internal.boot.web.OperatorEndpoint;
 import dev.viewstamped.internal.boot.web.OperatorFilter;
 import dev.viewstamped.internal.boot.web.OperatorSecret;
+import dev.viewstamped.internal.boot.web.OtherPortFilter;
+import dev.viewstamped.internal.boot.web.OtherPortWebFilter;
+import dev.viewstamped.internal.boot.web.OwnPort;
+import dev.viewstamped.internal.boot.web.TransportEndpoints;
 import dev.viewstamped.internal.boot.web.TransportFilter;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.transport.ConnectionUpgradeStrategy;
 import dev.viewstamped.internal.transport.Probes;
 import dev.viewstamped.internal.transport.tomcat.GracefulProtocol;
 import dev.viewstamped.internal.transport.tomcat.TomcatSocketTakeover;
 import dev.viewstamped.internal.transport.websocket.SocketTakeover;
 import dev.viewstamped.internal.web.ConnectionDrain;
+import dev.viewstamped.internal.web.DrainFilter;
+import dev.viewstamped.internal.web.DrainWebFilter;
+import jakarta.servlet.Filter;
 import org.apache.catalina.connector.Connector;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.apache.coyote.ProtocolHandler;
 import org.apache.coyote.http11.Http11NioProtocol;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -40,34 +47,32 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
-import org.springframework.web.servlet.HandlerMapping;
-import org.springframework.web.socket.WebSocketHandler;
-import org.springframework.web.socket.server.HandshakeHandler;
-import org.springframework.web.socket.server.HandshakeInterceptor;
 import org.springframework.web.socket.server.support.DefaultHandshakeHandler;
-import org.springframework.web.socket.server.support.WebSocketHttpRequestHandler;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for the WebSocket endpoints on which
- * a replica accepts connections from other members and from clients, and for the
- * operations of an operator on its machine.
+ * {@link EnableAutoConfiguration Auto-configuration} for the endpoints on which a replica
+ * accepts connections from other members and from clients, and for the operations of an
+ * operator on its machine. They are on a port of the replica's own, or on that of a
+ * servlet application.
  */
 @AutoConfiguration(after = VrAutoConfiguration.class)
-@ConditionalOnClass({ WebSocketHandler.class, HandlerMapping.class })
 @ConditionalOnBooleanProperty(name = "vr.enabled", matchIfMissing = true)
-@ConditionalOnWebApplication(type = Type.SERVLET)
 @ConditionalOnBean(ReplicaGroup.class)
 @Conditional(OnReplicaCondition.class)
 public final class VrWebSocketAutoConfiguration {
@@ -77,58 +82,22 @@ public final class VrWebSocketAutoConfiguration {
 	private static final boolean TOMCAT_PRESENT = ClassUtils.isPresent(
 			"org.springframework.boot.tomcat.TomcatWebServer", VrWebSocketAutoConfiguration.class.getClassLoader());
 
-	/**
-	 * The web server creates its filters before the other beans, which is too early for
-	 * the group. It opens its port after them.
-	 */
 	@Bean
-	FilterRegistrationBean<TransportFilter> vrTransportFilter(ObjectProvider<TransportFilter.Endpoints> endpoints,
-			VrProperties properties, Environment environment) {
-		FilterRegistrationBean<TransportFilter> registration = new FilterRegistrationBean<>(
-				new TransportFilter(endpoints::getObject));
-		registration.addUrlPatterns(TransportPath.of(environment, properties.transport()).withinContext() + "/*");
-		// Adding the starter alone must not open a way around the application's security
-		boolean expectsNoPeer = SecretCheck.isLocalOnly(properties.transport()) && properties.members().isEmpty()
-				&& properties.join().isEmpty() && properties.memberId() == null;
-		registration.setOrder(expectsNoPeer ? Ordered.LOWEST_PRECEDENCE : Ordered.HIGHEST_PRECEDENCE);
-		return registration;
+	TransportEndpoints vrTransportEndpoints(VrProperties properties, ReplicaGroup group) {
+		return new TransportEndpoints(group.replica(), properties.transport());
 	}
 
 	@Bean
-	TransportFilter.Endpoints vrTransportEndpoints(VrProperties properties, ReplicaGroup group,
-			Environment environment) {
-		ReplicaRuntime runtime = group.replica();
-		Transport transport = properties.transport();
-		if (transport.secret() == null) {
-			logger.warn("'vr.transport.secret' is not set: "
-					+ (transport.trustedNetwork() ? "anyone who can reach this application's port"
-							: "any process on this machine")
-					+ " can read and change all data of this group and impersonate its members");
-		}
-		List<HandshakeInterceptor> interceptors = SecretCheck.isLocalOnly(transport) ? List.of(new LocalConnections())
-				: List.of();
-		SocketTakeover takeover = transport.customizeTomcat() ? new TomcatSocketTakeover() : SocketTakeover.NONE;
-		HandshakeHandler handshakes = new DefaultHandshakeHandler(new ConnectionUpgradeStrategy(takeover));
-		String path = TransportPath.of(environment, transport).withinContext();
-		return new TransportFilter.Endpoints(
-				Map.of(path + "/peer", endpoint(runtime.transport().peerHandler(), handshakes, interceptors),
-						path + "/client", endpoint(runtime.transport().clientHandler(), handshakes, interceptors),
-						path + Probes.PATH, TransportFilter.probeEndpoint(runtime)));
+	OwnPort vrOwnPort(VrProperties properties, ObjectProvider<SslBundles> sslBundles, TransportEndpoints endpoints,
+			ObjectProvider<OwnPort.Route> routes, ReplicaGroup group, ConfigurableApplicationContext context) {
+		return new OwnPort(context, properties.transport().path(),
+				tls(properties, context.getEnvironment(), sslBundles), endpoints, routes.orderedStream().toList(),
+				group.threads());
 	}
 
-	@Bean
-	@ConditionalOnProperty(name = "server.shutdown", havingValue = "graceful", matchIfMissing = true)
-	ConnectionDrain vrConnectionDrain(VrProperties properties, ApplicationContext context) {
-		boolean closesPort = TOMCAT_PRESENT && properties.transport().customizeTomcat();
-		return new ConnectionDrain(closesPort ? () -> TomcatConfiguration.closePort(context) : () -> {
-		});
-	}
-
-	private static WebSocketHttpRequestHandler endpoint(WebSocketHandler handler, HandshakeHandler handshakes,
-			List<HandshakeInterceptor> interceptors) {
-		WebSocketHttpRequestHandler endpoint = new WebSocketHttpRequestHandler(handler, handshakes);
-		endpoint.setHandshakeInterceptors(interceptors);
-		return endpoint;
+	private static @Nullable PortTls tls(VrProperties properties, Environment environment,
+			ObjectProvider<SslBundles> sslBundles) {
+		return PortTls.find(properties.transport().sslBundle(), environment, sslBundles.getIfAvailable());
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -142,8 +111,10 @@ public final class VrWebSocketAutoConfiguration {
 		}
 
 		@Bean
-		CurlCommands vrOperatorCommands(OperatorSecret secret, VrProperties properties, Environment environment) {
-			return new CurlCommands(secret, TransportPath.of(environment, properties.transport()), environment);
+		CurlCommands vrOperatorCommands(OperatorSecret secret, VrProperties properties, Environment environment,
+				ObjectProvider<SslBundles> sslBundles) {
+			return new CurlCommands(secret, TransportPath.of(environment, properties.transport()),
+					tls(properties, environment, sslBundles), environment);
 		}
 
 		/**
@@ -151,14 +122,106 @@ public final class VrWebSocketAutoConfiguration {
 		 * for the group.
 		 */
 		@Bean
-		FilterRegistrationBean<OperatorFilter> vrOperatorFilter(OperatorSecret secret,
-				ObjectProvider<ReplicaGroup> group, VrProperties properties, Environment environment) {
-			FilterRegistrationBean<OperatorFilter> registration = new FilterRegistrationBean<>(
-					new OperatorFilter(secret, () -> new LocalOperations(group.getObject())));
-			registration.addUrlPatterns(
-					TransportPath.of(environment, properties.transport()).withinContext() + OperatorFilter.PATH + "*");
+		OperatorEndpoint vrOperatorEndpoint(OperatorSecret secret, ObjectProvider<ReplicaGroup> group) {
+			return new OperatorEndpoint(secret, () -> new LocalOperations(group.getObject()));
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(HealthEndpoint.class)
+	static class HealthConfiguration {
+
+		@Bean
+		HealthProbes vrHealthProbes(ObjectProvider<HealthEndpoint> endpoint,
+				ObjectProvider<HealthEndpointGroups> groups) {
+			return new HealthProbes(endpoint::getIfAvailable, groups::getIfAvailable);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = Type.SERVLET)
+	static class ServletConfiguration {
+
+		/**
+		 * The web server creates its filters before the other beans, which is too early
+		 * for the group. It opens its port after them.
+		 */
+		@Bean
+		FilterRegistrationBean<Filter> vrTransportFilter(ObjectProvider<TransportEndpoints> endpoints,
+				VrProperties properties, Environment environment) {
+			String path = TransportPath.ofApplication(environment, properties.transport()).withinContext();
+			if (TransportPort.of(environment).own()) {
+				return first(new OtherPortFilter(), path + Probes.PATH);
+			}
+			SocketTakeover takeover = properties.transport().customizeTomcat() ? new TomcatSocketTakeover()
+					: SocketTakeover.NONE;
+			FilterRegistrationBean<Filter> registration = first(new TransportFilter(path, endpoints::getObject,
+					new DefaultHandshakeHandler(new ConnectionUpgradeStrategy(takeover))), path + "/*");
+			// Adding the starter alone must not open a way around the application's
+			// security
+			if (SecretCheck.isLocalOnly(properties.transport()) && properties.members().isEmpty()
+					&& properties.join().isEmpty() && properties.memberId() == null) {
+				registration.setOrder(Ordered.LOWEST_PRECEDENCE);
+			}
+			return registration;
+		}
+
+		@Bean
+		@ConditionalOnClass(WebEndpointResponse.class)
+		FilterRegistrationBean<Filter> vrOperatorFilter(OperatorEndpoint operator, VrProperties properties,
+				Environment environment) {
+			FilterRegistrationBean<Filter> registration = first(new OperatorFilter(operator),
+					TransportPath.ofApplication(environment, properties.transport()).withinContext()
+							+ OperatorEndpoint.PATH + "*");
+			registration.setEnabled(!TransportPort.of(environment).own());
+			return registration;
+		}
+
+		private static FilterRegistrationBean<Filter> first(Filter filter, String pattern) {
+			FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(filter);
+			registration.addUrlPatterns(pattern);
 			registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
 			return registration;
+		}
+
+		@Bean
+		@ConditionalOnProperty(name = "server.shutdown", havingValue = "graceful", matchIfMissing = true)
+		ConnectionDrain vrConnectionDrain(VrProperties properties, ApplicationContext context) {
+			boolean closesPort = TOMCAT_PRESENT && properties.transport().customizeTomcat();
+			return new ConnectionDrain(closesPort ? () -> TomcatConfiguration.closePort(context) : () -> {
+			});
+		}
+
+		@Bean
+		@ConditionalOnProperty(name = "server.shutdown", havingValue = "graceful", matchIfMissing = true)
+		DrainFilter vrDrainFilter(ConnectionDrain drain) {
+			return new DrainFilter(drain);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = Type.REACTIVE)
+	static class ReactiveConfiguration {
+
+		@Bean
+		OtherPortWebFilter vrOtherPortWebFilter() {
+			return new OtherPortWebFilter();
+		}
+
+		@Bean
+		@ConditionalOnProperty(name = "server.shutdown", havingValue = "graceful", matchIfMissing = true)
+		ConnectionDrain vrConnectionDrain() {
+			return new ConnectionDrain(() -> {
+			});
+		}
+
+		@Bean
+		@ConditionalOnProperty(name = "server.shutdown", havingValue = "graceful", matchIfMissing = true)
+		DrainWebFilter vrDrainWebFilter(ConnectionDrain drain) {
+			return new DrainWebFilter(drain);
 		}
 
 	}
@@ -166,6 +229,7 @@ public final class VrWebSocketAutoConfiguration {
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass({ TomcatServletWebServerFactory.class, Http11NioProtocol.class })
 	@ConditionalOnBooleanProperty(name = "vr.transport.customize-tomcat", matchIfMissing = true)
+	@ConditionalOnWebApplication(type = Type.SERVLET)
 	static class TomcatConfiguration {
 
 		@Bean

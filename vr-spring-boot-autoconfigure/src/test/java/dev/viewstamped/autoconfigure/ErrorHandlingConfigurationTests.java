@@ -31,6 +31,8 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link ErrorHandlingConfiguration}. See also the tests of the guide.
@@ -74,7 +76,9 @@ class ErrorHandlingConfigurationTests {
 	void failureOfTheSessionIsLeftToItsFilter() {
 		VrException failure = new ReplicaUnavailableException("no quorum");
 		MockHttpServletRequest request = new MockHttpServletRequest();
-		request.setAttribute(SessionFailures.ATTRIBUTE, (SessionFailures) (thrown) -> failure);
+		SessionFailures failures = mock(SessionFailures.class);
+		given(failures.findGroupFailure(failure)).willReturn(failure);
+		request.setAttribute(SessionFailures.ATTRIBUTE, failures);
 		assertThat(new ProblemExceptionResolver(() -> null).resolveException(request, new MockHttpServletResponse(),
 				null, failure))
 			.isNull();

@@ -6,7 +6,7 @@ import java.util.List;
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.boot.context.DrainLifecycle;
-import dev.viewstamped.internal.boot.web.TransportFilter;
+import dev.viewstamped.internal.boot.web.TransportEndpoints;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
@@ -38,7 +38,7 @@ class VrClientAutoConfigurationTests {
 		this.contextRunner.withPropertyValues("vr.members=localhost:1,localhost:2", "vr.group=g").run((context) -> {
 			assertThat(context).hasSingleBean(VrOperations.class)
 				.doesNotHaveBean(DrainLifecycle.class)
-				.doesNotHaveBean(TransportFilter.Endpoints.class);
+				.doesNotHaveBean(TransportEndpoints.class);
 			assertThat(context.getBean(ReplicaGroup.class).isRunning(Stage.SERVICE)).isTrue();
 			VrNode node = context.getBean(VrNode.class);
 			assertThat(node.report().replica()).isNull();

@@ -16,7 +16,8 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.boot.context.DrainLifecycle;
 import dev.viewstamped.internal.boot.context.GroupLifecycle;
-import dev.viewstamped.internal.boot.web.TransportFilter;
+import dev.viewstamped.internal.boot.web.OwnPort;
+import dev.viewstamped.internal.boot.web.TransportEndpoints;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -48,6 +49,7 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.Ordered;
@@ -91,8 +93,7 @@ class VrReplicaAutoConfigurationTests {
 			ReplicaReport replica = Objects.requireNonNull(context.getBean(VrNode.class).report().replica());
 			assertThat(replica.memberId()).isEqualTo(1);
 			assertThat(replica.configuration().size()).isEqualTo(3);
-			assertThat(context.getBean(TransportFilter.Endpoints.class).byPath()).containsOnlyKeys("/vr/peer",
-					"/vr/client", "/vr/probe");
+			assertThat(context).hasSingleBean(TransportEndpoints.class);
 		});
 		assertThat(output).containsOnlyOnce("'vr.transport.secret' is not set").doesNotContain("even number");
 	}
@@ -108,8 +109,9 @@ class VrReplicaAutoConfigurationTests {
 		this.webRunner
 			.withPropertyValues(THREE, "vr.member-id=1", "vr.transport.secret=hush-hush-hush-hush",
 					"vr.transport.path=/p")
-			.run((context) -> assertThat(context.getBean(TransportFilter.Endpoints.class).byPath())
-				.containsOnlyKeys("/p/peer", "/p/client", "/p/probe"));
+			.run((context) -> assertThat(
+					context.getBean("vrTransportFilter", FilterRegistrationBean.class).getUrlPatterns().toArray())
+				.containsOnly("/p/*"));
 		assertThat(output).doesNotContain("'vr.transport.secret' is not set").doesNotContain("hush");
 	}
 
@@ -143,7 +145,7 @@ class VrReplicaAutoConfigurationTests {
 			VrOperations vr = context.getBean(VrOperations.class);
 			assertThat(vr.execute(new Add(2))).isEqualTo(2);
 			assertThat(vr.execute(new Add(3))).isEqualTo(5);
-			assertThat(context).doesNotHaveBean(TransportFilter.Endpoints.class);
+			assertThat(context.getBean(OwnPort.class).isRunning()).isFalse();
 			assertThat(context.getBean(ReplicaGroup.class).replica().isRunning()).isTrue();
 		});
 		assertThat(output).contains("'vr.members' is not set, so this replica forms a group of one");
@@ -192,8 +194,7 @@ class VrReplicaAutoConfigurationTests {
 			assertThat(replica.role()).isEqualTo(Role.NONE);
 			assertThat(replica.status()).isEqualTo(Status.RECOVERING);
 			assertThat(replica.configuration().members()).extracting(Member::address).containsExactly("localhost:9004");
-			assertThat(context.getBean(TransportFilter.Endpoints.class).byPath()).containsOnlyKeys("/vr/peer",
-					"/vr/client", "/vr/probe");
+			assertThat(context).hasSingleBean(TransportEndpoints.class);
 			assertThatExceptionOfType(ReplicaUnavailableException.class)
 				.isThrownBy(() -> context.getBean(VrOperations.class).execute(new Add(1)))
 				.withMessageContaining("has not joined group 'vr' yet");

@@ -7,14 +7,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.feature.session.SessionAttribute;
 import dev.viewstamped.internal.feature.session.SessionCommands.FoundSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.Loaded;
+import dev.viewstamped.internal.feature.session.SessionCommands.SaveResult;
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
 import dev.viewstamped.internal.feature.session.StoredSession;
 import org.jspecify.annotations.Nullable;
@@ -31,18 +35,18 @@ import org.springframework.session.Session;
 public final class ReplicatedSession implements Session {
 
 	private static final Set<String> PRINCIPAL_ATTRIBUTES = Set
-		.of(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, "SPRING_SECURITY_CONTEXT");
+		.of(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, StoredSession.SECURITY_CONTEXT);
 
 	private static final PrincipalNameIndexResolver<Session> PRINCIPAL_RESOLVER = new PrincipalNameIndexResolver<>();
 
 	/** An access is recorded at least this often, regardless of the timeout. */
 	private static final Duration MAX_ACCESS_INTERVAL = Duration.ofMinutes(3);
 
-	private final ReplicatedSessionRepository repository;
+	private final SessionFactory factory;
 
 	private final Lock saveLock = new ReentrantLock();
 
-	private final UUID key;
+	private volatile UUID key;
 
 	private final Instant createdAt;
 
@@ -54,6 +58,10 @@ public final class ReplicatedSession implements Session {
 	 */
 	private volatile @Nullable Saved saved;
 
+	/** The latest save that does not block, which the next one waits for. */
+	private final AtomicReference<CompletableFuture<Void>> latestSave = new AtomicReference<>(
+			CompletableFuture.completedFuture(null));
+
 	private volatile String id;
 
 	private volatile Instant usedAt;
@@ -63,8 +71,8 @@ public final class ReplicatedSession implements Session {
 	/**
 	 * Create a new, unsaved session.
 	 */
-	ReplicatedSession(ReplicatedSessionRepository repository, String id, Instant now, Duration timeout) {
-		this.repository = repository;
+	ReplicatedSession(SessionFactory factory, String id, Instant now, Duration timeout) {
+		this.factory = factory;
 		this.key = UUID.randomUUID();
 		this.createdAt = now;
 		this.id = id;
@@ -75,15 +83,15 @@ public final class ReplicatedSession implements Session {
 	/**
 	 * Create a session from its stored state.
 	 */
-	ReplicatedSession(ReplicatedSessionRepository repository, String id, FoundSession found) {
-		this.repository = repository;
+	ReplicatedSession(SessionFactory factory, String id, FoundSession found) {
+		this.factory = factory;
 		this.key = found.session();
 		this.createdAt = found.createdAt();
 		this.id = id;
 		this.usedAt = found.usedAt();
 		this.timeout = Duration.ofMillis(found.timeoutMillis());
-		found.attributes().forEach((name, bytes) -> this.attributes.put(name, repository.attribute(name, bytes)));
-		this.saved = new Saved(id, this.usedAt, this.timeout, found.superseded());
+		found.attributes().forEach((name, bytes) -> this.attributes.put(name, factory.attribute(name, bytes)));
+		this.saved = new Saved(id, this.usedAt, this.timeout, found.superseded(), found.logouts());
 	}
 
 	/** Return the session key, which stays the same when the ID changes. */
@@ -97,15 +105,19 @@ public final class ReplicatedSession implements Session {
 	}
 
 	/**
-	 * Change the session ID. A session that is already stored is saved immediately, so
-	 * that the old ID stops working and the new one can be used to find or delete the
-	 * session.
+	 * Change the session ID. In a servlet application, a session that is already stored
+	 * is saved immediately, so that the old ID stops working and the new one can be used
+	 * to find or delete the session.
+	 * <p>
+	 * If another request has changed the ID since this one loaded the session, the new ID
+	 * is not valid, because it could give access to that request's login. It becomes
+	 * valid, as that of a separate session, if this request saves a login itself.
 	 */
 	@Override
 	public String changeSessionId() {
-		this.id = this.repository.generateId();
+		this.id = this.factory.generateId();
 		if (this.saved != null) {
-			this.repository.save(this);
+			this.factory.listener().onChange(this, true);
 		}
 		return this.id;
 	}
@@ -114,7 +126,7 @@ public final class ReplicatedSession implements Session {
 	@SuppressWarnings("unchecked")
 	public <T> @Nullable T getAttribute(String name) {
 		SessionAttribute attribute = this.attributes.get(name);
-		return (attribute != null) ? (T) attribute.get(this.repository.tracksReadAttributes()) : null;
+		return (attribute != null) ? (T) attribute.get(this.factory.tracksReadAttributes()) : null;
 	}
 
 	@Override
@@ -132,8 +144,8 @@ public final class ReplicatedSession implements Session {
 	 */
 	@Override
 	public void setAttribute(String name, @Nullable Object value) {
-		this.attributes.computeIfAbsent(name, (absent) -> this.repository.attribute(absent, null)).set(value);
-		this.repository.onChange(this);
+		this.attributes.computeIfAbsent(name, (absent) -> this.factory.attribute(absent, null)).set(value);
+		this.factory.listener().onChange(this, false);
 	}
 
 	@Override
@@ -154,7 +166,7 @@ public final class ReplicatedSession implements Session {
 	@Override
 	public void setLastAccessedTime(Instant lastAccessedTime) {
 		this.usedAt = lastAccessedTime;
-		this.repository.onChange(this);
+		this.factory.listener().onChange(this, false);
 	}
 
 	@Override
@@ -165,31 +177,26 @@ public final class ReplicatedSession implements Session {
 	@Override
 	public void setMaxInactiveInterval(Duration interval) {
 		this.timeout = interval;
-		this.repository.onChange(this);
+		this.factory.listener().onChange(this, false);
 	}
 
 	@Override
 	public boolean isExpired() {
 		Instant end = StoredSession.expiry(this.usedAt, this.timeout);
-		return end != null && !end.isAfter(this.repository.now());
+		return end != null && !end.isAfter(this.factory.now());
 	}
 
 	/**
-	 * Send any changes made since the last save.
-	 * @param sender executes the command
+	 * Send any changes made since the last save, and wait for the result.
+	 * @param sender executes a command
 	 * @throws IllegalArgumentException if an attribute cannot be serialized
 	 */
-	void save(Consumer<SaveSession> sender) {
+	void save(Function<SaveSession, SaveResult> sender) {
 		this.saveLock.lock();
 		try {
-			Saved after = new Saved(this.id, this.usedAt, this.timeout, false);
-			Map<String, byte @Nullable []> changed = new HashMap<>();
-			this.attributes.forEach((name, attribute) -> attribute.addChangeTo(changed));
-			SaveSession command = changes(after, changed);
-			if (command != null) {
-				sender.accept(command);
-				changed.forEach((name, bytes) -> Objects.requireNonNull(this.attributes.get(name)).saved(bytes));
-				this.saved = after;
+			Changes changes = new Changes();
+			for (SaveSession command = changes.first(); command != null;) {
+				command = changes.next(sender.apply(command));
 			}
 		}
 		finally {
@@ -197,24 +204,96 @@ public final class ReplicatedSession implements Session {
 		}
 	}
 
-	private @Nullable SaveSession changes(Saved after, Map<String, byte @Nullable []> changed) {
-		Saved before = this.saved;
-		boolean sameId = before != null && after.id.equals(before.id);
-		boolean sameTimeout = before != null && after.timeout.equals(before.timeout);
-		if (before != null && sameId && sameTimeout && changed.isEmpty() && !before.isOutdatedBy(after.usedAt)) {
+	/**
+	 * Send any changes made since the last save, once that has ended.
+	 * @param sender submits a command
+	 */
+	CompletableFuture<Void> saveLater(Function<SaveSession, CompletableFuture<SaveResult>> sender) {
+		CompletableFuture<Void> ended = new CompletableFuture<>();
+		return this.latestSave.getAndSet(ended).thenCompose((previous) -> {
+			Changes changes = new Changes();
+			return send(changes.first(), changes, sender);
+		}).whenComplete((result, failure) -> ended.complete(null));
+	}
+
+	/**
+	 * Return the ID that the group has accepted from this copy or given to it, if any.
+	 */
+	@Nullable String savedId() {
+		Saved current = this.saved;
+		return (current != null) ? current.id : null;
+	}
+
+	private static CompletableFuture<Void> send(@Nullable SaveSession command, Changes changes,
+			Function<SaveSession, CompletableFuture<SaveResult>> sender) {
+		return (command == null) ? CompletableFuture.completedFuture(null)
+				: sender.apply(command).thenCompose((result) -> send(changes.next(result), changes, sender));
+	}
+
+	/**
+	 * The changes since the last save, and the commands that save them.
+	 */
+	private final class Changes {
+
+		private final String id = getId();
+
+		private final Instant usedAt = getLastAccessedTime();
+
+		private final Duration timeout = getMaxInactiveInterval();
+
+		private final Map<String, byte @Nullable []> changed = new HashMap<>();
+
+		private UUID key = key();
+
+		/**
+		 * Return the first command, or {@code null} if there is nothing to save.
+		 */
+		@Nullable SaveSession first() {
+			ReplicatedSession.this.attributes.forEach((name, attribute) -> attribute.addChangeTo(this.changed));
+			return command(ReplicatedSession.this.saved, this.changed);
+		}
+
+		/**
+		 * Return the command that follows a result, or {@code null} if all is saved.
+		 */
+		@Nullable SaveSession next(SaveResult result) {
+			Map<String, SessionAttribute> attributes = ReplicatedSession.this.attributes;
+			if (result.outcome() == SaveResult.Outcome.NEEDS_NEW_SESSION) {
+				Map<String, byte @Nullable []> all = new HashMap<>();
+				attributes.forEach((name, attribute) -> all.put(name, attribute.stored()));
+				all.putAll(this.changed);
+				this.key = UUID.randomUUID();
+				return command(null, all);
+			}
+			this.changed.forEach((name, bytes) -> Objects.requireNonNull(attributes.get(name)).saved(bytes));
+			ReplicatedSession.this.key = this.key;
+			Saved before = ReplicatedSession.this.saved;
+			String savedId = (before == null || result.outcome() == SaveResult.Outcome.SAVED) ? this.id : before.id;
+			ReplicatedSession.this.saved = new Saved(savedId, this.usedAt, this.timeout, false, result.logouts());
 			return null;
 		}
-		boolean sameUser = changed.keySet().stream().noneMatch(PRINCIPAL_ATTRIBUTES::contains);
-		String user = sameUser ? null : PRINCIPAL_RESOLVER.resolveIndexValueFor(this);
-		long idleMillis = Math.max(0, Duration.between(after.usedAt, this.repository.now()).toMillis());
-		return new SaveSession(this.key, (before == null) ? this.createdAt : null, sameId ? null : after.id, idleMillis,
-				sameTimeout ? null : after.timeoutMillis(), (sameUser || user != null) ? user : "", changed);
+
+		private @Nullable SaveSession command(@Nullable Saved before, Map<String, byte @Nullable []> attributes) {
+			boolean sameId = before != null && this.id.equals(before.id);
+			boolean sameTimeout = before != null && this.timeout.equals(before.timeout);
+			if (before != null && sameId && sameTimeout && attributes.isEmpty() && !before.isOutdatedBy(this.usedAt)) {
+				return null;
+			}
+			boolean sameUser = attributes.keySet().stream().noneMatch(PRINCIPAL_ATTRIBUTES::contains);
+			String user = sameUser ? null : PRINCIPAL_RESOLVER.resolveIndexValueFor(ReplicatedSession.this);
+			long idleMillis = Math.max(0,
+					Duration.between(this.usedAt, ReplicatedSession.this.factory.now()).toMillis());
+			return new SaveSession(this.key, (before == null) ? getCreationTime() : null, sameId ? null : this.id,
+					idleMillis, sameTimeout ? null : this.timeout.toMillis(), (sameUser || user != null) ? user : "",
+					attributes, (before != null) ? new Loaded(sameId ? null : before.id, before.logouts) : null);
+		}
+
 	}
 
 	/**
 	 * The metadata as of the last load or save.
 	 */
-	private record Saved(String id, Instant usedAt, Duration timeout, boolean superseded) {
+	private record Saved(String id, Instant usedAt, Duration timeout, boolean superseded, int logouts) {
 
 		private long timeoutMillis() {
 			return this.timeout.toMillis();

@@ -2,7 +2,6 @@ package dev.viewstamped.session;
 
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -11,9 +10,7 @@ import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.feature.session.AttributeSerializer;
 import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent;
-import dev.viewstamped.internal.feature.session.SessionAttribute;
 import dev.viewstamped.internal.feature.session.SessionCommands.DeleteSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.ExpireSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.FindSession;
@@ -27,12 +24,8 @@ import org.springframework.context.ApplicationEventPublisherAware;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.FlushMode;
-import org.springframework.session.MapSession;
 import org.springframework.session.SaveMode;
 import org.springframework.session.SessionIdGenerator;
-import org.springframework.session.events.SessionCreatedEvent;
-import org.springframework.session.events.SessionDeletedEvent;
-import org.springframework.session.events.SessionExpiredEvent;
 
 /**
  * Spring Session {@link FindByIndexNameSessionRepository repository} that stores HTTP
@@ -51,17 +44,9 @@ public final class ReplicatedSessionRepository
 
 	private final VrOperations vr;
 
-	private final AttributeSerializer serializer;
-
-	private final SessionIdGenerator idGenerator;
-
-	private final Clock clock;
-
-	private Duration defaultMaxInactiveInterval = MapSession.DEFAULT_MAX_INACTIVE_INTERVAL;
+	private final SessionFactory sessions;
 
 	private FlushMode flushMode = FlushMode.ON_SAVE;
-
-	private SaveMode saveMode = SaveMode.ON_GET_ATTRIBUTE;
 
 	private ApplicationEventPublisher publisher = (event) -> {
 	};
@@ -78,9 +63,7 @@ public final class ReplicatedSessionRepository
 	public ReplicatedSessionRepository(VrOperations vr, ConversionService serializer, SessionIdGenerator idGenerator,
 			Clock clock) {
 		this.vr = vr;
-		this.serializer = new AttributeSerializer(serializer);
-		this.idGenerator = idGenerator;
-		this.clock = clock;
+		this.sessions = new SessionFactory(serializer, idGenerator, clock, this::onChange);
 	}
 
 	/**
@@ -89,7 +72,7 @@ public final class ReplicatedSessionRepository
 	 * sessions never expire
 	 */
 	public void setDefaultMaxInactiveInterval(Duration defaultMaxInactiveInterval) {
-		this.defaultMaxInactiveInterval = defaultMaxInactiveInterval;
+		this.sessions.setDefaultTimeout(defaultMaxInactiveInterval);
 	}
 
 	/**
@@ -108,7 +91,7 @@ public final class ReplicatedSessionRepository
 	 * @param saveMode the mode
 	 */
 	public void setSaveMode(SaveMode saveMode) {
-		this.saveMode = saveMode;
+		this.sessions.setSaveMode(saveMode);
 	}
 
 	@Override
@@ -118,8 +101,8 @@ public final class ReplicatedSessionRepository
 
 	@Override
 	public ReplicatedSession createSession() {
-		ReplicatedSession session = new ReplicatedSession(this, generateId(), now(), this.defaultMaxInactiveInterval);
-		onChange(session);
+		ReplicatedSession session = this.sessions.create();
+		onChange(session, false);
 		return session;
 	}
 
@@ -127,7 +110,8 @@ public final class ReplicatedSessionRepository
 	public void save(ReplicatedSession session) {
 		SessionRequest request = SessionRequest.current();
 		if (!request.isReportingFailure()) {
-			request.write(() -> session.save((command) -> request.send(() -> this.vr.execute(command))));
+			request.write(() -> session
+				.save((command) -> Objects.requireNonNull(request.send(() -> this.vr.execute(command)))));
 		}
 	}
 
@@ -149,7 +133,7 @@ public final class ReplicatedSessionRepository
 
 	private @Nullable ReplicatedSession find(String id) {
 		FoundSession found = query(new FindSession(id));
-		return (found != null) ? new ReplicatedSession(this, id, found) : null;
+		return (found != null) ? this.sessions.restore(id, found) : null;
 	}
 
 	@Override
@@ -183,37 +167,13 @@ public final class ReplicatedSessionRepository
 	 */
 	@ReplicatedEventListener
 	void on(ReplicatedSessionEvent event) {
-		ReplicatedSession session = new ReplicatedSession(this, event.id(), event.session());
-		this.publisher.publishEvent(switch (event.kind()) {
-			case CREATED -> new SessionCreatedEvent(this, session);
-			case DELETED -> new SessionDeletedEvent(this, session);
-			case EXPIRED -> new SessionExpiredEvent(this, session);
-		});
+		this.publisher.publishEvent(this.sessions.toEvent(event, this));
 	}
 
-	/**
-	 * Called when a session has changed.
-	 */
-	void onChange(ReplicatedSession session) {
-		if (this.flushMode == FlushMode.IMMEDIATE) {
+	private void onChange(ReplicatedSession session, boolean storedIdChanged) {
+		if (storedIdChanged || this.flushMode == FlushMode.IMMEDIATE) {
 			save(session);
 		}
-	}
-
-	SessionAttribute attribute(String name, byte @Nullable [] saved) {
-		return new SessionAttribute(name, this.serializer, saved);
-	}
-
-	boolean tracksReadAttributes() {
-		return this.saveMode != SaveMode.ON_SET_ATTRIBUTE;
-	}
-
-	String generateId() {
-		return this.idGenerator.generate();
-	}
-
-	Instant now() {
-		return this.clock.instant();
 	}
 
 }

@@ -7,7 +7,6 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedVrClusterTests.CounterApplication;
 import dev.viewstamped.embedded.EmbeddedVrClusterTests.ReadAll;
 import dev.viewstamped.embedded.EmbeddedVrClusterTests.Write;
-import dev.viewstamped.internal.boot.web.TransportFilter;
 import dev.viewstamped.internal.transport.tomcat.GracefulProtocol;
 import dev.viewstamped.internal.transport.tomcat.TomcatSocketTakeover;
 import dev.viewstamped.internal.transport.websocket.SocketTakeover;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -78,8 +78,8 @@ class TomcatCustomizationTests {
 	}
 
 	private static AbstractObjectAssert<?, ?> assertTakeover(ApplicationContext replica) {
-		Object endpoint = replica.getBean(TransportFilter.Endpoints.class).byPath().get("/vr/peer");
-		return assertThat(endpoint).extracting("handshakeHandler.requestUpgradeStrategy.takeover");
+		Object filter = replica.getBean("vrTransportFilter", FilterRegistrationBean.class).getFilter();
+		return assertThat(filter).extracting("handshakes.requestUpgradeStrategy.takeover");
 	}
 
 	/**

@@ -31,6 +31,7 @@ import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.security.core.userdetails.User;
+import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.FlushMode;
 import org.springframework.session.SaveMode;
 import org.springframework.session.Session;
@@ -223,6 +224,57 @@ class ReplicatedSessionRepositoryTests {
 					() -> assertThat(EVENTS).containsSubsequence("SessionCreatedEvent " + deleted + " {colour=blue}",
 							"SessionDeletedEvent " + deleted + " {colour=blue}",
 							"SessionCreatedEvent " + expired + " {}", "SessionExpiredEvent " + expired + " {}"));
+	}
+
+	@Test
+	void requestFromBeforeALoginGetsNoIdForIt() {
+		String id = created(Map.of("cart", "apples"));
+		ReplicatedSession early = find(id);
+		ReplicatedSession login = find(id);
+		login.changeSessionId();
+		login.setAttribute(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, "victim");
+		this.repository.save(login);
+		assertThat(this.repository.findById(early.changeSessionId())).isNull();
+		assertThat(this.repository.findByPrincipalName("victim")).containsOnlyKeys(login.getId());
+	}
+
+	@Test
+	void loginThatLosesTheIdToAnotherRequestGetsItsOwnSession() {
+		String id = created(Map.of("cart", "apples"));
+		ReplicatedSession login = find(id);
+		String taken = find(id).changeSessionId();
+		login.changeSessionId();
+		login.setAttribute(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, "second");
+		this.repository.save(login);
+		assertThat(attributes(find(taken))).isEqualTo(Map.of("cart", "apples"));
+		assertThat(attributes(find(login))).containsEntry("cart", "apples").containsValue("second");
+	}
+
+	@Test
+	void logoutThatLosesTheIdToAnotherRequestEndsTheLogin() {
+		String id = created(Map.of(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, "loser"));
+		ReplicatedSession logout = find(id);
+		find(id).changeSessionId();
+		logout.changeSessionId();
+		logout.removeAttribute(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME);
+		this.repository.save(logout);
+		assertThat(this.repository.findByPrincipalName("loser")).isEmpty();
+	}
+
+	@Test
+	void requestFromBeforeALogoutCannotRestoreTheLogin() {
+		String user = FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME;
+		String id = created(Map.of(user, "leaver"));
+		ReplicatedSession early = find(id);
+		ReplicatedSession logout = find(id);
+		logout.removeAttribute(user);
+		this.repository.save(logout);
+		early.setAttribute("token", "refreshed");
+		this.repository.save(early);
+		logout.setAttribute("note", "bye");
+		this.repository.save(logout);
+		assertThat(attributes(find(id))).isEqualTo(Map.of("note", "bye"));
+		assertThat(this.repository.findById(early.changeSessionId())).isNull();
 	}
 
 	private String unusedFor(Duration time) {

@@ -32,6 +32,11 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 
 	private final AtomicIntegerArray ports;
 
+	/** The replicas' own ports, if they do not share those of their web servers. */
+	private final Map<Integer, Integer> ownPorts = new ConcurrentHashMap<>();
+
+	private volatile boolean usesOwnPorts;
+
 	private final Map<Integer, Integer> managementPorts = new ConcurrentHashMap<>();
 
 	private final Map<Integer, String> directories = new ConcurrentHashMap<>();
@@ -81,7 +86,7 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 	public List<String> getMembers() {
 		List<String> members = new ArrayList<>(size());
 		for (int memberId = 0; memberId < size(); memberId++) {
-			members.add(this.host + ":" + port(memberId));
+			members.add(this.host + ":" + (this.usesOwnPorts ? ownPort(memberId) : port(memberId)));
 		}
 		return members;
 	}
@@ -117,6 +122,26 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 
 	public void setPort(int memberId, int port) {
 		this.ports.set(memberId, port);
+		if (port == 0) {
+			this.ownPorts.remove(memberId);
+		}
+	}
+
+	/**
+	 * Switch to ports of the replicas' own.
+	 * @return the port of a member, which is 0 until it has started for the first time
+	 */
+	int useOwnPorts(int memberId) {
+		this.usesOwnPorts = true;
+		return ownPort(memberId);
+	}
+
+	private int ownPort(int memberId) {
+		return this.ownPorts.getOrDefault(memberId, 0);
+	}
+
+	void setOwnPort(int memberId, int port) {
+		this.ownPorts.put(memberId, port);
 	}
 
 	@Override

@@ -5,9 +5,13 @@ import java.util.List;
 import java.util.Map;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.internal.boot.config.TransportPort;
+import dev.viewstamped.internal.boot.config.WebStack;
+import dev.viewstamped.internal.boot.web.OwnPort;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.SpringApplication;
@@ -20,6 +24,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
@@ -151,12 +156,16 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	public void initialize(ConfigurableApplicationContext context) {
 		addProperties(context.getEnvironment());
 		inherit(context.getEnvironment().getPropertySources());
+		assignOwnPort(context);
 		assignDirectories(context.getEnvironment());
 		context.getBeanFactory().registerSingleton(BEAN_NAME, this);
 		registerConnectionDetails((BeanDefinitionRegistry) context.getBeanFactory());
 		context.getBeanFactory().registerSingleton(BOOTSTRAP_GUARD_BEAN_NAME, AUTHORITATIVE_GUARD);
 		context.getBeanFactory().registerSingleton(HEAP_BUDGET_BEAN_NAME, this.group.heapBudget());
 		context.addApplicationListener(new PortListener(this.group, this.memberId));
+		if (WebStack.of(context) == WebStack.REACTIVE) {
+			context.getBeanFactory().addBeanPostProcessor(new OwnEventLoops());
+		}
 		endPreparation();
 	}
 
@@ -169,6 +178,23 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 		RootBeanDefinition definition = new RootBeanDefinition(VrConnectionDetails.class, () -> this.group);
 		definition.setPrimary(true);
 		registry.registerBeanDefinition(CONNECTION_DETAILS_BEAN_NAME, definition);
+	}
+
+	/**
+	 * Give the replica a random port if it does not share that of its web server.
+	 */
+	private void assignOwnPort(ConfigurableApplicationContext context) {
+		if (WebStack.of(context) != WebStack.REACTIVE
+				&& !Binder.get(context.getEnvironment()).bind(TransportPort.PROPERTY, Integer.class).isBound()) {
+			return;
+		}
+		this.properties.put(TransportPort.PROPERTY, this.group.useOwnPorts(this.memberId));
+		this.properties.put(ADDRESS, this.group.getMembers().get(this.memberId));
+		context.addApplicationListener(ApplicationListener.forPayload((Object event) -> {
+			if (event instanceof OwnPort.Opened opened && opened.context() == context) {
+				this.group.setOwnPort(this.memberId, opened.port());
+			}
+		}));
 	}
 
 	private void addProperties(ConfigurableEnvironment environment) {
@@ -225,6 +251,22 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	@Override
 	public int getOrder() {
 		return Ordered.HIGHEST_PRECEDENCE;
+	}
+
+	/**
+	 * By default, the first context that closes would stop Reactor Netty's event loops
+	 * for the whole JVM.
+	 */
+	private static final class OwnEventLoops implements BeanPostProcessor {
+
+		@Override
+		public Object postProcessBeforeInitialization(Object bean, String name) {
+			if (bean instanceof ReactorResourceFactory resources) {
+				resources.setUseGlobalResources(false);
+			}
+			return bean;
+		}
+
 	}
 
 	private record PortListener(EmbeddedGroup group,

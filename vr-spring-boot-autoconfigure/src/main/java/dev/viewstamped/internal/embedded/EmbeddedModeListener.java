@@ -57,7 +57,7 @@ class EmbeddedModeListener implements ApplicationListener<ApplicationContextInit
 				|| !(context instanceof GenericApplicationContext first)) {
 			String property = (size > 1) ? "vr.embedded.replicas=" + size : "vr.embedded.groups=" + groups;
 			this.logger.warn("Ignoring '" + property + "' because this application has no embedded "
-					+ "web server, which the replicas need to reach each other");
+					+ "web server, which embedded mode requires");
 			return;
 		}
 		becomeFirstMember(event, first, groups, size);

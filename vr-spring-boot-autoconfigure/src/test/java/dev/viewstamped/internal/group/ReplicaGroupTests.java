@@ -252,7 +252,7 @@ class ReplicaGroupTests {
 		VrConnectionDetails details = new PropertiesVrConnectionDetails(properties, this.environment, "localhost");
 		return ReplicaGroup
 			.builder(new GroupSettingsFactory(properties, details, this.environment, null, null, HeapBudget.sharedBy(1))
-				.create(true));
+				.create());
 	}
 
 	private ReplicaGroup startThreadReporter() {

@@ -75,7 +75,7 @@ public final class ReplicaGroupBuilder {
 	/**
 	 * Set whether other processes can connect to the replica. If they can, the replica
 	 * delays a bootstrap so that the members of an existing group can reach it first.
-	 * @param listening whether a web server accepts connections for the replica
+	 * @param listening whether a port accepts connections for the replica
 	 */
 	public ReplicaGroupBuilder listening(boolean listening) {
 		this.listening = listening;

@@ -25,26 +25,27 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.HandlerSignature;
 import dev.viewstamped.internal.handler.KeyDeclaration;
 import dev.viewstamped.internal.handler.MessageType;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.handler.context.OutgoingCall;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.handler.execution.PartialResult;
+import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.support.LibraryNames;
-import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.support.LocalQuery;
+import dev.viewstamped.internal.support.NonBlockingThreads;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
@@ -144,9 +145,16 @@ public class VrTemplate implements VrOperations {
 	@Override
 	@NullUnmarked
 	public <R extends @Nullable Object> R query(Query<R> query) {
+		return query(query, readOptionsOf(query));
+	}
+
+	/**
+	 * Return the consistency that the handler of a query declares.
+	 */
+	ReadOptions readOptionsOf(Query<?> query) {
 		Assert.notNull(query, "'query' must not be null");
 		Handler handler = this.registry.queryOf(query.getClass());
-		return query(query, (handler != null) ? handler.signature().readOptions() : ReadOptions.linearizable());
+		return (handler != null) ? handler.signature().readOptions() : ReadOptions.linearizable();
 	}
 
 	@Override
@@ -191,6 +199,7 @@ public class VrTemplate implements VrOperations {
 	 * Read some of the slots, and clear them unless that fails.
 	 */
 	private <R extends @Nullable Object> R nextPage(Call call, BitSet unread) {
+		NonBlockingThreads.refuse(call.kind(), call.name());
 		return this.<PartialResult, R>start(call,
 				(payload, footprint) -> this.router.queryPage(payload, unread, this.requestTimeout), (page) -> {
 					R value = this.<R>queryValue(call.name(), call.type(), page.result());
@@ -211,6 +220,7 @@ public class VrTemplate implements VrOperations {
 	@Override
 	public <R extends @Nullable Object> List<R> queryAll(Query<R> query) {
 		Call call = callOnAllPartitions(query);
+		NonBlockingThreads.refuse(call.kind(), call.name());
 		return this.<List<byte[]>, List<R>>start(call,
 				(payload, footprint) -> this.router.queryAll(payload, this.requestTimeout),
 				(results) -> results.stream().<R>map((result) -> queryValue(call.name(), call.type(), result)).toList())
@@ -232,6 +242,7 @@ public class VrTemplate implements VrOperations {
 	}
 
 	private LocalReads reads() {
+		NonBlockingThreads.refuse("method", "VrOperations.read");
 		Assert.state(this.reads != null, "A read needs a replica in this process, but vr.mode is 'client'. "
 				+ "Put the code into a @ReplicatedQuery method of the replicas, and send that query");
 		return this.reads;
@@ -239,6 +250,7 @@ public class VrTemplate implements VrOperations {
 
 	private <R extends @Nullable Object> @Nullable QueryResult<R> runLocally(Call call, Query<R> query,
 			ReadOptions options) {
+		NonBlockingThreads.refuse(call.kind(), call.name());
 		checkMaySend(call.name());
 		Handler handler = this.registry.query(call.name());
 		return (this.reads != null && handler != null && this.router.isLocal(call))
@@ -317,6 +329,7 @@ public class VrTemplate implements VrOperations {
 	}
 
 	private <A, T> T await(Call call, Supplier<PendingCall<A, T>> send) {
+		NonBlockingThreads.refuse(call.kind(), call.name());
 		return this.requestThreads.block(call.name(),
 				(refusal) -> ((refusal == null) ? send.get() : this.<A, T>refused(call, refusal)).await(this.threads,
 						this.requestTimeout.plus(MARGIN)));

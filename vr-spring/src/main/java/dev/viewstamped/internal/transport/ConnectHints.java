@@ -37,7 +37,7 @@ final class ConnectHints {
 
 	private static String noEndpoint(String path) {
 		return ". That server has no endpoint at '" + path
-				+ "'. Check that it runs a replica with the same 'vr.transport.path' and context path";
+				+ "'. Check that it runs a replica with the same 'vr.transport.port', 'vr.transport.path' and context path";
 	}
 
 	/**

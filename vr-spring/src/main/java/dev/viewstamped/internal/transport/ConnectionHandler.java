@@ -1,14 +1,19 @@
 package dev.viewstamped.internal.transport;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.transport.http.SocketExchange;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
 import dev.viewstamped.internal.transport.websocket.SessionFrameSocket;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.socket.BinaryMessage;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.PongMessage;
@@ -56,6 +61,40 @@ final class ConnectionHandler implements WebSocketHandler {
 		// The web server's thread must finish the upgrade before the socket can be closed
 		this.context.after(Duration.ZERO,
 				new DirectFrameSocket(this.context, connection, socket, null, "an inbound connection")::start);
+	}
+
+	/**
+	 * Answer a request on the replica's own port, and run its connection.
+	 */
+	void upgrade(SocketExchange exchange) throws IOException {
+		if (isFromBrowser(exchange.headers())) {
+			exchange.sendMessage(HttpStatus.FORBIDDEN, "Browsers cannot connect to a replica");
+			return;
+		}
+		if (!WebSocketUpgrade.isRequested(exchange.method(), exchange.headers())) {
+			exchange.sendMessage(HttpStatus.BAD_REQUEST, "This endpoint accepts only WebSocket connections");
+			return;
+		}
+		Connection connection = accept(new HashMap<>());
+		if (connection == null) {
+			exchange.sendMessage(HttpStatus.SERVICE_UNAVAILABLE, "The replica accepts no connection at the moment");
+			return;
+		}
+		try {
+			open(connection, exchange.upgrade(WebSocketUpgrade.acceptance(exchange.headers())));
+		}
+		catch (IOException ex) {
+			connection.cut(CloseStatus.SERVER_ERROR, "upgrade failed");
+			throw ex;
+		}
+	}
+
+	/**
+	 * Browsers send an Origin header with every WebSocket handshake, but replicas and
+	 * clients do not.
+	 */
+	static boolean isFromBrowser(HttpHeaders request) {
+		return request.getOrigin() != null;
 	}
 
 	@Override

@@ -8,7 +8,6 @@ import dev.viewstamped.internal.transport.websocket.SocketTakeover;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.ServerHttpRequest;
 import org.springframework.http.server.ServerHttpResponse;
@@ -50,9 +49,7 @@ public final class ConnectionUpgradeStrategy implements RequestUpgradeStrategy {
 	public void upgrade(ServerHttpRequest request, ServerHttpResponse response, @Nullable String selectedProtocol,
 			List<WebSocketExtension> selectedExtensions, @Nullable Principal user, WebSocketHandler handler,
 			Map<String, Object> attributes) throws HandshakeFailureException {
-		// Browsers send an Origin header with every WebSocket handshake, but replicas and
-		// clients do not
-		if (request.getHeaders().getOrigin() != null) {
+		if (ConnectionHandler.isFromBrowser(request.getHeaders())) {
 			response.setStatusCode(HttpStatus.FORBIDDEN);
 			return;
 		}
@@ -65,10 +62,7 @@ public final class ConnectionUpgradeStrategy implements RequestUpgradeStrategy {
 		HttpServletRequest servletRequest = ((ServletServerHttpRequest) request).getServletRequest();
 		if (this.takeover.takeOver(servletRequest, (socket) -> connectionHandler.open(connection, socket),
 				() -> connection.cut(CloseStatus.SERVER_ERROR, "socket takeover failed"))) {
-			String key = String.valueOf(request.getHeaders().getFirst("Sec-WebSocket-Key"));
-			response.getHeaders().set(HttpHeaders.UPGRADE, "websocket");
-			response.getHeaders().set(HttpHeaders.CONNECTION, "upgrade");
-			response.getHeaders().set("Sec-WebSocket-Accept", WebSocketUpgrade.accept(key));
+			response.getHeaders().putAll(WebSocketUpgrade.acceptance(request.getHeaders()));
 
 		}
 		else {

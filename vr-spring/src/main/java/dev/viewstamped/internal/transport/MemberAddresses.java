@@ -59,6 +59,17 @@ public interface MemberAddresses {
 	}
 
 	/**
+	 * Return where an instance would have its endpoints if it shared its application's
+	 * port.
+	 * @param address the address of the instance's own port
+	 * @param refused whether that port is closed. Otherwise it may be the application's
+	 * @return the base URI, or {@code null} if there is no such other place
+	 */
+	default @Nullable URI applicationBase(String address, boolean refused) {
+		return null;
+	}
+
+	/**
 	 * Return these addresses with further peers, each given as host:port.
 	 */
 	default MemberAddresses plus(List<String> further) {

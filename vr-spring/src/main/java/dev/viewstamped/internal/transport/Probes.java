@@ -1,9 +1,7 @@
 package dev.viewstamped.internal.transport;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -15,6 +13,8 @@ import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
+import dev.viewstamped.internal.transport.http.Exchange;
+import dev.viewstamped.internal.transport.http.HttpHead;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
 
 /**
@@ -30,9 +30,6 @@ public final class Probes {
 
 	/** The request header that holds a probe. */
 	public static final String REQUEST_HEADER = "VR-Probe";
-
-	/** The response header that tells this library's answers from an application's. */
-	public static final String MARK_HEADER = "VR-Transport";
 
 	private static final String REQUEST = "probe";
 
@@ -50,11 +47,27 @@ public final class Probes {
 	}
 
 	/**
-	 * Probe an address. Once its host is resolved, this blocks for at most the given
-	 * time.
+	 * Probe an address. A replica with its own port takes an instance for a release
+	 * without this library only if there is no mark at the application's port and path.
+	 * Once the host is resolved, this blocks for at most the given time for each port.
 	 */
 	public ProbeResult ask(String address, Probe probe, Duration timeout) {
-		URI endpoint = URI.create(this.context.addressBook().addresses().base(address) + PATH);
+		MemberAddresses addresses = this.context.addressBook().addresses();
+		Attempt first = attempt(addresses.base(address), probe, timeout);
+		URI application = (first.refused() || first.result() instanceof ProbeResult.Unmarked)
+				? addresses.applicationBase(address, first.refused()) : null;
+		if (application == null) {
+			return first.result();
+		}
+		Attempt second = attempt(application, probe, timeout);
+		if (second.marked()) {
+			return new ProbeResult.Unknown(Response.describe(Response.OTHER_PORT));
+		}
+		return (!first.refused() || second.result() instanceof ProbeResult.Unmarked) ? second.result() : first.result();
+	}
+
+	private Attempt attempt(URI base, Probe probe, Duration timeout) {
+		URI endpoint = URI.create(base + PATH);
 		long deadlineNanos = this.context.nanoTime() + timeout.toNanos();
 		try (OutboundSocket socket = new OutboundSocket(this.context, endpoint)) {
 			this.context.after(timeout, socket::close);
@@ -62,16 +75,18 @@ public final class Probes {
 				return exchange(socket.connect((int) this.settings.ioTimeout().toMillis()), endpoint, probe);
 			}
 			catch (IOException | IllegalArgumentException ex) {
-				return new ProbeResult.Unknown(String.valueOf(socket.explain("the probe", ex).getMessage()),
-						socket.hasConnected() && this.context.nanoTime() - deadlineNanos >= 0);
+				ConnectFailedException failure = socket.explain("the probe", ex);
+				boolean slow = socket.hasConnected() && this.context.nanoTime() - deadlineNanos >= 0;
+				return new Attempt(new ProbeResult.Unknown(String.valueOf(failure.getMessage()), slow),
+						failure.kind() == ConnectFailedException.Kind.CONNECTION_REFUSED, false);
 			}
 		}
 		catch (IOException ex) {
-			return new ProbeResult.Unknown("cannot open a socket: " + ex.getMessage());
+			return new Attempt(new ProbeResult.Unknown("cannot open a socket: " + ex.getMessage()), false, false);
 		}
 	}
 
-	private ProbeResult exchange(ByteSocket socket, URI endpoint, Probe probe) throws IOException {
+	private Attempt exchange(ByteSocket socket, URI endpoint, Probe probe) throws IOException {
 		ByteWriter out = new ByteWriter(128);
 		out.writeString(this.settings.group());
 		out.writeString(probe.caller());
@@ -82,9 +97,14 @@ public final class Probes {
 			.write(StandardCharsets.US_ASCII.encode("GET %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n%s: %s\r\n\r\n"
 				.formatted(endpoint.getRawPath(), WebSocketUpgrade.host(endpoint), REQUEST_HEADER, Base64.getEncoder()
 					.encodeToString(signed(request, this.settings.secret().sign(REQUEST, request))))));
-		ResponseHead head = ResponseHead.read(socket::read);
-		int status = Integer.parseInt(head.status());
-		if (!head.headers().containsKey(MARK_HEADER)) {
+		HttpHead head = HttpHead.readResponse(socket::read);
+		boolean marked = head.headers().containsHeader(Exchange.MARK_HEADER);
+		return new Attempt(result(socket, head, marked, request), false, marked);
+	}
+
+	private ProbeResult result(ByteSocket socket, HttpHead head, boolean marked, byte[] request) throws IOException {
+		int status = Integer.parseInt(head.subject());
+		if (!marked) {
 			return (status < 500) ? new ProbeResult.Unmarked(status) : new ProbeResult.Unknown("HTTP status " + status);
 		}
 		if (status != Response.OK) {
@@ -97,18 +117,12 @@ public final class Probes {
 				: new ProbeResult.Unknown(Response.describe(Response.OTHER_SECRET));
 	}
 
-	private static byte[] body(ByteSocket socket, ResponseHead head) throws IOException {
-		int length = Integer.parseInt(head.headers().getOrDefault("Content-Length", "-1"));
+	private static byte[] body(ByteSocket socket, HttpHead head) throws IOException {
+		int length = head.contentLength();
 		if (length < 0 || length > MAX_BYTES) {
 			throw new IOException("the response has no usable Content-Length");
 		}
-		ByteBuffer body = ByteBuffer.allocate(length);
-		while (body.hasRemaining()) {
-			if (socket.read(body) < 0) {
-				throw new EOFException();
-			}
-		}
-		return body.array();
+		return HttpHead.readContent(socket::read, length);
 	}
 
 	/**
@@ -160,6 +174,8 @@ public final class Probes {
 
 		public static final int STARTING = 503;
 
+		public static final int OTHER_PORT = 421;
+
 		private static final int OK = 200;
 
 		private static final int MALFORMED = 400;
@@ -177,11 +193,22 @@ public final class Probes {
 				case OTHER_SECRET -> "has a different vr.transport.secret";
 				case OTHER_NAME -> "has a different vr.group";
 				case NO_DISCOVERY -> "runs a replica without discovery";
+				case OTHER_PORT ->
+					"serves its group on another port. Either the address has the web server's port, or vr.transport.port differs between the instances";
 				case STARTING -> "is starting";
 				default -> "HTTP status " + status;
 			};
 		}
 
+	}
+
+	/**
+	 * The outcome of asking one port.
+	 *
+	 * @param refused whether nothing listens on the port
+	 * @param marked whether this library has answered
+	 */
+	private record Attempt(ProbeResult result, boolean refused, boolean marked) {
 	}
 
 }

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.transport;
 
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.transport.http.SocketExchange;
 import dev.viewstamped.internal.wire.MessageCodec;
 import dev.viewstamped.internal.wire.PeerMessageCodec;
 import org.jspecify.annotations.Nullable;
@@ -92,14 +94,25 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * Return the handler for {@code <path>/peer}.
 	 */
 	public WebSocketHandler peerHandler() {
-		return new ConnectionHandler(this.context, () -> this.inbound.register(false));
+		return handler(false);
 	}
 
 	/**
 	 * Return the handler for {@code <path>/client}.
 	 */
 	public WebSocketHandler clientHandler() {
-		return new ConnectionHandler(this.context, () -> this.inbound.register(true));
+		return handler(true);
+	}
+
+	/**
+	 * Serve a request for one of those two endpoints on the replica's own port.
+	 */
+	public void upgrade(SocketExchange exchange, boolean clientEndpoint) throws IOException {
+		handler(clientEndpoint).upgrade(exchange);
+	}
+
+	private ConnectionHandler handler(boolean clientEndpoint) {
+		return new ConnectionHandler(this.context, () -> this.inbound.register(clientEndpoint));
 	}
 
 	public Probes probes() {

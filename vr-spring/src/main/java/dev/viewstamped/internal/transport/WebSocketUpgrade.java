@@ -7,15 +7,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.Map;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.transport.http.HttpHead;
 import dev.viewstamped.internal.transport.websocket.WebSocketInput;
 
+import org.springframework.http.HttpHeaders;
 import org.springframework.util.StringUtils;
 
 /**
- * The opening handshake of a WebSocket client (RFC 6455 §4.1).
+ * The opening handshake of a WebSocket connection (RFC 6455 §4). An instance is the side
+ * of the client.
  */
 final class WebSocketUpgrade {
 
@@ -69,16 +71,37 @@ final class WebSocketUpgrade {
 	 * Read the server's response.
 	 */
 	void readResponse(WebSocketInput.Source in) throws IOException, ConnectFailedException {
-		ResponseHead head = ResponseHead.read(in);
-		Map<String, String> headers = head.headers();
-		if (!head.status().equals(SWITCHING_PROTOCOLS)) {
-			throw ConnectFailedException.of("WebSocket upgrade failed: HTTP status " + head.status(),
-					ConnectHints.ofStatus(this.endpoint, head.status(), headers.get("Location")));
+		HttpHead head = HttpHead.readResponse(in);
+		HttpHeaders headers = head.headers();
+		if (!head.subject().equals(SWITCHING_PROTOCOLS)) {
+			throw ConnectFailedException.of("WebSocket upgrade failed: HTTP status " + head.subject(),
+					ConnectHints.ofStatus(this.endpoint, head.subject(), headers.getFirst(HttpHeaders.LOCATION)));
 		}
-		if (!accept(this.key).equals(headers.get("Sec-WebSocket-Accept"))) {
+		if (!accept(this.key).equals(headers.getFirst("Sec-WebSocket-Accept"))) {
 			throw ConnectFailedException
 				.of("WebSocket upgrade failed: Sec-WebSocket-Accept does not match the request");
 		}
+	}
+
+	/**
+	 * Return whether a request asks for the version of WebSocket that this library
+	 * implements.
+	 */
+	static boolean isRequested(String method, HttpHeaders request) {
+		return method.equals("GET") && "websocket".equalsIgnoreCase(request.getUpgrade())
+				&& "13".equals(request.getFirst("Sec-WebSocket-Version"))
+				&& request.containsHeader("Sec-WebSocket-Key");
+	}
+
+	/**
+	 * Return the headers with which a server accepts a request.
+	 */
+	static HttpHeaders acceptance(HttpHeaders request) {
+		HttpHeaders response = new HttpHeaders();
+		response.setUpgrade("websocket");
+		response.setConnection("upgrade");
+		response.set("Sec-WebSocket-Accept", accept(String.valueOf(request.getFirst("Sec-WebSocket-Key"))));
+		return response;
 	}
 
 	static String accept(String key) {

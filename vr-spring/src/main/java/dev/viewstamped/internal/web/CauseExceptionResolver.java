@@ -46,7 +46,7 @@ public final class CauseExceptionResolver implements HandlerExceptionResolver {
 	@Override
 	public @Nullable ModelAndView resolveException(HttpServletRequest request, HttpServletResponse response,
 			@Nullable Object handler, Exception ex) {
-		if (!(ProblemExceptionResolver.unwrap(ex) instanceof CommandFailedException failure)
+		if (!(ErrorResponses.unwrap(ex) instanceof CommandFailedException failure)
 				|| !(failure.getCause() instanceof Exception cause)) {
 			return null;
 		}

@@ -1,30 +1,16 @@
 package dev.viewstamped.internal.web;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import jakarta.servlet.AsyncEvent;
-import jakarta.servlet.AsyncListener;
-import jakarta.servlet.Filter;
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletException;
-import jakarta.servlet.ServletRequest;
-import jakarta.servlet.ServletResponse;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-
-import org.springframework.core.Ordered;
-import org.springframework.http.HttpHeaders;
-
 /**
- * Servlet filter that drains HTTP keep-alive connections before shutdown by adding
- * {@code Connection: close} to each response. Otherwise the web server would close the
- * connections as it stops, including those on which a request has just arrived, and those
- * callers would not know whether their requests were executed.
+ * Drains HTTP keep-alive connections before shutdown by adding {@code Connection: close}
+ * to each response. Otherwise the web server would close the connections as it stops,
+ * including those on which a request has just arrived, and those callers would not know
+ * whether their requests were executed. A filter reports the requests.
  */
-public final class ConnectionDrain implements Filter, Ordered {
+public final class ConnectionDrain {
 
 	/**
 	 * An active client sends its next request within this time of receiving a response.
@@ -54,19 +40,19 @@ public final class ConnectionDrain implements Filter, Ordered {
 		this.closePort = closePort;
 	}
 
-	@Override
-	public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
-			throws IOException, ServletException {
-		if (!this.draining) {
-			this.persistent.pass(request, response, chain);
+	/**
+	 * Count a request.
+	 * @param upgrade whether the request asks to keep its connection for another protocol
+	 * @param closeConnection adds the header to the response
+	 * @return what to call once when the request has ended
+	 */
+	Runnable onRequest(boolean upgrade, Runnable closeConnection) {
+		if (this.draining && !upgrade) {
+			closeConnection.run();
+			return this.closing.begin();
 		}
-		else if (((HttpServletRequest) request).getHeader(HttpHeaders.UPGRADE) != null) {
-			chain.doFilter(request, response);
-		}
-		else {
-			((HttpServletResponse) response).setHeader(HttpHeaders.CONNECTION, "close");
-			this.closing.pass(request, response, chain);
-		}
+		return upgrade ? () -> {
+		} : this.persistent.begin();
 	}
 
 	/**
@@ -99,67 +85,31 @@ public final class ConnectionDrain implements Filter, Ordered {
 		}
 	}
 
-	@Override
-	public int getOrder() {
-		return HIGHEST_PRECEDENCE;
-	}
-
 	/**
-	 * Tracks in-flight requests, including asynchronous ones.
+	 * Tracks in-flight requests.
 	 */
-	private static final class Traffic implements AsyncListener {
+	private static final class Traffic {
 
 		private final AtomicInteger inFlight = new AtomicInteger();
 
+		private final Runnable end = () -> {
+			recordActivity();
+			this.inFlight.decrementAndGet();
+		};
+
 		private volatile long latestNanos = System.nanoTime() - QUIET_NANOS;
 
-		void pass(ServletRequest request, ServletResponse response, FilterChain chain)
-				throws IOException, ServletException {
+		Runnable begin() {
 			this.inFlight.incrementAndGet();
-			try {
-				chain.doFilter(request, response);
-			}
-			finally {
-				if (request.isAsyncStarted()) {
-					request.getAsyncContext().addListener(this);
-				}
-				else {
-					requestCompleted();
-				}
-			}
+			return this.end;
 		}
 
 		void recordActivity() {
 			this.latestNanos = System.nanoTime();
 		}
 
-		private void requestCompleted() {
-			recordActivity();
-			this.inFlight.decrementAndGet();
-		}
-
 		boolean isQuiet() {
 			return this.inFlight.get() == 0 && System.nanoTime() - this.latestNanos >= QUIET_NANOS;
-		}
-
-		@Override
-		public void onComplete(AsyncEvent event) {
-			requestCompleted();
-		}
-
-		@Override
-		public void onStartAsync(AsyncEvent event) {
-			event.getAsyncContext().addListener(this);
-		}
-
-		@Override
-		public void onTimeout(AsyncEvent event) {
-			// onComplete is still called
-		}
-
-		@Override
-		public void onError(AsyncEvent event) {
-			// onComplete is still called
 		}
 
 	}

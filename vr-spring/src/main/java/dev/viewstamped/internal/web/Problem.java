@@ -113,7 +113,7 @@ public record Problem(HttpStatus status, String code, String detail) {
 			throws IOException {
 		Map<String, List<String>> retained = new LinkedHashMap<>();
 		for (String name : response.getHeaderNames()) {
-			if (!HEADERS_OF_REPLACED_CONTENT.matcher(name).matches()) {
+			if (!describesContent(name)) {
 				retained.put(name, List.copyOf(response.getHeaders(name)));
 			}
 		}
@@ -123,10 +123,17 @@ public record Problem(HttpStatus status, String code, String detail) {
 		response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
 		response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
 		error.getHeaders().forEach((name, values) -> values.forEach((value) -> response.addHeader(name, value)));
-		response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(body(error.getBody(), traceId)));
+		response.getOutputStream().write(json(error.getBody(), traceId));
 	}
 
-	private static Map<String, @Nullable Object> body(ProblemDetail problem, @Nullable String traceId) {
+	/**
+	 * Return whether a header must go if a problem replaces the content of a response.
+	 */
+	static boolean describesContent(String header) {
+		return HEADERS_OF_REPLACED_CONTENT.matcher(header).matches();
+	}
+
+	static byte[] json(ProblemDetail problem, @Nullable String traceId) {
 		Map<String, @Nullable Object> body = new LinkedHashMap<>();
 		body.put("type", Objects.requireNonNullElse(problem.getType(), "about:blank"));
 		body.put("title", problem.getTitle());
@@ -138,7 +145,7 @@ public record Problem(HttpStatus status, String code, String detail) {
 		if (problem.getProperties() != null) {
 			body.putAll(problem.getProperties());
 		}
-		return body;
+		return JsonMapper.shared().writeValueAsBytes(body);
 	}
 
 }

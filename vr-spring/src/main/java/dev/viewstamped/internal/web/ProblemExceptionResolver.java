@@ -1,20 +1,9 @@
 package dev.viewstamped.internal.web;
 
 import java.io.IOException;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
-import dev.viewstamped.CommandFailedException;
-import dev.viewstamped.CommandRejectedException;
-import dev.viewstamped.IdempotencyKeyReusedException;
-import dev.viewstamped.InvalidCursorException;
-import dev.viewstamped.InvalidIdempotencyKeyException;
-import dev.viewstamped.UniqueIndexViolationException;
-import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.failure.Denial;
-import dev.viewstamped.internal.handler.failure.RemoteStatusException;
-import dev.viewstamped.internal.handler.failure.Violations;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -53,18 +42,18 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 	@Override
 	public @Nullable ModelAndView resolveException(HttpServletRequest request, HttpServletResponse response,
 			@Nullable Object handler, Exception ex) {
-		Throwable failure = unwrap(ex);
+		Throwable failure = ErrorResponses.unwrap(ex);
 		if (response.isCommitted() || isForAFilter(request, failure)) {
 			return null;
 		}
-		ErrorResponse error = responseTo(failure);
+		ErrorResponse error = ErrorResponses.of(failure);
 		if (error == null) {
 			return null;
 		}
 		if (error.getStatusCode().is5xxServerError()) {
 			ServerHttpObservationFilter.findObservationContext(request)
 				.ifPresent((context) -> context.setError(failure));
-			log(error, failure);
+			ErrorResponses.log(error, failure);
 		}
 		try {
 			Problem.write(error, this.traceId.get(), response);
@@ -75,56 +64,11 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 		return new ModelAndView();
 	}
 
-	private static void log(ErrorResponse error, Throwable failure) {
-		String message = "Responding with %s: %s".formatted(error.getStatusCode().value(), failure);
-		// Every request is refused while an index is being built, and health reports that
-		if (failure instanceof CommandRejectedException rejected
-				&& rejected.getReason() == CommandRejectedException.Reason.INDEX_INCOMPLETE) {
-			logger.debug(message);
-		}
-		else {
-			logger.warn(message);
-		}
-	}
-
 	private static boolean isForAFilter(HttpServletRequest request, Throwable failure) {
 		// Spring Security decides between 401, 403 and a login page
 		return Denial.of(failure) != Denial.NONE
 				|| (request.getAttribute(SessionFailures.ATTRIBUTE) instanceof SessionFailures session
 						&& session.findGroupFailure(failure) != null);
-	}
-
-	/**
-	 * Remove what {@code join()} or {@code get()} of a future has added.
-	 */
-	static Throwable unwrap(Exception ex) {
-		return ((ex instanceof CompletionException || ex instanceof ExecutionException) && ex.getCause() != null)
-				? ex.getCause() : ex;
-	}
-
-	private static @Nullable ErrorResponse responseTo(Throwable failure) {
-		Throwable thrown = (failure instanceof CommandFailedException && failure.getCause() != null)
-				? failure.getCause() : failure;
-		if (thrown instanceof RemoteStatusException remote) {
-			return remote;
-		}
-		if (thrown instanceof InvalidCursorException) {
-			return Problem.INVALID_CURSOR.toResponse(thrown);
-		}
-		if (thrown instanceof UniqueIndexViolationException) {
-			return Problem.DUPLICATE.toResponse(thrown);
-		}
-		if (thrown instanceof InvalidIdempotencyKeyException) {
-			return Problem.INVALID_KEY.toResponse(thrown);
-		}
-		if (thrown instanceof IdempotencyKeyReusedException) {
-			return Problem.REUSED_KEY.toResponse(thrown);
-		}
-		Violations violations = Violations.ofCall(thrown);
-		if (violations != null) {
-			return violations.toResponse(thrown);
-		}
-		return (failure instanceof VrException own) ? Problem.of(own).toResponse(own) : null;
 	}
 
 }

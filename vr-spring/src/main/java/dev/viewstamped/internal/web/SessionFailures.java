@@ -18,4 +18,9 @@ public interface SessionFailures {
 	 */
 	@Nullable VrException findGroupFailure(Throwable thrown);
 
+	/**
+	 * Return the problem that reports such a failure to the client.
+	 */
+	Problem problemOf(VrException failure);
+
 }

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.transport;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +16,7 @@ import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.internal.transport.http.Exchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,11 +94,57 @@ class ProbesTests {
 			.isEqualTo(new ProbeResult.Unknown("no answer", true));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "false, 404, Unmarked", "false, 503, connection refused", "true, 421, vr.transport.port differs",
+			"true, 200, vr.transport.port differs" })
+	void refusedPortIsAnOlderReleaseOnlyIfTheApplicationAnswersUnmarked(boolean marked, int status, String expected) {
+		serve(marked, (request) -> new Probes.Response(status, new byte[] { 1, 9, 1, 9 }));
+		MemberAddresses addresses = new MemberAddresses() {
+
+			@Override
+			public List<URI> peers() {
+				return List.of();
+			}
+
+			@Override
+			public URI applicationBase(String address, boolean refused) {
+				return base(address());
+			}
+
+		};
+		assertThat(probes(new SharedSecret("secret"), addresses).ask("127.0.0.1:1", PROBE, Duration.ofMinutes(1)))
+			.asString()
+			.contains(expected);
+	}
+
+	@Test
+	void unmarkedAnswerIsNoOlderReleaseIfTheLibraryAnswersBelowTheContextPath() {
+		this.server.createContext("/shop/vr/probe", (exchange) -> {
+			exchange.getResponseHeaders().set(Exchange.MARK_HEADER, "1");
+			exchange.sendResponseHeaders(Probes.Response.STARTING, -1);
+		});
+		MemberAddresses addresses = new MemberAddresses() {
+
+			@Override
+			public List<URI> peers() {
+				return List.of();
+			}
+
+			@Override
+			public URI applicationBase(String address, boolean refused) {
+				return URI.create("ws://" + address + "/shop/vr");
+			}
+
+		};
+		assertThat(probes(new SharedSecret("secret"), addresses).ask(address(), PROBE, Duration.ofMinutes(1)))
+			.isInstanceOf(ProbeResult.Unknown.class);
+	}
+
 	private void serve(boolean marked, Function<String, Probes.Response> responder) {
 		this.server.createContext("/vr/probe", (exchange) -> {
 			Probes.Response response = responder.apply(exchange.getRequestHeaders().getFirst(Probes.REQUEST_HEADER));
 			if (marked) {
-				exchange.getResponseHeaders().set(Probes.MARK_HEADER, "1");
+				exchange.getResponseHeaders().set(Exchange.MARK_HEADER, "1");
 			}
 			exchange.sendResponseHeaders(response.status(), response.body().length);
 			exchange.getResponseBody().write(response.body());
@@ -113,10 +161,14 @@ class ProbesTests {
 	}
 
 	private Probes probes(SharedSecret secret) {
+		return probes(secret, List::of);
+	}
+
+	private Probes probes(SharedSecret secret, MemberAddresses addresses) {
 
 		TransportSettings settings = new TransportSettings("shop", TransportSettings.NO_MEMBER, UUID.randomUUID(), 0,
 				secret, secret, null, 1024, 1024, Duration.ofMinutes(1));
-		return new Probes(new TransportContext(settings, List::of, new SecureRandom(), System::nanoTime, this.selector,
+		return new Probes(new TransportContext(settings, addresses, new SecureRandom(), System::nanoTime, this.selector,
 				this.threads));
 	}
 

@@ -29,10 +29,10 @@ class ConnectionDrainTests {
 
 	@Test
 	void responseClosesConnectionDuringDrain() throws Exception {
-		this.drain.doFilter(this.request, this.response, new MockFilterChain());
+		new DrainFilter(this.drain).doFilter(this.request, this.response, new MockFilterChain());
 		assertThat(this.response.getHeader("Connection")).isNull();
 		this.drain.start();
-		this.drain.doFilter(this.request, this.response, new MockFilterChain());
+		new DrainFilter(this.drain).doFilter(this.request, this.response, new MockFilterChain());
 		assertThat(this.response.getHeader("Connection")).isEqualTo("close");
 	}
 
@@ -40,7 +40,7 @@ class ConnectionDrainTests {
 	void peerConnectionIsAcceptedDuringDrain() throws Exception {
 		this.request.addHeader("Upgrade", "websocket");
 		this.drain.start();
-		this.drain.doFilter(this.request, this.response, new MockFilterChain());
+		new DrainFilter(this.drain).doFilter(this.request, this.response, new MockFilterChain());
 		assertThat(this.response.getHeader("Connection")).isNull();
 	}
 
@@ -77,7 +77,7 @@ class ConnectionDrainTests {
 
 	private void filter(FilterChain chain) {
 		try {
-			this.drain.doFilter(this.request, this.response, chain);
+			new DrainFilter(this.drain).doFilter(this.request, this.response, chain);
 		}
 		catch (Exception ex) {
 			throw new IllegalStateException(ex);

@@ -99,10 +99,9 @@ class MutationTests {
 					"result = (this.clientTable.find(entry.client(), entry.session()) != null) ? apply(entry) : EMPTY;"),
 					"NO-GAP", "AGREEMENT", "SAME-STATE", "RESULT", "HEAD")
 				.from(5),
-			Mutation.of("appends a result that arrives late",
-					NaiveRule.replace(
-							"if (this.running == completed) { this.running = null; charge(completed.arrival.request(), completed.startNanos); if (isCurrent(completed)) {",
-							"if (this.state.isPrimary()) { this.running = null; charge(completed.arrival.request(), completed.startNanos); if (this.state.isPrimary()) {"),
+			Mutation.of("appends a result that arrives late", NaiveRule.replace(
+					"if (this.running == completed) { this.running = null; charge(completed.arrival.request(), completed.startNanos); if (isCurrent(completed)) {",
+					"if (this.state.isPrimary()) { this.running = null; charge(completed.arrival.request(), completed.startNanos); if (this.state.isPrimary()) {"),
 					"HEAD", "SAME-STATE", "EXACTLY-ONCE", "RESULT", "does not follow"),
 			Mutation.of("keeps the speculative state across a view change",
 					NaiveRule.replace("this.stateMachine.forgetAppended();", ""), "HEAD"),

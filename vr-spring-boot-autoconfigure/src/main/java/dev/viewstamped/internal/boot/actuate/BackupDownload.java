@@ -4,6 +4,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.Principal;
+import java.util.List;
 import java.util.Objects;
 
 import dev.viewstamped.VrException;
@@ -14,8 +15,7 @@ import dev.viewstamped.internal.feature.backup.Backups;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.thread.NonBlockingLog;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
+import dev.viewstamped.internal.transport.http.Exchange;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +25,9 @@ import org.springframework.http.CacheControl;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
-import org.springframework.web.context.request.RequestAttributes;
-import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * Responds to {@code POST /actuator/vr/backup}. It uses the servlet request and response
+ * Responds to {@code POST /actuator/vr/backup}. It uses the request and response
  * directly, because an Actuator operation cannot set headers, and accepts parameters only
  * from a request that declares a JSON body.
  */
@@ -41,22 +39,18 @@ final class BackupDownload {
 
 	private static final String STALE = "stale";
 
-	private final HttpServletRequest request;
-
-	private final HttpServletResponse response;
+	private final Exchange exchange;
 
 	/** The body, once the response has begun. */
 	private @Nullable Body body;
 
-	BackupDownload(RequestAttributes attributes) {
-		ServletRequestAttributes servlet = (ServletRequestAttributes) attributes;
-		this.request = servlet.getRequest();
-		this.response = Objects.requireNonNull(servlet.getResponse(), "The request has no response");
+	BackupDownload(Exchange exchange) {
+		this.exchange = exchange;
 	}
 
 	WebEndpointResponse<OperationResponseBody> send(Backups backups) {
-		String[] values = this.request.getParameterValues("consistency");
-		String consistency = (values != null) ? String.join(",", values) : LINEARIZABLE;
+		List<String> values = this.exchange.parameters("consistency");
+		String consistency = values.isEmpty() ? LINEARIZABLE : String.join(",", values);
 		if (!LINEARIZABLE.equalsIgnoreCase(consistency) && !STALE.equalsIgnoreCase(consistency)) {
 			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"consistency must be 'linearizable' or 'stale', but was '%s'"
@@ -82,23 +76,19 @@ final class BackupDownload {
 	}
 
 	private String recipient() {
-		Principal user = this.request.getUserPrincipal();
-		return ((user != null) ? WriteAuthorization.describe(user) + " at " : "") + this.request.getRemoteAddr();
+		Principal user = this.exchange.user();
+		return ((user != null) ? WriteAuthorization.describe(user) + " at " : "") + this.exchange.remoteAddress();
 	}
 
 	private void write(BackupHeader header, BackupDirectory.Content content) throws IOException {
 
-		this.response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
-		this.response.setContentLengthLong(BackupFile.sizeBytes(header));
-		this.response.setHeader(HttpHeaders.CONTENT_DISPOSITION,
-				ContentDisposition.attachment().filename(BackupDirectory.fileName(header)).build().toString());
-		this.response.setHeader(HttpHeaders.CACHE_CONTROL, CacheControl.noStore().getHeaderValue());
-		if (this.request.getProtocol().startsWith("HTTP/1")) {
-			// On an open connection, a client would wait for the rest of a backup that
-			// has ended early
-			this.response.setHeader(HttpHeaders.CONNECTION, "close");
-		}
-		this.body = new Body(this.response.getOutputStream());
+		HttpHeaders headers = new HttpHeaders();
+		headers.setContentType(MediaType.APPLICATION_OCTET_STREAM);
+		headers.setContentLength(BackupFile.sizeBytes(header));
+		headers
+			.setContentDisposition(ContentDisposition.attachment().filename(BackupDirectory.fileName(header)).build());
+		headers.setCacheControl(CacheControl.noStore());
+		this.body = new Body(this.exchange.respond(WebEndpointResponse.STATUS_OK, headers, false));
 		content.writeTo(this.body);
 	}
 

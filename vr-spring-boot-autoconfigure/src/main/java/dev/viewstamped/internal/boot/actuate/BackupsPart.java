@@ -12,11 +12,11 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.transport.http.Exchange;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.web.context.request.RequestAttributes;
 
 /**
  * The part {@code backups} of the {@link VrEndpoint}, and its action {@code backup}.
@@ -44,7 +44,7 @@ final class BackupsPart implements EndpointPart {
 	 * Send a backup as the response to an HTTP request.
 	 * @param request the request, or {@code null} if the caller does not use HTTP
 	 */
-	WebEndpointResponse<OperationResponseBody> download(@Nullable RequestAttributes request) {
+	WebEndpointResponse<OperationResponseBody> download(@Nullable Exchange request) {
 		if (!this.node.report().kind().keepsState()) {
 			return withoutState();
 		}

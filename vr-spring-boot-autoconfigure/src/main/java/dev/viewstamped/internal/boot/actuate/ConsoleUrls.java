@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Set;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.internal.boot.config.TransportPort;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
@@ -26,7 +27,8 @@ public final class ConsoleUrls {
 
 	private final VrConnectionDetails details;
 
-	private final boolean separateServer;
+	/** Whether the console is on another port than the members' addresses. */
+	private final boolean otherPort;
 
 	private final String scheme;
 
@@ -39,14 +41,17 @@ public final class ConsoleUrls {
 	public ConsoleUrls(Environment environment, VrConnectionDetails details) {
 		Binder binder = Binder.get(environment);
 		this.details = details;
-		this.separateServer = ManagementPortType.get(environment) == ManagementPortType.DIFFERENT;
+		boolean separateServer = ManagementPortType.get(environment) == ManagementPortType.DIFFERENT;
+		this.otherPort = separateServer || TransportPort.of(environment).own();
 		Ssl ssl = binder.bind("management.server.ssl", Ssl.class).orElse(null);
 		this.scheme = Ssl
-			.isEnabled((ssl != null && this.separateServer) ? ssl : binder.bind("server.ssl", Ssl.class).orElse(null))
+			.isEnabled((ssl != null && separateServer) ? ssl : binder.bind("server.ssl", Ssl.class).orElse(null))
 					? "https://" : "http://";
-		this.managementAddress = environment.getProperty("management.server.address", "");
-		this.managementPort = environment.getProperty("management.server.port", Integer.class, 0);
-		this.path = (this.separateServer ? prefix(environment, "management.server.base-path")
+		this.managementAddress = environment
+			.getProperty(separateServer ? "management.server.address" : "server.address", "");
+		this.managementPort = separateServer ? environment.getProperty("management.server.port", Integer.class, 0)
+				: TransportPort.serverPort(environment);
+		this.path = (separateServer ? prefix(environment, "management.server.base-path")
 				: prefix(environment, "server.servlet.context-path") + prefix(environment, "spring.mvc.servlet.path"))
 				+ PATH + "/";
 	}
@@ -69,7 +74,7 @@ public final class ConsoleUrls {
 		if (address.contains("/") || this.details.getMembers().stream().anyMatch((member) -> member.contains("/"))) {
 			return null;
 		}
-		String authority = this.separateServer ? managementAuthority(memberId, host(address), addresses) : address;
+		String authority = this.otherPort ? managementAuthority(memberId, host(address), addresses) : address;
 		return (authority != null) ? this.scheme + authority + this.path : null;
 	}
 

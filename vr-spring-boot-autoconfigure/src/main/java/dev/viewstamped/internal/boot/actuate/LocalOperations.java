@@ -1,16 +1,18 @@
 package dev.viewstamped.internal.boot.actuate;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.transport.http.Exchange;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.web.context.request.ServletRequestAttributes;
+import org.springframework.http.HttpHeaders;
 
 /**
  * The operations of the {@link VrEndpoint} that an operator on a replica's machine can
@@ -31,20 +33,22 @@ public final class LocalOperations {
 	}
 
 	/**
-	 * Perform an operation.
+	 * Perform an operation, and send its response.
 	 * @param arguments the fields of the request's body
-	 * @return the response, which has no body if the operation has sent its own
 	 */
-	public WebEndpointResponse<OperationResponseBody> perform(String operation, Map<String, Object> arguments,
-			ServletRequestAttributes request) {
-		return switch (operation) {
-			case "backup" -> this.backups.download(request);
+	public void perform(String operation, Map<String, Object> arguments, Exchange exchange) throws IOException {
+		WebEndpointResponse<OperationResponseBody> result = switch (operation) {
+			case "backup" -> this.backups.download(exchange);
 			case RecoveryOperation.NAME -> this.recovery.perform(texts(arguments.get(RecoveryOperation.GONE)));
 			case "repair" -> this.operations.repair();
 			default -> GroupOperations.messageResponse(WebEndpointResponse.STATUS_NOT_FOUND,
 					"There is no operation '%s'. Use 'backup', 'recovery' or 'repair'"
 						.formatted(GroupOperations.truncate(operation)));
 		};
+		// A download has sent its own response
+		if (result.getBody() != null) {
+			exchange.sendJson(result.getStatus(), new HttpHeaders(), result.getBody());
+		}
 	}
 
 	private static List<String> texts(@Nullable Object argument) {

@@ -20,6 +20,8 @@ import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.status.GroupControllers;
+import dev.viewstamped.internal.transport.http.Exchange;
+import dev.viewstamped.internal.web.ServletExchange;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -32,6 +34,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.util.MimeTypeUtils;
+import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
 /**
@@ -292,12 +295,17 @@ public class VrEndpoint {
 		return switch (action) {
 			case "repair" -> this.group.repair();
 			case RecoveryOperation.NAME -> recover(Objects.requireNonNullElse(gone, List.of()));
-			case "backup" -> this.backups.download(RequestContextHolder.getRequestAttributes());
+			case "backup" -> this.backups.download(servletRequest());
 			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members, replicationQuorumMax);
 			case "leadership-transfer" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
 			case "upgrade" -> this.group.perform(OperatorCommand.UPGRADE);
 			default -> EndpointPart.notFound();
 		};
+	}
+
+	private static @Nullable Exchange servletRequest() {
+		RequestAttributes attributes = RequestContextHolder.getRequestAttributes();
+		return (attributes != null) ? ServletExchange.of(attributes) : null;
 	}
 
 	private WebEndpointResponse<OperationResponseBody> recover(List<String> gone) {

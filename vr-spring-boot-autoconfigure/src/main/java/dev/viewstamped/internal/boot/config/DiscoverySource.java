@@ -2,6 +2,7 @@ package dev.viewstamped.internal.boot.config;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Objects;
@@ -89,7 +90,7 @@ final class DiscoverySource {
 					"Use name or name:port, for example 'shop-headless' or 'shop-headless:8080'.");
 		}
 		return (matcher.group("port") != null) ? MemberEntry.parse(DNS, text, false)
-				: new MemberEntry(text, matcher.group("name"), serverPort());
+				: new MemberEntry(text, matcher.group("name"), port().number());
 	}
 
 	/**
@@ -104,8 +105,9 @@ final class DiscoverySource {
 	DiscoverySettings settings() {
 		if (this.dns != null && this.dns.port() <= 0) {
 			throw StartupException.ofProperty(DNS, this.dns.text(),
-					"the name has no port, and 'server.port' is not a fixed port that all instances share",
-					"Set 'server.port', or use name:port. In a test with a random port, set '" + DNS
+					"the name has no port, and '" + port().property()
+							+ "' is not a fixed port that all instances share",
+					"Set '" + port().property() + "', or use name:port. In a test with a random port, set '" + DNS
 							+ "=' to run a group of one.");
 		}
 		VrProperties.Discovery discovery = this.properties.discovery();
@@ -136,11 +138,12 @@ final class DiscoverySource {
 	 */
 	private boolean isOwn(String address) {
 		MemberEntry entry = MemberEntry.parse("vr.address", address, false);
-		if (entry.port() != ((this.dns != null) ? this.dns.port() : serverPort())) {
-			return false;
-		}
+		return entry.port() == ((this.dns != null) ? this.dns.port() : port().number()) && listensOn(entry.host());
+	}
+
+	private boolean listensOn(String name) {
 		try {
-			InetAddress host = InetAddress.getByName(entry.host());
+			InetAddress host = InetAddress.getByName(name);
 			InetAddress bound = Binder.get(this.environment).bind("server.address", InetAddress.class).orElse(null);
 			return (bound != null && !bound.isAnyLocalAddress()) ? bound.equals(host) : LocalHosts.isLocal(host);
 		}
@@ -149,8 +152,23 @@ final class DiscoverySource {
 		}
 	}
 
-	private int serverPort() {
-		return Integer.parseInt(PropertiesVrConnectionDetails.serverPort(this.environment).strip());
+	/**
+	 * Return where the instance at an address would have its endpoints on the port of its
+	 * application, if this replica has a port of its own.
+	 */
+	@Nullable URI applicationBase(String address, boolean refused, WebStack stack) {
+		MemberEntry entry = MemberEntry.parse("vr.address", address, false);
+		int serverPort = refused ? TransportPort.serverPort(this.environment) : entry.port();
+		if (!port().own() || stack == WebStack.NONE || serverPort <= 0 || (refused && listensOn(entry.host()))) {
+			return null;
+		}
+		return URI
+			.create("%s://%s:%s%s".formatted(PortTls.isSetOnServer(this.environment) ? "wss" : "ws", entry.uriHost(),
+					serverPort, TransportPath.ofAnyApplication(this.environment, this.properties.transport(), stack)));
+	}
+
+	private TransportPort port() {
+		return TransportPort.of(this.environment);
 	}
 
 }

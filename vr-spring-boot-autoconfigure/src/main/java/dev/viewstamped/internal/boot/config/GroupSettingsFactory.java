@@ -28,9 +28,7 @@ import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
-import org.springframework.web.context.WebApplicationContext;
 
 /**
  * Decides from the properties whether this application is a client, a member of the
@@ -69,22 +67,22 @@ public final class GroupSettingsFactory {
 	 * @throws StartupException if the properties cannot work in this application
 	 */
 	public GroupSettings create(ApplicationContext context) {
-		boolean servletApplication = context instanceof WebApplicationContext;
+		WebStack stack = WebStack.of(context);
 		DiscoverySource source = this.settings.fromProperties() ? DiscoverySource.find(this.properties,
 				this.environment, context.getBeanProvider(VrDiscovery.class).getIfAvailable()) : null;
 		if (source == null) {
-			return create(servletApplication);
+			return create();
 		}
-		MemberAddresses addresses = this.settings.discoveredAddresses(source.sharedName());
+		MemberAddresses addresses = this.settings.discoveredAddresses(source, stack);
 		if (this.properties.mode() == Mode.CLIENT) {
 			return settings(TransportSettings.NO_MEMBER, 0, addresses, null, source.settings());
 		}
-		if (servletApplication && isMock((WebApplicationContext) context)) {
+		if (stack == WebStack.MOCK) {
 			logger.info("Discovery is off, because a test with a mock web environment has no port");
-			return create(true);
+			return create();
 		}
 		OnDeploymentCondition.check(this.environment, context.getClassLoader());
-		checkWeb("a replica that uses discovery", servletApplication);
+
 		if (SecretCheck.isLocalOnly(this.properties.transport())) {
 			throw StartupException.ofProperty("vr.transport.secret", null,
 					"with discovery, any process that can reach an instance's port could join the group, and read and change all data",
@@ -95,20 +93,10 @@ public final class GroupSettingsFactory {
 	}
 
 	/**
-	 * The lack of an embedded server proves nothing, because a WAR file has none either.
-	 */
-	private static boolean isMock(WebApplicationContext context) {
-		String mock = "org.springframework.mock.web.MockServletContext";
-		return ClassUtils.isPresent(mock, context.getClassLoader())
-				&& ClassUtils.resolveClassName(mock, context.getClassLoader()).isInstance(context.getServletContext());
-	}
-
-	/**
 	 * Create the settings of an application with configured addresses.
-	 * @param servletApplication whether the application is a servlet web application
 	 * @throws StartupException if the properties cannot work in this application
 	 */
-	public GroupSettings create(boolean servletApplication) {
+	public GroupSettings create() {
 		if (this.properties.mode() == Mode.CLIENT) {
 			return client();
 		}
@@ -123,7 +111,7 @@ public final class GroupSettingsFactory {
 		if (this.properties.groups().number() > 0 && !this.settings.kind().isWitness()) {
 			checkFirstGroup();
 		}
-		return this.settings.joins() ? joiningReplica(servletApplication) : initialMember(servletApplication);
+		return this.settings.joins() ? joiningReplica() : initialMember();
 	}
 
 	private void checkFirstGroup() {
@@ -161,7 +149,7 @@ public final class GroupSettingsFactory {
 		return settings(TransportSettings.NO_MEMBER, this.settings.members().size(), this.settings.addresses(), null);
 	}
 
-	private GroupSettings initialMember(boolean servletApplication) {
+	private GroupSettings initialMember() {
 		List<MemberEntry> members = this.settings.members();
 		boolean witness = this.properties.mode() == Mode.WITNESS;
 		if (witness && members.size() < MIN_MEMBERS_WITH_WITNESS) {
@@ -176,12 +164,6 @@ public final class GroupSettingsFactory {
 							+ "primary and therefore cannot be a witness",
 					"Move the witness to the end of 'vr.members' on all members. If the group exists already, add "
 							+ "a new witness with 'vr.join' and remove this member in the same reconfiguration.");
-		}
-		if (members.size() > 1) {
-			checkWeb("a replica in a group of " + members.size(), servletApplication);
-		}
-		else if (this.properties.groups().number() > 0) {
-			checkWeb("a replica of group " + this.properties.groups().number(), servletApplication);
 		}
 		List<MemberEntry> others = new ArrayList<>(members);
 		others.remove(memberId);
@@ -214,8 +196,7 @@ public final class GroupSettingsFactory {
 		return pod ? new JoinSettings(own::hostAndPort, this.settings.addresses()) : null;
 	}
 
-	private GroupSettings joiningReplica(boolean servletApplication) {
-		checkWeb("a replica that joins a group", servletApplication);
+	private GroupSettings joiningReplica() {
 		SecretCheck.check(this.properties.transport(), MemberEntry.parseAll("vr.join", this.properties.join(), false));
 		JoinSettings join = this.settings.join();
 		return settings(TransportSettings.NO_MEMBER, 0, this.settings.noAddresses(),
@@ -240,17 +221,6 @@ public final class GroupSettingsFactory {
 				addresses, this.settings.links(), timing.requestTimeout(), timing.viewChangeTimeout(),
 				StandardLayout.of(shares.sessions(), shares.outbox(), shares.timers()),
 				this.properties.limits().parked(), this.heap, replica, discovery);
-	}
-
-	private void checkWeb(String what, boolean servletApplication) {
-		if (!servletApplication) {
-			throw StartupException.ofProperty("spring.main.web-application-type",
-					this.environment.getProperty("spring.main.web-application-type"),
-					what + " requires a servlet web server so that the other members can connect to it",
-					"If this is a Spring MVC application, set 'spring.main.web-application-type=servlet'. "
-							+ "Any other application, such as one that uses WebFlux, can only be a client of the group: set "
-							+ "'vr.mode=client' and run the replicas in a separate application.");
-		}
 	}
 
 	private void warnOfSize(List<MemberEntry> members) {

@@ -9,9 +9,9 @@ import org.springframework.core.env.Environment;
 
 /**
  * Supplies the address that a new replica advertises when it joins a group:
- * {@code vr.address}, or else its host name and web server port. If all seed members have
- * loopback addresses, the whole group is on this machine, so the new replica uses the
- * loopback address too.
+ * {@code vr.address}, or else its host name and port. If all seed members have loopback
+ * addresses, the whole group is on this machine, so the new replica uses the loopback
+ * address too.
  *
  * @param address the configured address
  * @param seeds the known members of the running group
@@ -29,9 +29,8 @@ record JoinAddress(@Nullable String address, List<MemberEntry> seeds, Environmen
 		if (this.address != null) {
 			return MemberEntry.parse("vr.address", this.address, false).hostAndPort();
 		}
-		return MemberEntry
-			.parse("server.port", host() + ":" + PropertiesVrConnectionDetails.serverPort(this.environment), true)
-			.hostAndPort();
+		TransportPort port = TransportPort.of(this.environment);
+		return MemberEntry.parse(port.property(), host() + ":" + port.number(), true).hostAndPort();
 	}
 
 	private String host() {

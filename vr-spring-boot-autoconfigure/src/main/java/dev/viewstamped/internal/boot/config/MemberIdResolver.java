@@ -29,7 +29,7 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 				checkAddress(members, memberId, own);
 			}
 			else {
-				checkServerPort(members, memberId);
+				checkPort(members, memberId);
 			}
 			return memberId;
 		}
@@ -50,11 +50,14 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 		}
 		throw StartupException.ofProperty("vr.member-id", null, noneDerivable(members, local),
 				"Set 'vr.member-id' to this application's zero-based index in 'vr.members', or set 'vr.address' "
-						+ "to its entry in that list.");
+						+ "to its entry in that list."
+						+ (port().own()
+								? " The entries must have the port of 'vr.transport.port', not that of the web server."
+								: ""));
 	}
 
 	private String noneDerivable(List<MemberEntry> members, List<Integer> local) {
-		String port = "server port " + this.environment.getProperty("server.port", "8080");
+		String port = port().describe();
 		return local.isEmpty()
 				? "no entry of " + originalEntries(members) + " is an address of this machine with " + port
 				: "the entries " + local + " of " + originalEntries(members)
@@ -94,38 +97,38 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 						+ "'vr.members' on all members.");
 	}
 
-	private void checkServerPort(List<MemberEntry> members, int memberId) {
+	private void checkPort(List<MemberEntry> members, int memberId) {
 		MemberEntry own = members.get(memberId);
-		int serverPort = serverPort();
-		if (own.port() == 0 || serverPort <= 0 || own.port() == serverPort) {
+		int ownPort = port().number();
+		if (own.port() == 0 || ownPort <= 0 || own.port() == ownPort) {
 			return;
 		}
 		for (int i = 0; i < members.size(); i++) {
 			MemberEntry other = members.get(i);
-			if (other.host().equals(own.host()) && other.port() == serverPort) {
+			if (other.host().equals(own.host()) && other.port() == ownPort) {
 				throw StartupException.ofProperty("vr.member-id", memberId,
-						"member " + memberId + " is '" + own.hostAndPort()
-								+ "', but this application listens on server port " + serverPort
-								+ ", which belongs to member " + i,
-						"Set 'vr.member-id=" + i + "' to match this port, or set 'server.port=" + own.port() + "'.");
+						"member " + memberId + " is '" + own.hostAndPort() + "', but this application listens on "
+								+ port().describe() + ", which belongs to member " + i,
+						"Set 'vr.member-id=" + i + "' to match this port, or set '" + port().property() + "="
+								+ own.port() + "'.");
 			}
 		}
 	}
 
 	private List<Integer> findLocal(List<MemberEntry> members) {
-		int serverPort = serverPort();
+		int ownPort = port().number();
 		List<Integer> found = new ArrayList<>();
 		for (int i = 0; i < members.size(); i++) {
 			MemberEntry member = members.get(i);
-			if (serverPort > 0 && member.port() == serverPort && this.localHosts.contains(member.host())) {
+			if (ownPort > 0 && member.port() == ownPort && this.localHosts.contains(member.host())) {
 				found.add(i);
 			}
 		}
 		return found;
 	}
 
-	private int serverPort() {
-		return this.environment.getProperty("server.port", Integer.class, 8080);
+	private TransportPort port() {
+		return TransportPort.of(this.environment);
 	}
 
 	private @Nullable Integer podOrdinal() {

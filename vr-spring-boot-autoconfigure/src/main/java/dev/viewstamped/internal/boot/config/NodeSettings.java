@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.boot.config;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,11 +163,12 @@ class NodeSettings {
 	 * does not listen. This is not an error, because the port may be forwarded.
 	 */
 	void warnOnPortMismatch(MemberEntry own, int memberId) {
-		int serverPort = this.environment.getProperty("server.port", Integer.class, 8080);
-		if (this.properties.address() == null && own.port() > 0 && serverPort > 0 && own.port() != serverPort) {
+		TransportPort port = TransportPort.of(this.environment);
+		if (this.properties.address() == null && own.port() > 0 && port.number() > 0 && own.port() != port.number()) {
 			logger.warn("Member " + memberId + " is '" + own.hostAndPort() + "', but this application listens on port "
-					+ serverPort + ". The other members cannot reach "
-					+ "it unless the port is forwarded. Check 'vr.member-id', 'vr.members' and 'server.port'");
+					+ port.number() + ". The other members cannot reach "
+					+ "it unless the port is forwarded. Check 'vr.member-id', 'vr.members' and '" + port.property()
+					+ "'");
 		}
 	}
 
@@ -196,12 +198,17 @@ class NodeSettings {
 	/**
 	 * Return an empty address list, for a process that discovers all addresses.
 	 */
-	MemberAddresses discoveredAddresses(@Nullable String sharedName) {
+	MemberAddresses discoveredAddresses(DiscoverySource source, WebStack stack) {
 		return new ConnectionAddresses(List::of, sslBundle() != null, path()) {
 
 			@Override
 			public @Nullable String sharedName() {
-				return sharedName;
+				return source.sharedName();
+			}
+
+			@Override
+			public @Nullable URI applicationBase(String address, boolean refused) {
+				return source.applicationBase(address, refused, stack);
 			}
 
 		};

@@ -23,8 +23,7 @@ public class OnDeploymentCondition extends SpringBootCondition {
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		boolean matches = isSet(context.getEnvironment(), MARKER)
-				&& isSet(context.getEnvironment(), "vr.discovery.dns");
+		boolean matches = matches(context.getEnvironment());
 		return new ConditionOutcome(matches, ConditionMessage.forCondition("Pod of a Deployment")
 			.because("vr.discovery.dns and " + MARKER + " are " + (matches ? "" : "not ") + "both set"));
 	}
@@ -40,6 +39,10 @@ public class OnDeploymentCondition extends SpringBootCondition {
 					"with discovery, a marker needs 'vr.discovery.dns' and the Kubernetes client",
 					"Add io.fabric8:kubernetes-client and set 'vr.discovery.dns' to the headless Service, or remove the property.");
 		}
+	}
+
+	static boolean matches(Environment environment) {
+		return isSet(environment, MARKER) && isSet(environment, "vr.discovery.dns");
 	}
 
 	private static boolean isSet(Environment environment, String property) {

@@ -6,6 +6,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
@@ -16,9 +17,16 @@ public final class OnReplicaCondition extends SpringBootCondition {
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		String mode = context.getEnvironment().getProperty("vr.mode", "replica");
-		return new ConditionOutcome(!Mode.CLIENT.name().equalsIgnoreCase(mode.strip()),
-				ConditionMessage.forCondition("Local replica").because("vr.mode is '" + mode + "'"));
+		return new ConditionOutcome(matches(context.getEnvironment()), ConditionMessage.forCondition("Local replica")
+			.because("vr.mode is '" + mode(context.getEnvironment()) + "'"));
+	}
+
+	static boolean matches(Environment environment) {
+		return !Mode.CLIENT.name().equalsIgnoreCase(mode(environment));
+	}
+
+	private static String mode(Environment environment) {
+		return environment.getProperty("vr.mode", "replica").strip();
 	}
 
 }

@@ -12,13 +12,9 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.boot.web.server.Ssl;
-import org.springframework.boot.web.server.WebServerSslBundle;
 import org.springframework.core.env.Environment;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Supplies the certificates that identify this instance on the connections of its group.
@@ -30,24 +26,16 @@ public final class OwnCertificates implements Supplier<List<X509Certificate>> {
 	/**
 	 * Find the bundles.
 	 * @param outbound the name of the bundle for outbound connections, if there is one
-	 * @param listening whether members connect to this application's web server
+	 * @param listening whether members connect to this application
 	 */
 	public OwnCertificates(@Nullable String outbound, boolean listening, Environment environment,
 			@Nullable SslBundles named) {
 		if (outbound != null && named != null) {
 			this.bundles.add(() -> named.getBundle(outbound));
 		}
-		if (listening) {
-			addServerBundle(environment, named);
-		}
-	}
-
-	private void addServerBundle(Environment environment, @Nullable SslBundles named) {
-		Ssl ssl = Binder.get(environment).bind("server.ssl", Ssl.class).orElse(null);
-		if (ssl != null && ssl.isEnabled()) {
-			// The server reloads only a named bundle
-			Supplier<SslBundle> bundle = () -> WebServerSslBundle.get(ssl, named);
-			this.bundles.add((ssl.getBundle() != null) ? bundle : SingletonSupplier.of(bundle));
+		PortTls port = listening ? PortTls.find(outbound, environment, named) : null;
+		if (port != null) {
+			this.bundles.add(port::bundle);
 		}
 	}
 

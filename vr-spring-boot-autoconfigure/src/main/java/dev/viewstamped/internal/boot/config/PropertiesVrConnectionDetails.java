@@ -31,12 +31,7 @@ public class PropertiesVrConnectionDetails implements VrConnectionDetails {
 			return this.properties.members();
 		}
 		String address = this.properties.address();
-		return List.of((address != null) ? address : this.hostName + ":" + serverPort(this.environment));
-	}
-
-	public static String serverPort(Environment environment) {
-		String configured = environment.getProperty("server.port", "8080");
-		return environment.getProperty("local.server.port", configured);
+		return List.of((address != null) ? address : this.hostName + ":" + TransportPort.of(this.environment).number());
 	}
 
 }

@@ -6,16 +6,36 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * The path below which a replica's web server has the endpoints of the library.
+ * The path below which a replica has the endpoints of the library.
  *
  * @param context the context path, which may be empty
  * @param withinContext the path of the dispatcher servlet and {@code vr.transport.path}
  */
 public record TransportPath(String context, String withinContext) {
 
+	/**
+	 * Return the path on the port that the replica uses.
+	 */
 	public static TransportPath of(Environment environment, Transport transport) {
+		return TransportPort.of(environment).own() ? new TransportPath("", transport.path())
+				: ofApplication(environment, transport);
+	}
+
+	/**
+	 * Return the path on the port of a servlet application.
+	 */
+	public static TransportPath ofApplication(Environment environment, Transport transport) {
 		return new TransportPath(trim(environment.getProperty("server.servlet.context-path", "")),
 				trim(environment.getProperty("spring.mvc.servlet.path", "")) + transport.path());
+	}
+
+	/**
+	 * Return the whole path on the application's port, whichever web stack it has.
+	 */
+	static String ofAnyApplication(Environment environment, Transport transport, WebStack stack) {
+		return (stack == WebStack.REACTIVE)
+				? trim(environment.getProperty("spring.webflux.base-path", "")) + transport.path()
+				: ofApplication(environment, transport).full();
 	}
 
 	private static String trim(String path) {

@@ -6,10 +6,11 @@ import java.util.Map;
 import java.util.Objects;
 
 import dev.viewstamped.autoconfigure.VrConsoleProperties;
-import dev.viewstamped.internal.boot.web.JsonResponses;
+import dev.viewstamped.internal.web.ServletExchange;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.web.csrf.CsrfToken;
 import org.springframework.util.ClassUtils;
@@ -50,7 +51,7 @@ public final class ConsoleSettings implements HttpRequestHandler {
 		if (StringUtils.hasText(this.properties.notice())) {
 			settings.put("notice", this.properties.notice());
 		}
-		JsonResponses.send(response, HttpStatus.OK, settings);
+		new ServletExchange(request, response).sendJson(HttpStatus.OK.value(), new HttpHeaders(), settings);
 	}
 
 	/**

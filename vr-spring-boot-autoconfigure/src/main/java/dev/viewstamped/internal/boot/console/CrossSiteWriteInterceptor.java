@@ -2,7 +2,7 @@ package dev.viewstamped.internal.boot.console;
 
 import java.io.IOException;
 
-import dev.viewstamped.internal.boot.web.JsonResponses;
+import dev.viewstamped.internal.web.ServletExchange;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ public final class CrossSiteWriteInterceptor implements HandlerInterceptor {
 	public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler)
 			throws IOException {
 		if (isForEndpoint(request) && this.policy.refuses(new ServletServerHttpRequest(request))) {
-			JsonResponses.sendMessage(response, HttpStatus.FORBIDDEN, CrossSiteWritePolicy.REFUSAL);
+			new ServletExchange(request, response).sendMessage(HttpStatus.FORBIDDEN, CrossSiteWritePolicy.REFUSAL);
 			return false;
 		}
 		return true;

@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.internal.boot.actuate.WriteAuthorization;
-import dev.viewstamped.internal.boot.config.ReceivedRequest;
-import dev.viewstamped.internal.boot.web.JsonResponses;
+import dev.viewstamped.internal.boot.web.LocalConnections;
 import dev.viewstamped.internal.embedded.demo.Demo;
 import dev.viewstamped.internal.embedded.demo.DemoLoad;
+import dev.viewstamped.internal.web.ServletExchange;
 import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.ServletRequestListener;
 import jakarta.servlet.http.HttpServletRequest;
@@ -70,7 +70,9 @@ public final class DemoHandler implements HttpRequestHandler {
 
 	@Override
 	public void handleRequest(HttpServletRequest request, HttpServletResponse response) throws IOException {
-		List<Demo.Replica> replicas = (this.demo != null && isFromLoopback(request)) ? this.demo.replicas() : List.of();
+		ServletExchange exchange = new ServletExchange(request, response);
+		List<Demo.Replica> replicas = (this.demo != null && isFromLoopback(exchange)) ? this.demo.replicas()
+				: List.of();
 		String operation = request.getMethod() + " "
 				+ request.getAttribute(HandlerMapping.PATH_WITHIN_HANDLER_MAPPING_ATTRIBUTE);
 		Matcher action = MEMBER_ACTION.matcher(operation);
@@ -81,28 +83,28 @@ public final class DemoHandler implements HttpRequestHandler {
 			response.setStatus(HttpStatus.NOT_FOUND.value());
 		}
 		else if (operation.equals("GET ")) {
-			JsonResponses.send(response, HttpStatus.OK, Map.of("replicas",
+			exchange.sendJson(HttpStatus.OK.value(), new HttpHeaders(), Map.of("replicas",
 					replicas.stream().map(DemoHandler::describe).toList(), "load", describe(this.demo.load())));
 		}
 		else if (!this.endpoint.isWritable()) {
 			response.setHeader(HttpHeaders.ALLOW, "");
-			JsonResponses.sendMessage(response, HttpStatus.METHOD_NOT_ALLOWED,
+			exchange.sendMessage(HttpStatus.METHOD_NOT_ALLOWED,
 					"The endpoint is read-only. Set 'management.endpoint.vr.access' to 'unrestricted'.");
 		}
 		else if (!this.authorization.permits(new RequestUser(request), operation.replace(" ", " demo/"))) {
-			JsonResponses.sendMessage(response, HttpStatus.FORBIDDEN, WriteAuthorization.REFUSAL);
+			exchange.sendMessage(HttpStatus.FORBIDDEN, WriteAuthorization.REFUSAL);
 		}
 		else if (!onMember) {
-			switchLoad(this.demo.load(), request.getMethod().equals("POST"), response);
+			switchLoad(this.demo.load(), request.getMethod().equals("POST"), exchange);
 		}
 		else if (action.group(1).equals("crash")) {
 			CompletableFuture<@Nullable Void> requestEnded = new CompletableFuture<>();
 			request.setAttribute(CrashTrigger.ATTRIBUTE, requestEnded);
-			respond(response, this.demo.crash(Integer.parseInt(action.group(2)), requestEnded),
+			respond(exchange, this.demo.crash(Integer.parseInt(action.group(2)), requestEnded),
 					"Member " + action.group(2) + " is crashing.");
 		}
 		else {
-			respond(response, this.demo.restart(Integer.parseInt(action.group(2))),
+			respond(exchange, this.demo.restart(Integer.parseInt(action.group(2))),
 					"Member " + action.group(2) + " is restarting.");
 		}
 	}
@@ -112,25 +114,24 @@ public final class DemoHandler implements HttpRequestHandler {
 	 * forwarded does not, and neither does one from a page whose host name merely
 	 * resolves to this machine.
 	 */
-	static boolean isFromLoopback(HttpServletRequest request) {
-		ReceivedRequest received = new ReceivedRequest(request);
-		return received.isFromThisMachine() && LOOPBACK.matcher(received.request().getRemoteAddr()).matches()
-				&& LOOPBACK.matcher(received.request().getServerName()).matches() && !received.mayHaveForgedAddress();
+	static boolean isFromLoopback(ServletExchange exchange) {
+		return LocalConnections.isFromThisMachine(exchange) && LOOPBACK.matcher(exchange.remoteAddress()).matches()
+				&& LOOPBACK.matcher(exchange.received().getServerName()).matches() && !exchange.isForwarded();
 	}
 
-	private static void switchLoad(DemoLoad load, boolean on, HttpServletResponse response) throws IOException {
+	private static void switchLoad(DemoLoad load, boolean on, ServletExchange exchange) throws IOException {
 		if (on) {
 			load.start();
 		}
 		else {
 			load.stop();
 		}
-		JsonResponses.send(response, HttpStatus.OK, describe(load));
+		exchange.sendJson(HttpStatus.OK.value(), new HttpHeaders(), describe(load));
 	}
 
-	private static void respond(HttpServletResponse response, @Nullable String refusal, String acceptance)
+	private static void respond(ServletExchange exchange, @Nullable String refusal, String acceptance)
 			throws IOException {
-		JsonResponses.sendMessage(response, (refusal != null) ? HttpStatus.CONFLICT : HttpStatus.ACCEPTED,
+		exchange.sendMessage((refusal != null) ? HttpStatus.CONFLICT : HttpStatus.ACCEPTED,
 				(refusal != null) ? refusal : acceptance);
 	}
 

@@ -56,15 +56,15 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 			beans.forEach(new RollbackAdvisor(this.group.maps().handlers())::surroundAdvice);
 		}
 		if (this.group.hasFullReplica() && this.group.handlers().isEmpty()) {
-			warn(packages);
+			reportNoHandlers(packages);
 		}
 	}
 
-	private static void warn(List<String> scannedPackages) {
+	private static void reportNoHandlers(List<String> scannedPackages) {
 		String scanned = scannedPackages.isEmpty() ? "" : ", for example by adding @Component. "
 				+ "This application scans the package " + String.join(" or ", scannedPackages) + " and its subpackages";
-		logger.warn("No bean has a method with @ReplicatedCommand or @ReplicatedQuery, so this replica only "
-				+ "supports locks, leader election and sessions. If you have such methods, make their class a bean"
+		logger.info("No bean has a method with @ReplicatedCommand or @ReplicatedQuery, so this replica only "
+				+ "supports locks, leader election, sessions and the cache. If you have such methods, make their class a bean"
 				+ scanned);
 	}
 

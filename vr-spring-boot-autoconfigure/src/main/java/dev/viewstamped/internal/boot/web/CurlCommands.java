@@ -3,17 +3,17 @@ package dev.viewstamped.internal.boot.web;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 
-import dev.viewstamped.internal.boot.config.PropertiesVrConnectionDetails;
+import dev.viewstamped.internal.boot.config.PortTls;
 import dev.viewstamped.internal.boot.config.TransportPath;
+import dev.viewstamped.internal.boot.config.TransportPort;
 import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.web.server.Ssl;
 import org.springframework.core.env.Environment;
 
 /**
- * The commands that reach the {@link OperatorFilter} of this application.
+ * The commands that reach the {@link OperatorEndpoint} of this application.
  */
 public final class CurlCommands implements OperatorCommands {
 
@@ -27,18 +27,15 @@ public final class CurlCommands implements OperatorCommands {
 
 	private final String path;
 
-	public CurlCommands(OperatorSecret secret, TransportPath path, Environment environment) {
-		Binder binder = Binder.get(environment);
-		Ssl ssl = binder.bind("server.ssl", Ssl.class).orElse(null);
-		boolean secure = Ssl.isEnabled(ssl);
+	public CurlCommands(OperatorSecret secret, TransportPath path, @Nullable PortTls tls, Environment environment) {
 		this.secret = secret;
 		this.environment = environment;
 		// The certificate need not name this machine's own address
-		this.options = (secure ? " -k" : "") + ((secure && ssl != null && ssl.getClientAuth() == Ssl.ClientAuth.NEED)
-				? " --cert tls.crt --key tls.key" : "");
-		this.schemeAndHost = (secure ? "https://" : "http://")
-				+ host(binder.bind("server.address", InetAddress.class).orElse(null));
-		this.path = path.full() + OperatorFilter.PATH;
+		this.options = (tls == null) ? ""
+				: " -k" + (tls.needsClientCertificate() ? " --cert tls.crt --key tls.key" : "");
+		this.schemeAndHost = ((tls != null) ? "https://" : "http://")
+				+ host(Binder.get(environment).bind("server.address", InetAddress.class).orElse(null));
+		this.path = path.full() + OperatorEndpoint.PATH;
 	}
 
 	private static String host(@Nullable InetAddress listening) {
@@ -53,7 +50,7 @@ public final class CurlCommands implements OperatorCommands {
 	public String of(String operation, String options) {
 		return "`%s | curl -sS -H @- --noproxy '*'%s %s '%s:%s%s%s'` on its machine".formatted(
 				this.secret.printCommand(), this.options, options, this.schemeAndHost,
-				PropertiesVrConnectionDetails.serverPort(this.environment), this.path, operation);
+				TransportPort.of(this.environment).number(), this.path, operation);
 	}
 
 }

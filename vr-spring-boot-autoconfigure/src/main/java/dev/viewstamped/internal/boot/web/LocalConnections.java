@@ -1,51 +1,60 @@
 package dev.viewstamped.internal.boot.web;
 
-import java.util.Map;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
-import dev.viewstamped.internal.boot.config.ReceivedRequest;
+import dev.viewstamped.internal.boot.config.LocalHosts;
 import dev.viewstamped.internal.boot.config.SecretCheck;
 import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.transport.http.Exchange;
 import org.apache.commons.logging.Log;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.http.HttpStatus;
-import org.springframework.http.server.ServerHttpRequest;
-import org.springframework.http.server.ServerHttpResponse;
-import org.springframework.http.server.ServletServerHttpRequest;
-import org.springframework.web.socket.WebSocketHandler;
-import org.springframework.web.socket.server.HandshakeInterceptor;
 
 /**
- * {@link HandshakeInterceptor} that accepts only direct WebSocket connections from this
- * machine, used when neither a secret nor a trusted network is configured.
+ * Accepts only direct WebSocket connections from this machine if neither a secret nor a
+ * trusted network is configured.
  */
-public final class LocalConnections implements HandshakeInterceptor {
+public final class LocalConnections {
+
+	private static final Pattern PROXY_HEADER = Pattern.compile("(?i)forwarded|x-forwarded-.*|x-real-ip|via");
 
 	private static final Log logger = NonBlockingLog.of(LocalConnections.class);
 
+	private final boolean localOnly;
+
 	private final AtomicBoolean warned = new AtomicBoolean();
 
-	@Override
-	public boolean beforeHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,
-			Map<String, Object> attributes) {
-		ReceivedRequest received = new ReceivedRequest(((ServletServerHttpRequest) request).getServletRequest());
+	LocalConnections(boolean localOnly) {
+		this.localOnly = localOnly;
+	}
+
+	boolean permits(Exchange exchange) {
 		// A browser on this machine connects for a page from anywhere
-		if (received.isFromThisMachine() && request.getHeaders().getOrigin() == null) {
+		if (!this.localOnly || (isFromThisMachine(exchange) && exchange.headers().getOrigin() == null)) {
 			return true;
 		}
 		if (!this.warned.getAndSet(true)) {
-			logger.warn("Refused a connection from " + received.request().getRemoteAddr()
+			logger.warn("Refused a connection from " + exchange.remoteAddress()
 					+ ". Connections from other machines, proxies and browsers are refused because 'vr.transport.secret' is not set. "
 					+ SecretCheck.REMEDY);
 		}
-		response.setStatusCode(HttpStatus.FORBIDDEN);
 		return false;
 	}
 
-	@Override
-	public void afterHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,
-			@Nullable Exception exception) {
+	/**
+	 * Return whether a process on this machine has sent a request, and does not say that
+	 * it forwards it for someone else.
+	 */
+	public static boolean isFromThisMachine(Exchange exchange) {
+		try {
+			return exchange.headers().headerNames().stream().noneMatch(PROXY_HEADER.asMatchPredicate())
+					&& exchange.isAddressTrusted()
+					&& LocalHosts.isLocal(InetAddress.getByName(exchange.remoteAddress()));
+		}
+		catch (UnknownHostException ex) {
+			return false;
+		}
 	}
 
 }

@@ -1,70 +1,59 @@
 package dev.viewstamped.internal.boot.web;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-import dev.viewstamped.internal.runtime.ReplicaRuntime;
-import dev.viewstamped.internal.transport.Probes;
+import dev.viewstamped.internal.transport.ReplicaTransport;
+import dev.viewstamped.internal.transport.http.Exchange;
+import dev.viewstamped.internal.web.ServletExchange;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-import org.springframework.http.HttpHeaders;
-import org.springframework.web.HttpRequestHandler;
 import org.springframework.web.filter.OncePerRequestFilter;
+import org.springframework.web.socket.server.HandshakeHandler;
+import org.springframework.web.socket.server.support.WebSocketHttpRequestHandler;
 
 /**
- * Serves the endpoints that other instances use. It precedes the application's filters,
- * so they need no security rule and touch no HTTP session. Each endpoint authenticates
- * its callers with the shared secret. The responses are marked, so that discovery can
- * tell them from those of a release without this library.
+ * Serves the {@link TransportEndpoints} on the port of a servlet application. It precedes
+ * the application's filters, so they need no security rule and touch no HTTP session. The
+ * responses are marked, so that discovery can tell them from those of a release without
+ * this library.
  */
 public final class TransportFilter extends OncePerRequestFilter {
 
-	private final Supplier<Endpoints> endpoints;
+	private final String path;
 
-	public TransportFilter(Supplier<Endpoints> endpoints) {
+	private final Supplier<TransportEndpoints> endpoints;
+
+	private final HandshakeHandler handshakes;
+
+	/**
+	 * Create a filter.
+	 * @param path the prefix of the endpoints within the servlet context
+	 */
+	public TransportFilter(String path, Supplier<TransportEndpoints> endpoints, HandshakeHandler handshakes) {
+		this.path = path;
 		this.endpoints = endpoints;
+		this.handshakes = handshakes;
 	}
 
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
-		response.setHeader(Probes.MARK_HEADER, "1");
-		HttpRequestHandler endpoint = this.endpoints.get()
-			.byPath()
-			.get(request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), ""));
-		if (endpoint != null) {
-			endpoint.handleRequest(request, response);
-		}
-		else {
+		response.setHeader(Exchange.MARK_HEADER, "1");
+		String requested = request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
+		ReplicaTransport transport = this.endpoints.get().transport();
+		TransportEndpoints.Upgrade<ServletException> upgrade = (
+				client) -> new WebSocketHttpRequestHandler(client ? transport.clientHandler() : transport.peerHandler(),
+						this.handshakes)
+					.handleRequest(request, response);
+		if (!requested.startsWith(this.path) || !this.endpoints.get()
+			.serve(requested.substring(this.path.length()), new ServletExchange(request, response), upgrade)) {
 			chain.doFilter(request, response);
 		}
-	}
-
-	/**
-	 * Return the endpoint that answers the probes of discovery.
-	 */
-	public static HttpRequestHandler probeEndpoint(ReplicaRuntime runtime) {
-		return (request, response) -> {
-			Probes.Response answer = runtime
-				.answerProbe(Objects.requireNonNullElse(request.getHeader(Probes.REQUEST_HEADER), ""));
-			response.setStatus(answer.status());
-			response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-			response.setContentLength(answer.body().length);
-			response.getOutputStream().write(answer.body());
-		};
-	}
-
-	/**
-	 * The endpoints.
-	 *
-	 * @param byPath the endpoints by their path within the servlet context
-	 */
-	public record Endpoints(Map<String, HttpRequestHandler> byPath) {
 	}
 
 }

@@ -9,20 +9,26 @@ import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
  * Fails startup if an application's WebFlux routes or filters would be silently ignored
  * because the starter has made it a Spring MVC application. If WebFlux is present but
- * there are no such beans, logs that Spring MVC is in use.
+ * there are no such beans, logs that Spring MVC is in use. It runs before any other bean,
+ * because Spring Cloud Gateway fails with a message that does not name the starter.
  */
-public class WebFluxCheck implements SmartInitializingSingleton {
+public class WebFluxCheck implements BeanFactoryPostProcessor {
 
 	private static final Log logger = NonBlockingLog.of(WebFluxCheck.class);
 
 	private static final String WEB_FLUX = "org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration";
+
+	private static final String NETTY = "org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory";
+
+	private static final String REMEDY = "For a WebFlux application or a gateway, depend on vr-spring-boot-starter-core instead of vr-spring-boot-starter";
 
 	private static final String PROPERTY = "spring.main.web-application-type";
 
@@ -33,42 +39,42 @@ public class WebFluxCheck implements SmartInitializingSingleton {
 			"org.springframework.web.reactive.HandlerMapping", "org.springframework.web.server.WebFilter",
 			"org.springframework.web.server.WebExceptionHandler");
 
-	private final ListableBeanFactory beanFactory;
-
 	private final Environment environment;
 
-	public WebFluxCheck(ListableBeanFactory beanFactory, Environment environment) {
-		this.beanFactory = beanFactory;
+	public WebFluxCheck(Environment environment) {
 		this.environment = environment;
 	}
 
 	@Override
-	public void afterSingletonsInstantiated() {
+	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
 		if (this.environment.containsProperty(PROPERTY)) {
 			return;
 		}
-		Set<String> ignored = ignoredBeans();
+		Set<String> ignored = ignoredBeans(beanFactory);
 		if (!ignored.isEmpty()) {
 			throw StartupException.ofProperty(PROPERTY, null,
 					"Spring MVC, which the starter includes, therefore "
 							+ "takes precedence over WebFlux and would ignore the WebFlux beans " + ignored,
-					"For a WebFlux application, set 'spring.main.web-application-type=reactive' and make it a "
-							+ "client of the group with 'vr.mode=client' and 'vr.members' (replicas require Spring MVC). "
-							+ "If the beans can be ignored, set 'spring.main.web-application-type=servlet'.");
+					REMEDY + ". " + "If the beans can be ignored, set 'spring.main.web-application-type=servlet'.");
 		}
-		if (ClassUtils.isPresent(WEB_FLUX, getClass().getClassLoader())) {
+		if (ClassUtils.isPresent(NETTY, getClass().getClassLoader())) {
+			logger.warn(
+					"This application runs with Spring MVC, which the starter includes, although it has the server of WebFlux. "
+							+ REMEDY + ". Otherwise, set 'spring.main.web-application-type=servlet'");
+		}
+		else if (ClassUtils.isPresent(WEB_FLUX, getClass().getClassLoader())) {
 			logger.info("This application runs with Spring MVC although Spring WebFlux is also on the classpath. "
 					+ "To choose explicitly, set 'spring.main.web-application-type' to 'servlet' or 'reactive'");
 		}
 	}
 
-	private Set<String> ignoredBeans() {
+	private Set<String> ignoredBeans(ListableBeanFactory beanFactory) {
 		Set<String> names = new TreeSet<>();
 		ClassLoader classLoader = getClass().getClassLoader();
 		for (String type : IGNORED) {
 			if (ClassUtils.isPresent(type, classLoader)) {
-				names.addAll(List.of(this.beanFactory
-					.getBeanNamesForType(ClassUtils.resolveClassName(type, classLoader), true, false)));
+				names.addAll(List
+					.of(beanFactory.getBeanNamesForType(ClassUtils.resolveClassName(type, classLoader), true, false)));
 			}
 		}
 		return names;

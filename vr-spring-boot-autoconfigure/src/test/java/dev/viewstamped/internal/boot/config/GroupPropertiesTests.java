@@ -80,7 +80,7 @@ class GroupPropertiesTests {
 		return new GroupSettingsFactory(properties,
 				new PropertiesVrConnectionDetails(properties, environment, "localhost"), environment, null, null,
 				HeapBudget.sharedBy(1))
-			.create(true);
+			.create();
 	}
 
 }

@@ -48,7 +48,7 @@ class SecretCheckTests {
 	}
 
 	private static void check(@Nullable String secret, boolean trustedNetwork, List<MemberEntry> others) {
-		SecretCheck.check(new Transport("/vr", secret, null, trustedNetwork, null, true), others);
+		SecretCheck.check(new Transport(null, "/vr", secret, null, trustedNetwork, null, true), others);
 	}
 
 }

@@ -1,10 +1,12 @@
 package dev.viewstamped.internal.boot.console;
 
+import dev.viewstamped.internal.web.ServletExchange;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,14 +28,14 @@ class DemoHandlerTests {
 		request.setRemoteAddr(remoteAddress);
 		request.addHeader("Host", host);
 		request.addHeader(header, "*/*");
-		assertThat(DemoHandler.isFromLoopback(new HttpServletRequestWrapper(request) {
+		assertThat(DemoHandler.isFromLoopback(new ServletExchange(new HttpServletRequestWrapper(request) {
 
 			@Override
 			public String getRemoteAddr() {
 				return "127.0.0.1";
 			}
 
-		})).isEqualTo(loopback);
+		}, new MockHttpServletResponse()))).isEqualTo(loopback);
 	}
 
 }

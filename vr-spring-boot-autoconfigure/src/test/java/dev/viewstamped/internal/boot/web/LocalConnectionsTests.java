@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.boot.web;
 
-import java.util.Map;
-
+import dev.viewstamped.internal.web.ServletExchange;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,19 +10,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.http.server.ServletServerHttpRequest;
-import org.springframework.http.server.ServletServerHttpResponse;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
-import org.springframework.web.socket.WebSocketHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.Mockito.mock;
 
 @ExtendWith(OutputCaptureExtension.class)
 class LocalConnectionsTests {
 
-	private final LocalConnections interceptor = new LocalConnections();
+	private final LocalConnections connections = new LocalConnections(true);
 
 	private final MockHttpServletRequest request = new MockHttpServletRequest();
 
@@ -44,7 +39,7 @@ class LocalConnectionsTests {
 		this.request.setRemoteAddr("192.0.2.7");
 		assertThat(isAccepted()).isFalse();
 		assertThat(isAccepted()).isFalse();
-		assertThat(this.response.getStatus()).isEqualTo(403);
+
 		assertThat(output).containsOnlyOnce("Refused a connection from 192.0.2.7")
 			.contains("'vr.transport.secret'", "'vr.transport.trusted-network=true'");
 	}
@@ -73,8 +68,7 @@ class LocalConnectionsTests {
 			}
 
 		};
-		return this.interceptor.beforeHandshake(new ServletServerHttpRequest(wrapper),
-				new ServletServerHttpResponse(this.response), mock(WebSocketHandler.class), Map.of());
+		return this.connections.permits(new ServletExchange(wrapper, this.response));
 	}
 
 }

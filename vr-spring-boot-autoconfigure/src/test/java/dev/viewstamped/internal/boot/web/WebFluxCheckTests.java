@@ -35,8 +35,7 @@ class WebFluxCheckTests {
 				.isInstanceOfSatisfying(StartupException.class, (failure) -> {
 					assertThat(failure).hasMessageContaining("'spring.main.web-application-type' is not set")
 						.hasMessageContaining("[webFluxBean]");
-					assertThat(failure.getAction()).contains("'spring.main.web-application-type=reactive'",
-							"'vr.mode=client'");
+					assertThat(failure.getAction()).contains("vr-spring-boot-starter-core");
 				}));
 	}
 

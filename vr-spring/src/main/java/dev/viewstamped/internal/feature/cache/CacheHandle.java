@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.feature.cache.LocalCache.Key;
+import dev.viewstamped.internal.support.NonBlockingThreads;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
@@ -118,6 +119,9 @@ final class CacheHandle implements Cache {
 		for (CompletableFuture<ValueWrapper> other = findOrAdd(key, own); other != null; other = findOrAdd(key, own)) {
 			if (other instanceof Load load && load.thread == Thread.currentThread()) {
 				throw new IllegalStateException("The loader of a key in cache '" + this.name + "' asks for that key");
+			}
+			if (!other.isDone()) {
+				NonBlockingThreads.refuse("cache", this.name);
 			}
 			if (other.handle((value, failure) -> failure == null).join()) {
 				return other.join();

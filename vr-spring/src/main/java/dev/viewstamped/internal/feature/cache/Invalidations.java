@@ -17,6 +17,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Invalidation;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Page;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Poll;
+import dev.viewstamped.internal.support.NonBlockingThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -97,16 +98,33 @@ final class Invalidations {
 			this.unsent.add(cache);
 			return;
 		}
+		Invalidation invalidation = new Invalidation(this.origin, cache.hashCode(), key);
+		if (NonBlockingThreads.isCurrent()) {
+			// Spring evicts for a reactive method on the thread that completes it
+			this.operations.submit(invalidation).whenComplete((result, failure) -> {
+				if (failure != null) {
+					onSendFailed();
+				}
+			});
+			return;
+		}
 		try {
-			this.operations.execute(new Invalidation(this.origin, cache.hashCode(), key));
+			this.operations.execute(invalidation);
 		}
 		catch (RuntimeException ex) {
-			// The exception may keep Spring from the other evictions of the same method
-			this.caches.values().forEach(LocalCache::clear);
-			this.unsent.addAll(this.caches.keySet());
-			this.failures.increment();
+			onSendFailed();
 			throw ex;
 		}
+	}
+
+	/**
+	 * Invalidate all caches, because the exception may keep Spring from the other
+	 * evictions of the same method.
+	 */
+	private void onSendFailed() {
+		this.caches.values().forEach(LocalCache::clear);
+		this.unsent.addAll(this.caches.keySet());
+		this.failures.increment();
 	}
 
 	/**

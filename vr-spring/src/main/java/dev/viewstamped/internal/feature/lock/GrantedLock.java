@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import dev.viewstamped.HeldLock;
+import dev.viewstamped.internal.support.NonBlockingThreads;
 
 /**
  * {@link HeldLock} implementation: the client-side handle for one acquisition of a
@@ -60,6 +61,7 @@ final class GrantedLock implements HeldLock {
 	@Override
 	public boolean renew(Duration lease) {
 		LeasedLocks.checkLength("lease", lease);
+		NonBlockingThreads.refuse("method", "HeldLock.renew");
 		return !this.released.get() && this.requests.renew(this.request, lease);
 	}
 
@@ -102,6 +104,7 @@ final class GrantedLock implements HeldLock {
 			return release();
 		}
 		LeasedLocks.checkLength("rest", delay);
+		NonBlockingThreads.refuse("method", "HeldLock.releaseAfter");
 		return this.released.compareAndSet(false, true) && this.requests.releaseAfter(this.request, delay);
 	}
 

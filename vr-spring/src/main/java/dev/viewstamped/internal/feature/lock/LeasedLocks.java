@@ -19,6 +19,7 @@ import dev.viewstamped.internal.feature.lock.LockCommands.ClaimLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.support.NonBlockingThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,7 @@ final class LeasedLocks implements ReplicatedLocks {
 			throw new IllegalArgumentException("'name' must have 1 to %s characters, but '%s' has %s"
 				.formatted(MAX_NAME_LENGTH, name, name.length()));
 		}
+		NonBlockingThreads.refuse("lock", name);
 		checkInterrupt(name);
 		GrantedLock cached = this.requests.takeCached(name, explicitLease == null);
 		if (cached != null) {

@@ -21,6 +21,7 @@ import dev.viewstamped.internal.feature.lock.LockCommands.UseLock;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.support.NonBlockingThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -272,6 +273,11 @@ final class LocalLockRequests {
 		if (!held && !request.hasExplicitLease()) {
 			request.markUnused();
 			return false;
+		}
+		if (NonBlockingThreads.isCurrent()) {
+			// A refusal would leave the lock held
+			sendRelease(request, held);
+			return held;
 		}
 		// Time out a copy: completing the stage itself would skip its handler, which
 		// retries or drops the request

@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.core.convert.support.GenericConversionService;
+import org.springframework.core.serializer.DefaultDeserializer;
+import org.springframework.core.serializer.support.DeserializingConverter;
+import org.springframework.core.serializer.support.SerializingConverter;
 
 /**
  * Serializes and deserializes session attributes, and reports those that fail.
@@ -97,6 +101,17 @@ public final class AttributeSerializer {
 			throw error;
 		}
 		return cause.toString().lines().findFirst().orElse("");
+	}
+
+	/**
+	 * Return the default conversion of attributes.
+	 */
+	public static ConversionService javaSerialization(@Nullable ClassLoader classLoader) {
+		GenericConversionService serializer = new GenericConversionService();
+		serializer.addConverter(Object.class, byte[].class, new SerializingConverter());
+		serializer.addConverter(byte[].class, Object.class,
+				new DeserializingConverter(new DefaultDeserializer(classLoader)));
+		return serializer;
 	}
 
 }

@@ -126,6 +126,13 @@ public final class SessionAttribute {
 		}
 	}
 
+	/**
+	 * Return the bytes as of the last load or save, or {@code null} if there were none.
+	 */
+	public synchronized byte @Nullable [] stored() {
+		return this.stored;
+	}
+
 	public synchronized void saved(byte @Nullable [] bytes) {
 		this.stored = bytes;
 		this.unmodified = bytes;

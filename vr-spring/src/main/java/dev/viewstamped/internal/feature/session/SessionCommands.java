@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.UUID;
 
 import dev.viewstamped.Command;
-import dev.viewstamped.Query;
 import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.support.LocalQuery;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +33,67 @@ public final class SessionCommands {
 	 * string for an anonymous session
 	 * @param attributes the changed attributes in serialized form, with {@code null}
 	 * values for removed ones
+	 * @param loaded what the request knows of the stored session, or {@code null} for a
+	 * new one
 	 */
 	@UsesGlobalState
 	public record SaveSession(UUID session, @Nullable Instant createdAt, @Nullable String id, long idleMillis,
-			@Nullable Long timeoutMillis, @Nullable String user,
-			Map<String, byte @Nullable []> attributes) implements Command<Void> {
+			@Nullable Long timeoutMillis, @Nullable String user, Map<String, byte @Nullable []> attributes,
+			@Nullable Loaded loaded) implements Command<SaveResult> {
+
+		boolean setsLogin() {
+			return (this.user != null && !this.user.isEmpty())
+					|| this.attributes.get(StoredSession.SECURITY_CONTEXT) != null;
+		}
+
+		SaveSession withoutId() {
+			return new SaveSession(this.session, this.createdAt, null, this.idleMillis, this.timeoutMillis, this.user,
+					this.attributes, this.loaded);
+		}
+
+	}
+
+	/**
+	 * The login state of a session when a request loaded or last saved it.
+	 *
+	 * @param id the session ID, which is needed only to change it
+	 * @param logouts how many logins had ended. The changes of a request that has missed
+	 * a logout are ignored, because they could restore the login
+	 */
+	public record Loaded(@Nullable String id, int logouts) {
+	}
+
+	/**
+	 * The result of a {@link SaveSession}.
+	 *
+	 * @param outcome what has become of the changes
+	 * @param logouts the number of logouts that the sender knows of now
+	 */
+	public record SaveResult(Outcome outcome, int logouts) {
+
+		/**
+		 * Only one of the requests that have loaded a session can change its ID. The
+		 * others could otherwise get an ID for a login that is not theirs.
+		 */
+		public enum Outcome {
+
+			/** The changes are saved. */
+			SAVED,
+
+			/**
+			 * The session has not taken the sender's ID. It has ended, or has taken the
+			 * other changes at most.
+			 */
+			ID_NOT_SAVED,
+
+			/**
+			 * The changes are a login, which needs a new session, because another request
+			 * holds the ID of this one.
+			 */
+			NEEDS_NEW_SESSION
+
+		}
+
 	}
 
 	/**
@@ -91,9 +146,10 @@ public final class SessionCommands {
 	 * @param attributes the serialized attributes
 	 * @param superseded whether another session of the same user may have been used more
 	 * recently, in which case the next access must be recorded
+	 * @param logouts how many logins have ended in this session
 	 */
 	public record FoundSession(UUID session, Instant createdAt, Instant usedAt, long timeoutMillis,
-			Map<String, byte[]> attributes, boolean superseded) {
+			Map<String, byte[]> attributes, boolean superseded, int logouts) {
 	}
 
 }

@@ -7,6 +7,8 @@ import java.util.function.Supplier;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
+import dev.viewstamped.internal.handler.failure.Causes;
+import dev.viewstamped.internal.web.Problem;
 import dev.viewstamped.internal.web.SessionFailures;
 import dev.viewstamped.session.ReplicatedSession;
 import jakarta.servlet.DispatcherType;
@@ -159,23 +161,16 @@ public final class SessionRequest implements SessionFailures {
 
 	@Override
 	public @Nullable VrException findGroupFailure(Throwable thrown) {
-		for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-			if (cause == this.failure) {
-				return this.failure;
-			}
-		}
-		return null;
+		return Causes.first(thrown, (cause) -> (cause == this.failure) ? this.failure : null);
+	}
+
+	@Override
+	public Problem problemOf(VrException failure) {
+		return SessionProblem.of(failure, this.writeFailed && this.servletReached);
 	}
 
 	void servletReached() {
 		this.servletReached = true;
-	}
-
-	/**
-	 * Return whether a write failed after the application may have acted on the request.
-	 */
-	boolean hasWriteFailedAfterServlet() {
-		return this.writeFailed && this.servletReached;
 	}
 
 }

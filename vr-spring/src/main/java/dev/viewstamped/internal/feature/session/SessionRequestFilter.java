@@ -95,10 +95,8 @@ public final class SessionRequestFilter implements Filter {
 			if (failure == null || response.isCommitted()) {
 				throw ex;
 			}
-			Problem problem = (errorPage && status != null)
-					? new Problem(status, "session-unavailable",
-							"The error page requires the session, which is unavailable.")
-					: SessionProblem.of(failure, state.hasWriteFailedAfterServlet());
+			Problem problem = (errorPage && status != null) ? new Problem(status, "session-unavailable",
+					"The error page requires the session, which is unavailable.") : state.problemOf(failure);
 			logger.warn("Responding with %s, because the HTTP session could not be loaded or saved: %s"
 				.formatted(problem.status().value(), failure.getMessage()));
 			Problem.write(problem.toResponse(failure), this.traceId.get(), response);

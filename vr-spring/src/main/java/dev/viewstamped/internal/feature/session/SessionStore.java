@@ -22,6 +22,9 @@ import dev.viewstamped.internal.feature.session.SessionCommands.ExpireSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.FindSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.FindSessionsOfUser;
 import dev.viewstamped.internal.feature.session.SessionCommands.FoundSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.Loaded;
+import dev.viewstamped.internal.feature.session.SessionCommands.SaveResult;
+import dev.viewstamped.internal.feature.session.SessionCommands.SaveResult.Outcome;
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
 import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.group.GroupExtension;
@@ -103,24 +106,41 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	@ReplicatedCommand("vr.session.save")
-	void save(SaveSession command, CommandContext context) {
+	SaveResult save(SaveSession command, CommandContext context) {
 		UUID key = command.session();
 		StoredSession before = this.sessions.get(key);
-		if (before != null && before.hasExpired(context.time())) {
+		Loaded loaded = command.loaded();
+		SaveResult ignored = new SaveResult(Outcome.ID_NOT_SAVED, (loaded != null) ? loaded.logouts() : 0);
+		if (before == null) {
+			// A logout takes precedence over requests that are still in flight
+			return (command.createdAt() == null || command.id() == null) ? ignored
+					: new SaveResult(Outcome.SAVED, apply(command, new StoredSession(command.id(), command.createdAt(),
+							Instant.EPOCH, 0, "", 0, 0, null, null), context));
+		}
+		if (before.hasExpired(context.time())) {
 			// The expiry timer is overdue
 			end(Kind.EXPIRED, key, before, context);
-			return;
+			return ignored;
 		}
-		if (before != null) {
-			removeFromIndexes(key, before);
+		if (loaded != null && loaded.logouts() != before.logouts()) {
+			return ignored;
 		}
-		else if (command.createdAt() != null && command.id() != null) {
-			before = new StoredSession(command.id(), command.createdAt(), Instant.EPOCH, 0, "", 0, null, null);
+		// The same ID is no conflict, but the retry of a save with an unknown outcome
+		boolean idConflict = loaded != null && command.id() != null && !before.id().equals(loaded.id())
+				&& !before.id().equals(command.id());
+		if (idConflict && command.setsLogin()) {
+			return new SaveResult(Outcome.NEEDS_NEW_SESSION, before.logouts());
 		}
-		else {
-			// A logout takes precedence over requests that are still in flight
-			return;
-		}
+		removeFromIndexes(key, before);
+		return idConflict ? new SaveResult(Outcome.ID_NOT_SAVED, apply(command.withoutId(), before, context))
+				: new SaveResult(Outcome.SAVED, apply(command, before, context));
+	}
+
+	/**
+	 * Store a request's changes, and return the session's number of logouts.
+	 */
+	private int apply(SaveSession command, StoredSession before, CommandContext context) {
+		UUID key = command.session();
 		long attributeCount = this.attributes.size();
 		int addedBytes = 0;
 		for (Map.Entry<String, byte @Nullable []> attribute : command.attributes().entrySet()) {
@@ -147,11 +167,11 @@ public final class SessionStore implements GroupExtension {
 		if (sameEntries && addedBytes <= 0) {
 			// An exhausted quota must not cause an active session to expire
 			internal.exemptFromQuota();
-			return;
 		}
-		if (!evictFor(key, internal) && command.createdAt() == null && !before.user().isEmpty()) {
+		else if (!evictFor(key, internal) && command.createdAt() == null && !before.user().isEmpty()) {
 			internal.useQuotaReserve();
 		}
+		return after.logouts();
 	}
 
 	/**
@@ -308,7 +328,7 @@ public final class SessionStore implements GroupExtension {
 
 	private FoundSession withAttributes(UUID key, StoredSession session, boolean superseded) {
 		return new FoundSession(key, session.createdAt(), session.usedAt(), session.timeoutMillis(), attributesOf(key),
-				superseded);
+				superseded, session.logouts());
 	}
 
 	private Map<String, byte[]> attributesOf(UUID key) {

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutMillis the maximum inactive interval, which is zero or negative if the
  * session never expires
  * @param user the name of the logged-in user, or an empty string for an anonymous session
+ * @param logouts how many logins have ended in this session
  * @param attributeBytes the total size of the attributes
  * @param timer the ID of the expiry timer, or {@code null} if there is none
  * @param timerAt when the expiry timer is due
  */
-public record StoredSession(String id, Instant createdAt, Instant usedAt, long timeoutMillis, String user,
+public record StoredSession(String id, Instant createdAt, Instant usedAt, long timeoutMillis, String user, int logouts,
 		int attributeBytes, @Nullable UUID timer, @Nullable Instant timerAt) {
 
 	/**
@@ -29,6 +30,9 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 	 * reported to the group.
 	 */
 	private static final int USE_INTERVALS = 10;
+
+	/** The attribute in which Spring Security keeps a login. */
+	public static final String SECURITY_CONTEXT = "SPRING_SECURITY_CONTEXT";
 
 	/**
 	 * Return how long a session may be accessed without reporting the access to the
@@ -67,12 +71,19 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 		return new StoredSession((command.id() != null) ? command.id() : this.id, this.createdAt,
 				used.isAfter(this.usedAt) ? used : this.usedAt,
 				(command.timeoutMillis() != null) ? command.timeoutMillis() : this.timeoutMillis,
-				(command.user() != null) ? command.user() : this.user, this.attributeBytes + addedBytes, this.timer,
-				this.timerAt);
+				(command.user() != null) ? command.user() : this.user, this.logouts + (isLogout(command) ? 1 : 0),
+				this.attributeBytes + addedBytes, this.timer, this.timerAt);
+	}
+
+	private boolean isLogout(SaveSession command) {
+		boolean contextRemoved = command.attributes().containsKey(SECURITY_CONTEXT)
+				&& command.attributes().get(SECURITY_CONTEXT) == null;
+		return !this.user.isEmpty()
+				&& (contextRemoved || (command.user() != null && !command.user().equals(this.user)));
 	}
 
 	StoredSession withTimer(UUID newTimer, Instant newTimerAt) {
-		return new StoredSession(this.id, this.createdAt, this.usedAt, this.timeoutMillis, this.user,
+		return new StoredSession(this.id, this.createdAt, this.usedAt, this.timeoutMillis, this.user, this.logouts,
 				this.attributeBytes, newTimer, newTimerAt);
 	}
 

@@ -7,7 +7,7 @@ import java.nio.channels.SocketChannel;
 
 /**
  * The TCP or TLS socket underneath a WebSocket connection. It blocks only while its
- * channel does, which is during an outbound handshake. Supports one reader and one writer
+ * channel does, which is during the opening handshake. Supports one reader and one writer
  * at a time.
  */
 public interface ByteSocket extends Closeable {

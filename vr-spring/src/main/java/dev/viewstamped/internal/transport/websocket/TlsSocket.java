@@ -11,9 +11,9 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * A TLS connection on top of a TCP socket. The web server has completed the handshake of
- * an inbound connection, and {@link #handshake()} performs that of an outbound one. A
- * later handshake is refused, because it would compute on the event loop.
+ * A TLS connection on top of a TCP socket. Unless a web server has completed the
+ * handshake, {@link #handshake()} performs it. A later handshake is refused, because it
+ * would compute on the event loop.
  */
 public final class TlsSocket implements ByteSocket {
 
@@ -66,6 +66,27 @@ public final class TlsSocket implements ByteSocket {
 	 * Perform the handshake, while the channel is blocking.
 	 */
 	public void handshake() throws IOException {
+		try {
+			exchangeHandshakeRecords();
+		}
+		catch (SSLException ex) {
+			sendAlert(ex);
+			throw ex;
+		}
+	}
+
+	private void sendAlert(SSLException failure) {
+		try {
+			ByteBuffer alert = ByteBuffer.allocate(this.recordBytes);
+			this.engine.wrap(ByteBuffer.allocate(0), alert);
+			this.socket.write(alert.flip());
+		}
+		catch (IOException ex) {
+			failure.addSuppressed(ex);
+		}
+	}
+
+	private void exchangeHandshakeRecords() throws IOException {
 		this.engine.beginHandshake();
 		while (this.engine.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) {
 			switch (this.engine.getHandshakeStatus()) {

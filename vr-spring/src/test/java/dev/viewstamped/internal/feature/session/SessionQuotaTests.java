@@ -67,7 +67,7 @@ class SessionQuotaTests {
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> createMany(1000, "bob", KB))
 			.withMessageContaining("vr.limits.state-shares.sessions");
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> create("", KB));
-		run(new SaveSession(user, null, null, 0, null, null, Map.of("token", new byte[4 * KB])));
+		run(new SaveSession(user, null, null, 0, null, null, Map.of("token", new byte[4 * KB]), null));
 		assertThat(exists(user)).isTrue();
 	}
 
@@ -81,7 +81,7 @@ class SessionQuotaTests {
 	@Test
 	void sessionThatLogsInIsNoLongerEvicted() {
 		UUID visitor = create("", KB);
-		run(new SaveSession(visitor, null, null, 0, null, "ann", Map.of()));
+		run(new SaveSession(visitor, null, null, 0, null, "ann", Map.of(), null));
 		createMany(100, "", 8 * KB);
 		assertThat(exists(visitor)).isTrue();
 	}
@@ -107,7 +107,7 @@ class SessionQuotaTests {
 	void stateAboveQuotaEvictsOnlyEnoughForNewSession() {
 		List<UUID> visitors = createMany(40, "", 8 * KB);
 		this.replica.quotaBytes = QUOTA_BYTES / 10;
-		run(new SaveSession(visitors.get(0), null, null, 0, null, null, Map.of()));
+		run(new SaveSession(visitors.get(0), null, null, 0, null, null, Map.of(), null));
 		assertThat(visitors).allMatch(this::exists);
 		create("ann", 4 * KB);
 		assertThat(visitors).filteredOn(this::exists).isEqualTo(visitors.subList(1, 40));
@@ -120,7 +120,7 @@ class SessionQuotaTests {
 	private UUID create(String user, int bytes) {
 		UUID key = UUID.nameUUIDFromBytes(Integer.toString(++this.created).getBytes(StandardCharsets.UTF_8));
 		run(new SaveSession(key, Instant.ofEpochMilli(this.created), key.toString(), 0, 1_800_000L, user,
-				Map.of("cart", new byte[bytes])));
+				Map.of("cart", new byte[bytes]), null));
 		return key;
 	}
 

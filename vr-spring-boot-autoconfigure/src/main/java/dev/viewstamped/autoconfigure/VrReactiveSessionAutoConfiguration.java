@@ -1,0 +1,120 @@
+package dev.viewstamped.autoconfigure;
+
+import java.time.Clock;
+
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.session.AttributeSerializer;
+import dev.viewstamped.internal.feature.session.SessionStore;
+import dev.viewstamped.internal.feature.session.WebSessionCookies;
+import dev.viewstamped.internal.feature.session.WebSessionFilter;
+import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.session.ReactiveReplicatedSessionRepository;
+import dev.viewstamped.session.ReplicatedSession;
+import reactor.core.publisher.Mono;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
+import org.springframework.boot.context.properties.PropertyMapper;
+import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
+import org.springframework.boot.session.autoconfigure.SessionTimeout;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.convert.ConversionService;
+import org.springframework.security.core.session.ReactiveSessionRegistry;
+import org.springframework.session.ReactiveSessionRepository;
+import org.springframework.session.SessionIdGenerator;
+import org.springframework.session.UuidSessionIdGenerator;
+import org.springframework.session.config.ReactiveSessionRepositoryCustomizer;
+import org.springframework.session.security.SpringSessionBackedReactiveSessionRegistry;
+import org.springframework.session.web.server.session.SpringSessionWebSessionStore;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
+import org.springframework.web.server.session.WebSessionIdResolver;
+import org.springframework.web.server.session.WebSessionManager;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for a Spring Session repository that
+ * stores the sessions of WebFlux in the replica group, unless the application has one.
+ */
+@AutoConfiguration(before = SessionAutoConfiguration.class,
+		beforeName = "org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration",
+		after = VrAutoConfiguration.class,
+		afterName = "org.springframework.boot.session.data.redis.autoconfigure.SessionDataRedisAutoConfiguration")
+@ConditionalOnWebApplication(type = Type.REACTIVE)
+@ConditionalOnClass({ ReactiveSessionRepository.class, SessionTimeout.class, Mono.class })
+@ConditionalOnBean(VrOperations.class)
+@ConditionalOnMissingBean(value = ReactiveSessionRepository.class,
+		name = WebHttpHandlerBuilder.WEB_SESSION_MANAGER_BEAN_NAME)
+public final class VrReactiveSessionAutoConfiguration {
+
+	@Bean
+	GroupExtension.Factory vrSessionExtension() {
+		return (group) -> new SessionStore(group.maps());
+	}
+
+	/**
+	 * Create the session repository.
+	 * @param serializer the conversion service for session attributes, with the same
+	 * qualifier as in a servlet application
+	 */
+	@Bean
+	ReactiveReplicatedSessionRepository vrSessionRepository(VrOperations vr,
+			@Qualifier("springSessionConversionService") ObjectProvider<ConversionService> serializer,
+			ObjectProvider<SessionIdGenerator> idGenerator, ObjectProvider<SessionTimeout> timeout,
+			ObjectProvider<ReactiveSessionRepositoryCustomizer<ReactiveReplicatedSessionRepository>> customizers,
+			ApplicationContext context) {
+		ReactiveReplicatedSessionRepository repository = new ReactiveReplicatedSessionRepository(vr,
+				serializer.getIfAvailable(() -> AttributeSerializer.javaSerialization(context.getClassLoader())),
+				idGenerator.getIfAvailable(UuidSessionIdGenerator::getInstance), Clock.systemUTC());
+		timeout.ifAvailable((configured) -> PropertyMapper.get()
+			.from(configured::getTimeout)
+			.to(repository::setDefaultMaxInactiveInterval));
+		customizers.orderedStream().forEach((customizer) -> customizer.customize(repository));
+		return repository;
+	}
+
+	@Bean(WebHttpHandlerBuilder.WEB_SESSION_MANAGER_BEAN_NAME)
+	WebSessionManager webSessionManager(ReactiveReplicatedSessionRepository repository,
+			ObjectProvider<WebSessionIdResolver> idResolver) {
+		WebSessionCookies sessions = new WebSessionCookies();
+		sessions.setSessionStore(new SpringSessionWebSessionStore<>(repository));
+		idResolver.ifAvailable(sessions::setSessionIdResolver);
+		return sessions;
+	}
+
+	@Bean
+	WebSessionFilter vrWebSessionFilter() {
+		return new WebSessionFilter();
+	}
+
+	@Bean
+	WebFilter vrHandlerReachedWebFilter() {
+		return WebSessionFilter.lastInChain();
+	}
+
+	/**
+	 * Makes Spring Security's {@code maximumSessions} count the sessions of all
+	 * instances.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(ReactiveSessionRegistry.class)
+	static class SessionRegistryConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean(ReactiveSessionRegistry.class)
+		SpringSessionBackedReactiveSessionRegistry<ReplicatedSession> vrSessionRegistry(
+				ReactiveReplicatedSessionRepository repository) {
+			return new SpringSessionBackedReactiveSessionRegistry<>(repository, repository);
+		}
+
+	}
+
+}

@@ -1,0 +1,26 @@
+package dev.viewstamped.internal.boot.config;
+
+import org.springframework.beans.factory.support.BeanDefinitionBuilder;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.aot.AbstractAotProcessor;
+
+/**
+ * Registers the {@link FrozenSettings} during ahead-of-time processing, which turns their
+ * values into code.
+ */
+class FrozenSettingsRecorder implements ApplicationListener<ApplicationContextInitializedEvent> {
+
+	@Override
+	public void onApplicationEvent(ApplicationContextInitializedEvent event) {
+		if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)
+				&& event.getApplicationContext().getBeanFactory() instanceof BeanDefinitionRegistry registry) {
+			registry.registerBeanDefinition("vrFrozenSettings",
+					BeanDefinitionBuilder.rootBeanDefinition(FrozenSettings.class)
+						.addConstructorArgValue(FrozenSettings.of(event.getApplicationContext().getEnvironment()))
+						.getBeanDefinition());
+		}
+	}
+
+}

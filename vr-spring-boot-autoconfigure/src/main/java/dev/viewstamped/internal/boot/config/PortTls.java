@@ -1,0 +1,105 @@
+package dev.viewstamped.internal.boot.config;
+
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+
+import dev.viewstamped.internal.support.StartupException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.SslOptions;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.WebServerSslBundle;
+import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * The TLS settings of the port at which the other instances reach this replica. A port of
+ * its own uses {@code vr.transport.ssl-bundle} if that has a key, and else those of the
+ * web server.
+ */
+public final class PortTls {
+
+	private final Supplier<SslBundle> bundle;
+
+	private final String clientAuth;
+
+	private @Nullable Loaded loaded;
+
+	private PortTls(Supplier<SslBundle> bundle, Environment environment) {
+		this.bundle = bundle;
+		this.clientAuth = environment.getProperty("server.ssl.client-auth", "").strip();
+	}
+
+	/**
+	 * Return the settings, or {@code null} if the port has no TLS.
+	 */
+	public static @Nullable PortTls find(@Nullable String transportBundle, Environment environment,
+			@Nullable SslBundles named) {
+		if (TransportPort.of(environment).own() && transportBundle != null && named != null
+				&& named.getBundle(transportBundle).getStores().getKeyStore() != null) {
+			return new PortTls(() -> named.getBundle(transportBundle), environment);
+		}
+		if (!isSetOnServer(environment)) {
+			return null;
+		}
+		// As in the web server, only a named bundle is reloaded
+		String name = environment.getProperty("server.ssl.bundle");
+		if (name == null && !WebStack.SERVER_PRESENT) {
+			throw StartupException.ofProperty("vr.transport.ssl-bundle", transportBundle,
+					"without a web server, the replica cannot read the key in 'server.ssl'",
+					"Put the key into an SSL bundle, and name that in 'vr.transport.ssl-bundle'.");
+		}
+		return new PortTls(
+				(name != null
+						&& named != null)
+								? () -> named.getBundle(name)
+								: SingletonSupplier.of(() -> WebServerSslBundle
+									.get(Binder.get(environment).bindOrCreate("server.ssl", Ssl.class), named)),
+				environment);
+	}
+
+	static boolean isSetOnServer(Environment environment) {
+		return environment.getProperty("server.ssl.enabled", Boolean.class, true)
+				&& Stream.of("bundle", "key-store", "key-store-type", "certificate")
+					.anyMatch((name) -> environment.containsProperty("server.ssl." + name));
+	}
+
+	SslBundle bundle() {
+		return this.bundle.get();
+	}
+
+	public boolean needsClientCertificate() {
+		return this.clientAuth.equalsIgnoreCase("need");
+	}
+
+	/**
+	 * Create the engine for an accepted connection, with the latest certificate.
+	 */
+	public synchronized SSLEngine createEngine() {
+		SslBundle current = bundle();
+		if (this.loaded == null || this.loaded.bundle() != current) {
+			this.loaded = new Loaded(current, current.createSslContext());
+		}
+		SSLEngine engine = this.loaded.context().createSSLEngine();
+		engine.setUseClientMode(false);
+		engine.setNeedClientAuth(needsClientCertificate());
+		SslOptions options = current.getOptions();
+		if (options.getEnabledProtocols() != null) {
+			engine.setEnabledProtocols(options.getEnabledProtocols());
+		}
+		if (options.getCiphers() != null) {
+			engine.setEnabledCipherSuites(options.getCiphers());
+		}
+		return engine;
+	}
+
+	private record Loaded(SslBundle bundle, SSLContext context) {
+	}
+
+}

@@ -1,0 +1,83 @@
+package dev.viewstamped.internal.boot.web;
+
+import java.io.IOException;
+import java.util.Objects;
+
+import dev.viewstamped.autoconfigure.VrProperties.Transport;
+import dev.viewstamped.internal.boot.config.SecretCheck;
+import dev.viewstamped.internal.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.transport.Probes;
+import dev.viewstamped.internal.transport.ReplicaTransport;
+import dev.viewstamped.internal.transport.http.Exchange;
+import org.apache.commons.logging.Log;
+
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+
+/**
+ * The endpoints that other instances use, on whichever port. Each authenticates its
+ * callers with the shared secret.
+ */
+public final class TransportEndpoints {
+
+	static final String PEER = "/peer";
+
+	static final String CLIENT = "/client";
+
+	private static final Log logger = NonBlockingLog.of(TransportEndpoints.class);
+
+	private final ReplicaRuntime runtime;
+
+	private final LocalConnections connections;
+
+	public TransportEndpoints(ReplicaRuntime runtime, Transport transport) {
+		this.runtime = runtime;
+		this.connections = new LocalConnections(SecretCheck.isLocalOnly(transport));
+		if (transport.secret() == null) {
+			logger.info("'vr.transport.secret' is not set: "
+					+ (transport.trustedNetwork() ? "anyone who can reach this replica's port"
+							: "any process on this machine")
+					+ " can read and change all data of this group and impersonate its members");
+		}
+	}
+
+	ReplicaTransport transport() {
+		return this.runtime.transport();
+	}
+
+	/**
+	 * Answer a probe, or refuse a connection.
+	 * @param endpoint the path of the request, below {@code vr.transport.path}
+	 * @param upgrade opens a WebSocket connection that is permitted
+	 * @return whether there is such an endpoint
+	 */
+	<E extends Exception> boolean serve(String endpoint, Exchange exchange, Upgrade<E> upgrade) throws IOException, E {
+		if (endpoint.equals(Probes.PATH)) {
+			Probes.Response answer = this.runtime
+				.answerProbe(Objects.requireNonNullElse(exchange.headers().getFirst(Probes.REQUEST_HEADER), ""));
+			exchange.send(answer.status(), new HttpHeaders(), answer.body());
+		}
+		else if (!endpoint.equals(PEER) && !endpoint.equals(CLIENT)) {
+			return false;
+		}
+		else if (this.connections.permits(exchange)) {
+			upgrade.open(endpoint.equals(CLIENT));
+		}
+		else {
+			exchange.send(HttpStatus.FORBIDDEN.value(), new HttpHeaders(), new byte[0]);
+		}
+		return true;
+	}
+
+	/**
+	 * Switches the connection of a request to the WebSocket protocol.
+	 */
+	@FunctionalInterface
+	interface Upgrade<E extends Exception> {
+
+		void open(boolean clientEndpoint) throws IOException, E;
+
+	}
+
+}

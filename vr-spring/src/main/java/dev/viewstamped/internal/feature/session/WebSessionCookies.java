@@ -1,0 +1,46 @@
+package dev.viewstamped.internal.feature.session;
+
+import java.util.List;
+
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebSession;
+import org.springframework.web.server.session.DefaultWebSessionManager;
+
+/**
+ * Finds the session of a WebFlux request, and maintains its cookie. Unlike its
+ * superclass, which Spring Security requires, it sends only IDs that are saved, and
+ * deletes the cookie only when the session ends. An unknown ID may be that of a late
+ * request, whose browser already has the ID of a new login.
+ */
+public final class WebSessionCookies extends DefaultWebSessionManager {
+
+	@Override
+	public Mono<WebSession> getSession(ServerWebExchange exchange) {
+		return Mono.defer(() -> {
+			WebSessionRequest request = WebSessionRequest.of(exchange);
+			List<String> ids = getSessionIdResolver().resolveSessionIds(exchange);
+			return request.around(Flux.fromIterable(ids).concatMap(getSessionStore()::retrieveSession).next())
+				.switchIfEmpty(Mono.defer(getSessionStore()::createWebSession))
+				.doOnNext((session) -> {
+					request.setSession(session);
+					exchange.getResponse()
+						.beforeCommit(() -> request.save().doOnTerminate(() -> updateCookie(exchange, session, ids)));
+				});
+		});
+	}
+
+	private void updateCookie(ServerWebExchange exchange, WebSession session, List<String> sentIds) {
+		if (session.isExpired()) {
+			if (!sentIds.isEmpty()) {
+				getSessionIdResolver().expireSession(exchange);
+			}
+		}
+		else if (sentIds.indexOf(session.getId()) != 0 && WebSessionRequest.of(exchange).hasSaved(session.getId())) {
+			getSessionIdResolver().setSessionId(exchange, session.getId());
+		}
+	}
+
+}

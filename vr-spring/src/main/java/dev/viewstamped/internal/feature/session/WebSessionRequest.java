@@ -1,0 +1,130 @@
+package dev.viewstamped.internal.feature.session;
+
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.handler.failure.Causes;
+import dev.viewstamped.internal.web.Problem;
+import dev.viewstamped.internal.web.SessionFailures;
+import dev.viewstamped.session.ReplicatedSession;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebSession;
+
+/**
+ * The state of the sessions of one WebFlux request, which the repository finds in the
+ * Reactor context. It records failures, so that the request waits for an unavailable
+ * group only once.
+ */
+public final class WebSessionRequest implements SessionFailures {
+
+	private final Set<ReplicatedSession> found = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> savedIds = ConcurrentHashMap.newKeySet();
+
+	private volatile @Nullable WebSession session;
+
+	private volatile @Nullable VrException failure;
+
+	private volatile boolean writeFailed;
+
+	private volatile boolean handlerReached;
+
+	static WebSessionRequest of(ServerWebExchange exchange) {
+		return (WebSessionRequest) exchange.getAttributes()
+			.computeIfAbsent(ATTRIBUTE, (name) -> new WebSessionRequest());
+	}
+
+	/**
+	 * Run a call with the request of its subscriber. Outside a request, each call gets a
+	 * new, empty one.
+	 */
+	public static <T> Mono<T> with(Function<WebSessionRequest, Mono<T>> call) {
+		return Mono.deferContextual((context) -> call
+			.apply(context.<WebSessionRequest>getOrEmpty(WebSessionRequest.class).orElseGet(WebSessionRequest::new)));
+	}
+
+	/**
+	 * Make this the request of the calls within a {@code Mono}.
+	 */
+	<T> Mono<T> around(Mono<T> calls) {
+		return calls.contextWrite((context) -> context.put(WebSessionRequest.class, this));
+	}
+
+	/**
+	 * Call the group, unless an earlier call for this request timed out.
+	 */
+	public <T> Mono<T> read(Mono<T> call) {
+		VrException earlier = this.failure;
+		if (earlier instanceof ReplicaUnavailableException || earlier instanceof CommandOutcomeUnknownException) {
+			return Mono.error(earlier);
+		}
+		return call.doOnError(VrException.class, (ex) -> this.failure = ex);
+	}
+
+	public Mono<Void> write(Mono<Void> call) {
+		return read(call).doOnError((ex) -> this.writeFailed = true);
+	}
+
+	public void onFound(ReplicatedSession session) {
+		this.found.add(session);
+	}
+
+	/**
+	 * Return the key of a session that this request has loaded, which identifies it even
+	 * if a concurrent request has changed its ID.
+	 */
+	public @Nullable UUID keyOf(String id) {
+		return this.found.stream()
+			.filter((session) -> session.getId().equals(id))
+			.map(ReplicatedSession::key)
+			.findFirst()
+			.orElse(null);
+	}
+
+	public void onSaved(String id) {
+		this.savedIds.add(id);
+	}
+
+	boolean hasSaved(String id) {
+		return this.savedIds.contains(id);
+	}
+
+	void setSession(WebSession session) {
+		this.session = session;
+	}
+
+	/**
+	 * Save the request's own session if it has one. After a failure, another attempt
+	 * would only break the error response.
+	 */
+	Mono<Void> save() {
+		return around(Mono.defer(() -> {
+			WebSession own = this.session;
+			return (own != null && (own.isStarted() || hasSaved(own.getId())) && !own.isExpired()
+					&& this.failure == null && !this.writeFailed) ? own.save() : Mono.empty();
+		}));
+	}
+
+	void onHandlerReached() {
+		this.handlerReached = true;
+	}
+
+	@Override
+	public @Nullable VrException findGroupFailure(Throwable thrown) {
+		return Causes.first(thrown, (cause) -> (cause == this.failure) ? this.failure : null);
+	}
+
+	@Override
+	public Problem problemOf(VrException failure) {
+		return SessionProblem.of(failure, this.writeFailed && this.handlerReached);
+	}
+
+}

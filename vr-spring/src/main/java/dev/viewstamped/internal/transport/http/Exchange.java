@@ -1,0 +1,98 @@
+package dev.viewstamped.internal.transport.http;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.Principal;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.http.CacheControl;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+
+/**
+ * An HTTP request and its response, whichever server has received it. The methods may
+ * block.
+ */
+public interface Exchange {
+
+	/** The response header that tells this library's answers from an application's. */
+	String MARK_HEADER = "VR-Transport";
+
+	String method();
+
+	/**
+	 * Return the headers as they were received, before any filter has changed them.
+	 */
+	HttpHeaders headers();
+
+	/**
+	 * Return the values of a query parameter, which may be none.
+	 */
+	List<String> parameters(String name);
+
+	/**
+	 * Return the IP address of the client.
+	 */
+	String remoteAddress();
+
+	/**
+	 * Return whether the client could not have chosen its {@link #remoteAddress()}.
+	 */
+	default boolean isAddressTrusted() {
+		return true;
+	}
+
+	/**
+	 * Return the authenticated user, if there is one.
+	 */
+	default @Nullable Principal user() {
+		return null;
+	}
+
+	/**
+	 * Read the start of the body.
+	 */
+	byte[] readBody(int maxBytes) throws IOException;
+
+	/**
+	 * Lift the limits for anonymous requests, after the whole request has been read. The
+	 * client must have proven who it is, or the caller must bound such requests itself.
+	 */
+	default void admit() {
+	}
+
+	/**
+	 * Begin the response.
+	 * @param headers the headers, with the length of the content
+	 * @param complete whether the content is certain to be sent in full. Otherwise the
+	 * connection is closed afterwards, so that the client does not wait for the rest
+	 * @return the stream for the content
+	 */
+	OutputStream respond(int status, HttpHeaders headers, boolean complete) throws IOException;
+
+	/**
+	 * Send a whole response that must not be cached.
+	 */
+	default void send(int status, HttpHeaders headers, byte[] content) throws IOException {
+		headers.setCacheControl(CacheControl.noStore());
+		headers.setContentLength(content.length);
+		OutputStream out = respond(status, headers, true);
+		out.write(content);
+		out.flush();
+	}
+
+	default void sendJson(int status, HttpHeaders headers, Object content) throws IOException {
+		headers.setContentType(MediaType.APPLICATION_JSON);
+		send(status, headers, JsonMapper.shared().writeValueAsBytes(content));
+	}
+
+	default void sendMessage(HttpStatus status, String message) throws IOException {
+		sendJson(status.value(), new HttpHeaders(), Map.of("message", message));
+	}
+
+}

@@ -1,0 +1,76 @@
+package dev.viewstamped.internal.web;
+
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.IdempotencyKeyReusedException;
+import dev.viewstamped.InvalidCursorException;
+import dev.viewstamped.InvalidIdempotencyKeyException;
+import dev.viewstamped.UniqueIndexViolationException;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.handler.failure.RemoteStatusException;
+import dev.viewstamped.internal.handler.failure.Violations;
+import dev.viewstamped.internal.thread.NonBlockingLog;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.web.ErrorResponse;
+
+/**
+ * Chooses the default response to an exception of this library, on either web stack.
+ */
+final class ErrorResponses {
+
+	private static final Log logger = NonBlockingLog.of(ErrorResponses.class);
+
+	private ErrorResponses() {
+	}
+
+	/**
+	 * Remove what {@code join()} or {@code get()} of a future has added.
+	 */
+	static Throwable unwrap(Throwable ex) {
+		return ((ex instanceof CompletionException || ex instanceof ExecutionException) && ex.getCause() != null)
+				? ex.getCause() : ex;
+	}
+
+	static @Nullable ErrorResponse of(Throwable failure) {
+		Throwable thrown = (failure instanceof CommandFailedException && failure.getCause() != null)
+				? failure.getCause() : failure;
+		if (thrown instanceof RemoteStatusException remote) {
+			return remote;
+		}
+		if (thrown instanceof InvalidCursorException) {
+			return Problem.INVALID_CURSOR.toResponse(thrown);
+		}
+		if (thrown instanceof UniqueIndexViolationException) {
+			return Problem.DUPLICATE.toResponse(thrown);
+		}
+		if (thrown instanceof InvalidIdempotencyKeyException) {
+			return Problem.INVALID_KEY.toResponse(thrown);
+		}
+		if (thrown instanceof IdempotencyKeyReusedException) {
+			return Problem.REUSED_KEY.toResponse(thrown);
+		}
+		Violations violations = Violations.ofCall(thrown);
+		if (violations != null) {
+			return violations.toResponse(thrown);
+		}
+		return (failure instanceof VrException own) ? Problem.of(own).toResponse(own) : null;
+	}
+
+	static void log(ErrorResponse error, Throwable failure) {
+		String message = "Responding with %s: %s".formatted(error.getStatusCode().value(), failure);
+		// Every request is refused while an index is being built, and health reports that
+		if (failure instanceof CommandRejectedException rejected
+				&& rejected.getReason() == CommandRejectedException.Reason.INDEX_INCOMPLETE) {
+			logger.debug(message);
+		}
+		else {
+			logger.warn(message);
+		}
+	}
+
+}

@@ -1,0 +1,155 @@
+package dev.viewstamped.session;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import dev.viewstamped.CommandResult;
+import dev.viewstamped.Query;
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent;
+import dev.viewstamped.internal.feature.session.SessionCommands.DeleteSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.ExpireSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.FindSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.FindSessionsOfUser;
+import dev.viewstamped.internal.feature.session.WebSessionRequest;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationEventPublisherAware;
+import org.springframework.core.convert.ConversionService;
+import org.springframework.session.ReactiveFindByIndexNameSessionRepository;
+import org.springframework.session.ReactiveSessionRepository;
+import org.springframework.session.SaveMode;
+import org.springframework.session.SessionIdGenerator;
+
+/**
+ * The counterpart of {@link ReplicatedSessionRepository} for WebFlux, with the same store
+ * and guarantees. No method blocks. Results and errors are signaled on Reactor's parallel
+ * scheduler, and the errors are those of {@link VrOperations}. Cancelling a save does not
+ * stop it.
+ */
+public final class ReactiveReplicatedSessionRepository implements ReactiveSessionRepository<ReplicatedSession>,
+		ReactiveFindByIndexNameSessionRepository<ReplicatedSession>, ApplicationEventPublisherAware {
+
+	private final VrOperations vr;
+
+	private final SessionFactory sessions;
+
+	private ApplicationEventPublisher publisher = (event) -> {
+	};
+
+	/**
+	 * Create a repository. The replicas of the group must have an auto-configured
+	 * repository, which provides the storage.
+	 * @param vr sends commands and queries to the group
+	 * @param serializer converts attributes from {@code Object} to {@code byte[]} and
+	 * back
+	 * @param idGenerator generates unguessable session IDs
+	 * @param clock the clock that sets the times of sessions
+	 */
+	public ReactiveReplicatedSessionRepository(VrOperations vr, ConversionService serializer,
+			SessionIdGenerator idGenerator, Clock clock) {
+		this.vr = vr;
+		this.sessions = new SessionFactory(serializer, idGenerator, clock, (session, storedIdChanged) -> {
+		});
+	}
+
+	/**
+	 * Set the maximum inactive interval for new sessions. Defaults to 30 minutes.
+	 * @param defaultMaxInactiveInterval the timeout, or zero or a negative value if
+	 * sessions never expire
+	 */
+	public void setDefaultMaxInactiveInterval(Duration defaultMaxInactiveInterval) {
+		this.sessions.setDefaultTimeout(defaultMaxInactiveInterval);
+	}
+
+	/**
+	 * Set which attributes are checked for changes.
+	 * @param saveMode the mode
+	 * @see ReplicatedSessionRepository#setSaveMode
+	 */
+	public void setSaveMode(SaveMode saveMode) {
+		this.sessions.setSaveMode(saveMode);
+	}
+
+	@Override
+	public void setApplicationEventPublisher(ApplicationEventPublisher publisher) {
+		this.publisher = publisher;
+	}
+
+	@Override
+	public Mono<ReplicatedSession> createSession() {
+		// A secure random generator may block
+		return Mono.fromSupplier(this.sessions::create)
+			.subscribeOn(Schedulers.boundedElastic())
+			.publishOn(Schedulers.parallel());
+	}
+
+	@Override
+	public Mono<Void> save(ReplicatedSession session) {
+		return WebSessionRequest.with((request) -> request
+			.write(call(() -> session.saveLater((command) -> this.vr.submit(command).thenApply(CommandResult::value))))
+			.doOnSuccess((saved) -> request.onSaved(Objects.requireNonNull(session.savedId()))));
+	}
+
+	@Override
+	public Mono<ReplicatedSession> findById(String id) {
+		return WebSessionRequest.with((request) -> request.read(findUnexpired(id)).doOnNext(request::onFound));
+	}
+
+	private Mono<ReplicatedSession> findUnexpired(String id) {
+		// Either the expiry timer is overdue or the local clock is ahead, so let the
+		// group's time decide
+		return find(id).flatMap((session) -> session.isExpired()
+				? call(() -> this.vr.submit(new ExpireSession(session.key()))).then(find(id)) : Mono.just(session));
+	}
+
+	private Mono<ReplicatedSession> find(String id) {
+		return query(new FindSession(id)).map((found) -> this.sessions.restore(id, found));
+	}
+
+	@Override
+	public Mono<Void> deleteById(String id) {
+		return WebSessionRequest.with((request) -> request
+			.write(call(() -> this.vr.submit(new DeleteSession(id, request.keyOf(id)))).then()));
+	}
+
+	@Override
+	public Mono<Map<String, ReplicatedSession>> findByIndexNameAndIndexValue(String indexName, String indexValue) {
+		Flux<String> ids = indexName.equals(PRINCIPAL_NAME_INDEX_NAME)
+				? query(new FindSessionsOfUser(indexValue)).flatMapMany(Flux::fromIterable) : Flux.empty();
+		return WebSessionRequest
+			.with((request) -> request.read(ids.concatMap(this::findUnexpired).collectMap(ReplicatedSession::getId)));
+	}
+
+	private <R> Mono<R> query(Query<R> query) {
+		return call(() -> this.vr.submitQuery(query, ReadOptions.lease())).mapNotNull(QueryResult::value);
+	}
+
+	/**
+	 * The application continues on the thread of the signal, which must not be one of the
+	 * library's.
+	 */
+	private static <T> Mono<T> call(Supplier<CompletableFuture<T>> call) {
+		return Mono.fromFuture(call, true).publishOn(Schedulers.parallel());
+	}
+
+	/**
+	 * Publish Spring Session's event on every instance, because any instance may hold
+	 * resources for the session.
+	 */
+	@ReplicatedEventListener
+	void on(ReplicatedSessionEvent event) {
+		this.publisher.publishEvent(this.sessions.toEvent(event, this));
+	}
+
+}
