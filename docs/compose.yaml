@@ -5,6 +5,8 @@ services:
     image: ${APP_IMAGE:?Set APP_IMAGE to the image of your application}
     environment:
       VR_DISCOVERY_DNS: app
+      # Not published, so only this network reaches it.
+      VR_TRANSPORT_PORT: 7640
       VR_TRANSPORT_SECRET: ${VR_SECRET:?Set VR_SECRET, for example to the output of openssl rand -hex 32}
     deploy:
       replicas: 3

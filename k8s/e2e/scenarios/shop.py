@@ -110,7 +110,7 @@ class Shop(Group):
 
     def members(self, pod=None):
         """Returns the pods of the members, the primary first, with None for one that no longer exists."""
-        names = {f"{pod['status'].get('podIP')}:8080": name for name, pod in self.pods().items()}
+        names = {f"{pod['status'].get('podIP')}:7640": name for name, pod in self.pods().items()}
         report = self.report(pod)
         members = sorted(report["configuration"], key=lambda member: member["address"] != report.get("primary", {}).get("address"))
         return [names.get(member["address"]) for member in members]

@@ -54,7 +54,12 @@ spec:
         ports:
         - name: http
           containerPort: 8080
+        - name: peers
+          containerPort: 7640
         env:
+        # The group needs no request thread, and is not behind the ingress.
+        - name: VR_TRANSPORT_PORT
+          value: "7640"
         - name: VR_DISCOVERY_DNS
           value: vr-peers
         # The votes are spread over zones and nodes. The zone is empty unless the cluster copies the node's label to the pod.

@@ -6,6 +6,7 @@ namespace: vr-deployment
 resources:
 - deployment.yaml
 - services.yaml
+- networkpolicy.yaml
 - hpa.yaml
 - pdb.yaml
 components:

@@ -27,8 +27,7 @@ spec:
     app.kubernetes.io/name: vr
     # Not pods with vr.mode=client, such as a canary.
     app.kubernetes.io/component: replica
-
   ports:
-  - name: http
-    port: 8080
-    targetPort: http
+  - name: peers
+    port: 7640
+    targetPort: peers
