@@ -43,8 +43,10 @@
 		<maven.compiler.release>17</maven.compiler.release>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-		<!-- What the published POMs ask for. Gradle takes the highest version of each dependency, so a later one would upgrade the application. The profile "sources" sets the version of this build. -->
-		<spring-boot.version>4.0.0</spring-boot.version>
+		<!-- What the published POMs ask for: the first release with Jackson 3.1. Gradle takes the highest version of each dependency, so a later one would upgrade the application. -->
+		<spring-boot.oldest>4.0.4</spring-boot.oldest>
+		<!-- The profile "sources" sets the version of this build. -->
+		<spring-boot.version>${spring-boot.oldest}</spring-boot.version>
 		<archunit.version>1.4.1</archunit.version>
 		<kubernetes-client.version>7.8.0</kubernetes-client.version>
 		<null.checks>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</null.checks>
@@ -189,6 +191,8 @@
 			<!-- The artifacts that Maven Central requires in addition to the jars. See CONTRIBUTING.md. -->
 			<id>release</id>
 			<properties>
+				<!-- The flattened POMs get the versions of the build. -->
+				<spring-boot.version>${spring-boot.oldest}</spring-boot.version>
 				<release.directory>${maven.multiModuleProjectDirectory}/target/release</release.directory>
 				<altDeploymentRepository>local::file://${release.directory}</altDeploymentRepository>
 			</properties>

@@ -30,7 +30,7 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "vr-spring-boot-parent", "vr-core", "vr-spring", "vr-spring-boot-autoconfigure",
-			"vr-spring-boot-starter", "vr-spring-boot-test" })
+			"vr-spring-boot-starter", "vr-spring-boot-starter-core", "vr-spring-boot-test" })
 	void pomHasRequiredMetadata(String artifact) throws Exception {
 		Document pom = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file(artifact, ".pom").toFile());
 		XPath path = XPathFactory.newInstance().newXPath();
@@ -44,7 +44,7 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "vr-core", "vr-spring", "vr-spring-boot-autoconfigure", "vr-spring-boot-starter",
-			"vr-spring-boot-test" })
+			"vr-spring-boot-starter-core", "vr-spring-boot-test" })
 	void jarHasSourcesJavadocAndBillOfMaterials(String artifact) throws IOException {
 		for (String suffix : List.of(".jar", "-sources.jar", "-javadoc.jar", "-cyclonedx.json")) {
 			assertThat(file(artifact, suffix)).isNotEmptyFile();

@@ -10,7 +10,8 @@ import org.springframework.context.ApplicationListener;
  */
 class SpringBootCheck implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
-	private static final int MIN_MAJOR_VERSION = 4;
+	/** The first release that manages Jackson 3.1. */
+	private static final Runtime.Version OLDEST = Runtime.Version.parse("4.0.4");
 
 	@Override
 	public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
@@ -18,8 +19,9 @@ class SpringBootCheck implements ApplicationListener<ApplicationEnvironmentPrepa
 	}
 
 	static void check(String version) {
-		if (Integer.parseInt(version.substring(0, version.indexOf('.'))) < MIN_MAJOR_VERSION) {
-			throw new IllegalStateException("vr-spring-boot-starter requires Spring Boot " + MIN_MAJOR_VERSION
+		// A version of the JDK's kind has neither a qualifier nor trailing zeros
+		if (Runtime.Version.parse(version.replaceFirst("(\\.0)*([-.][A-Za-z].*)?$", "")).compareTo(OLDEST) < 0) {
+			throw new IllegalStateException("vr-spring-boot-starter requires Spring Boot " + OLDEST
 					+ " or later, but this application uses " + version + ". Upgrade spring-boot-starter-parent or "
 					+ "spring-boot-dependencies, or remove vr-spring-boot-starter");
 		}

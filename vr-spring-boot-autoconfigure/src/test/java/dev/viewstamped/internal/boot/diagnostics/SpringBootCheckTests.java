@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 class SpringBootCheckTests {
 
 	@Test
-	void olderMajorVersionIsRejectedWithBothVersionsInMessage() {
+	void olderVersionIsRejectedWithBothVersionsInMessage() {
 		assertThatIllegalStateException().isThrownBy(() -> SpringBootCheck.check("3.5.7"))
 			.withMessageContainingAll("requires Spring Boot 4", "uses 3.5.7");
-		assertThatCode(() -> SpringBootCheck.check("4.0.0-SNAPSHOT")).doesNotThrowAnyException();
+		assertThatIllegalStateException().isThrownBy(() -> SpringBootCheck.check("4.0.3"));
+		assertThatIllegalStateException().isThrownBy(() -> SpringBootCheck.check("4.0.0"));
+		assertThatCode(() -> SpringBootCheck.check("4.0.10")).doesNotThrowAnyException();
+		assertThatCode(() -> SpringBootCheck.check("4.1.0-SNAPSHOT")).doesNotThrowAnyException();
 		assertThatCode(() -> SpringBootCheck.check("10.0.1")).doesNotThrowAnyException();
 	}
 

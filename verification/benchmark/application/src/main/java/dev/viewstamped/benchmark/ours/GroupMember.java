@@ -31,6 +31,7 @@ public final class GroupMember {
 	public static void run(Class<?> application, String[] args) throws IOException {
 		int id = Integer.parseInt(args[0]);
 		System.setProperty("server.port", Integer.toString(Settings.port(id)));
+		System.setProperty("bench.member-port", Integer.toString(Settings.port(id)));
 		System.setProperty("server.address", "127.0.0.1");
 		System.setProperty("server.tomcat.max-keep-alive-requests", "-1");
 		// Virtual threads take effect on Java 21 and later

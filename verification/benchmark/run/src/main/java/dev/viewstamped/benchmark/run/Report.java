@@ -28,6 +28,7 @@ final class Report {
 			new Target("client-durable", DURABLE_PEERS, 64, Limit.atLeast(3)),
 			new Target("client-durable", DURABLE_PEERS, 256, Limit.atLeast(2.5)),
 			new Target("client-tls", PLAIN, ANY, Limit.atLeast(0.75)),
+			new Target("client-own-port", PLAIN, ANY, Limit.atLeast(0.97)),
 			new Target("client-listeners", PLAIN, ANY, Limit.atLeast(0.85)));
 
 	private final Results results;

@@ -37,6 +37,8 @@ final class Rows {
 		ours("client-listeners", "ClientKv", "client, with 50 event listeners at each replica, and a slow one")
 			.arguments("--benchmark.listeners=50");
 		ours("client-tls", "ClientKv", "client, with TLS on all connections").tls();
+		ours("client-own-port", "ClientKv", "client, with vr.transport.port")
+			.arguments("--vr.transport.port=${bench.member-port}", "--server.port=0");
 		ours("client-1m", "ClientKv", "client, at random over 1,000,000 keys; heaps of 2 GB").keys(1_000_000)
 			.flags("-Xmx2g");
 		row("order-record", "ours", "ours.BenchmarkReplica", "orders.OrderKv",
