@@ -10,6 +10,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPath;
 import javax.xml.xpath.XPathFactory;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
@@ -49,6 +50,11 @@ class ReleaseVerification {
 		for (String suffix : List.of(".jar", "-sources.jar", "-javadoc.jar", "-cyclonedx.json")) {
 			assertThat(file(artifact, suffix)).isNotEmptyFile();
 		}
+	}
+
+	@Test
+	void starterAsksForTheOldestSpringBoot() throws IOException {
+		assertThat(file("vr-spring-boot-starter", ".pom")).content().contains("<version>4.0.4</version>");
 	}
 
 	/**
