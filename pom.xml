@@ -45,6 +45,7 @@
 		<project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 		<!-- What the published POMs ask for: the first release with Jackson 3.1. Gradle takes the highest version of each dependency, so a later one would upgrade the application. -->
 		<spring-boot.oldest>4.0.4</spring-boot.oldest>
+		<spring-boot.latest>4.2.0</spring-boot.latest>
 		<!-- The profile "sources" sets the version of this build. -->
 		<spring-boot.version>${spring-boot.oldest}</spring-boot.version>
 		<archunit.version>1.4.1</archunit.version>
@@ -150,7 +151,7 @@
 				</file>
 			</activation>
 			<properties>
-				<spring-boot.version>4.2.0</spring-boot.version>
+				<spring-boot.version>${spring-boot.latest}</spring-boot.version>
 			</properties>
 		</profile>
 		<profile>

@@ -14,6 +14,8 @@
 	<description>A replicated configuration service with a REST API, pages and the protocol of Spring Cloud Config. It shows the library in a complete product.</description>
 
 	<properties>
+		<!-- Not published, so also while a release is built. -->
+		<spring-boot.version>${spring-boot.latest}</spring-boot.version>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<japicmp.skip>true</japicmp.skip>

@@ -23,6 +23,8 @@
 	</modules>
 
 	<properties>
+		<!-- Not published, so also while a release is built. -->
+		<spring-boot.version>${spring-boot.latest}</spring-boot.version>
 		<maven.install.skip>true</maven.install.skip>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.javadoc.skip>true</maven.javadoc.skip>
