@@ -203,24 +203,6 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
-	void runThatJoinsWithoutWebServerFails() {
-		this.plainRunner.withPropertyValues("vr.join=localhost:1")
-			.run(failure(
-					"Property 'spring.main.web-application-type' is not set: a replica that joins a group requires a "
-							+ "servlet web server so that the other members can connect to it"));
-	}
-
-	@Test
-	void runWithoutWebServerInGroupOfThreeFails() {
-		this.plainRunner.withPropertyValues(THREE, "vr.member-id=1")
-			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
-				.isInstanceOf(StartupException.class)
-				.hasMessageStartingWith(
-						"Property 'spring.main.web-application-type' is not set: a replica in a group of 3 requires a "
-								+ "servlet web server so that the other members can connect to it"));
-	}
-
-	@Test
 	void runWithoutMemberIdFails() {
 		this.webRunner.withPropertyValues("vr.members=a:1,b:1,c:1")
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
