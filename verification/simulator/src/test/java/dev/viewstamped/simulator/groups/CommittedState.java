@@ -146,6 +146,12 @@ final class CommittedState {
 				long lockedAtNanos = (move != null) ? move.timeNanos() : 0;
 				Map<String, ByteBuffer> expected = source.entriesOf(slot, lockedAtNanos);
 				Map<String, ByteBuffer> moved = now.entriesOf(slot, lockedAtNanos);
+				// The receiver may already be clearing an index that it has to drop or
+				// rebuild
+				for (String index : source.indexesIncompleteIn(now)) {
+					Stream.of(expected, moved)
+						.forEach((entries) -> entries.keySet().removeIf((entry) -> entry.startsWith(index + " ")));
+				}
 				InvariantViolation.check(moved.equals(expected), "S20-ONE-OWNER",
 						"the slot of %s has moved to group %d with the entries %s, but had %s", key, now.number(),
 						moved.keySet(), expected.keySet());

@@ -11,6 +11,8 @@ import java.util.function.Predicate;
 import dev.viewstamped.internal.feature.event.EventPublisher;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.map.ExpiryTimes;
+import dev.viewstamped.internal.map.MapStatus;
+import dev.viewstamped.internal.map.MapStatus.IndexStatus;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.PartitionTree;
 import dev.viewstamped.internal.map.ReplicatedMaps;
@@ -123,6 +125,17 @@ record StoredGroup(int number, Snapshot snapshot) {
 			}
 		}
 		return entries;
+	}
+
+	/**
+	 * Return the trees of this group's indexes that another group does not serve.
+	 */
+	List<String> indexesIncompleteIn(StoredGroup other) {
+		return PartitionTree.in(this.snapshot::map).stream().filter((tree) -> {
+			IndexStatus status = MapStatus.in(other.snapshot::map, tree.map()).indexes().get(tree.name());
+			return tree.derived() && !tree.hasExpiryTimes()
+					&& (status == null || status.phase() != MapStatus.Phase.COMPLETE);
+		}).map(PartitionTree::name).toList();
 	}
 
 }
