@@ -25,7 +25,7 @@ class ReactorConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ReactiveVrOperations vrReactiveTemplate(ReplicaGroup group, ObjectProvider<ReactiveCaller> caller) {
-		return new ReactiveVrTemplate(group.template(), caller.getIfAvailable(() -> ReactiveCaller.ANONYMOUS));
+		return new ReactiveVrTemplate(group.template(), caller.getIfAvailable(() -> ReactiveCaller.NONE));
 	}
 
 	@Configuration(proxyBeanMethods = false)

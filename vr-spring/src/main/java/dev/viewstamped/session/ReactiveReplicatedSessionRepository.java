@@ -103,7 +103,7 @@ public final class ReactiveReplicatedSessionRepository implements ReactiveSessio
 
 	@Override
 	public Mono<ReplicatedSession> findById(String id) {
-		return WebSessionRequest.with((request) -> request.read(findUnexpired(id)).doOnNext(request::onFound));
+		return WebSessionRequest.with((request) -> request.send(findUnexpired(id)).doOnNext(request::onFound));
 	}
 
 	private Mono<ReplicatedSession> findUnexpired(String id) {
@@ -128,7 +128,7 @@ public final class ReactiveReplicatedSessionRepository implements ReactiveSessio
 		Flux<String> ids = indexName.equals(PRINCIPAL_NAME_INDEX_NAME)
 				? query(new FindSessionsOfUser(indexValue)).flatMapMany(Flux::fromIterable) : Flux.empty();
 		return WebSessionRequest
-			.with((request) -> request.read(ids.concatMap(this::findUnexpired).collectMap(ReplicatedSession::getId)));
+			.with((request) -> request.send(ids.concatMap(this::findUnexpired).collectMap(ReplicatedSession::getId)));
 	}
 
 	private <R> Mono<R> query(Query<R> query) {

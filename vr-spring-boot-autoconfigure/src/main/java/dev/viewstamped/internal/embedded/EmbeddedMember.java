@@ -162,7 +162,7 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 		registerConnectionDetails((BeanDefinitionRegistry) context.getBeanFactory());
 		context.getBeanFactory().registerSingleton(BOOTSTRAP_GUARD_BEAN_NAME, AUTHORITATIVE_GUARD);
 		context.getBeanFactory().registerSingleton(HEAP_BUDGET_BEAN_NAME, this.group.heapBudget());
-		context.addApplicationListener(new PortListener(this.group, this.memberId));
+		context.addApplicationListener(new ServerPortListener(this.group, this.memberId));
 		if (WebStack.of(context) == WebStack.REACTIVE) {
 			context.getBeanFactory().addBeanPostProcessor(new OwnEventLoops());
 		}
@@ -269,7 +269,7 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 
 	}
 
-	private record PortListener(EmbeddedGroup group,
+	private record ServerPortListener(EmbeddedGroup group,
 			int memberId) implements ApplicationListener<WebServerInitializedEvent> {
 
 		@Override

@@ -62,7 +62,7 @@ public final class ReactiveVrTemplate implements ReactiveVrOperations {
 	public interface ReactiveCaller {
 
 		/** For an application without a security framework. */
-		ReactiveCaller ANONYMOUS = new ReactiveCaller() {
+		ReactiveCaller NONE = new ReactiveCaller() {
 
 			@Override
 			public <T> Mono<T> asUser(Callable<T> task, Function<Callable<T>, Mono<T>> runner) {

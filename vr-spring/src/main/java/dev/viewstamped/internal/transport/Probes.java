@@ -103,7 +103,7 @@ public final class Probes {
 	}
 
 	private ProbeResult result(ByteSocket socket, HttpHead head, boolean marked, byte[] request) throws IOException {
-		int status = Integer.parseInt(head.subject());
+		int status = Integer.parseInt(head.methodOrStatus());
 		if (!marked) {
 			return (status < 500) ? new ProbeResult.Unmarked(status) : new ProbeResult.Unknown("HTTP status " + status);
 		}

@@ -73,9 +73,10 @@ final class WebSocketUpgrade {
 	void readResponse(WebSocketInput.Source in) throws IOException, ConnectFailedException {
 		HttpHead head = HttpHead.readResponse(in);
 		HttpHeaders headers = head.headers();
-		if (!head.subject().equals(SWITCHING_PROTOCOLS)) {
-			throw ConnectFailedException.of("WebSocket upgrade failed: HTTP status " + head.subject(),
-					ConnectHints.ofStatus(this.endpoint, head.subject(), headers.getFirst(HttpHeaders.LOCATION)));
+		if (!head.methodOrStatus().equals(SWITCHING_PROTOCOLS)) {
+			throw ConnectFailedException.of("WebSocket upgrade failed: HTTP status " + head.methodOrStatus(),
+					ConnectHints.ofStatus(this.endpoint, head.methodOrStatus(),
+							headers.getFirst(HttpHeaders.LOCATION)));
 		}
 		if (!accept(this.key).equals(headers.getFirst("Sec-WebSocket-Accept"))) {
 			throw ConnectFailedException

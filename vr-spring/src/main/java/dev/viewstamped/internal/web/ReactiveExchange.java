@@ -22,6 +22,7 @@ import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.util.function.ThrowingConsumer;
 import org.springframework.web.server.ServerWebExchange;
 
 /**
@@ -56,7 +57,7 @@ public final class ReactiveExchange implements Exchange {
 	 * @param executor runs that code and the reader of its response at the same time
 	 */
 	public static Mono<Void> serve(ServerWebExchange request, @Nullable Principal user, Executor executor,
-			Handler handler) {
+			ThrowingConsumer<Exchange> handler) {
 		return Mono
 			.using(() -> new Reader(Pipe.open()),
 					(reader) -> Mono.<Flux<DataBuffer>>create((content) -> executor.execute(
@@ -64,16 +65,16 @@ public final class ReactiveExchange implements Exchange {
 						.flatMap(request.getResponse()::writeWith));
 	}
 
-	private void run(Handler handler) {
+	private void run(ThrowingConsumer<Exchange> handler) {
 		try {
 			try {
-				handler.handle(this);
+				handler.acceptWithException(this);
 			}
 			finally {
 				this.pipe.sink().close();
 			}
 		}
-		catch (IOException | RuntimeException | Error ex) {
+		catch (Exception | Error ex) {
 			this.content.error(ex);
 		}
 	}
@@ -141,16 +142,6 @@ public final class ReactiveExchange implements Exchange {
 		public void close() throws IOException {
 			this.pipe.source().close();
 		}
-
-	}
-
-	/**
-	 * Responds to a request, on a thread that it may block.
-	 */
-	@FunctionalInterface
-	public interface Handler {
-
-		void handle(Exchange exchange) throws IOException;
 
 	}
 

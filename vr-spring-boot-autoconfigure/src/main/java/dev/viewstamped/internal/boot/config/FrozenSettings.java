@@ -9,7 +9,7 @@ import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.EnvironmentAware;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
@@ -17,13 +17,11 @@ import org.springframework.util.ClassUtils;
  * Fails the start of an application that was processed ahead of time if a setting that
  * selects beans has changed since. Spring would ignore the change.
  */
-public final class FrozenSettings implements BeanFactoryPostProcessor, EnvironmentAware {
+public final class FrozenSettings implements BeanFactoryPostProcessor {
 
 	private static final String KUBERNETES = "the use of the Kubernetes API (vr.kubernetes.*)";
 
 	private final Map<String, String> atBuildTime;
-
-	private Map<String, String> now = Map.of();
 
 	public FrozenSettings(Map<String, String> atBuildTime) {
 		this.atBuildTime = atBuildTime;
@@ -64,24 +62,20 @@ public final class FrozenSettings implements BeanFactoryPostProcessor, Environme
 	}
 
 	@Override
-	public void setEnvironment(Environment environment) {
-		this.now = of(environment);
-	}
-
-	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
-		this.now.forEach((setting, value) -> {
-			if (!value.equals(this.atBuildTime.get(setting))) {
-				throw new StartupException(
-						"This application was processed ahead of time when %s was %s, so it cannot be %s now"
-							.formatted(setting, this.atBuildTime.get(setting), value),
-						"Process it with the setting that it runs with, or start it without 'spring.aot.enabled'."
-								+ (setting.equals(KUBERNETES) ? " For Kubernetes, process it with "
-										+ "'spring.main.cloud-platform=kubernetes', and either with 'vr.discovery.dns' and "
-										+ "'vr.kubernetes.bootstrap-marker', or with 'vr.members' and the HOSTNAME of a pod. "
-										+ "Their values may change later." : ""));
-			}
-		});
+		of(beanFactory.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class))
+			.forEach((setting, value) -> {
+				if (!value.equals(this.atBuildTime.get(setting))) {
+					throw new StartupException(
+							"This application was processed ahead of time when %s was %s, so it cannot be %s now"
+								.formatted(setting, this.atBuildTime.get(setting), value),
+							"Process it with the setting that it runs with, or start it without 'spring.aot.enabled'."
+									+ (setting.equals(KUBERNETES) ? " For Kubernetes, process it with "
+											+ "'spring.main.cloud-platform=kubernetes', and either with 'vr.discovery.dns' and "
+											+ "'vr.kubernetes.bootstrap-marker', or with 'vr.members' and the HOSTNAME of a pod. "
+											+ "Their values may change later." : ""));
+				}
+			});
 	}
 
 }

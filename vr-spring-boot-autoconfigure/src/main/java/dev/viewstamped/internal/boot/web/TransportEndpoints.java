@@ -21,9 +21,9 @@ import org.springframework.http.HttpStatus;
  */
 public final class TransportEndpoints {
 
-	static final String PEER = "/peer";
+	private static final String PEER = "/peer";
 
-	static final String CLIENT = "/client";
+	private static final String CLIENT = "/client";
 
 	private static final Log logger = NonBlockingLog.of(TransportEndpoints.class);
 

@@ -61,7 +61,7 @@ public final class WebSessionRequest implements SessionFailures {
 	/**
 	 * Call the group, unless an earlier call for this request timed out.
 	 */
-	public <T> Mono<T> read(Mono<T> call) {
+	public <T> Mono<T> send(Mono<T> call) {
 		VrException earlier = this.failure;
 		if (earlier instanceof ReplicaUnavailableException || earlier instanceof CommandOutcomeUnknownException) {
 			return Mono.error(earlier);
@@ -70,7 +70,7 @@ public final class WebSessionRequest implements SessionFailures {
 	}
 
 	public Mono<Void> write(Mono<Void> call) {
-		return read(call).doOnError((ex) -> this.writeFailed = true);
+		return send(call).doOnError((ex) -> this.writeFailed = true);
 	}
 
 	public void onFound(ReplicatedSession session) {

@@ -16,11 +16,11 @@ import org.springframework.http.HttpHeaders;
  * The first line and the headers of an HTTP/1.x message (RFC 9112 §2.1). Reading throws a
  * {@link ProtocolException} if they are malformed or too large.
  *
- * @param subject the method of a request, or the status of a response
+ * @param methodOrStatus the method of a request, or the status of a response
  * @param target the path and query of a request, or an empty string
  * @param headers the headers
  */
-public record HttpHead(String subject, String target, HttpHeaders headers) {
+public record HttpHead(String methodOrStatus, String target, HttpHeaders headers) {
 
 	static final int MAX_REQUEST_BYTES = 8 * 1024;
 

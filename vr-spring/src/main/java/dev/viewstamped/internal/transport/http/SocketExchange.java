@@ -29,7 +29,7 @@ public final class SocketExchange implements Exchange {
 
 	@Override
 	public String method() {
-		return this.head.subject();
+		return this.head.methodOrStatus();
 	}
 
 	/**
