@@ -20,6 +20,9 @@
 		<module>jgroups-raft</module>
 		<module>ratis</module>
 		<module>etcd</module>
+		<module>shop</module>
+		<module>shop-ours</module>
+		<module>shop-redis</module>
 		<module>micro</module>
 		<module>run</module>
 	</modules>
@@ -29,7 +32,7 @@
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<!-- The build to measure, which may be an earlier one. See the compare script. -->
 		<vr.version>${project.version}</vr.version>
-		<spring-boot.version>4.1.0</spring-boot.version>
+		<spring-boot.version>4.2.0</spring-boot.version>
 		<slf4j.version>2.0.17</slf4j.version>
 	</properties>
 
@@ -53,6 +56,11 @@
 			<dependency>
 				<groupId>dev.viewstamped.benchmark</groupId>
 				<artifactId>vr-benchmark-application</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped.benchmark</groupId>
+				<artifactId>vr-benchmark-shop</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

@@ -5,10 +5,17 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A system under test, as seen by the load generator. An implementation must have a
- * public constructor that takes the number of lanes. A lane is a closed-loop client with
- * at most one operation in flight.
+ * public constructor that takes the number of lanes, and the text after a colon in its
+ * row's class name, if any. A lane is a closed-loop client with at most one operation in
+ * flight.
  */
 public interface Kv extends AutoCloseable {
+
+	/** The result of an operation whose answer the implementation has found right. */
+	long RIGHT = -2;
+
+	/** The result of an operation whose answer the implementation has found wrong. */
+	long WRONG = -3;
 
 	/**
 	 * Connect to a server, replacing any existing connection. Called repeatedly until the
@@ -21,7 +28,7 @@ public interface Kv extends AutoCloseable {
 	/**
 	 * Store a value.
 	 * @param operation the key and the value
-	 * @return the number of earlier puts of that key
+	 * @return the number of earlier puts of that key, {@link #RIGHT} or {@link #WRONG}
 	 */
 	CompletableFuture<Long> put(Operation operation);
 

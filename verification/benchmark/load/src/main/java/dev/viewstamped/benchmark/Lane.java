@@ -73,7 +73,8 @@ final class Lane {
 		}
 		long wanted = this.expected[index];
 		long nowNanos = System.nanoTime();
-		this.load.acknowledged(this.operation.lane(), this.sentNanos, nowNanos, wanted == UNKNOWN || wanted == version);
+		this.load.acknowledged(this.operation.lane(), this.sentNanos, nowNanos,
+				(version < 0) ? version == Kv.RIGHT : wanted == UNKNOWN || wanted == version);
 		this.expected[index] = version + 1;
 		// The next operation follows immediately
 		this.sentNanos = nowNanos;

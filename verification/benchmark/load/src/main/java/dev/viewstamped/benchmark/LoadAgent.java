@@ -53,8 +53,7 @@ public final class LoadAgent {
 	private LoadResult measure(LoadSpec spec) throws Exception {
 		Workload workload = this.reusable.remove(spec.workload());
 		if (workload == null) {
-			workload = new Workload((Kv) Class.forName(spec.kv()).getConstructor(int.class).newInstance(spec.lanes()),
-					spec);
+			workload = new Workload(create(spec), spec);
 		}
 		try {
 			return new Load(workload, spec).run(() -> emit("measuring"));
@@ -67,6 +66,13 @@ public final class LoadAgent {
 				workload.kv().close();
 			}
 		}
+	}
+
+	private static Kv create(LoadSpec spec) throws ReflectiveOperationException {
+		String[] words = spec.kv().split(":");
+		Class<? extends Kv> type = Class.forName(words[0]).asSubclass(Kv.class);
+		return (words.length > 1) ? type.getConstructor(int.class, String.class).newInstance(spec.lanes(), words[1])
+				: type.getConstructor(int.class).newInstance(spec.lanes());
 	}
 
 	private static void emit(String line) {

@@ -24,13 +24,21 @@ public final class Program {
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static void run(String... command) throws IOException, InterruptedException {
-		Process server = new ProcessBuilder(
-				Stream.concat(Stream.of("sh", "-c", SCRIPT, "sh"), Stream.of(command)).toList())
+		Process server = start(command);
+		Parent.follow();
+		throw new IOException(command[0] + " exited with " + server.waitFor());
+	}
+
+	/**
+	 * Start a server that stops when this process exits.
+	 * @param command the program and its arguments
+	 * @throws IOException if the server cannot be started
+	 */
+	public static Process start(String... command) throws IOException {
+		return new ProcessBuilder(Stream.concat(Stream.of("sh", "-c", SCRIPT, "sh"), Stream.of(command)).toList())
 			.redirectOutput(ProcessBuilder.Redirect.INHERIT)
 			.redirectError(ProcessBuilder.Redirect.INHERIT)
 			.start();
-		Parent.follow();
-		throw new IOException(command[0] + " exited with " + server.waitFor());
 	}
 
 }

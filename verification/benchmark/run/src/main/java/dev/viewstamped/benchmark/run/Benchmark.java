@@ -99,8 +99,8 @@ public final class Benchmark {
 		if (plan.hasOverload()) {
 			attempt(Overload.NAME, () -> Overload.measure(this.options, this.results));
 		}
-		if (plan.hasOrderCost()) {
-			attempt(OrderCost.NAME, () -> OrderCost.measure(this.options, this.results));
+		for (CpuCost cost : plan.costs()) {
+			attempt(cost.lineup(), () -> cost.measure(this.options, this.results));
 		}
 	}
 

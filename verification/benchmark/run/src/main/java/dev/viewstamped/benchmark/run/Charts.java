@@ -24,12 +24,13 @@ final class Charts {
 	private static final String PLAIN = "client";
 
 	private static final Map<String, String> LABELS = Map.ofEntries(Map.entry(PLAIN, OURS),
-			Map.entry("client-durable", OURS), Map.entry("jgroups-raft-json", "jgroups-raft, JSON"),
+			Map.entry("client-durable", OURS), Map.entry(ShopRows.OURS, OURS), Map.entry(ShopRows.REFERENCE, "Redis"),
+			Map.entry(ShopRows.PUB_SUB, "Redis, pub/sub lock"), Map.entry("jgroups-raft-json", "jgroups-raft, JSON"),
 			Map.entry("sofajraft", "SOFAJRaft"), Map.entry("sofajraft-durable", "SOFAJRaft"),
 			Map.entry("ratis-durable", "Ratis"), Map.entry("client-tls", "TLS"),
 			Map.entry("client-listeners", "50 listeners and a slow one"), Map.entry("client-1m", "1,000,000 keys"),
 			Map.entry("order-record", "Order as a record"), Map.entry("order-class", "Order as a mutable class"),
-			Map.entry(OrderCost.FLOOR, "Plain Jackson"), Map.entry("record", "Order as a record"),
+			Map.entry(CpuCost.FLOOR, "Plain Jackson"), Map.entry("record", "Order as a record"),
 			Map.entry("class", "Order as a mutable class"));
 
 	private final Results results;
@@ -45,14 +46,16 @@ final class Charts {
 	List<Path> draw(Path directory) throws IOException {
 		List<Panel> memory = throughput(Plan.MEMORY, "In memory");
 		List<Panel> durable = throughput(Plan.DURABLE, "Synced to disk");
-		Map<String, BarChart> charts = Map.of("overview",
+		Map<String, BarChart> charts = Map.of(Plan.JOBS,
+				new BarChart("Jobs per second in a shop with three instances and 32 clients (more is better)", jobs()),
+				"overview",
 				new BarChart("Commands per second on three replicas (more is better)", List.of(memory, durable)),
 				"memory", new BarChart("Commands per second in memory mode (more is better)", List.of(memory)),
 				"durable", new BarChart("Commands per second in durable mode (more is better)", List.of(durable)),
 				"production",
 				new BarChart("Throughput with the features and values of production (more is better)",
 						List.of(production())),
-				OrderCost.NAME,
+				CpuCost.ORDER.lineup(),
 				new BarChart("CPU time to replace a line of an order (less is better)", List.of(orderCost())),
 				Overload.NAME,
 				new BarChart("Successful commands per second, by offered load (more is better)", List.of(overload())));
@@ -81,6 +84,33 @@ final class Charts {
 			.toList();
 	}
 
+	/**
+	 * Return the sessions and the rate limit in one column, and the locks and the cache
+	 * in another.
+	 */
+	private List<List<Panel>> jobs() {
+		List<Panel> panels = new ArrayList<>();
+		ShopRows.JOBS.forEach((job,
+				title) -> panels.add(new Panel(title,
+						this.results.series(Plan.JOBS)
+							.stream()
+							.filter((series) -> series.clients() > 1 && ShopRows.jobOf(series.row()).equals(job)
+									&& !ShopRows.systemOf(series.row()).equals(ShopRows.FLOOR))
+							.map((series) -> new Bar(label(series), this.results.figure(series, Metric.THROUGHPUT),
+									label(series).equals(OURS)))
+							.toList())));
+		panels.add(new Panel("Cache hits in one thread, millions",
+				this.results.series(CpuCost.CACHE_HIT.lineup())
+					.stream()
+					.sorted(Comparator.comparing((series) -> series.row().equals(CpuCost.FLOOR)))
+					.map((series) -> new Bar(series.row().equals(CpuCost.FLOOR) ? "Local Caffeine" : OURS,
+							this.results.figure(series, Metric.COST).reciprocal(), !series.row().equals(CpuCost.FLOOR)))
+					.toList()));
+		panels.removeIf((panel) -> panel.bars().isEmpty());
+		int half = (panels.size() + 1) / 2;
+		return List.of(panels.subList(0, half), panels.subList(half, panels.size()));
+	}
+
 	private List<Panel> production() {
 		List<Bar> bars = Stream.of(Plan.FEATURES, Plan.VALUES)
 			.flatMap((lineup) -> this.results.series(lineup).stream().sorted(Comparator.comparing(Charts::label)))
@@ -99,13 +129,13 @@ final class Charts {
 	}
 
 	private List<Panel> orderCost() {
-		List<Series> all = this.results.series(OrderCost.NAME);
+		List<Series> all = this.results.series(CpuCost.ORDER.lineup());
 		if (all.isEmpty()) {
 			return List.of();
 		}
 		return List.of(costs("Microseconds per command", all, (series) -> this.results.figure(series, Metric.COST)),
 				costs("Relative to plain Jackson in the same turn", all,
-						(series) -> this.results.ratio(series, List.of(OrderCost.FLOOR), Metric.COST)));
+						(series) -> this.results.ratio(series, List.of(CpuCost.FLOOR), Metric.COST)));
 	}
 
 	private List<Panel> overload() {
@@ -118,13 +148,14 @@ final class Charts {
 	}
 
 	private static Panel costs(String title, List<Series> all, Function<Series, Figure> figure) {
-		return new Panel(title, all.stream()
-			.map((series) -> new Bar(label(series), figure.apply(series), !series.row().equals(OrderCost.FLOOR)))
-			.toList());
+		return new Panel(title,
+				all.stream()
+					.map((series) -> new Bar(label(series), figure.apply(series), !series.row().equals(CpuCost.FLOOR)))
+					.toList());
 	}
 
 	private static String label(Series series) {
-		return LABELS.getOrDefault(series.row(), series.row());
+		return LABELS.getOrDefault(ShopRows.systemOf(series.row()), series.row());
 	}
 
 	private static String clients(int number) {

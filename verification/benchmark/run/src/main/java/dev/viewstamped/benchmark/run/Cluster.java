@@ -150,7 +150,7 @@ final class Cluster implements AutoCloseable {
 
 	private Path log(String process) throws IOException {
 		return Files.createDirectories(this.options.output().resolve("logs"))
-			.resolve(this.row.name() + "-" + process + ".log");
+			.resolve(this.row.name().replace('/', '-') + "-" + process + ".log");
 	}
 
 	/**
@@ -182,12 +182,12 @@ final class Cluster implements AutoCloseable {
 		ThreadCounter compilers = ThreadCounter.compilerNanos(processes().map(Child::pid).toList());
 		boolean compiling = true;
 		for (int i = 0; i < least || compiling && i < most; i++) {
-			long wrong = load(numbers.get(i % numbers.size()), 0, seconds).violations();
+			long wrong = load(numbers.get(i % numbers.size()), 0, seconds * this.row.burnInFactor()).violations();
 			if (wrong > 0) {
 				throw new IllegalStateException(
 						"%d wrong results in the burn-in of '%s'".formatted(wrong, this.row.name()));
 			}
-			compiling = compilers.increase() > COMPILING * TimeUnit.SECONDS.toNanos(seconds);
+			compiling = compilers.increase() > COMPILING * TimeUnit.SECONDS.toNanos(seconds) * this.row.burnInFactor();
 		}
 		awaitIdle();
 	}

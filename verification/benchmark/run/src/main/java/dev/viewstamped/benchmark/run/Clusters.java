@@ -24,8 +24,8 @@ final class Clusters implements AutoCloseable {
 	 */
 	Cluster warm(Row row, Options options, List<Integer> clients) throws IOException, InterruptedException {
 		Running found = find(row, options);
-		if (found.warmRows().add(row)) {
-			found.cluster().use(row);
+		if (found.warmRows().add(row.burnIn())) {
+			found.cluster().use(row.burnIn());
 			found.cluster().burnIn(clients);
 		}
 		return found.cluster();

@@ -32,6 +32,12 @@ final class Figure {
 		return this.values.stream().mapToDouble(Double::doubleValue).sum();
 	}
 
+	Figure reciprocal() {
+		Figure reciprocal = new Figure();
+		this.values.forEach((value) -> reciprocal.add(1 / value));
+		return reciprocal;
+	}
+
 	double median() {
 		int middle = this.values.size() / 2;
 		return (this.values.size() % 2 == 1) ? this.values.get(middle)

@@ -1,15 +1,19 @@
 package dev.viewstamped.benchmark.run;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * What a run measures, as selected by {@code bench.rows}.
  */
 final class Plan {
+
+	static final String JOBS = "jobs";
 
 	static final String MEMORY = "memory";
 
@@ -30,7 +34,7 @@ final class Plan {
 
 	private boolean idleCost;
 
-	private boolean orderCost;
+	private final Set<CpuCost> costs = EnumSet.noneOf(CpuCost.class);
 
 	private boolean overload;
 
@@ -44,12 +48,15 @@ final class Plan {
 			}
 			else if (standard.containsKey(name)) {
 				this.lineups.add(standard.get(name));
+				if (name.equals(JOBS)) {
+					this.costs.add(CpuCost.CACHE_HIT);
+				}
 			}
 			else if (name.equals(IdleCost.NAME)) {
 				this.idleCost = ThreadCounter.isAvailable();
 			}
-			else if (name.equals(OrderCost.NAME)) {
-				this.orderCost = true;
+			else if (CpuCost.named(name) != null) {
+				this.costs.add(CpuCost.named(name));
 			}
 			else if (name.equals(Overload.NAME)) {
 				this.overload = true;
@@ -64,7 +71,9 @@ final class Plan {
 	}
 
 	private List<String> all() {
-		return Stream.concat(this.rows.names().stream(), Stream.of(IdleCost.NAME, OrderCost.NAME, Overload.NAME))
+		return Stream
+			.concat(this.rows.names().stream(),
+					Stream.of(IdleCost.NAME, CpuCost.ORDER.lineup(), CpuCost.CACHE_HIT.lineup(), Overload.NAME))
 			.toList();
 	}
 
@@ -73,13 +82,21 @@ final class Plan {
 		List<Integer> both = Stream.concat(clients.stream(), listening.stream()).distinct().toList();
 		Map<String, Lineup> standard = new LinkedHashMap<>();
 		Stream
-			.of(lineup(MEMORY, clients, "client", "jgroups-raft", "jgroups-raft-json", "sofajraft"),
+			.of(jobs(), lineup(MEMORY, clients, "client", "jgroups-raft", "jgroups-raft-json", "sofajraft"),
 					lineup(FEATURES, both, "client").with(this.rows.get("client-tls"), clients)
 						.with(this.rows.get("client-listeners"), listening),
 					lineup(VALUES, List.of(64), "client", "order-record", "order-class", "client-1m"),
 					lineup(DURABLE, clients, "client-durable", "etcd", "ratis-durable", "sofajraft-durable"))
 			.forEach((lineup) -> standard.put(lineup.name(), lineup));
 		return standard;
+	}
+
+	private Lineup jobs() {
+		Lineup lineup = new Lineup(JOBS);
+		for (Row row : ShopRows.all()) {
+			lineup.with(row, ShopRows.systemOf(row.name()).equals(ShopRows.FLOOR) ? List.of(32) : List.of(1, 32));
+		}
+		return lineup;
 	}
 
 	private Lineup lineup(String name, List<Integer> clients, String... names) {
@@ -126,8 +143,8 @@ final class Plan {
 		return this.overload;
 	}
 
-	boolean hasOrderCost() {
-		return this.orderCost;
+	Set<CpuCost> costs() {
+		return this.costs;
 	}
 
 	/**

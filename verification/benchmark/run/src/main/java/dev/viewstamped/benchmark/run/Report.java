@@ -16,13 +16,16 @@ final class Report {
 
 	private static final List<String> PLAIN = List.of("client");
 
-	private static final List<String> FLOOR = List.of(OrderCost.FLOOR);
+	private static final List<String> FLOOR = List.of(CpuCost.FLOOR);
 
 	private static final int ANY = -1;
 
-	private static final List<Target> TARGETS = List.of(new Target("record", FLOOR, ANY, Limit.atMost(1.7)),
-			new Target("class", FLOOR, ANY, Limit.atMost(1.7)), new Target("client", JGROUPS, 1, Limit.atLeast(1.3)),
-			new Target("client", JGROUPS, 64, Limit.atLeast(1.2)), new Target("client", JGROUPS, 256, Limit.atLeast(1)),
+	private static final List<Target> TARGETS = List.of(overRedis("read", 32, 2), overRedis("change", 32, 1.4),
+			overRedis("login", 32, 1), overRedis("reused-lock", 32, 1.1), overRedis("rate-limit", 32, 1),
+			overRedis("rate-limit", 1, 0.9), new Target("replicated", FLOOR, ANY, Limit.atMost(1.3)),
+			new Target("record", FLOOR, ANY, Limit.atMost(1.7)), new Target("class", FLOOR, ANY, Limit.atMost(1.7)),
+			new Target("client", JGROUPS, 1, Limit.atLeast(1.3)), new Target("client", JGROUPS, 64, Limit.atLeast(1.2)),
+			new Target("client", JGROUPS, 256, Limit.atLeast(1)),
 			new Target("client", List.of("jgroups-raft-json"), 256, Limit.atLeast(1.5)),
 			new Target("client-durable", DURABLE_PEERS, 1, Limit.atLeast(2)),
 			new Target("client-durable", DURABLE_PEERS, 64, Limit.atLeast(3)),
@@ -63,9 +66,22 @@ final class Report {
 		List<Metric> metrics = Stream.of(Metric.values())
 			.filter((metric) -> !this.results.figure(first, metric).isEmpty())
 			.toList();
-		List<String> headings = new ArrayList<>(List.of("row", "clients", "over " + first.row()));
+		List<String> headings = new ArrayList<>(
+				List.of("row", "clients", "over " + (name.equals(Plan.JOBS) ? ShopRows.REFERENCE : first.row())));
 		metrics.forEach((metric) -> headings.add(metric.heading()));
-		return new Table(headings, all.stream().map((series) -> line(series, first.row(), metrics)).toList());
+		return new Table(headings,
+				all.stream()
+					.map((series) -> line(series,
+							name.equals(Plan.JOBS) ? onReference(ShopRows.jobOf(series.row())) : first.row(), metrics))
+					.toList());
+	}
+
+	private static String onReference(String job) {
+		return job + "/" + ShopRows.REFERENCE;
+	}
+
+	private static Target overRedis(String job, int clients, double ratio) {
+		return new Target(job + "/" + ShopRows.OURS, List.of(onReference(job)), clients, Limit.atLeast(ratio));
 	}
 
 	private List<String> line(Series series, String reference, List<Metric> metrics) {
@@ -102,15 +118,15 @@ final class Report {
 		Rows rows = new Rows();
 		return new Table(List.of("row", "settings"), this.results.series()
 			.stream()
-			.filter((series) -> !series.lineup().equals(OrderCost.NAME) && !series.lineup().equals(Overload.NAME))
-			.map((series) -> List.of(series.row(), rows.get(series.row()).settings()))
+			.filter((series) -> CpuCost.named(series.lineup()) == null && !series.lineup().equals(Overload.NAME))
+			.map((series) -> List.of(ShopRows.systemOf(series.row()), rows.get(series.row()).settings()))
 			.distinct()
 			.toList());
 	}
 
 	private Figure ratio(Series series, List<String> others) {
 		return this.results.ratio(series, others,
-				series.lineup().equals(OrderCost.NAME) ? Metric.COST : Metric.THROUGHPUT);
+				(CpuCost.named(series.lineup()) != null) ? Metric.COST : Metric.THROUGHPUT);
 	}
 
 	private static String clients(Series series) {

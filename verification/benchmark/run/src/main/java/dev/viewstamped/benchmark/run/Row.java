@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One workload for one system. A separate process writes 128-byte values to three
- * replicas.
+ * One workload for one system. A separate process generates the load on three replicas.
  */
 final class Row {
 
@@ -39,6 +38,10 @@ final class Row {
 	private List<String> flags = List.of();
 
 	private Fault fault = Fault.NONE;
+
+	private Row burnIn = this;
+
+	private int burnInFactor = 1;
 
 	/**
 	 * Create a row.
@@ -166,6 +169,21 @@ final class Row {
 	 */
 	Row flags(String... values) {
 		this.flags = List.of(values);
+		return this;
+	}
+
+	Row burnIn() {
+		return this.burnIn;
+	}
+
+	int burnInFactor() {
+		return this.burnInFactor;
+	}
+
+	/** Use another row's workload for the burn-in, and a multiple of the usual time. */
+	Row burnIn(Row workload, int factor) {
+		this.burnIn = workload;
+		workload.burnInFactor = factor;
 		return this;
 	}
 

@@ -15,6 +15,7 @@ final class Rows {
 		ours();
 		peers();
 		faults();
+		ShopRows.all().forEach((row) -> this.rows.put(row.name(), row));
 	}
 
 	List<String> names() {

@@ -7,29 +7,45 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * Runs the comparison of the CPU time of a command on an order with that of plain
- * Jackson.
+ * Compares the CPU time of an operation with that of a floor, in one JVM.
  */
-final class OrderCost {
+enum CpuCost {
 
-	static final String NAME = "order-cost";
+	/** A command on an order, beside plain Jackson. */
+	ORDER("order-cost", "orders.OrderCosts"),
+
+	/** A hit of a cached method with two parameters, beside Spring's Caffeine cache. */
+	CACHE_HIT("cache-hit", "cache.CacheCosts");
 
 	static final String FLOOR = "floor";
 
-	private static final String MAIN = "dev.viewstamped.benchmark.orders.OrderCosts";
-
 	private static final int LINE_SECONDS = 300;
 
-	private OrderCost() {
+	private final String lineup;
+
+	private final String main;
+
+	CpuCost(String lineup, String main) {
+		this.lineup = lineup;
+		this.main = "dev.viewstamped.benchmark." + main;
 	}
 
-	static void measure(Options options, Results results) throws IOException, InterruptedException {
+	static CpuCost named(String lineup) {
+		return Stream.of(values()).filter((cost) -> cost.lineup.equals(lineup)).findFirst().orElse(null);
+	}
+
+	String lineup() {
+		return this.lineup;
+	}
+
+	void measure(Options options, Results results) throws IOException, InterruptedException {
 		List<String> command = Jvm.command(options.systems().resolve("micro"));
 		command.addAll(options.flags());
-		command.add(MAIN);
-		Path log = Files.createDirectories(options.output().resolve("logs")).resolve(NAME + ".log");
+		command.add(this.main);
+		Path log = Files.createDirectories(options.output().resolve("logs")).resolve(this.lineup + ".log");
 		// The floor comes first, because the first row is the reference
 		Map<String, List<Double>> costs = new LinkedHashMap<>(Map.of(FLOOR, new ArrayList<>()));
 		try (Child child = new Child(command, log)) {
@@ -45,7 +61,7 @@ final class OrderCost {
 		}
 		costs.forEach((name, micros) -> {
 			for (int round = 0; round < micros.size(); round++) {
-				results.add(new Series(NAME, name, 0), round + 1, Metric.COST, micros.get(round));
+				results.add(new Series(this.lineup, name, 0), round + 1, Metric.COST, micros.get(round));
 			}
 		});
 	}

@@ -1,0 +1,63 @@
+package dev.viewstamped.benchmark.shop.ours;
+
+import java.io.IOException;
+import java.time.Instant;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.benchmark.Settings;
+import dev.viewstamped.benchmark.shop.Locks;
+import dev.viewstamped.benchmark.shop.RateLimit;
+import dev.viewstamped.benchmark.shop.Shop;
+
+import org.springframework.context.annotation.Bean;
+import org.springframework.integration.support.locks.LockRegistry;
+
+/** The shop on this library, with its defaults. */
+public class ReplicatedShop {
+
+	public static void main(String[] args) throws IOException {
+		System.setProperty("vr.group", "shop");
+		System.setProperty("vr.members", String.join(",", Settings.addresses()));
+		System.setProperty("vr.member-id", args[0]);
+		System.setProperty("vr.storage.directory", Settings.data().resolve("member-" + args[0]).toString());
+		Shop.run(ReplicatedShop.class, args, (context) -> context.getBean(GroupMonitor.class).status().isPrimary());
+	}
+
+	@Bean
+	Locks locks(LockRegistry<?> registry) {
+		return Locks.of(registry);
+	}
+
+	@Bean
+	Buckets rateLimit(ReplicatedState state, CommandContext context) {
+		return new Buckets(state, context);
+	}
+
+	static class Buckets implements RateLimit {
+
+		private final ReplicatedMap<String, Long> fullAt;
+
+		private final CommandContext context;
+
+		Buckets(ReplicatedState state, CommandContext context) {
+			this.fullAt = state.map("rate-limit", String.class, Long.class);
+			this.context = context;
+		}
+
+		@Override
+		@ReplicatedCommand("rate-limit.acquire")
+		public boolean acquire(String caller) {
+			long after = RateLimit.take(this.fullAt.get(caller), this.context.time().toEpochMilli());
+			if (after != 0) {
+				this.fullAt.putUntil(caller, after, Instant.ofEpochMilli(after));
+			}
+			return after != 0;
+		}
+
+	}
+
+}

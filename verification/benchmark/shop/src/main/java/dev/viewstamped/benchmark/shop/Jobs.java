@@ -1,0 +1,93 @@
+package dev.viewstamped.benchmark.shop;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+
+import dev.viewstamped.benchmark.Kv;
+import dev.viewstamped.benchmark.Operation;
+import dev.viewstamped.benchmark.Settings;
+
+/** The load on a shop. Each lane is a {@link Customer} who repeats one job. */
+public final class Jobs implements Kv {
+
+	private static final Map<String, Job> JOBS = Map.of("read", Customer::read, "change", Customer::change, "login",
+			Customer::logInAndOut, "new-lock", (customer) -> customer.lockNewKey("locks"), "reused-lock",
+			(customer) -> customer.lockReusedKey("locks"), "shared-lock", (customer) -> customer.lockSharedKey("locks"),
+			"rate-limit", Customer::acquirePermit);
+
+	private final Customer[] customers;
+
+	private final Job job;
+
+	/**
+	 * Create the load.
+	 * @param lanes the number of customers
+	 * @param job the name of the job
+	 */
+	public Jobs(int lanes, String job) {
+		this.customers = new Customer[lanes];
+		this.job = switch (job) {
+			case "mixed" -> mixed();
+			case "shared-lock-pub-sub" -> (customer) -> customer.lockSharedKey("pubSubLocks");
+			case "reused-lock-pub-sub" -> (customer) -> customer.lockReusedKey("pubSubLocks");
+			default -> JOBS.get(job);
+		};
+	}
+
+	/** Mix the jobs, so that the JIT compilers see all of them at once. */
+	private static Job mixed() {
+		List<Job> jobs = List.copyOf(JOBS.values());
+		return (customer) -> jobs.get(ThreadLocalRandom.current().nextInt(jobs.size())).run(customer);
+	}
+
+	@Override
+	public void connect() throws IOException {
+		try (Customer probe = new Customer(0)) {
+			for (int i = 0; i < Settings.REPLICAS; i++) {
+				probe.acquirePermit();
+			}
+		}
+	}
+
+	@Override
+	public CompletableFuture<Long> put(Operation operation) {
+		int lane = operation.lane();
+		if (this.customers[lane] == null) {
+			this.customers[lane] = new Customer(lane);
+		}
+		try {
+			return CompletableFuture.completedFuture(this.job.run(this.customers[lane]) ? RIGHT : WRONG);
+		}
+		catch (IOException ex) {
+			// The state of this customer is unknown now
+			Customer failed = this.customers[lane];
+			this.customers[lane] = null;
+			try (failed) {
+				return CompletableFuture.failedFuture(ex);
+			}
+			catch (IOException closing) {
+				return CompletableFuture.failedFuture(closing);
+			}
+		}
+	}
+
+	@Override
+	public void close() throws IOException {
+		for (Customer customer : this.customers) {
+			if (customer != null) {
+				customer.close();
+			}
+		}
+	}
+
+	@FunctionalInterface
+	private interface Job {
+
+		boolean run(Customer customer) throws IOException;
+
+	}
+
+}

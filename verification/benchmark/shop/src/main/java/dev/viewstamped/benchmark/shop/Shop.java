@@ -1,0 +1,68 @@
+package dev.viewstamped.benchmark.shop;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
+
+import dev.viewstamped.benchmark.LoadAgent;
+import dev.viewstamped.benchmark.Settings;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserDetailsService;
+import org.springframework.security.web.SecurityFilterChain;
+
+/**
+ * One instance of a Spring MVC application with Spring Security and Actuator. Each system
+ * supplies its sessions, its {@link Locks} and its {@link RateLimit}.
+ */
+@EnableAutoConfiguration
+@Import(ShopController.class)
+public class Shop {
+
+	/**
+	 * Run an instance, and answer each line of the input with its role. Halt the process
+	 * when the input ends.
+	 * @param system the configuration of a system
+	 * @param args the number of the instance
+	 * @param isPrimary whether a failure of this instance is the worst case
+	 * @throws IOException if the input cannot be read
+	 */
+	public static void run(Class<?> system, String[] args, Predicate<ApplicationContext> isPrimary) throws IOException {
+		System.setProperty("server.port", Integer.toString(Settings.port(Integer.parseInt(args[0]))));
+		System.setProperty("server.address", "127.0.0.1");
+		System.setProperty("server.tomcat.max-keep-alive-requests", "-1");
+		System.setProperty("server.tomcat.keep-alive-timeout", "-1");
+		System.setProperty("spring.main.banner-mode", "off");
+		ApplicationContext context = SpringApplication.run(new Class<?>[] { Shop.class, system }, args);
+		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+		while (in.readLine() != null) {
+			System.out.println(LoadAgent.PREFIX + "role " + (isPrimary.test(context) ? "PRIMARY" : "OTHER"));
+		}
+		Runtime.getRuntime().halt(0);
+	}
+
+	@Bean
+	SecurityFilterChain security(HttpSecurity http) {
+		return http
+			.authorizeHttpRequests(
+					(requests) -> requests.requestMatchers("/cart").authenticated().anyRequest().permitAll())
+			.formLogin((login) -> login.loginPage("/login"))
+			.csrf((csrf) -> csrf.ignoringRequestMatchers("/api/**"))
+			.build();
+	}
+
+	/** Password hashing would hide the cost of the sessions. */
+	@Bean
+	UserDetailsService users() {
+		return (name) -> User.withUsername(name).password("{noop}secret").roles("CUSTOMER").build();
+	}
+
+}
