@@ -118,8 +118,9 @@ public final class PeerMessageCodec {
 					ModelCodec.write(out, prepare.parent());
 					out.writeNumber(prepare.commitNumber());
 					out.writeList(prepare.entries(), ModelCodec::write);
+					out.writeNumberOrNone(prepare.replier());
 				}, (in) -> new Prepare(readHeader(in), in.readBoolean(), readCrashVector(in), readViewstamp(in),
-						in.readNumber(), readEntries(in))),
+						in.readNumber(), readEntries(in), in.readNumber(Integer.MAX_VALUE) - 1)),
 				type(4, PrepareOk.class, (out, ok) -> out.writeNumber(ok.opNumber()),
 						(in) -> new PrepareOk(readHeader(in), in.readNumber())),
 				type(5, Commit.class, (out, commit) -> {

@@ -343,6 +343,24 @@ class AutopilotStoryTests extends FleetStories {
 	}
 
 	@Test
+	void urgentCommandDoesNotWaitForTheBatchOfAStandby() {
+		this.fleet.run(5, (fleet) -> {
+			fleet.settle();
+			fleet.packets().setOptions(new PacketOptions(100_000, 0, 0, 0, 0, 0, 0, 200));
+			for (int i = 0; i < 10; i++) {
+				fleet.callers().write(fleet.member(1), "0ms-urgent-");
+				while (fleet.callers().history().pending() > 0) {
+					fleet.later(0.0001);
+				}
+				long replied = fleet.member(1).report().commitNumber();
+				fleet.later(0.001);
+				expect(fleet.member(4).report().commitNumber() >= replied,
+						"the standby has op " + replied + ": " + fleet.member(4).report());
+			}
+		});
+	}
+
+	@Test
 	void newerReleaseGetsAVoteAndTheLevelWaitsForStandbys() {
 		this.fleet.run(3, (fleet) -> {
 			fleet.template().release++;

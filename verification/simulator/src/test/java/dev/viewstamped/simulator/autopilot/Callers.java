@@ -34,7 +34,14 @@ final class Callers {
 	}
 
 	void write(Instance at) {
-		String text = "put key " + this.fleet.nextNumber();
+		write(at, "");
+	}
+
+	/**
+	 * Write a value that starts with a prefix, which can name the kind of the command.
+	 */
+	void write(Instance at, String prefix) {
+		String text = "put key " + prefix + this.fleet.nextNumber();
 		Invocation call = this.history.invoke(0, text, null, 0);
 		at.replica()
 			.client()

@@ -58,6 +58,11 @@ record ObservedService(ServiceStateMachine service, SimulatedMember member,
 	}
 
 	@Override
+	public boolean isUrgent(String kind) {
+		return this.service.isUrgent(kind);
+	}
+
+	@Override
 	public boolean knows(byte[] command) {
 		return this.service.knows(command);
 	}

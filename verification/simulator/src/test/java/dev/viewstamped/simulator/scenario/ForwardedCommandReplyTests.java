@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import static dev.viewstamped.simulator.scenario.Members.A;
 import static dev.viewstamped.simulator.scenario.Members.B;
 import static dev.viewstamped.simulator.scenario.Members.C;
 import static dev.viewstamped.simulator.scenario.Members.D;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests which replica replies to a command that a backup forwarded. In §4.1 step 5, the
@@ -54,6 +56,40 @@ class ForwardedCommandReplyTests {
 			.replace("this.normalCase.announcements().await(ReplyRoutes.member(arrival.origin()), entry.opNumber());",
 					"")
 			.isCaughtBy(getClass(), "backupRepliesImmediately", "should be answered by now");
+	}
+
+	/** C acknowledges at its next tick, which falls into few of these commands. */
+	@Test
+	void onlyTheBackupThatRepliesAcknowledgesAtOnce() {
+		Story story = Story.withWindow(4).later(0.1);
+		int[] acknowledgements = new int[3];
+		story.happens((cluster) -> cluster.packets().setFilter((packet) -> {
+			if (packet.message() instanceof PrepareOk ok) {
+				acknowledgements[ok.header().from()]++;
+			}
+			return Verdict.PASS;
+		}));
+		for (int i = 0; i < 30; i++) {
+			story.writeAt(B).later(0.001).hasSucceeded();
+		}
+		story.now("C has sent few acknowledgements", (cluster) -> acknowledgements[C] < acknowledgements[B] / 2);
+	}
+
+	@Test
+	void acknowledgingEveryEntryIsCaught() {
+		NaiveRule.replace("prepare.replier() == Prepare.NO_REPLIER ||", "true ||")
+			.isCaughtBy(getClass(), "onlyTheBackupThatRepliesAcknowledgesAtOnce", "STORY");
+	}
+
+	/** The primary still commits long before its next heartbeat asks C. */
+	@Test
+	void otherBackupAcknowledgesSoonIfTheOneThatRepliesIsSilent() {
+		Story story = Story.withWindow(4).drop(B, A, PrepareOk.class);
+		for (int i = 0; i < 5; i++) {
+			story.writeAt(B)
+				.later(0.02)
+				.inspect(A, (report) -> assertThat(report.commitNumber()).isEqualTo(report.opNumber()));
+		}
 	}
 
 	/**

@@ -30,7 +30,7 @@ class LinearizableReadTests {
 	private static final int C = 2;
 
 	private static final NaiveRule NO_CONFIRMATION = NaiveRule
-		.replace("if (this.confirmedBy.size() + 1 >= this.state.quorums().replication())", "if (true)");
+		.replace("return confirmedBy.size() + 1 >= this.state.quorums().replication();", "return true;");
 
 	/**
 	 * B and C commit a command in view 1 while A is still the primary of view 0.
@@ -103,7 +103,7 @@ class LinearizableReadTests {
 
 	@Test
 	void joiningRoundInProgressIsCaught() {
-		NaiveRule.replace("&& each.round <= this.round", "")
+		NaiveRule.replace("&& each.round <= response.round()", "")
 			.isCaughtBy(getClass(), "confirmationFromBeforeTheReadDoesNotCount", "LINEARIZABLE-READ");
 	}
 

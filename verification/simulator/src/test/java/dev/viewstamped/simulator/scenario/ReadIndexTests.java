@@ -149,7 +149,7 @@ class ReadIndexTests {
 	void joiningRoundInProgressIsCaught() {
 		NaiveRule
 			.replace("this.arrived.put(from, request);",
-					"(this.roundInFlight ? this.confirming : this.arrived).put(from, request);")
+					"(this.inFlight.isEmpty() ? this.arrived : this.inFlight.getLast().requests()).put(from, request);")
 			.isCaughtBy(getClass(), "laterRequestDoesNotJoinRoundInProgress", "LINEARIZABLE-READ");
 	}
 

@@ -132,7 +132,7 @@ class ReadLeaseTests {
 	@Test
 	void startingLeaseAtResponseIsCaught() {
 		NaiveRule
-			.replace("this.state.view(), this.requestedNanos, this.requestedWallNanos,",
+			.replace("this.state.view(), request.nanos(), request.wallNanos(),",
 					"this.state.view(), this.state.nowNanos(), this.state.time().wallClockNanos(),")
 			.isCaughtBy(getClass(), "leaseStartsWhenItIsRequested", "LINEARIZABLE-READ");
 	}

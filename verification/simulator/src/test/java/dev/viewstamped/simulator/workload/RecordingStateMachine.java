@@ -274,6 +274,11 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	@Override
+	public boolean isUrgent(String kind) {
+		return kind.equals("urgent");
+	}
+
+	@Override
 	public byte[] abort() {
 		Running aborted = Objects.requireNonNull(this.running, "No command is running");
 		this.running = null;

@@ -18,9 +18,20 @@ import dev.viewstamped.internal.protocol.model.Entry;
  * @param commitNumber the op-number up to which a backup may commit the entries that it
  * has
  * @param entries the entries, with consecutive ascending op-numbers
+ * @param replier the backup that replies to the commands of all entries, or
+ * {@link #NO_REPLIER}. Only the primary then waits for an acknowledgement, and that
+ * backup's is enough, so the others may send theirs later
  */
 public record Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,
-		List<Entry> entries) implements PeerMessage {
+		List<Entry> entries, int replier) implements PeerMessage {
+
+	/** Asks every backup to acknowledge at once. */
+	public static final int NO_REPLIER = -1;
+
+	public Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,
+			List<Entry> entries) {
+		this(header, earlyCommit, crashVector, parent, commitNumber, entries, NO_REPLIER);
+	}
 
 	@Override
 	public Kind kind() {

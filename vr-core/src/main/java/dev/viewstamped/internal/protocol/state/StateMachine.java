@@ -54,6 +54,14 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Return whether every replica should apply the commands of a kind at once. Standbys
+	 * otherwise receive them with their next batch.
+	 */
+	default boolean isUrgent(String kind) {
+		return false;
+	}
+
+	/**
 	 * Return whether the service has a handler for a query.
 	 * @param query the query, which must not be modified
 	 * @return {@code false} if {@link #answer} would only report that there is no handler

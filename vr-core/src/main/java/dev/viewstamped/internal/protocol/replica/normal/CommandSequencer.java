@@ -1,15 +1,18 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
@@ -480,7 +483,11 @@ public final class CommandSequencer {
 			this.applier.inFlight().delegateReply(entry.session(), entry.requestNumber(), entry.acknowledged());
 			this.normalCase.announcements().await(ReplyRoutes.member(arrival.origin()), entry.opNumber());
 		}
-		this.normalCase.appended();
+		List<Standby> standbys = this.state.participants().membership().standbys();
+		if (!standbys.isEmpty() && this.stateMachine.isUrgent(kindOf(request))) {
+			standbys.forEach((standby) -> this.normalCase.announcements().await(standby.memberId(), entry.opNumber()));
+		}
+		this.normalCase.appended(arrival.backupReplies() ? ReplyRoutes.member(arrival.origin()) : Prepare.NO_REPLIER);
 	}
 
 	/**

@@ -51,6 +51,17 @@ public final class NormalCase {
 
 	private boolean acknowledgementDue;
 
+	/**
+	 * Whether this backup acknowledges entries at its next tick, unless it does so
+	 * earlier.
+	 */
+	private boolean acknowledgementDeferred;
+
+	/**
+	 * The {@link Prepare#replier()} of the entries that this primary has not sent yet.
+	 */
+	private int replier = Prepare.NO_REPLIER;
+
 	/** When and up to where this replica last acknowledged entries in its view. */
 	private long acknowledgedNanos;
 
@@ -82,6 +93,7 @@ public final class NormalCase {
 		this.acknowledgedNumber = 0;
 
 		this.acknowledgementDue = this.state.isBackup();
+		this.acknowledgementDeferred = false;
 		advanceCommit();
 	}
 
@@ -202,7 +214,7 @@ public final class NormalCase {
 				nextTimestampNanos(), operation, MembershipPayload.PRIMARY, 0, 0, 0, payload);
 		this.state.durability().append(entry);
 		this.inFlight.add(entry);
-		appended();
+		appended(Prepare.NO_REPLIER);
 	}
 
 	/**
@@ -216,8 +228,14 @@ public final class NormalCase {
 
 	/**
 	 * Called after this primary has appended an entry.
+	 * @param memberId the backup or standby that replies to it, or
+	 * {@link Prepare#NO_REPLIER}
 	 */
-	void appended() {
+	void appended(int memberId) {
+		boolean alone = this.state.log().opNumber() == this.announcements.preparedNumber() + 1
+				|| memberId == this.replier;
+		this.replier = (alone && this.announcements.isEarly() && memberId != Prepare.NO_REPLIER
+				&& this.state.isMember(memberId)) ? memberId : Prepare.NO_REPLIER;
 		this.state.check(this.state.isPrimary(), "only the primary appends new entries");
 		if (this.state.log().opNumber() == this.state.commitNumber() + 1) {
 			this.lastProgressNanos = this.state.nowNanos();
@@ -236,7 +254,12 @@ public final class NormalCase {
 		this.lastPrimaryContactNanos = this.state.nowNanos();
 		append(prepare.parent(), prepare.entries());
 		learnCommit(prepare.earlyCommit(), prepare.commitNumber());
-		this.acknowledgementDue = true;
+		if (prepare.replier() == Prepare.NO_REPLIER || prepare.replier() == this.state.self()) {
+			this.acknowledgementDue = true;
+		}
+		else {
+			this.acknowledgementDeferred = true;
+		}
 	}
 
 	/**
@@ -338,6 +361,7 @@ public final class NormalCase {
 	}
 
 	public void tick() {
+		this.acknowledgementDue |= this.acknowledgementDeferred;
 		if (this.state.isPrimary() && !this.silent) {
 			boolean due = this.state.nowNanos() - this.lastSentNanos >= this.state.timing().heartbeatIntervalNanos();
 			if (due || this.announcements.hasPending()) {
@@ -351,6 +375,9 @@ public final class NormalCase {
 	 * Return the time until the primary's next heartbeat is due, or counts as missing.
 	 */
 	public long idleNanos() {
+		if (this.acknowledgementDeferred && this.state.isBackup()) {
+			return 0;
+		}
 		if (!this.state.isPrimary()) {
 			return this.lastPrimaryContactNanos + this.state.timing().viewChangeTimeoutNanos() - this.state.nowNanos();
 		}
@@ -366,6 +393,7 @@ public final class NormalCase {
 		}
 		else if (this.acknowledgementDue && this.state.isBackup() && !mayDeferAcknowledgement()) {
 			this.acknowledgementDue = false;
+			this.acknowledgementDeferred = false;
 			this.acknowledgedNanos = this.state.nowNanos();
 			this.acknowledgedNumber = this.state.log().opNumber();
 			this.state.send(this.state.primary(), new PrepareOk(this.state.header(), this.state.log().opNumber()));
@@ -424,8 +452,9 @@ public final class NormalCase {
 			this.announcements.prepared(entries.size());
 
 			this.state.participants()
-				.broadcast(new Prepare(this.state.header(), this.announcements.isEarly(),
-						this.announcements.crashVector(), parent, this.announcements.announce(), entries));
+				.broadcast(
+						new Prepare(this.state.header(), this.announcements.isEarly(), this.announcements.crashVector(),
+								parent, this.announcements.announce(), entries, this.replier));
 			this.lastSentNanos = this.state.nowNanos();
 		}
 	}

@@ -18,9 +18,9 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 /**
  * Sends the primary's entries to the standbys (§7.5). No commit depends on a standby, so
  * they receive a few large batches, and a command costs the primary little more with many
- * of them than with none. Only a standby whose caller waits for an entry receives it as
- * soon as it is committed. A standby belongs to no quorum, so its commits are never
- * early.
+ * of them than with none. Only an entry that is urgent, or that a standby's caller waits
+ * for, is sent as soon as it is committed. A standby belongs to no quorum, so its commits
+ * are never early.
  */
 final class StandbyFeed {
 

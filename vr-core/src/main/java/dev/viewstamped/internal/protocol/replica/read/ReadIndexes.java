@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.read;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -14,13 +16,14 @@ import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.CommitAnnouncements;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The primary's side of the read-index protocol (§6.3). Confirms the view with a quorum,
  * then sends replicas the op-number that they must apply before a linearizable read. The
  * primary knows that op-number as long as its view is current, which a quorum must
- * confirm after the request arrived. One round of ConfirmView is in flight at a time. It
- * serves all requests that arrived before it started, and also requests a lease (§6.3.1).
+ * confirm after the request arrived. A round of ConfirmView serves the requests that
+ * arrived before it started, and also requests a lease (§6.3.1).
  */
 final class ReadIndexes {
 
@@ -37,25 +40,21 @@ final class ReadIndexes {
 	/** The latest request from each member that arrived after the last round started. */
 	private final Map<Integer, GetReadIndex> arrived = new TreeMap<>();
 
-	/** The request from each member that the current round serves. */
-	private final Map<Integer, GetReadIndex> confirming = new TreeMap<>();
+	/** The rounds that no quorum has confirmed yet, oldest first. */
+	private final Deque<Round> inFlight = new ArrayDeque<>();
 
 	/** The latest request from each member that needs the time to advance. */
 	private final Map<Integer, GetReadIndex> awaitingTime = new TreeMap<>();
 
-	private final Set<Integer> confirmedBy = new HashSet<>();
+	private final RoundPacing pacing = new RoundPacing();
 
 	/** The op-number that must be applied before any read is served. */
 	private long minimum;
 
 	private long round;
 
-	private boolean roundInFlight;
-
-	/** The read index when the round started. */
-	private long readIndex;
-
-	private long startedNanos;
+	/** The latest round, for which grants count even after it has a quorum. */
+	private @Nullable Round latest;
 
 	private long sentNanos;
 
@@ -113,7 +112,7 @@ final class ReadIndexes {
 		else if (isQuorum || (request.onLease() && this.lease.isHeld())) {
 			respond(request, current());
 		}
-		else if (!request.equals(this.confirming.get(from))) {
+		else if (this.inFlight.stream().noneMatch((each) -> request.equals(each.requests().get(from)))) {
 			this.arrived.put(from, request);
 		}
 	}
@@ -147,26 +146,36 @@ final class ReadIndexes {
 
 	void on(ConfirmViewOk message) {
 		int from = message.header().from();
-		if (message.round() != this.round || !this.state.isMember(from)) {
+		Round answered = find(message.round());
+		if (answered == null || !this.state.isMember(from)) {
 			this.state.network()
 				.ignored(message, "it confirms the view for an earlier round, or its sender has no vote");
 			return;
 		}
 		if (message.granted()) {
-			this.lease.granted(from);
+			this.lease.granted(answered.lease(), from);
 		}
-		if (this.roundInFlight) {
-			this.confirmedBy.add(from);
-			checkQuorum();
+		for (Round each : this.inFlight) {
+			// The member has sent this after the earlier rounds started, too
+			if (each.number() <= answered.number()) {
+				each.confirmedBy().add(from);
+			}
 		}
+		checkQuorum();
+	}
+
+	private @Nullable Round find(long number) {
+		return (number == this.round) ? this.latest
+				: this.inFlight.stream().filter((each) -> each.number() == number).findFirst().orElse(null);
 	}
 
 	/**
 	 * Return how long the primary has been waiting for a quorum to confirm its view.
 	 */
 	long stalledNanos() {
-		return this.roundInFlight
-				? this.state.nowNanos() - Math.max(this.startedNanos, this.normalCase.lastProgressNanos()) : 0;
+		Round oldest = this.inFlight.peekFirst();
+		return (oldest != null)
+				? this.state.nowNanos() - Math.max(oldest.startedNanos(), this.normalCase.lastProgressNanos()) : 0;
 	}
 
 	/**
@@ -174,9 +183,9 @@ final class ReadIndexes {
 	 */
 	void leftView() {
 		this.lease.drop();
-		this.roundInFlight = false;
+		this.pacing.leftView();
+		this.inFlight.clear();
 		this.arrived.clear();
-		this.confirming.clear();
 		this.awaitingTime.clear();
 	}
 
@@ -188,7 +197,7 @@ final class ReadIndexes {
 			return;
 		}
 		this.lease.tick();
-		if (this.roundInFlight) {
+		if (!this.inFlight.isEmpty()) {
 			if (this.state.nowNanos() - this.sentNanos >= this.state.timing().heartbeatIntervalNanos()) {
 				send();
 			}
@@ -199,20 +208,17 @@ final class ReadIndexes {
 	}
 
 	void flush() {
-		if (!this.arrived.isEmpty() && !this.roundInFlight) {
+		if (!this.arrived.isEmpty()
+				&& this.pacing.mayStart(this.inFlight.size(), this.state.nowNanos() - this.sentNanos)) {
 			startRound();
 		}
 	}
 
 	private void startRound() {
-		this.round++;
-		this.roundInFlight = true;
-		this.readIndex = current();
-		this.confirming.putAll(this.arrived);
+		this.latest = new Round(++this.round, current(), this.state.nowNanos(), new TreeMap<>(this.arrived),
+				new HashSet<>(), this.lease.request());
+		this.inFlight.add(this.latest);
 		this.arrived.clear();
-		this.confirmedBy.clear();
-		this.startedNanos = this.state.nowNanos();
-		this.lease.request();
 		send();
 		checkQuorum();
 	}
@@ -224,11 +230,25 @@ final class ReadIndexes {
 	}
 
 	private void checkQuorum() {
-		if (this.confirmedBy.size() + 1 >= this.state.quorums().replication()) {
-			this.roundInFlight = false;
-			this.confirming.values().forEach((request) -> respond(request, this.readIndex));
-			this.confirming.clear();
+		while (!this.inFlight.isEmpty() && isQuorum(this.inFlight.getFirst().confirmedBy())) {
+			Round confirmed = this.inFlight.removeFirst();
+			this.pacing.completed(this.state.nowNanos() - confirmed.startedNanos());
+			confirmed.requests().values().forEach((request) -> respond(request, confirmed.readIndex()));
 		}
+	}
+
+	private boolean isQuorum(Set<Integer> confirmedBy) {
+		return confirmedBy.size() + 1 >= this.state.quorums().replication();
+	}
+
+	/**
+	 * One round of ConfirmView.
+	 *
+	 * @param readIndex the read index when the round started
+	 * @param requests the request from each member that the round serves
+	 */
+	private record Round(long number, long readIndex, long startedNanos, Map<Integer, GetReadIndex> requests,
+			Set<Integer> confirmedBy, ReadLease.Request lease) {
 	}
 
 }

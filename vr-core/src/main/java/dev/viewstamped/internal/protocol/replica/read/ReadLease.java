@@ -29,14 +29,13 @@ public final class ReadLease {
 
 	private final long lengthNanos;
 
-	private final Set<Integer> grantedBy = new HashSet<>();
-
-	/** Whether grants in response to the latest request still count. */
-	private boolean requesting;
+	/**
+	 * How often the lease was released. Grants count only for requests since the last
+	 * time.
+	 */
+	private long releases;
 
 	private long requestedNanos;
-
-	private long requestedWallNanos;
 
 	private @Nullable Term term;
 
@@ -67,32 +66,30 @@ public final class ReadLease {
 	 * Record the first request for a lease in a round. Retransmissions do not restart the
 	 * timer, because a member may have granted the first request.
 	 */
-	void request() {
-		this.requesting = this.lengthNanos > 0;
+	Request request() {
 		this.requestedNanos = this.state.time().monotonicNanos();
-		this.requestedWallNanos = this.state.time().wallClockNanos();
-		this.grantedBy.clear();
-		checkQuorum();
+		Request request = new Request(this.requestedNanos, this.state.time().wallClockNanos(), this.releases,
+				new HashSet<>());
+		checkQuorum(request);
+		return request;
 	}
 
-	/**
-	 * Record a member's grant in the latest round.
-	 */
-	void granted(int memberId) {
-		if (this.state.clocks().countsForLeases(memberId)) {
-			this.grantedBy.add(memberId);
-			checkQuorum();
+	/** Record a member's grant. */
+	void granted(Request request, int memberId) {
+		if (this.state.clocks().countsForLeases(memberId) && request.grantedBy().add(memberId)) {
+			checkQuorum(request);
 		}
 	}
 
-	private void checkQuorum() {
-		if (this.requesting && this.grantedBy.size() + 1 >= this.state.quorums().replication()) {
-			this.requesting = false;
+	private void checkQuorum(Request request) {
+		boolean counts = this.lengthNanos > 0 && request.releases() == this.releases
+				&& (this.term == null || request.nanos() > this.term.sinceNanos());
+		if (counts && request.grantedBy().size() + 1 == this.state.quorums().replication()) {
 			long usable = usableNanos(this.lengthNanos);
-			this.term = new Term(this.state.epoch(), this.state.view(), this.requestedNanos, this.requestedWallNanos,
-					usable, usable / DRIFT_DIVISOR);
+			this.term = new Term(this.state.epoch(), this.state.view(), request.nanos(), request.wallNanos(), usable,
+					usable / DRIFT_DIVISOR);
 			this.termGrantedBy.clear();
-			this.termGrantedBy.addAll(this.grantedBy);
+			this.termGrantedBy.addAll(request.grantedBy());
 		}
 	}
 
@@ -101,7 +98,7 @@ public final class ReadLease {
 	 */
 	void drop() {
 		this.term = null;
-		this.requesting = false;
+		this.releases++;
 	}
 
 	/**
@@ -132,6 +129,10 @@ public final class ReadLease {
 		if (!isHeld() || !this.termGrantedBy.stream().allMatch(this.state.clocks()::countsForLeases)) {
 			this.term = null;
 		}
+	}
+
+	/** The request of one round. The lease that it leads to counts from its own time. */
+	record Request(long nanos, long wallNanos, long releases, Set<Integer> grantedBy) {
 	}
 
 	/**

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Enforces read consistency at any replica (§6.3). Queues each read until the replica has
  * applied the log up to the read's index. Stale and causal reads carry their own read
  * index (§6.3.2). For other reads, the replica requests the index from the primary, which
- * may be this replica itself. One request is in flight at a time, and it covers all reads
- * that arrived since the previous one. An index is valid only for reads that arrived
- * before its request was sent, and for those it never expires.
+ * may be this replica itself. A request covers all reads that are waiting, and
+ * {@link RoundPacing} decides when the next may follow. An index is valid only for reads
+ * that arrived before its request was sent, and for those it never expires.
  * <p>
  * A query sees the time of the last applied entry. If something has expired between that
  * time and the start of a linearizable read, the read asks for the index of a new entry.
@@ -58,7 +58,13 @@ public final class Reads {
 	 */
 	private long round;
 
-	private boolean isAnswered = true;
+	/** The number of the latest request that needs no answer any more. */
+	private long answeredRound;
+
+	private final RoundPacing pacing = new RoundPacing();
+
+	/** When the latest request was first sent. */
+	private long startedNanos;
 
 	/** Whether a read is waiting for the next read-index request. */
 	private boolean isNextWanted;
@@ -78,6 +84,7 @@ public final class Reads {
 		this.parked = new ParkedQueries(state);
 		this.indexes = new ReadIndexes(state, normalCase, lease, this::learn);
 		this.round = state.random().nextLong(MAX_FIRST_ROUND);
+		this.answeredRound = this.round;
 	}
 
 	void on(PendingRead read) {
@@ -177,14 +184,17 @@ public final class Reads {
 	}
 
 	public void learn(ReadIndex response) {
-		if (this.isAnswered || response.round() != this.round) {
+		if (response.round() <= this.answeredRound || response.round() > this.round) {
 			this.state.network().ignored(response, "it responds to an earlier request");
 			return;
 		}
-		this.isAnswered = true;
+		this.answeredRound = response.round();
+		if (response.round() == this.round) {
+			this.pacing.completed(this.state.nowNanos() - this.startedNanos);
+		}
 		this.state.commit(response.commitNumber());
 		for (Waiting each : this.waiting) {
-			if (each.readIndex == UNKNOWN && each.round <= this.round) {
+			if (each.readIndex == UNKNOWN && each.round <= response.round()) {
 				each.readIndex = response.opNumber();
 			}
 		}
@@ -230,7 +240,8 @@ public final class Reads {
 	 */
 	public void leftView() {
 		this.indexes.leftView();
-		this.isAnswered = true;
+		this.answeredRound = this.round;
+		this.pacing.leftView();
 		this.isNextWanted = false;
 		take((each) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));
 		this.parked.take((read) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));
@@ -258,7 +269,7 @@ public final class Reads {
 		this.indexes.tick();
 		this.parked.tick();
 		long heartbeatNanos = this.state.timing().heartbeatIntervalNanos();
-		if (!this.isAnswered && this.state.nowNanos() - this.requestedNanos >= heartbeatNanos) {
+		if (this.answeredRound < this.round && this.state.nowNanos() - this.requestedNanos >= heartbeatNanos) {
 			requestReadIndex();
 		}
 		long beforeNanos = this.state.nowNanos() - MAX_WAIT_HEARTBEATS * heartbeatNanos;
@@ -303,9 +314,12 @@ public final class Reads {
 	}
 
 	private void requestIfWanted() {
-		if (this.isNextWanted && this.isAnswered) {
+		long inFlight = this.round - this.answeredRound;
+		// Each request that advances the time costs an entry
+		if (this.isNextWanted && (inFlight == 0 || !this.advanceTime)
+				&& this.pacing.mayStart(inFlight, this.state.nowNanos() - this.startedNanos)) {
 			this.round++;
-			this.isAnswered = false;
+			this.startedNanos = this.state.nowNanos();
 			this.isNextWanted = false;
 			this.onLease = this.waiting.stream()
 				.allMatch((each) -> each.readIndex != UNKNOWN || each.read.consistency() == Consistency.LEASE);
