@@ -176,10 +176,10 @@ final class LeasedLocks implements ReplicatedLocks {
 			Deadline deadline) throws InterruptedException {
 		boolean granted = false;
 		try {
-			boolean cacheable = explicitLease == null && this.requests.mayCache();
+			boolean recallable = explicitLease == null && this.requests.mayCache();
 			CommandResult<LockResponse> result = deadline.execute(this.operations,
 					new ClaimLock(request.id(), request.lock(), Thread.currentThread().getName(),
-							remainingNanos(endNanos) > 0, cacheable,
+							remainingNanos(endNanos) > 0, recallable,
 							(explicitLease != null) ? explicitLease.toMillis() : 0));
 			LockResponse response = result.value();
 			if (response.isWaiting()) {
@@ -189,7 +189,7 @@ final class LeasedLocks implements ReplicatedLocks {
 						&& (explicitLease == null || this.requests.renew(request, explicitLease, deadline));
 			}
 			else if (response.isGranted()) {
-				granted = this.requests.granted(request, response, cacheable);
+				granted = this.requests.granted(request, response, recallable);
 			}
 			else {
 				this.requests.forget(request, response);

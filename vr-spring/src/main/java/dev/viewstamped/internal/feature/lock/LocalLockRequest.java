@@ -46,8 +46,13 @@ final class LocalLockRequest {
 	 */
 	private volatile @Nullable LeaseDeadline leaseDeadline;
 
-	/** Whether the process may cache the lock until another process requests it. */
-	private volatile boolean cacheable;
+	/**
+	 * Whether another request asks this process before it takes the lock as being in use.
+	 */
+	private volatile boolean recallable;
+
+	/** Whether this process was also the previous holder. */
+	private volatile boolean repeated;
 
 	/** The sequence number of the latest renewal of the explicit lease. */
 	private long renewals;
@@ -164,11 +169,11 @@ final class LocalLockRequest {
 	/**
 	 * Record that the lock was granted.
 	 * @param grant the response that granted the lock
-	 * @param mayCache whether the process may cache the lock until another process
-	 * requests it
+	 * @param asRecallable whether the lock was granted as recallable
 	 */
-	void granted(LockResponse grant, boolean mayCache) {
-		this.cacheable = mayCache;
+	void granted(LockResponse grant, boolean asRecallable) {
+		this.recallable = asRecallable;
+		this.repeated = grant.repeated();
 		this.grantOpNumber = grant.grantedAt();
 		this.fencingToken = grant.fencingToken();
 	}
@@ -238,8 +243,13 @@ final class LocalLockRequest {
 		this.contended = true;
 	}
 
+	/** Return whether a request that overtakes the release would wait for it. */
+	boolean isReleasedWithoutWaiting() {
+		return this.recallable && !this.repeated && !this.contended;
+	}
+
 	boolean isCacheable() {
-		return this.cacheable && !this.contended && isHeld();
+		return this.recallable && this.repeated && !this.contended && isHeld();
 	}
 
 	boolean isContended() {

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Client-side manager that tracks, renews, caches and releases all of this process's
  * locks and lock requests. It renews the session lease for as long as there are any. A
- * released lock stays cached until another process requests it, so the next local thread
- * can acquire it without contacting the group.
+ * lock that the process has acquired twice in a row stays cached until another process
+ * requests it, so the next local thread can acquire it without contacting the group.
  */
 final class LocalLockRequests {
 
@@ -158,12 +158,11 @@ final class LocalLockRequests {
 
 	/**
 	 * Record that a request was granted.
-	 * @param retain whether the process may cache the lock until another process requests
-	 * it
+	 * @param recallable whether the lock was granted as recallable
 	 * @return whether the lock is still held
 	 */
-	boolean granted(LocalLockRequest request, LockResponse response, boolean retain) {
-		request.granted(response, retain);
+	boolean granted(LocalLockRequest request, LockResponse response, boolean recallable) {
+		request.granted(response, recallable);
 		if (request.isChangedSinceGrant()) {
 			this.background.execute(() -> this.watcher.check(request));
 		}
@@ -274,14 +273,15 @@ final class LocalLockRequests {
 			request.markUnused();
 			return false;
 		}
-		if (NonBlockingThreads.isCurrent()) {
-			// A refusal would leave the lock held
-			sendRelease(request, held);
+		CompletableFuture<Boolean> released = sendRelease(request, held);
+		// Either this thread sees the contention, or onContended sees the release. On a
+		// thread that must not block, a refusal would leave the lock held
+		if (request.isReleasedWithoutWaiting() || NonBlockingThreads.isCurrent()) {
 			return held;
 		}
 		// Time out a copy: completing the stage itself would skip its handler, which
 		// retries or drops the request
-		return sendRelease(request, held).copy().completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
+		return released.copy().completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
 	}
 
 	private boolean retain(LocalLockRequest request) {

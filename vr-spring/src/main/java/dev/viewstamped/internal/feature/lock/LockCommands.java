@@ -53,13 +53,13 @@ final class LockCommands {
 	 * @param lock the name of the lock
 	 * @param owner the requester that operators see
 	 * @param waits whether to wait if the lock is in use
-	 * @param keeps whether the process may cache the lock until another process requests
-	 * it
+	 * @param recallable whether another request has to ask the process if it uses the
+	 * lock, which lets the process cache the lock or release it without waiting
 	 * @param leaseMillis the length of an explicit lease, or 0 if the lock lasts as long
 	 * as the session
 	 */
 	@UsesGlobalState
-	record ClaimLock(LockRequestId id, String lock, String owner, boolean waits, boolean keeps,
+	record ClaimLock(LockRequestId id, String lock, String owner, boolean waits, boolean recallable,
 			long leaseMillis) implements Command<LockResponse> {
 
 	}

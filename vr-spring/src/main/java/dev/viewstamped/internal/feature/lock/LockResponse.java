@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
  * @param outcome the outcome of the request
  * @param fencingToken the fencing token of the grant, or 0 if there is none
  * @param grantedAt the op-number of the grant, or 0 if there is none
+ * @param repeated whether this process was also the previous holder
  */
-record LockResponse(Outcome outcome, long fencingToken, long grantedAt) {
+record LockResponse(Outcome outcome, long fencingToken, long grantedAt, boolean repeated) {
 
 	static LockResponse of(Outcome outcome) {
-		return new LockResponse(outcome, 0, 0);
+		return new LockResponse(outcome, 0, 0, false);
 	}
 
 	/**
@@ -26,9 +27,13 @@ record LockResponse(Outcome outcome, long fencingToken, long grantedAt) {
 		}
 		return switch (request.state()) {
 			case WAITING -> of(Outcome.WAITING);
-			case RECALLED -> new LockResponse(Outcome.WANTED, request.fencingToken(), request.grantedAt());
-			default -> new LockResponse(Outcome.GRANTED, request.fencingToken(), request.grantedAt());
+			case RECALLED -> new LockResponse(Outcome.WANTED, request.fencingToken(), request.grantedAt(), false);
+			default -> new LockResponse(Outcome.GRANTED, request.fencingToken(), request.grantedAt(), false);
 		};
+	}
+
+	LockResponse withRepeated(boolean same) {
+		return new LockResponse(this.outcome, this.fencingToken, this.grantedAt, same);
 	}
 
 	boolean isGranted() {

@@ -82,6 +82,8 @@ public final class LockTable {
 
 	private final TimeShift timeShift;
 
+	private final transient RecentHolders recent = new RecentHolders();
+
 	/**
 	 * Create the table, which is empty in a new group.
 	 * @param state the replicated state that stores the table
@@ -174,7 +176,8 @@ public final class LockTable {
 				RequestState.WAITING, 0, context.time().toEpochMilli(), 0, 0);
 		if (holder == null) {
 			return LockResponse
-				.of(grant(id, request, command.keeps() ? RequestState.CACHED : RequestState.HELD, context));
+				.of(grant(id, request, command.recallable() ? RequestState.CACHED : RequestState.HELD, context))
+				.withRepeated(this.recent.granted(command.lock(), id.session()));
 		}
 		this.requests.put(id, request);
 		if (request(holder).state() == RequestState.CACHED) {
@@ -460,7 +463,7 @@ public final class LockTable {
 			next = holder(request.lock());
 		}
 		if (next != null) {
-			grant(next, request(next), RequestState.HELD, context);
+			this.recent.granted(grant(next, request(next), RequestState.HELD, context).lock(), next.session());
 		}
 		return true;
 	}

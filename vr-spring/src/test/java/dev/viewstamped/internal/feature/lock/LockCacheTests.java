@@ -2,8 +2,11 @@ package dev.viewstamped.internal.feature.lock;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.viewstamped.HeldLock;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,10 +29,40 @@ class LockCacheTests {
 		long before = this.world.opNumber;
 		acquireAndRelease("d", LockCache.BATCH_SIZE);
 		acquireAndRelease("d", LockCache.BATCH_SIZE);
-		assertThat(this.world.opNumber - before).as("one request each, and one release")
-			.isEqualTo(LockCache.BATCH_SIZE + 1);
+		assertThat(this.world.opNumber - before).as("two requests and a release each, and one batch")
+			.isEqualTo(3 * LockCache.BATCH_SIZE + 1);
 		assertThat(firstLocks()).containsExactly("a0", "c0");
 		assertThat(used.isHeld()).isTrue();
+	}
+
+	@Test
+	void lockThatWasUsedOnceIsFreeAtOnceEvenIfItsProcessDies() throws Exception {
+		this.process.locks.lock("order").close();
+		this.process.cutOff = true;
+		assertThat(this.world.new Process(1).locks.tryLock("order", Duration.ZERO)).isNotNull();
+	}
+
+	@Test
+	void lockThatProcessesUseInTurnIsNeverCached() throws Exception {
+		List<LockWorld.Process> processes = List.of(this.process, this.world.new Process(1));
+		for (int turn = 0; turn < 6; turn++) {
+			processes.get(turn % 2).locks.lock("order").close();
+			assertThat(firstLocks()).isEmpty();
+		}
+	}
+
+	@Test
+	void releaseWaitsOnlyIfAnotherRequestCouldFindTheLockInUse() throws Exception {
+		HeldLock recallable = this.process.locks.lock("order");
+		HeldLock leased = Objects.requireNonNull(this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
+		List<Runnable> responses = new CopyOnWriteArrayList<>();
+		this.process.delayedResponses = responses;
+		Thread releasing = new Thread(() -> List.of(recallable, leased).forEach(HeldLock::close));
+		releasing.start();
+		Awaitility.await().until(() -> releasing.getState() == Thread.State.WAITING || !releasing.isAlive());
+		assertThat(responses).as("the releases that were sent before the first wait").hasSize(2);
+		this.process.deliverResponses();
+		releasing.join();
 	}
 
 	@Test
@@ -56,6 +89,7 @@ class LockCacheTests {
 
 	private void acquireAndRelease(String prefix, int names) throws InterruptedException {
 		for (int i = 0; i < names; i++) {
+			this.process.locks.lock(prefix + i).close();
 			this.process.locks.lock(prefix + i).close();
 		}
 	}

@@ -75,8 +75,8 @@ class LockLeaseTests {
 	@Test
 	void clientCachesLockUntilAnotherProcessRequestsIt() throws Exception {
 		LockWorld.Process client = this.world.new Process(1, false);
-		HeldLock lock = client.locks.lock("stock");
-		lock.close();
+		client.locks.lock("stock").close();
+		client.locks.lock("stock").close();
 		this.world.pass(Duration.ofSeconds(3));
 		long commands = this.world.opNumber;
 		HeldLock again = client.locks.lock("stock");
@@ -260,6 +260,7 @@ class LockLeaseTests {
 	@Test
 	void forciblyReleasedLockDoesNotShadowNextGrant() throws Exception {
 		this.watch.primary = true;
+		acquire().close();
 		HeldLock taken = acquire();
 		this.world.run(new BreakLock(taken.name(), taken.fencingToken()));
 		acquire().close();

@@ -65,7 +65,7 @@ class LockTableTests {
 		request(DEPOT, 1, true);
 		release(SHOP, 1);
 		assertThat(find(DEPOT, 1))
-			.isEqualTo(new LockResponse(Outcome.GRANTED, 1_800_000_000_000_000L + this.opNumber, this.opNumber));
+			.isEqualTo(new LockResponse(Outcome.GRANTED, 1_800_000_000_000_000L + this.opNumber, this.opNumber, false));
 	}
 
 	@Test
@@ -108,7 +108,7 @@ class LockTableTests {
 		assertThat(request(SHOP, 3, true)).isEqualTo(granted());
 		long granted = this.opNumber;
 		assertThat(request(SHOP, 3, true)).as("the same request again")
-			.isEqualTo(new LockResponse(Outcome.GRANTED, granted, granted));
+			.isEqualTo(new LockResponse(Outcome.GRANTED, granted, granted, false));
 	}
 
 	@Test
@@ -228,7 +228,7 @@ class LockTableTests {
 
 	/** Return the expected response for a lock that the latest command granted. */
 	private LockResponse granted() {
-		return new LockResponse(Outcome.GRANTED, this.opNumber, this.opNumber);
+		return new LockResponse(Outcome.GRANTED, this.opNumber, this.opNumber, false);
 	}
 
 	private LockResponse find(UUID session, long number) {

@@ -87,6 +87,7 @@ class LeasedLocksTests {
 
 	@Test
 	void cachedLockIsGrantedToNextRequester() throws Exception {
+		acquire(0, "kept").close();
 		HeldLock first = acquire(0, "kept");
 		first.close();
 		HeldLock again = acquire(0, "kept");

@@ -1,0 +1,27 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * Remembers which process last held each recently used lock. Only a process that gets a
+ * lock twice in a row should cache it, because a cached lock costs the next process two
+ * more round trips. This is only a hint, so it lives in the primary's memory.
+ */
+final class RecentHolders {
+
+	/** By the hash code of the lock's name, in the order of their grants. */
+	private final Map<Integer, UUID> sessions = new LinkedHashMap<>();
+
+	/** Record a grant, and return whether the one before it went to the same session. */
+	boolean granted(String lock, UUID session) {
+		UUID before = this.sessions.remove(lock.hashCode());
+		this.sessions.put(lock.hashCode(), session);
+		if (this.sessions.size() > LockCache.CAPACITY) {
+			this.sessions.remove(this.sessions.keySet().iterator().next());
+		}
+		return session.equals(before);
+	}
+
+}
