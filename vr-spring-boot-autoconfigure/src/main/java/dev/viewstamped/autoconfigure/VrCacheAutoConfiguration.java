@@ -1,7 +1,12 @@
 package dev.viewstamped.autoconfigure;
 
 import java.time.Duration;
+import java.util.List;
 
+import com.github.benmanes.caffeine.cache.CacheLoader;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.CaffeineSpec;
+import dev.viewstamped.internal.boot.diagnostics.DisplacedCacheFailureAnalyzer;
 import dev.viewstamped.internal.feature.cache.CacheExtension;
 import dev.viewstamped.internal.feature.cache.CacheSettings;
 import dev.viewstamped.internal.group.GroupExtension;
@@ -9,15 +14,22 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.support.StartupException;
 import org.apache.commons.logging.LogFactory;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
+import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizers;
+import org.springframework.boot.cache.autoconfigure.CacheProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
@@ -25,11 +37,13 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a {@link CacheManager} that
  * keeps values in each instance and replicates their invalidations. It backs off if the
- * application has a cache manager, or selects one with {@code spring.cache.type}.
+ * application has a cache manager, or selects another type than Caffeine with
+ * {@code spring.cache.type}. Spring Boot's settings for Caffeine apply.
  */
 @AutoConfiguration(after = VrAutoConfiguration.class,
 		beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
@@ -44,15 +58,19 @@ public final class VrCacheAutoConfiguration {
 			if (group.extension(CacheExtension.class).isEmpty()) {
 				LogFactory.getLog(VrCacheAutoConfiguration.class)
 					.warn("'vr.cache.enabled' is ignored, because the application has its own CacheManager or sets "
-							+ "'spring.cache.type'. Remove that for evictions to reach the other instances");
+							+ "'spring.cache.type'. Remove that for evictions to reach the other instances, and configure the caches with 'spring.cache.caffeine.spec', 'vr.cache.specs' or a CacheManagerCustomizer<CaffeineCacheManager>");
 			}
 		};
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
-	@ConditionalOnExpression("'${spring.cache.type:}'.isEmpty()")
+	@ConditionalOnExpression("'${spring.cache.type:}' matches '(?i)(caffeine)?'")
 	static class CachesConfiguration {
+
+		private static final List<String> REQUIRED_CLASSES = List.of("com.github.benmanes.caffeine.cache.Caffeine",
+				"org.springframework.cache.caffeine.CaffeineCacheManager",
+				"org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer");
 
 		private static final Duration MIN_DURATION = Duration.ofMillis(100);
 
@@ -60,9 +78,10 @@ public final class VrCacheAutoConfiguration {
 
 		@Bean
 		GroupExtension.Factory vrCacheExtension(VrCacheProperties properties, ApplicationContext context) {
-			if (!ClassUtils.isPresent("com.github.benmanes.caffeine.cache.Caffeine", context.getClassLoader())) {
-				throw StartupException.ofProperty("vr.cache.enabled", true, "the caches require Caffeine",
-						"Add the dependency 'com.github.ben-manes.caffeine:caffeine'.");
+			if (!REQUIRED_CLASSES.stream().allMatch((name) -> ClassUtils.isPresent(name, context.getClassLoader()))) {
+				throw StartupException.ofProperty("vr.cache.enabled", true,
+						"the caches require Caffeine and Spring Boot's cache support",
+						"Add the dependencies 'org.springframework.boot:spring-boot-starter-cache' and 'com.github.ben-manes.caffeine:caffeine'.");
 			}
 			if (properties.maxEntries() < 1) {
 				throw StartupException.ofProperty("vr.cache.max-entries", properties.maxEntries(),
@@ -87,8 +106,51 @@ public final class VrCacheAutoConfiguration {
 		}
 
 		@Bean
-		CacheManager cacheManager(ReplicaGroup group) {
-			return group.extension(CacheExtension.class).orElseThrow().caches();
+		static BeanFactoryPostProcessor vrDisplacedJCacheCheck() {
+			return DisplacedCacheFailureAnalyzer::refuseJCacheSettings;
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnClass({ Caffeine.class, CaffeineCacheManager.class, CacheManagerCustomizer.class })
+		@EnableConfigurationProperties(CacheProperties.class)
+		static class CacheManagerConfiguration {
+
+			/** Configure the manager as Spring Boot configures its own for Caffeine. */
+			@Bean
+			CaffeineCacheManager cacheManager(ReplicaGroup group, CacheProperties boot, VrCacheProperties properties,
+					ObjectProvider<Caffeine<Object, Object>> caffeine, ObjectProvider<CaffeineSpec> spec,
+					ObjectProvider<CacheLoader<Object, Object>> loader,
+					ObjectProvider<CacheManagerCustomizer<?>> customizers) {
+				CaffeineCacheManager manager = group.extension(CacheExtension.class).orElseThrow().caches();
+				caffeine.ifAvailable(manager::setCaffeine);
+				spec.ifAvailable(manager::setCaffeineSpec);
+				if (StringUtils.hasText(boot.getCaffeine().getSpec())) {
+					manager.setCaffeine(builder("spring.cache.caffeine.spec", boot.getCaffeine().getSpec()));
+				}
+				loader.ifAvailable(manager::setCacheLoader);
+				if (!boot.getCacheNames().isEmpty()) {
+					manager.setCacheNames(boot.getCacheNames());
+				}
+				properties.specs()
+					.forEach((name, text) -> manager.registerCustomCache(name,
+							builder("vr.cache.specs." + name, text).build()));
+				return new CacheManagerCustomizers(customizers.orderedStream().toList()).customize(manager);
+			}
+
+			/** Parse a specification, and record the statistics that the meters need. */
+			private static Caffeine<Object, Object> builder(String property, String spec) {
+				try {
+					Caffeine<Object, Object> builder = Caffeine
+						.from(spec.contains("recordStats") ? spec : spec + ",recordStats");
+					builder.build();
+					return builder;
+				}
+				catch (IllegalArgumentException | IllegalStateException ex) {
+					throw StartupException.ofProperty(property, spec, "Caffeine refuses it: " + ex.getMessage(),
+							"Set a specification without a refresh, such as 'maximumSize=500,expireAfterWrite=10m'.");
+				}
+			}
+
 		}
 
 	}

@@ -4,7 +4,6 @@ import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.cache.CacheExtension;
-import dev.viewstamped.internal.feature.cache.ReplicatedCaches;
 import dev.viewstamped.internal.feature.certificate.CertificateWatch;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
@@ -49,7 +48,7 @@ public final class FeatureMeters implements MeterBinder {
 		if (this.group.maps().hasPartitioned() || !this.group.hasReplica()) {
 			PartitionMeters.bind(meters, this.group.partitioning());
 		}
-		this.group.extension(CacheExtension.class).ifPresent((cache) -> bindCaches(meters, cache.caches()));
+		this.group.extension(CacheExtension.class).ifPresent((cache) -> bindCaches(meters, cache));
 		ServiceStateMachine service = this.group.service();
 		Timers timers = this.group.extension(TimerExtension.class).orElseThrow().timers();
 		meters.counter("vr.timers.failed", "Attempts of timers that failed while this replica was the primary", timers,
@@ -81,7 +80,7 @@ public final class FeatureMeters implements MeterBinder {
 		}
 	}
 
-	private static void bindCaches(Meters meters, ReplicatedCaches caches) {
+	private static void bindCaches(Meters meters, CacheExtension caches) {
 		meters.gauge("vr.cache.entries", "Entries in the caches of this instance", () -> caches.statistics().entries());
 		meters.gauge("vr.cache.bypassed", "Whether the caches are bypassed, because the group does not respond",
 				() -> caches.statistics().bypassed() ? 1 : 0);

@@ -32,6 +32,11 @@ public final class CacheExtension implements GroupExtension {
 		return this.caches;
 	}
 
+	/** For callers that must load without Caffeine. */
+	public ReplicatedCaches.Statistics statistics() {
+		return this.caches.statistics();
+	}
+
 	@Override
 	public void start() {
 		if (!this.witness) {

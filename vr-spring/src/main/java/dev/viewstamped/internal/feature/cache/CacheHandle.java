@@ -1,9 +1,8 @@
 package dev.viewstamped.internal.feature.cache;
 
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.feature.cache.LocalCache.Key;
@@ -11,10 +10,10 @@ import dev.viewstamped.internal.support.NonBlockingThreads;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.cache.Cache;
+import org.springframework.cache.caffeine.CaffeineCache;
+import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.support.SimpleValueWrapper;
-import org.springframework.util.Assert;
 
 /**
  * One caller's access to a cache.
@@ -25,7 +24,15 @@ import org.springframework.util.Assert;
  * all that its handle has done before is to miss that key. Any other put invalidates the
  * other instances, which is always safe.
  */
-final class CacheHandle implements Cache {
+final class CacheHandle extends CaffeineCache {
+
+	private static final StackWalker STACK = StackWalker.getInstance();
+
+	/**
+	 * The frames between a put of Spring's annotations and this class, with room for
+	 * decorators.
+	 */
+	private static final int CALLER_FRAMES = 8;
 
 	private final String name;
 
@@ -37,16 +44,21 @@ final class CacheHandle implements Cache {
 
 	private final long createdVersion;
 
-	private final AtomicBoolean used = new AtomicBoolean();
+	private volatile boolean used;
 
 	/** The first operation, if it was a miss and none has followed. */
-	private final AtomicReference<@Nullable Miss> firstMiss = new AtomicReference<>();
+	private volatile @Nullable Miss firstMiss;
 
-	/** Each thread's last miss, for an application that keeps and shares the handle. */
-	private final ThreadLocal<@Nullable Miss> lastMiss = new ThreadLocal<>();
+	/**
+	 * Each thread's last miss, for an application that keeps and shares the handle. Most
+	 * handles have one hit, and never need it.
+	 */
+	private volatile @Nullable ThreadLocal<@Nullable Miss> lastMiss;
 
-	CacheHandle(String name, LocalCache local, Invalidations invalidations, Supplier<CacheErrorHandler> errorHandler) {
-		this.name = name;
+	CacheHandle(LocalCache local, NativeCacheView view, Invalidations invalidations,
+			Supplier<CacheErrorHandler> errorHandler) {
+		super(local.name(), view, local.allowsNull());
+		this.name = local.name();
 		this.local = local;
 		this.invalidations = invalidations;
 		this.errorHandler = errorHandler;
@@ -54,35 +66,45 @@ final class CacheHandle implements Cache {
 	}
 
 	@Override
-	public String getName() {
-		return this.name;
-	}
-
-	@Override
-	public Object getNativeCache() {
-		return this.local.caffeine();
-	}
-
-	@Override
 	public @Nullable ValueWrapper get(Object key) {
+		long version = this.local.version();
 		boolean first = startOperation();
-		Miss miss = new Miss(key, this.local.version());
-		CompletableFuture<ValueWrapper> found = this.local.find(new Key(key));
-		if (found != null && found.isDone() && !found.isCompletedExceptionally()) {
-			return found.join();
+		ValueWrapper found = this.local.find(key);
+		if (found == null) {
+			missed(new Miss(key, version), first);
 		}
-		this.firstMiss.set(first ? miss : null);
-		this.lastMiss.set(miss);
-		return null;
+		return found;
 	}
 
+	private synchronized void missed(Miss miss, boolean first) {
+		ThreadLocal<@Nullable Miss> misses = Objects.requireNonNullElseGet(this.lastMiss, ThreadLocal::new);
+		misses.set(miss);
+		this.lastMiss = misses;
+		this.firstMiss = first ? miss : null;
+	}
+
+	private synchronized @Nullable Miss takeFirstMiss() {
+		Miss miss = this.firstMiss;
+		this.firstMiss = null;
+		return miss;
+	}
+
+	private @Nullable ValueWrapper find(Object key) {
+		startOperation();
+		return this.local.find(key);
+	}
+
+	/** Wrap a value, or refuse {@code null} if the cache does not allow it. */
+	private ValueWrapper wrap(@Nullable Object value) {
+		toStoreValue(value);
+		return new SimpleValueWrapper(value);
+	}
+
+	/** Serves the methods of the superclass, whose native cache is only a view. */
 	@Override
-	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
+	protected @Nullable Object lookup(Object key) {
 		ValueWrapper found = get(key);
-		T value = (found != null) ? unwrap(found) : null;
-		Assert.state(value == null || type == null || type.isInstance(value),
-				() -> "The cached value is not of the required " + type + ": " + value);
-		return value;
+		return (found != null) ? toStoreValue(found.get()) : null;
 	}
 
 	@Override
@@ -93,14 +115,21 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
+		ValueWrapper hit = find(key);
+		if (hit != null) {
+			return unwrap(hit);
+		}
 		Load own = new Load();
-		ValueWrapper existing = awaitOrAdd(new Key(key), own);
+		Key hashed = new Key(key);
+		ValueWrapper existing = awaitOrAdd(hashed, own);
 		if (existing != null) {
 			return unwrap(existing);
 		}
 		try {
 			T value = loader.call();
-			own.complete(new SimpleValueWrapper(value));
+			ValueWrapper loaded = wrap(value);
+			this.local.loaded(hashed, own, loaded);
+			own.complete(loaded);
 			return value;
 		}
 		catch (Exception ex) {
@@ -108,7 +137,9 @@ final class CacheHandle implements Cache {
 		}
 		finally {
 			own.thread = null;
-			own.cancel(false);
+			if (own.cancel(false)) {
+				this.local.loaded(hashed, own, null);
+			}
 		}
 	}
 
@@ -116,7 +147,8 @@ final class CacheHandle implements Cache {
 	 * Wait for a load in progress. Its failure concerns only its own caller.
 	 */
 	private @Nullable ValueWrapper awaitOrAdd(Key key, CompletableFuture<ValueWrapper> own) {
-		for (CompletableFuture<ValueWrapper> other = findOrAdd(key, own); other != null; other = findOrAdd(key, own)) {
+		for (CompletableFuture<ValueWrapper> other = this.local.addIfAbsent(key, own); other != null; other = this.local
+			.addIfAbsent(key, own)) {
 			if (other instanceof Load load && load.thread == Thread.currentThread()) {
 				throw new IllegalStateException("The loader of a key in cache '" + this.name + "' asks for that key");
 			}
@@ -130,22 +162,21 @@ final class CacheHandle implements Cache {
 		return null;
 	}
 
-	private @Nullable CompletableFuture<ValueWrapper> findOrAdd(Key key, CompletableFuture<ValueWrapper> own) {
-		startOperation();
-		CompletableFuture<ValueWrapper> found = this.local.find(key);
-		return (found != null) ? found : this.local.addIfAbsent(key, own);
-	}
-
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+		ValueWrapper hit = find(key);
+		if (hit != null) {
+			return CompletableFuture.completedFuture(unwrap(hit));
+		}
+		Key hashed = new Key(key);
 		CompletableFuture<@Nullable Void> start = new CompletableFuture<>();
-		CompletableFuture<ValueWrapper> own = start.thenCompose((started) -> loader.get())
-			.thenApply(SimpleValueWrapper::new);
-		CompletableFuture<ValueWrapper> existing = findOrAdd(new Key(key), own);
-		if (existing == null) {
+		CompletableFuture<ValueWrapper> own = start.thenCompose((started) -> loader.get()).thenApply(this::wrap);
+		CompletableFuture<ValueWrapper> result = this.local.addIfAbsent(hashed, own);
+		if (result == null) {
+			result = own.whenComplete((loaded, failure) -> this.local.loaded(hashed, own, loaded));
 			start.complete(null);
 		}
-		return ((existing != null) ? existing : own).thenApply(CacheHandle::unwrap);
+		return result.thenApply(CacheHandle::unwrap);
 	}
 
 	@NullUnmarked
@@ -156,8 +187,10 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
-		Miss load = this.firstMiss.getAndSet(null);
-		Miss own = this.lastMiss.get();
+		wrap(value);
+		Miss load = takeFirstMiss();
+		ThreadLocal<@Nullable Miss> misses = this.lastMiss;
+		Miss own = (misses != null) ? misses.get() : null;
 		boolean first = startOperation();
 		if (load != null && load.key().equals(key)) {
 			this.local.store(new Key(key), value, load.version());
@@ -174,7 +207,8 @@ final class CacheHandle implements Cache {
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
 		Key hashed = new Key(key);
 		long version = this.local.version();
-		ValueWrapper existing = awaitOrAdd(hashed, CompletableFuture.completedFuture(new SimpleValueWrapper(value)));
+		startOperation();
+		ValueWrapper existing = awaitOrAdd(hashed, CompletableFuture.completedFuture(wrap(value)));
 		if (existing == null) {
 			write(hashed, value, version);
 		}
@@ -182,17 +216,19 @@ final class CacheHandle implements Cache {
 	}
 
 	private void write(Key key, @Nullable Object value, long sinceVersion) {
-		long written = this.local.replace(key, value, sinceVersion);
+		boolean direct = STACK.walk((frames) -> frames.limit(CALLER_FRAMES)
+			.noneMatch((frame) -> frame.getClassName().equals(AbstractCacheInvoker.class.getName())));
+		long written = this.local.replace(key, value, sinceVersion, direct);
 		AfterTransaction.run((committed) -> {
 			if (committed) {
-				this.local.replace(key, value, written);
+				this.local.replace(key, value, written, direct);
 			}
 			else {
 				this.local.evict(key.slot());
 			}
-			this.invalidations.send(this.name, key.hash());
+			this.invalidations.send(this.name, key.hash(), direct);
 		}, (ex) -> this.errorHandler.get().handleCachePutError(ex, this, key.value(), value));
-		this.invalidations.send(this.name, key.hash());
+		this.invalidations.send(this.name, key.hash(), direct);
 	}
 
 	@Override
@@ -211,7 +247,7 @@ final class CacheHandle implements Cache {
 
 	private boolean evictEverywhere(Key key) {
 		boolean present = this.local.evict(key.slot());
-		this.invalidations.send(this.name, key.hash());
+		this.invalidations.send(this.name, key.hash(), false);
 		return present;
 	}
 
@@ -230,17 +266,22 @@ final class CacheHandle implements Cache {
 
 	private boolean clearEverywhere() {
 		boolean hadEntries = this.local.clear();
-		this.invalidations.send(this.name, null);
+		this.invalidations.send(this.name, null, false);
 		return hadEntries;
 	}
 
-	/**
-	 * Forget the miss before this operation, and return whether it is the first.
-	 */
+	/** Forget the miss before this operation, and return whether it is the first. */
 	private boolean startOperation() {
-		this.firstMiss.set(null);
-		this.lastMiss.remove();
-		return !this.used.getAndSet(true);
+		ThreadLocal<@Nullable Miss> misses = this.lastMiss;
+		if (misses != null) {
+			this.firstMiss = null;
+			misses.remove();
+		}
+		boolean first = !this.used;
+		if (first) {
+			this.used = true;
+		}
+		return first;
 	}
 
 	private static final class Load extends CompletableFuture<ValueWrapper> {

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.cache;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -16,6 +17,7 @@ import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.support.Essential;
 import dev.viewstamped.internal.support.LongPoll;
+import dev.viewstamped.internal.support.Urgent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,19 +29,31 @@ public final class InvalidationLog implements GroupExtension {
 
 	static final int CAPACITY = 1024;
 
+	static final int MAX_NAMES = 256;
+
+	static final int MAX_NAME_LENGTH = 200;
+
+	private static final String NAMES = "vr.cache.names";
+
 	private static final String MAP = "vr.cache.invalidations";
 
 	private final ReplicatedMap<Long, Invalidation> ring;
 
 	private final ReplicatedValue<Long> count;
 
+	/**
+	 * The names of the caches that any instance has used, so that each can clear them.
+	 */
+	private final ReplicatedMap<String, Boolean> names;
+
 	public InvalidationLog(ReplicatedState state) {
 		this.ring = state.map(MAP, Long.class, Invalidation.class);
 		this.count = state.value("vr.cache.count", Long.class, 0L);
+		this.names = state.map(NAMES, String.class, Boolean.class);
 	}
 
 	/**
-	 * Declare the maps. Their size is fixed, so the quota ignores them.
+	 * Declare the maps. Their size is bounded, so the quota ignores them.
 	 */
 	public static List<Maps> maps() {
 		return List.of(new Maps("vr.cache.", null, false));
@@ -57,16 +71,26 @@ public final class InvalidationLog implements GroupExtension {
 		this.count.set(number + 1);
 	}
 
+	@ReplicatedCommand("vr.cache.announce")
+	void announce(Announce command) {
+		if (this.names.size() < MAX_NAMES && command.name().length() <= MAX_NAME_LENGTH) {
+			this.names.put(command.name(), true);
+		}
+	}
+
 	@ReplicatedQuery("vr.cache.poll")
 	Page read(Poll poll) {
 		long next = this.count.get();
+		List<String> changedNames = (poll.knownNames() != this.names.size())
+				? this.names.entries().map(Map.Entry::getKey).toList() : null;
 		if (poll.from() > next || poll.from() < next - CAPACITY) {
-			return new Page(next, true, List.of());
+			return new Page(next, true, List.of(), changedNames);
 		}
 		return new Page(next, false,
 				LongStream.range(poll.from(), next)
 					.mapToObj((number) -> Objects.requireNonNull(this.ring.get(number % CAPACITY)))
-					.toList());
+					.toList(),
+				changedNames);
 	}
 
 	/**
@@ -75,27 +99,34 @@ public final class InvalidationLog implements GroupExtension {
 	 * @param origin the sender, which has dropped its own
 	 * @param cache the hash code of the cache's name
 	 * @param key the {@link KeyHash}, or {@code null} for all keys
+	 * @param direct whether the application has called {@code put} itself
 	 */
 	@UsesGlobalState
-	record Invalidation(UUID origin, int cache, @Nullable Long key) implements Command<Void>, Essential {
+	record Invalidation(UUID origin, int cache, @Nullable Long key,
+			boolean direct) implements Command<Void>, Essential, Urgent {
 	}
 
 	@UsesGlobalState
-	record Poll(long from, long waitMillis) implements LongPoll<Page> {
+	record Announce(String name) implements Command<Void> {
+	}
+
+	@UsesGlobalState
+	record Poll(long from, int knownNames, long waitMillis) implements LongPoll<Page> {
 
 		@Override
 		public List<String> maps() {
-			return List.of(MAP);
+			return List.of(MAP, NAMES);
 		}
 
 		@Override
 		public boolean isReady(Page page) {
-			return page.next() != this.from;
+			return page.next() != this.from || page.names() != null;
 		}
 
 	}
 
-	record Page(long next, boolean missed, List<Invalidation> invalidations) {
+	/** The answer to a poll, with the names of the caches if the caller lacks some. */
+	record Page(long next, boolean missed, List<Invalidation> invalidations, @Nullable List<String> names) {
 	}
 
 }

@@ -1,12 +1,15 @@
 package dev.viewstamped.internal.feature.cache;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.QueryResult;
@@ -14,6 +17,7 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.cache.InvalidationLog.Announce;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Invalidation;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Page;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Poll;
@@ -37,9 +41,14 @@ final class Invalidations {
 
 	private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
+	/** How many puts of another instance must replace this one's before a warning. */
+	private static final int CONTESTED_PUTS = 20;
+
 	private final VrOperations operations;
 
 	private final Map<String, LocalCache> caches;
+
+	private final Consumer<String> creator;
 
 	private final Duration maxStaleness;
 
@@ -49,6 +58,11 @@ final class Invalidations {
 
 	/** The caches with an invalidation that the other instances may not have. */
 	private final Set<String> unsent = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, Integer> contestedPuts = new HashMap<>();
+
+	/** The names of the caches that the group knows. */
+	private volatile Set<String> announced = Set.of();
 
 	private final LongAdder failures = new LongAdder();
 
@@ -62,8 +76,9 @@ final class Invalidations {
 
 	private boolean warned;
 
-	Invalidations(VrOperations operations, Map<String, LocalCache> caches, Duration maxStaleness, LongSupplier nanoTime,
-			UUID origin) {
+	Invalidations(VrOperations operations, Map<String, LocalCache> caches, Consumer<String> creator,
+			Duration maxStaleness, LongSupplier nanoTime, UUID origin) {
+		this.creator = creator;
 		this.operations = operations;
 		this.caches = caches;
 		this.maxStaleness = maxStaleness;
@@ -80,8 +95,26 @@ final class Invalidations {
 		this.started = true;
 	}
 
-	boolean isCurrent() {
-		return this.started && this.nanoTime.getAsLong() - this.confirmedNanos < this.maxStaleness.toNanos();
+	private boolean isCurrent() {
+		return isCurrent(this.nanoTime.getAsLong());
+	}
+
+	boolean isCurrent(long nowNanos) {
+		return this.started && nowNanos - this.confirmedNanos < this.maxStaleness.toNanos();
+	}
+
+	/** Tell the group the name of a cache. If that fails, the next poll repeats it. */
+	void announce(String cache) {
+		if (this.started && !this.announced.contains(cache) && this.announced.size() < InvalidationLog.MAX_NAMES
+				&& cache.length() <= InvalidationLog.MAX_NAME_LENGTH) {
+			CompletableFuture.completedFuture(new Announce(cache))
+				.thenCompose(this.operations::submit)
+				.whenComplete((result, failure) -> {
+					if (failure != null) {
+						logger.debug("Failed to announce the cache '" + cache + "'", failure);
+					}
+				});
+		}
 	}
 
 	long failures() {
@@ -92,13 +125,14 @@ final class Invalidations {
 	 * Replicate an invalidation. If that fails, or the application is still creating its
 	 * beans, the whole cache is invalidated as soon as the group responds.
 	 * @param key the hash of the key, or {@code null} for all keys
+	 * @param direct whether the application has called {@code put} itself
 	 */
-	void send(String cache, @Nullable Long key) {
+	void send(String cache, @Nullable Long key, boolean direct) {
 		if (!this.started) {
 			this.unsent.add(cache);
 			return;
 		}
-		Invalidation invalidation = new Invalidation(this.origin, cache.hashCode(), key);
+		Invalidation invalidation = new Invalidation(this.origin, cache.hashCode(), key, direct);
 		if (NonBlockingThreads.isCurrent()) {
 			// Spring evicts for a reactive method on the thread that completes it
 			this.operations.submit(invalidation).whenComplete((result, failure) -> {
@@ -134,13 +168,15 @@ final class Invalidations {
 		long beganNanos = this.nanoTime.getAsLong();
 		long waitMillis = isCurrent() ? this.maxStaleness.toMillis() / POLLS_PER_STALENESS : 0;
 		try {
-			apply(this.operations.queryForResult(new Poll(this.next, waitMillis), ReadOptions.linearizable()));
+			apply(this.operations.queryForResult(new Poll(this.next, this.announced.size(), waitMillis),
+					ReadOptions.linearizable()));
 			this.confirmedNanos = beganNanos;
 			this.warned = false;
 			for (String cache : List.copyOf(this.unsent)) {
 				this.unsent.remove(cache);
-				send(cache, null);
+				send(cache, null, false);
 			}
+			this.caches.keySet().forEach(this::announce);
 			return Duration.ZERO;
 		}
 		catch (VrException ex) {
@@ -161,6 +197,13 @@ final class Invalidations {
 			this.caches.values().forEach(LocalCache::clear);
 		}
 		page.invalidations().stream().filter((it) -> !it.origin().equals(this.origin)).forEach(this::apply);
+		if (page.names() != null) {
+			this.announced = Set.copyOf(page.names());
+			this.announced.forEach(this.creator);
+		}
+		else if (otherGroup) {
+			this.announced = Set.of();
+		}
 		this.groupId = responding;
 		this.next = page.next();
 	}
@@ -171,12 +214,24 @@ final class Invalidations {
 				return;
 			}
 			if (invalidation.key() != null) {
+				if (invalidation.direct() && cache.hasDirectPut(invalidation.key())) {
+					onContestedPut(name);
+				}
 				cache.evict(invalidation.key());
 			}
 			else {
 				cache.clear();
 			}
 		});
+	}
+
+	private void onContestedPut(String cache) {
+		if (this.contestedPuts.merge(cache, 1, Integer::sum) == CONTESTED_PUTS) {
+			logger.warn(("The instances keep evicting each other's values in the cache '%s', because each calls "
+					+ "Cache.put for the same keys, and a put invalidates all others. To load or preload a value, "
+					+ "call Cache.get(key, loader) instead")
+				.formatted(cache));
+		}
 	}
 
 }

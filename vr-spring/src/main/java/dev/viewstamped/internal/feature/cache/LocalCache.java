@@ -1,21 +1,28 @@
 package dev.viewstamped.internal.feature.cache;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Policy;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache.ValueWrapper;
-import org.springframework.cache.support.SimpleValueWrapper;
+import org.springframework.cache.caffeine.CaffeineCache;
 
 /**
- * This instance's values of one cache. Each invalidation raises its version. A value is
- * stored only if its key has not been invalidated since the version at which its caller
- * began to compute it. Reads take no lock.
+ * This instance's values of one cache. They are in a Caffeine cache as the application
+ * has configured it, and an index finds them by the hashes that invalidations have.
+ * <p>
+ * Each invalidation raises the version. A value is stored only if its key has not been
+ * invalidated since the version at which its caller began to compute it. Hits take no
+ * lock.
  */
 final class LocalCache {
 
@@ -24,43 +31,76 @@ final class LocalCache {
 
 	private static final int STRIPES = 1024;
 
-	private final Cache<Object, Entry> entries;
+	private final CaffeineCache values;
 
-	private final BooleanSupplier current;
+	private final LongSupplier nanoTime;
+
+	private final LongPredicate current;
+
+	/** The limits for a Caffeine cache that has none of its own. */
+	private final long timeToLiveNanos;
+
+	private final long maxEntries;
+
+	/**
+	 * The stored keys by their slots, oldest first. Caffeine may have dropped some of
+	 * them.
+	 */
+	private final Map<Object, Stored> index = new LinkedHashMap<>();
+
+	private final Map<Key, CompletableFuture<ValueWrapper>> loading = new HashMap<>();
 
 	/** The version of the last invalidation in each stripe of keys. */
 	private final long[] invalidated = new long[STRIPES];
 
 	private volatile long version;
 
+	/** No value is older than this. */
+	private volatile long oldestNanos;
+
 	/**
-	 * Create an empty cache.
-	 * @param current whether invalidations are known to arrive. Otherwise no value is
-	 * returned
+	 * Create a cache.
+	 * @param current whether invalidations are known to arrive at a given time. Otherwise
+	 * no value is returned
 	 */
-	LocalCache(CacheSettings settings, LongSupplier nanoTime, BooleanSupplier current) {
-		this.entries = Caffeine.newBuilder()
-			.maximumSize(settings.maxEntries())
-			.expireAfterWrite(settings.timeToLive())
-			.ticker(nanoTime::getAsLong)
-			.recordStats()
-			.build();
+	LocalCache(CaffeineCache values, CacheSettings settings, LongSupplier nanoTime, LongPredicate current) {
+		Policy<Object, Object> policy = values.getNativeCache().policy();
+		this.values = values;
+		this.nanoTime = nanoTime;
 		this.current = current;
+		this.timeToLiveNanos = (policy.expireAfterWrite().isPresent() || policy.expireVariably().isPresent())
+				? Long.MAX_VALUE : settings.timeToLive().toNanos();
+		this.maxEntries = policy.eviction().isPresent() ? Long.MAX_VALUE : settings.maxEntries();
+		this.oldestNanos = nanoTime.getAsLong();
 	}
 
-	Cache<?, ?> caffeine() {
-		return this.entries;
+	String name() {
+		return this.values.getName();
+	}
+
+	boolean allowsNull() {
+		return this.values.isAllowNullValues();
+	}
+
+	Cache<Object, Object> caffeine() {
+		return this.values.getNativeCache();
 	}
 
 	long version() {
 		return this.version;
 	}
 
-	/**
-	 * Return the value of a key, which may still be loading.
-	 */
-	@Nullable CompletableFuture<ValueWrapper> find(Key key) {
-		return this.current.getAsBoolean() ? valueOf(key, this.entries.getIfPresent(key.slot())) : null;
+	/** Drop the values that are too old, and return whether the others may be served. */
+	boolean isUsable() {
+		long nowNanos = this.nanoTime.getAsLong();
+		if (nowNanos - this.oldestNanos >= this.timeToLiveNanos) {
+			trim(nowNanos);
+		}
+		return this.current.test(nowNanos);
+	}
+
+	@Nullable ValueWrapper find(Object key) {
+		return isUsable() ? this.values.get(key) : null;
 	}
 
 	/**
@@ -69,58 +109,94 @@ final class LocalCache {
 	 * @return the value that the key already has
 	 */
 	synchronized @Nullable CompletableFuture<ValueWrapper> addIfAbsent(Key key, CompletableFuture<ValueWrapper> value) {
-		CompletableFuture<ValueWrapper> existing = this.current.getAsBoolean()
-				? valueOf(key, this.entries.asMap().get(key.slot())) : null;
-		if (existing == null) {
-			Entry loading = new Entry(key, value);
-			this.entries.put(key.slot(), loading);
-			value.whenComplete((loaded, failure) -> {
-				if (failure != null) {
-					this.entries.asMap().remove(key.slot(), loading);
-				}
-			});
+		if (isUsable()) {
+			ValueWrapper stored = caffeine().asMap().containsKey(key.value()) ? this.values.get(key.value()) : null;
+			CompletableFuture<ValueWrapper> existing = (stored != null) ? CompletableFuture.completedFuture(stored)
+					: this.loading.get(key);
+			if (existing != null && !existing.isCompletedExceptionally()) {
+				return existing;
+			}
 		}
-		return existing;
+		this.loading.put(key, value);
+		return null;
 	}
 
-	private static @Nullable CompletableFuture<ValueWrapper> valueOf(Key key, @Nullable Entry entry) {
-		return (entry != null && entry.key().equals(key) && !entry.value().isCompletedExceptionally()) ? entry.value()
-				: null;
+	/** End a load. Its value is {@code null} if it has failed. */
+	synchronized void loaded(Key key, CompletableFuture<ValueWrapper> load, @Nullable ValueWrapper value) {
+		if (this.loading.remove(key, load) && value != null) {
+			put(key, value.get(), false);
+		}
 	}
 
-	/**
-	 * Store a value that was loaded.
-	 */
+	/** Store a value that was loaded. */
 	synchronized void store(Key key, @Nullable Object value, long sinceVersion) {
 		if (isUnchanged(key, sinceVersion)) {
-			this.entries.put(key.slot(),
-					new Entry(key, CompletableFuture.completedFuture(new SimpleValueWrapper(value))));
+			put(key, value, false);
 		}
 	}
 
 	/**
 	 * Invalidate a key, and store its new value. If another write has overlapped, nobody
 	 * knows which was the last, so the key stays empty.
+	 * @param direct whether the application has called {@code put} itself
 	 * @return the version with which to repeat the write
 	 */
-	synchronized long replace(Key key, @Nullable Object value, long sinceVersion) {
+	synchronized long replace(Key key, @Nullable Object value, long sinceVersion, boolean direct) {
 		boolean unchanged = isUnchanged(key, sinceVersion);
 		evict(key.slot());
-		long written = unchanged ? this.version : OUTDATED;
-		store(key, value, written);
-		return written;
+		if (unchanged) {
+			put(key, value, direct);
+		}
+		return unchanged ? this.version : OUTDATED;
+	}
+
+	private void put(Key key, @Nullable Object value, boolean direct) {
+		long nowNanos = this.nanoTime.getAsLong();
+		Stored before = this.index.remove(key.slot());
+		if (before != null && !before.key().equals(key.value())) {
+			this.values.evict(before.key());
+		}
+		this.index.put(key.slot(), new Stored(key.value(), nowNanos, direct));
+		this.values.put(key.value(), value);
+		if (this.index.size() > 2 * caffeine().estimatedSize() + STRIPES) {
+			this.index.values().removeIf((stored) -> !caffeine().asMap().containsKey(stored.key()));
+		}
+		trim(nowNanos);
+	}
+
+	private synchronized void trim(long nowNanos) {
+		for (Iterator<Stored> oldest = this.index.values().iterator(); oldest.hasNext();) {
+			Stored stored = oldest.next();
+			if (nowNanos - stored.nanos() < this.timeToLiveNanos && this.index.size() <= this.maxEntries) {
+				this.oldestNanos = stored.nanos();
+				return;
+			}
+			oldest.remove();
+			this.values.evict(stored.key());
+		}
+		this.oldestNanos = nowNanos;
+	}
+
+	/**
+	 * Return whether a slot has a value for which the application has called {@code put}.
+	 */
+	synchronized boolean hasDirectPut(Object slot) {
+		Stored stored = this.index.get(slot);
+		return stored != null && stored.direct();
 	}
 
 	synchronized boolean evict(Object slot) {
 		this.invalidated[stripe(slot)] = ++this.version;
-		return this.entries.asMap().remove(slot) != null;
+		this.loading.keySet().removeIf((key) -> key.slot().equals(slot));
+		Stored stored = this.index.remove(slot);
+		return stored != null && this.values.evictIfPresent(stored.key());
 	}
 
 	synchronized boolean clear() {
 		Arrays.fill(this.invalidated, ++this.version);
-		boolean hadEntries = !this.entries.asMap().isEmpty();
-		this.entries.invalidateAll();
-		return hadEntries;
+		this.loading.clear();
+		this.index.clear();
+		return this.values.invalidate();
 	}
 
 	private boolean isUnchanged(Key key, long sinceVersion) {
@@ -131,23 +207,21 @@ final class LocalCache {
 		return Math.floorMod(slot.hashCode(), STRIPES);
 	}
 
-	/**
-	 * A key of the application, with its {@link KeyHash} if it has one.
-	 */
+	/** A key of the application, with its {@link KeyHash} if it has one. */
 	record Key(Object value, @Nullable Long hash) {
 
 		Key(Object value) {
 			this(value, KeyHash.of(value));
 		}
 
-		/** An entry is stored under its hash, which is all that an invalidation has. */
+		/** A key is indexed under its hash, which is all that an invalidation has. */
 		Object slot() {
 			return (this.hash != null) ? this.hash : this.value;
 		}
 
 	}
 
-	private record Entry(Key key, CompletableFuture<ValueWrapper> value) {
+	private record Stored(Object key, long nanos, boolean direct) {
 	}
 
 }

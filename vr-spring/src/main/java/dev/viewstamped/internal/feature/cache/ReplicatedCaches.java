@@ -1,25 +1,31 @@
 package dev.viewstamped.internal.feature.cache;
 
-import java.util.Collection;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import com.github.benmanes.caffeine.cache.AsyncCache;
+import com.github.benmanes.caffeine.cache.AsyncCacheLoader;
+import com.github.benmanes.caffeine.cache.CacheLoader;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.github.benmanes.caffeine.cache.stats.CacheStats;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.support.StartupException;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
-import org.springframework.cache.CacheManager;
+import org.springframework.cache.caffeine.CaffeineCache;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 
 /**
- * {@link CacheManager} that keeps values in this instance, and replicates their
- * invalidations. It creates each cache at its first use.
+ * A {@link CaffeineCacheManager} that keeps values in this instance, and replicates their
+ * invalidations. It is configured like any other.
  */
-public final class ReplicatedCaches implements CacheManager {
+public final class ReplicatedCaches extends CaffeineCacheManager {
 
 	private final Map<String, LocalCache> caches = new ConcurrentHashMap<>();
 
@@ -36,19 +42,60 @@ public final class ReplicatedCaches implements CacheManager {
 		this.settings = settings;
 		this.nanoTime = nanoTime;
 		this.errorHandler = errorHandler;
-		this.invalidations = new Invalidations(operations, this.caches, settings.maxStaleness(), nanoTime, instanceId);
+		this.invalidations = new Invalidations(operations, this.caches, this::getCache, settings.maxStaleness(),
+				nanoTime, instanceId);
+		setCaffeine(Caffeine.newBuilder().maximumSize(settings.maxEntries()).recordStats());
 	}
 
 	@Override
-	public Cache getCache(String name) {
-		LocalCache local = this.caches.computeIfAbsent(name,
-				(absent) -> new LocalCache(this.settings, this.nanoTime, this.invalidations::isCurrent));
-		return new CacheHandle(name, local, this.invalidations, this.errorHandler);
+	public @Nullable Cache getCache(String name) {
+		return (super.getCache(name) instanceof Registered registered) ? registered.newHandle() : null;
 	}
 
 	@Override
-	public Collection<String> getCacheNames() {
-		return Set.copyOf(this.caches.keySet());
+	public void setCacheLoader(CacheLoader<Object, Object> loader) {
+		throw refusalOfLoader();
+	}
+
+	@Override
+	public void setAsyncCacheLoader(AsyncCacheLoader<Object, Object> loader) {
+		throw refusalOfLoader();
+	}
+
+	private static StartupException refusalOfLoader() {
+		return new StartupException("The values of a CacheLoader would escape the invalidations of 'vr.cache.enabled'",
+				"Remove the loader, and use @Cacheable(sync = true) or Cache.get(key, loader).");
+	}
+
+	@Override
+	protected Cache adaptCaffeineCache(String name, com.github.benmanes.caffeine.cache.Cache<Object, Object> cache) {
+		if (cache instanceof LoadingCache) {
+			throw refusalOfLoader();
+		}
+		Registered registered = new Registered(name, cache);
+		this.caches.put(name, registered.local);
+		this.invalidations.announce(name);
+		return registered;
+	}
+
+	/** Every cache supports asynchronous loads. */
+	@Override
+	protected Cache adaptCaffeineCache(String name, AsyncCache<Object, Object> cache) {
+		return adaptCaffeineCache(name, cache.synchronous());
+	}
+
+	@Override
+	public void resetCaches() {
+		getCacheNames().forEach(this::removeCache);
+	}
+
+	/** A removed cache would miss the invalidations for the handles that still use it. */
+	@Override
+	public void removeCache(String name) {
+		Cache cache = getCache(name);
+		if (cache != null) {
+			cache.clear();
+		}
 	}
 
 	Invalidations invalidations() {
@@ -63,13 +110,32 @@ public final class ReplicatedCaches implements CacheManager {
 			total = total.plus(cache.caffeine().stats());
 		}
 		return new Statistics(entries, total.hitCount(), total.missCount(), this.invalidations.failures(),
-				!this.invalidations.isCurrent());
+				!this.invalidations.isCurrent(this.nanoTime.getAsLong()));
 	}
 
-	/**
-	 * The totals of all caches of this instance.
-	 */
+	/** The totals of all caches of this instance. */
 	public record Statistics(long entries, long hits, long misses, long failedInvalidations, boolean bypassed) {
+	}
+
+	/** What the superclass keeps for a name. Callers get a handle instead. */
+	private final class Registered extends CaffeineCache {
+
+		private final LocalCache local;
+
+		private final NativeCacheView view;
+
+		Registered(String name, com.github.benmanes.caffeine.cache.Cache<Object, Object> cache) {
+			super(name, cache, ReplicatedCaches.this.isAllowNullValues());
+			this.local = new LocalCache(this, ReplicatedCaches.this.settings, ReplicatedCaches.this.nanoTime,
+					ReplicatedCaches.this.invalidations::isCurrent);
+			this.view = new NativeCacheView(this.local, this::newHandle);
+		}
+
+		CacheHandle newHandle() {
+			return new CacheHandle(this.local, this.view, ReplicatedCaches.this.invalidations,
+					ReplicatedCaches.this.errorHandler);
+		}
+
 	}
 
 }

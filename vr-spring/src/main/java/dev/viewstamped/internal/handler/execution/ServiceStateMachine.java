@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.handler.CallEnvelope;
-import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerFailures;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.Reservations;
@@ -33,6 +33,7 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.support.Urgent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -287,6 +288,12 @@ public final class ServiceStateMachine implements StateMachine {
 	public boolean isEssential(String kind) {
 		Handler handler = this.registry.command(kind);
 		return (handler != null) ? handler.isEssential() : this.plugins.transactions().isEssential(kind);
+	}
+
+	@Override
+	public boolean isUrgent(String kind) {
+		Handler handler = this.registry.command(kind);
+		return handler != null && Urgent.class.isAssignableFrom(handler.type().messageClass());
 	}
 
 	private boolean isPluggedIn(@Nullable String name) {

@@ -10,20 +10,32 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import com.example.database.CacheConfiguration;
+import com.github.benmanes.caffeine.cache.CacheLoader;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.CaffeineSpec;
+import com.github.benmanes.caffeine.cache.Policy;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
 import dev.viewstamped.autoconfigure.VrCacheAutoConfiguration;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
+import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.caffeine.CaffeineCache;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -55,8 +67,56 @@ class CacheClusterTests {
 			.run((context) -> assertThat(context).getBean(CacheManager.class).isInstanceOf(NoOpCacheManager.class));
 	}
 
+	static Stream<UnaryOperator<ApplicationContextRunner>> settingsOfSpringBoot() {
+		CacheManagerCustomizer<CaffeineCacheManager> customizer = new OwnCacheCustomizer();
+		return Stream.of(
+				(runner) -> runner.withPropertyValues("spring.cache.type=caffeine",
+						"spring.cache.caffeine.spec=expireAfterWrite=2s,maximumSize=5"),
+				(runner) -> runner.withPropertyValues("spring.cache.caffeine.spec=maximumSize=5",
+						"spring.cache.cache-names=a"),
+				(runner) -> runner.withBean(Caffeine.class, () -> Caffeine.newBuilder().maximumSize(6)),
+				(runner) -> runner.withBean(CaffeineSpec.class, () -> CaffeineSpec.parse("maximumSize=7"))
+					.withBean(CacheManagerCustomizer.class, () -> customizer));
+	}
+
+	@ParameterizedTest
+	@MethodSource("settingsOfSpringBoot")
+	void settingsApplyAsToSpringBootsOwnManager(UnaryOperator<ApplicationContextRunner> settings) {
+		settings
+			.apply(new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(CacheAutoConfiguration.class))
+				.withUserConfiguration(CacheConfiguration.class))
+			.run((boot) -> settings.apply(this.enabled)
+				.run((context) -> assertThat(limits(context.getBean(ReplicatedCaches.class)))
+					.isEqualTo(limits(boot.getBean(CacheManager.class)))));
+	}
+
+	@Test
+	void cacheCanHaveItsOwnSpecification() {
+		this.enabled.withPropertyValues("vr.cache.specs.a=maximumSize=3,expireAfterWrite=1m")
+			.run((context) -> assertThat(limits(context.getBean(CacheManager.class)))
+				.containsExactly("Optional[3] Optional[PT1M]", "Optional[10000] Optional.empty"));
+	}
+
+	private static List<String> limits(CacheManager caches) {
+		return Stream.of("a", "b").map(caches::getCache).map((cache) -> {
+			if (!(cache instanceof CaffeineCache caffeine)) {
+				return "none";
+			}
+			Policy<Object, Object> policy = caffeine.getNativeCache().policy();
+			return policy.eviction().map(Policy.Eviction::getMaximum) + " "
+					+ policy.expireAfterWrite().map(Policy.FixedExpiration::getExpiresAfter);
+		}).toList();
+	}
+
 	@Test
 	void mistakesFailTheStart() {
+		this.enabled.withPropertyValues("spring.cache.jcache.config=ehcache.xml")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContaining("uses JCache, but 'vr.cache.enabled'"));
+		this.enabled.withPropertyValues("vr.cache.specs.a=refreshAfterWrite=1m")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("'vr.cache.specs.a'"));
+		this.enabled.withBean(CacheLoader.class, () -> (key) -> key)
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("CacheLoader would escape"));
 		this.enabled.withClassLoader(new FilteredClassLoader("com.github.benmanes"))
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("caffeine:caffeine"));
 		this.enabled.withPropertyValues("vr.cache.max-staleness=5")
@@ -111,6 +171,15 @@ class CacheClusterTests {
 			.pollInterval(Duration.ofMillis(1))
 			.atMost(Duration.ofMinutes(1))
 			.untilAsserted(() -> catalogs.forEach((it) -> assertThat(it.find(key)).isEqualTo(database.get(key))));
+	}
+
+	static class OwnCacheCustomizer implements CacheManagerCustomizer<CaffeineCacheManager> {
+
+		@Override
+		public void customize(CaffeineCacheManager manager) {
+			manager.registerCustomCache("b", Caffeine.newBuilder().expireAfterWrite(Duration.ofHours(1)).build());
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -4,6 +4,7 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,19 +17,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,8 +41,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.SimpleKey;
@@ -58,6 +66,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @Tag("slow")
 @Timeout(120)
+@ExtendWith(OutputCaptureExtension.class)
 @SuppressWarnings("NullAway")
 class ReplicatedCachesTests {
 
@@ -115,7 +124,8 @@ class ReplicatedCachesTests {
 					() -> cache.get(key, String.class), () -> cache.get(key, Long.class),
 					() -> cache.get(key, () -> nullable), () -> cache.get(key, call(load)),
 					call(() -> cache.put(key, nullable)), () -> cache.putIfAbsent(key, nullable),
-					() -> cache.evictIfPresent(key), cache::invalidate, () -> List.copyOf(caches.getCacheNames()));
+					() -> cache.evictIfPresent(key), cache::invalidate,
+					() -> ((CaffeineCache) cache).getNativeCache().getIfPresent(key));
 			int chosen = random.nextInt(calls.size());
 			seen.add(chosen + " " + key + ": " + outcome(calls.get(chosen)) + ", " + catalog.loads());
 		}
@@ -198,6 +208,79 @@ class ReplicatedCachesTests {
 	@MethodSource("stableKeys")
 	void stableKeyIsEvictedAlone(Supplier<Object> key) {
 		assertThat(loadsAfterEvicting(key.get(), key.get())).isOne();
+	}
+
+	static Stream<Consumer<com.github.benmanes.caffeine.cache.Cache<Object, Object>>> nativeEvictions() {
+		return Stream.of((cache) -> cache.invalidate("a"), (cache) -> cache.invalidateAll(List.of("a")),
+				(cache) -> cache.invalidateAll(), (cache) -> cache.put("a", "new"), (cache) -> cache.asMap().clear(),
+				(cache) -> cache.asMap().remove("a"), (cache) -> cache.asMap().keySet().remove("a"),
+				(cache) -> cache.asMap().keySet().removeIf((key) -> key.toString().startsWith("a")),
+				(cache) -> cache.asMap().entrySet().removeIf((entry) -> entry.getKey().equals("a")),
+				(cache) -> cache.asMap().values().removeIf("old"::equals));
+	}
+
+	@ParameterizedTest
+	@MethodSource("nativeEvictions")
+	void evictionThroughTheNativeCacheReachesKeysThatOnlyOthersHave(
+			Consumer<com.github.benmanes.caffeine.cache.Cache<Object, Object>> eviction) {
+		this.second.catalog.find("a");
+		this.database.put("a", "new");
+		eviction.accept(((CaffeineCache) this.first.caches.getCache("catalog")).getNativeCache());
+		assertThat(this.second.poll().find("a")).isEqualTo("new");
+	}
+
+	@Test
+	void nativeCacheShowsTheApplicationsEntriesAndRefusesLocalChanges(CapturedOutput output) {
+		this.first.catalog.find("a");
+		Map<Object, Object> entries = ((CaffeineCache) this.first.caches.getCache("catalog")).getNativeCache().asMap();
+		assertThat(Map.copyOf(entries)).isEqualTo(Map.of("a", "old"));
+		assertThat(output).contains("lists only the entries of this instance");
+		assertThatExceptionOfType(UnsupportedOperationException.class).isThrownBy(() -> entries.replace("a", "new"));
+		Iterator<Object> keys = entries.keySet().iterator();
+		keys.next();
+		assertThatExceptionOfType(UnsupportedOperationException.class).isThrownBy(keys::remove);
+	}
+
+	@Test
+	void instanceCanClearACacheThatOnlyOthersHaveUsed() {
+		this.second.caches.getCache("rare").get("a", () -> "old");
+		Awaitility.await().until(() -> {
+			this.first.poll();
+			return this.first.caches.getCacheNames().contains("rare");
+		});
+		this.first.caches.resetCaches();
+		this.second.poll();
+		assertThat(this.second.caches.getCache("rare").get("a")).isNull();
+	}
+
+	@Test
+	void preloadingKeepsValuesOnlyWithALoader(CapturedOutput output) {
+		for (Instance instance : List.of(this.first, this.second)) {
+			IntStream.range(0, 30).forEach((key) -> instance.caches.getCache("loaded").get(key, () -> "value"));
+			IntStream.range(0, 30).forEach((key) -> instance.catalog.save(key, "value", NOTHING));
+			IntStream.range(0, 30).forEach((key) -> instance.caches.getCache("put").put(key, "value"));
+			instance.poll();
+		}
+		this.first.poll();
+		assertThat(this.first.caches.getCache("loaded").get(7)).isNotNull();
+		assertThat(output.getAll().lines().filter((line) -> line.contains("keep evicting each other"))).isNotEmpty()
+			.allMatch((line) -> line.contains("'put'"));
+	}
+
+	@Test
+	void lifetimeAndSizeApplyUnlessACacheHasItsOwn() {
+		this.first.caches.registerCustomCache("own",
+				Caffeine.newBuilder().expireAfterWrite(Duration.ofDays(1)).maximumSize(1000).build());
+		this.first.caches.registerCustomCache("unbounded", Caffeine.newBuilder().build());
+		List<Cache> caches = Stream.of("own", "unbounded").map(this.first.caches::getCache).toList();
+		caches.forEach((cache) -> IntStream.range(0, 200).forEach((key) -> cache.get(key, () -> "value")));
+		assertThat(caches).map((cache) -> cache.get(0) != null).containsExactly(true, false);
+		assertThat(caches).map((cache) -> cache.get(199) != null).containsExactly(true, true);
+		for (int i = 0; i < 3; i++) {
+			this.nanos.addAndGet(SETTINGS.timeToLive().toNanos() / 3);
+			this.first.poll();
+		}
+		assertThat(caches).map((cache) -> cache.get(199) != null).containsExactly(true, false);
 	}
 
 	@Test
