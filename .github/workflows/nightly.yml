@@ -70,6 +70,7 @@ jobs:
           - { name: state, tests: 'QuotaVerification,IdempotencyVerification,DeploymentVerification' }
           - { name: members, tests: 'BackupVerification,WitnessVerification,AutopilotVerification' }
           - { name: passing-faults, tests: 'BlockedLogVerification,BrokenLinkVerification,ClockStepVerification' }
+          - { name: sessions, tests: SessionCapacityVerification }
           - { name: overload, tests: OverloadVerification }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }

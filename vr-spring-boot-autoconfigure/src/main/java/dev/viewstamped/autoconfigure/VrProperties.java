@@ -353,7 +353,7 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		 * use.
 		 * @param timers Maximum percentage of the state quota that timers may use.
 		 */
-		public record StateShares(@DefaultValue("25") int sessions, @DefaultValue("10") int outbox,
+		public record StateShares(@DefaultValue("75") int sessions, @DefaultValue("10") int outbox,
 				@DefaultValue("15") int timers) {
 		}
 

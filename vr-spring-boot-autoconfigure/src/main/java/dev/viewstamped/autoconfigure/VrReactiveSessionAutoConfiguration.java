@@ -3,7 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.time.Clock;
 
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.feature.session.AttributeSerializer;
+import dev.viewstamped.internal.feature.session.JavaSerialization;
 import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.feature.session.WebSessionCookies;
 import dev.viewstamped.internal.feature.session.WebSessionFilter;
@@ -57,7 +57,7 @@ public final class VrReactiveSessionAutoConfiguration {
 
 	@Bean
 	GroupExtension.Factory vrSessionExtension() {
-		return (group) -> new SessionStore(group.maps());
+		return (group) -> new SessionStore(group.maps(), group.service().maxCommandBytes());
 	}
 
 	/**
@@ -72,7 +72,7 @@ public final class VrReactiveSessionAutoConfiguration {
 			ObjectProvider<ReactiveSessionRepositoryCustomizer<ReactiveReplicatedSessionRepository>> customizers,
 			ApplicationContext context) {
 		ReactiveReplicatedSessionRepository repository = new ReactiveReplicatedSessionRepository(vr,
-				serializer.getIfAvailable(() -> AttributeSerializer.javaSerialization(context.getClassLoader())),
+				serializer.getIfAvailable(() -> new JavaSerialization(context.getClassLoader())),
 				idGenerator.getIfAvailable(UuidSessionIdGenerator::getInstance), Clock.systemUTC());
 		timeout.ifAvailable((configured) -> PropertyMapper.get()
 			.from(configured::getTimeout)

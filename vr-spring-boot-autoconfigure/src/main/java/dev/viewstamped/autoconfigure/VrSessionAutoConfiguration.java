@@ -3,7 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.time.Clock;
 
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.feature.session.AttributeSerializer;
+import dev.viewstamped.internal.feature.session.JavaSerialization;
 import dev.viewstamped.internal.feature.session.SessionRequestFilter;
 import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.group.GroupExtension;
@@ -60,7 +60,7 @@ public final class VrSessionAutoConfiguration {
 
 	@Bean
 	GroupExtension.Factory vrSessionExtension() {
-		return (group) -> new SessionStore(group.maps());
+		return (group) -> new SessionStore(group.maps(), group.service().maxCommandBytes());
 	}
 
 	/**
@@ -75,7 +75,7 @@ public final class VrSessionAutoConfiguration {
 			ObjectProvider<SessionRepositoryCustomizer<ReplicatedSessionRepository>> customizers,
 			ApplicationContext context) {
 		ReplicatedSessionRepository repository = new ReplicatedSessionRepository(vr,
-				serializer.getIfAvailable(() -> AttributeSerializer.javaSerialization(context.getClassLoader())),
+				serializer.getIfAvailable(() -> new JavaSerialization(context.getClassLoader())),
 				idGenerator.getIfAvailable(UuidSessionIdGenerator::getInstance), Clock.systemUTC());
 		timeout.ifAvailable((configured) -> PropertyMapper.get()
 			.from(configured::getTimeout)

@@ -110,8 +110,10 @@ public final class ReplicatedSessionRepository
 	public void save(ReplicatedSession session) {
 		SessionRequest request = SessionRequest.current();
 		if (!request.isReportingFailure()) {
+			String before = session.savedId();
 			request.write(() -> session
 				.save((command) -> Objects.requireNonNull(request.send(() -> this.vr.execute(command)))));
+			request.onIdChanged(before, session.savedId());
 		}
 	}
 
@@ -141,6 +143,7 @@ public final class ReplicatedSessionRepository
 		SessionRequest request = SessionRequest.current();
 		DeleteSession command = new DeleteSession(id, request.forget(id));
 		request.write(() -> request.send(() -> this.vr.execute(command)));
+		request.onIdChanged(id, null);
 	}
 
 	private <R extends @Nullable Object> @Nullable R query(Query<R> query) {

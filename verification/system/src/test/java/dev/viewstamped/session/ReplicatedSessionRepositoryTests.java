@@ -205,7 +205,7 @@ class ReplicatedSessionRepositoryTests {
 		ReplicatedSession session = find(used);
 		session.setLastAccessedTime(Instant.now());
 		this.repository.save(session);
-		// Timers fire in order
+		// Sessions expire in order
 		awaitExpiry(unused);
 		assertThat(this.repository.findById(used)).isNotNull();
 		session.setMaxInactiveInterval(Duration.ofMillis(1));

@@ -151,7 +151,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		// Most applications use few of the library's own handlers
 		if (!LibraryNames.isOwn(name, messageClass())) {
 			checkJson(json, json.constructType(messageClass()), "");
-			checkJson(json, type.result().type(), "");
+			checkJson(json, ((JsonType) type.result()).type(), "");
 			type.prepare();
 		}
 		return usesGlobalState() ? type.usingGlobalState() : type;
@@ -220,13 +220,13 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 	private void checkReturnType(MessageType type) {
 		ResolvableType result = resultOf(type.messageClass());
 		ResolvableType returned = ResolvableType.forMethodReturnType(method(), this.bean.owner().type());
-		boolean matches = (returned.toClass() == void.class) ? hasOneValue(type.result().type().getRawClass())
+		boolean matches = (returned.toClass() == void.class) ? hasOneValue(type.result().rawClass())
 				: result.isAssignableFrom(boxed(returned));
 		if (!matches) {
 			throw invalid(
 					"it returns %s, but the result type of %s is %s".formatted(returned, type.messageClass().getName(),
 							result),
-					type.result().type().hasRawClass(Void.class) ? "Change its return type to void"
+					(type.result().rawClass() == Void.class) ? "Change its return type to void"
 							: "Change its return type to " + result);
 		}
 	}

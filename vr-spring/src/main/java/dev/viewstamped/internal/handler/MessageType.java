@@ -2,7 +2,7 @@ package dev.viewstamped.internal.handler;
 
 import dev.viewstamped.internal.json.JsonArguments;
 import dev.viewstamped.internal.json.JsonType;
-import dev.viewstamped.internal.json.MessageJson;
+import dev.viewstamped.internal.json.PayloadCodec;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.core.ResolvableType;
 
 /**
- * The JSON codecs for one command or query and for its result.
+ * The codecs for one command or query and for its result.
  *
  * @param kind whether it is a command or a query
  * @param message the codec for the command or query object, or for the method's arguments
@@ -19,7 +19,7 @@ import org.springframework.core.ResolvableType;
  * @param key where a command has its idempotency key, or {@code null} if it has none
  * @param partitions where a call has its partition keys
  */
-public record MessageType(HandlerKind kind, MessageJson message, JsonType result, @Nullable KeyDeclaration key,
+public record MessageType(HandlerKind kind, PayloadCodec message, PayloadCodec result, @Nullable KeyDeclaration key,
 		PartitionDeclaration partitions) {
 
 	/**
@@ -37,7 +37,7 @@ public record MessageType(HandlerKind kind, MessageJson message, JsonType result
 		}
 		JavaType message = mapper.constructType(messageClass);
 		JavaType result = message.findSuperType(messageInterface).containedType(0);
-		return new MessageType(kind, new JsonType(mapper, message), new JsonType(mapper, result),
+		return new MessageType(kind, PayloadCodec.of(mapper, message), PayloadCodec.of(mapper, result),
 				KeyDeclaration.in(kind, messageClass), PartitionDeclaration.in(messageClass));
 	}
 
@@ -48,7 +48,9 @@ public record MessageType(HandlerKind kind, MessageJson message, JsonType result
 		if (this.message instanceof JsonType object) {
 			object.prepare();
 		}
-		this.result.prepare();
+		if (this.result instanceof JsonType object) {
+			object.prepare();
+		}
 	}
 
 	MessageType usingGlobalState() {

@@ -13,7 +13,7 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.handler.failure.Failure;
 import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.json.JsonType;
-import dev.viewstamped.internal.json.MessageJson;
+import dev.viewstamped.internal.json.PayloadCodec;
 import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.json.UnwritableJsonException;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
@@ -245,14 +245,14 @@ public final class PayloadMapper implements ValueMappers {
 	 */
 	public @Nullable String lossInResult(byte[] result, MessageType type) {
 		try {
-			return (result.length > 1) ? type.result().lossIn(result, 1) : null;
+			return (result.length > 1 && type.result() instanceof JsonType json) ? json.lossIn(result, 1) : null;
 		}
 		catch (JacksonException ex) {
 			return type.result().simpleName() + " cannot be read from JSON" + describePath(ex);
 		}
 	}
 
-	private static @Nullable Object read(byte[] bytes, int start, MessageJson type) {
+	private static @Nullable Object read(byte[] bytes, int start, PayloadCodec type) {
 		try {
 			return type.read(bytes, start);
 		}

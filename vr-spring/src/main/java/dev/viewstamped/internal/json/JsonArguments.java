@@ -37,7 +37,7 @@ import org.springframework.util.Assert;
  * its parameter is optional. Otherwise the callers of an older release would pass zero
  * for a parameter that was renamed.
  */
-public final class JsonArguments implements MessageJson {
+public final class JsonArguments implements PayloadCodec {
 
 	private static final int EXPECTED_BYTES = 256;
 

@@ -35,7 +35,7 @@ import org.springframework.util.function.SingletonSupplier;
  * with custom serialization, and all errors. The type is inspected at its first use,
  * unless it is {@link #prepare() prepared}.
  */
-public final class JsonType implements MessageJson {
+public final class JsonType implements PayloadCodec {
 
 	private final JsonMapper mapper;
 

@@ -10,7 +10,6 @@ import dev.viewstamped.internal.json.check.RoundTripCheck;
 import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.json.mapper.UnknownProperties;
-import dev.viewstamped.internal.protocol.state.RangeDecoder;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
@@ -26,7 +25,7 @@ import org.springframework.util.Assert;
  * not survive the round trip, with a message that gives the JSON path and a fix.
  * Otherwise the value might turn out to be unreadable only weeks later, after a failover.
  */
-public final class ValueCodec<V> implements RangeDecoder<V> {
+final class JsonValueCodec<V> implements ValueCodec<V> {
 
 	private static final byte[] NO_PREFIX = {};
 
@@ -34,65 +33,31 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 
 	private final JsonType type;
 
-	private ValueCodec(JsonMapper mapper, JavaType type) {
+	JsonValueCodec(JsonMapper mapper, JavaType type) {
 		this.mapper = mapper;
 		this.type = new JsonType(mapper, type);
 	}
 
-	/**
-	 * Create the codec for a value type.
-	 * @param type the type, including any type arguments
-	 * @throws IllegalArgumentException if values of the type cannot be stored; the
-	 * message suggests a fix
-	 */
-	public static <V> ValueCodec<V> of(Type type, JsonMapper mapper) {
+	static <V> ValueCodec<V> checked(Type type, JsonMapper mapper) {
 		JavaType javaType = mapper.constructType(type);
 		JsonCheck check = new JsonCheck(mapper);
 		String problem = javaType.hasRawClass(Object.class) ? null : check.problemWith(javaType);
 		Assert.isTrue(problem == null, () -> problem + ". " + check.remedy());
-		ValueCodec<V> codec = new ValueCodec<>(mapper, javaType);
+		JsonValueCodec<V> codec = new JsonValueCodec<>(mapper, javaType);
 		codec.type.prepare();
 		return codec;
 	}
 
-	/**
-	 * Create the codec for one of the library's own types, which needs no check and is
-	 * not inspected until it is used.
-	 */
-	public static <V> ValueCodec<V> deferred(Type type, JsonMapper mapper) {
-		return new ValueCodec<>(mapper, mapper.constructType(type));
-	}
-
+	@Override
 	public boolean hasTypeOf(ValueCodec<?> other) {
-		return this.type.type().equals(other.type.type());
+		return other instanceof JsonValueCodec<?> json && this.type.type().equals(json.type.type());
 	}
 
-	/**
-	 * Encode a value.
-	 * @return JSON that decodes to an equal value with the same classes
-	 * @throws IllegalArgumentException if the value would not survive the round trip; the
-	 * message gives the JSON path, the problem and a fix
-	 */
-	public byte[] encode(V value) {
-		return encode(value, Purpose.STORE);
-	}
-
+	@Override
 	public byte[] encode(V value, Purpose purpose) {
 		return this.type.writeLossless(NO_PREFIX, value, purpose);
 	}
 
-	/**
-	 * Decode a value, ignoring any properties that its class does not know.
-	 * @throws IllegalArgumentException if the JSON cannot be deserialized into this
-	 * release's class
-	 */
-	public V decode(byte[] bytes) {
-		return decode(bytes, 0, bytes.length);
-	}
-
-	/**
-	 * Variant of {@link #decode(byte[])} for a range of an array.
-	 */
 	@Override
 	@SuppressWarnings("unchecked")
 	public V decode(byte[] bytes, int start, int end) {
@@ -111,12 +76,7 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 		}
 	}
 
-	/**
-	 * Variant of {@link #decode(byte[])} for JSON that is discarded after it has been
-	 * read, so that its unknown properties would be lost.
-	 * @throws IllegalArgumentException if there are any
-	 * @see JsonType#lossIn
-	 */
+	@Override
 	public V decodeAll(byte[] bytes) {
 		V value = decode(bytes);
 		String loss = this.type.lossIn(bytes, 0);
@@ -124,51 +84,29 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 		return value;
 	}
 
-	/**
-	 * Decode a value if its JSON has exactly the properties that this release writes.
-	 * @return a new value, or {@code null} if {@link #decode} is required
-	 */
+	@Override
 	@SuppressWarnings("unchecked")
 	public @Nullable V decodeExact(byte[] bytes) {
 		return (V) this.type.readDirect(bytes, 0, bytes.length);
 	}
 
-	/**
-	 * Return whether a value is immutable, in which case it can be shared and needs no
-	 * dirty check.
-	 * @return {@code false} if the value is or may be mutable
-	 */
+	@Override
 	public boolean isImmutable(V value) {
 		return ImmutableTypes.isImmutableType(value.getClass());
 	}
 
-	/**
-	 * Encode a value that replaces a stored one.
-	 * @param value the new value, which may be the old one after a command has modified
-	 * it
-	 * @return {@code before} itself if it still decodes to the value; otherwise the new
-	 * encoding, with the old value's unknown properties merged in by
-	 * {@link UnknownProperties}
-	 * @throws IllegalArgumentException in the same cases as {@link #encode}
-	 */
+	@Override
 	public byte[] update(byte[] before, V value) {
 		return update(before, value, false);
 	}
 
-	/**
-	 * Variant of {@link #update} for a value that a command has set explicitly. The
-	 * application's modules decide its form even if it equals the old value, which may
-	 * have been stored before they existed.
-	 */
+	@Override
 	public byte[] replace(byte[] before, V value) {
 		byte[] after = update(before, value, ExactJson.isCustomized(this.mapper));
 		return Arrays.equals(after, before) ? before : after;
 	}
 
-	/**
-	 * Variant of {@link #replace} for a migration. The result can be read without the
-	 * aliases and defaults that were needed to read the old bytes.
-	 */
+	@Override
 	public byte[] rewrite(byte[] before, V value) {
 		V original = decode(before);
 		byte[] json = encode(value);
@@ -221,12 +159,7 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 				&& RoundTripCheck.compare(decode(before), original) == null;
 	}
 
-	/**
-	 * Variant of {@link #update} and {@link #replace} for an old value that
-	 * {@link #decodeExact} could decode. There are no unknown properties to preserve, so
-	 * one serialization usually suffices.
-	 * @param set whether the command has set the value explicitly
-	 */
+	@Override
 	public byte[] updateExact(byte[] before, V value, boolean set) {
 		byte[] json = this.type.writeDirect(NO_PREFIX, value, Purpose.STORE);
 		if (json == null) {
@@ -281,7 +214,7 @@ public final class ValueCodec<V> implements RangeDecoder<V> {
 				.sorted()
 				.collect(Collectors.joining(",", "{", "}"));
 		}
-		return json.isArray() ? json.valueStream().map(ValueCodec::sorted).sorted().toList().toString()
+		return json.isArray() ? json.valueStream().map(JsonValueCodec::sorted).sorted().toList().toString()
 				: json.toString();
 	}
 

@@ -4,12 +4,20 @@ import java.util.Set;
 
 import dev.viewstamped.internal.json.check.RoundTripCheck;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * JSON codec for what a command or query carries: an object, or the arguments of a
- * method.
+ * Codec for what a command or query carries, an object or the arguments of a method, and
+ * for its result.
  */
-public sealed interface MessageJson permits JsonType, JsonArguments {
+public sealed interface PayloadCodec permits JsonType, JsonArguments, BinaryType {
+
+	/** Return the codec for an object of a type. */
+	static PayloadCodec of(JsonMapper mapper, JavaType type) {
+		return type.isTypeOrSubTypeOf(BinaryValue.class) ? new BinaryType<>(type.getRawClass())
+				: new JsonType(mapper, type);
+	}
 
 	/**
 	 * Return the class of the messages, which is {@code Object[]} for arguments.

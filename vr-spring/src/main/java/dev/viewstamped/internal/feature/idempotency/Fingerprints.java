@@ -25,7 +25,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.viewstamped.internal.json.JsonArguments;
 import dev.viewstamped.internal.json.JsonType;
-import dev.viewstamped.internal.json.MessageJson;
+import dev.viewstamped.internal.json.PayloadCodec;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
 import dev.viewstamped.internal.map.key.EnumNames;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +88,7 @@ final class Fingerprints {
 	 * Return the fingerprint of a message.
 	 * @param message the command object, or the arguments as an {@code Object[]}
 	 */
-	byte[] of(MessageJson codec, Object message) {
+	byte[] of(PayloadCodec codec, Object message) {
 		Traversal traversal = new Traversal(Map.of());
 		byte[] digest = traversal.digest(codec, message);
 		ByteBuffer fingerprint = ByteBuffer.allocate(digest.length + traversal.labels.size() * 2 * Integer.BYTES);
@@ -101,7 +101,7 @@ final class Fingerprints {
 	 * Return whether a message equals the one from which this or another release has
 	 * computed a fingerprint.
 	 */
-	boolean matches(byte[] fingerprint, MessageJson codec, Object message) {
+	boolean matches(byte[] fingerprint, PayloadCodec codec, Object message) {
 		Map<Integer, Integer> labels = new HashMap<>();
 		for (ByteBuffer table = ByteBuffer.wrap(fingerprint).position(Digests.BYTES); table.hasRemaining();) {
 			labels.put(table.getInt(), table.getInt());
@@ -205,7 +205,7 @@ final class Fingerprints {
 			this.earlierLabels = earlierLabels;
 		}
 
-		byte[] digest(MessageJson codec, Object message) {
+		byte[] digest(PayloadCodec codec, Object message) {
 			if (!(codec instanceof JsonArguments arguments)) {
 				return this.digests.of(List.of(form(message, ((JsonType) codec).type(), 0)));
 			}

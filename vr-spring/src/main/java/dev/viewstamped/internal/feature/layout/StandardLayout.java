@@ -19,8 +19,8 @@ import dev.viewstamped.internal.protocol.state.StateLayout;
  */
 public final class StandardLayout {
 
-	/** Leaves at least half of the quota to the application. */
-	public static final StateLayout DEFAULT = of(25, 10, 15);
+	/** The layout with the default shares. */
+	public static final StateLayout DEFAULT = of(75, 10, 15);
 
 	private StandardLayout() {
 	}

@@ -6,6 +6,8 @@ import java.util.UUID;
 
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.ReplicatedValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Index of the HTTP sessions without a logged-in user, oldest first. These are the only
@@ -17,16 +19,35 @@ final class AnonymousSessions {
 
 	private final ReplicatedMap<Key, Boolean> index;
 
+	private final ReplicatedValue<Long> bytes;
+
 	AnonymousSessions(ReplicatedState state) {
 		this.index = state.map("vr.session.anonymous", Key.class, Boolean.class);
+		this.bytes = state.value("vr.session.anonymous-bytes", Long.class, 0L);
 	}
 
-	void add(UUID key, StoredSession session) {
-		this.index.put(new Key(session.createdAt(), key), true);
+	/**
+	 * Record a change of any session.
+	 * @param before its old state, or {@code null} if it is new
+	 * @param after its new state, or {@code null} if it has ended
+	 */
+	void update(UUID key, @Nullable StoredSession before, @Nullable StoredSession after) {
+		long bytesBefore = (before != null) ? before.anonymousBytes() : 0;
+		long bytesAfter = (after != null) ? after.anonymousBytes() : 0;
+		if (after != null && bytesAfter > 0 && bytesBefore == 0) {
+			this.index.put(new Key(after.createdAt(), key), true);
+		}
+		if (before != null && bytesBefore > 0 && bytesAfter == 0) {
+			this.index.remove(new Key(before.createdAt(), key));
+		}
+		if (bytesAfter != bytesBefore) {
+			this.bytes.set(this.bytes.get() + bytesAfter - bytesBefore);
+		}
 	}
 
-	void remove(UUID key, StoredSession session) {
-		this.index.remove(new Key(session.createdAt(), key));
+	/** Return how much of the quota all anonymous sessions take. */
+	long bytes() {
+		return this.bytes.get();
 	}
 
 	/**

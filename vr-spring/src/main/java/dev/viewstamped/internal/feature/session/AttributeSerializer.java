@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import dev.viewstamped.internal.feature.session.JavaSerialization.Decoded;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -11,10 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.TypeDescriptor;
-import org.springframework.core.convert.support.GenericConversionService;
-import org.springframework.core.serializer.DefaultDeserializer;
-import org.springframework.core.serializer.support.DeserializingConverter;
-import org.springframework.core.serializer.support.SerializingConverter;
 
 /**
  * Serializes and deserializes session attributes, and reports those that fail.
@@ -70,26 +67,45 @@ public final class AttributeSerializer {
 	}
 
 	/**
-	 * Deserialize a stored attribute. A failure is logged once per cause.
-	 * @return the value, or {@code null} if it is unreadable
+	 * Decompress a stored attribute. A failure is logged once per cause.
+	 * @return its serialized form, or {@code null} if it is unreadable
 	 */
-	@Nullable Object read(String name, byte[] bytes) {
+	byte @Nullable [] unpack(String name, byte[] packed) {
 		try {
-			return this.conversionService.convert(bytes, BYTES, OBJECT);
+			return PackedAttribute.unpack(packed);
+		}
+		catch (IllegalArgumentException ex) {
+			reportUnreadable(name, ex);
+			return null;
+		}
+	}
+
+	/**
+	 * Deserialize an attribute. A failure is logged once per cause.
+	 * @return the result, whose value is {@code null} if the attribute is unreadable
+	 */
+	Decoded read(String name, byte[] bytes) {
+		try {
+			return (this.conversionService instanceof JavaSerialization java) ? java.read(bytes)
+					: new Decoded(this.conversionService.convert(bytes, BYTES, OBJECT), false);
 		}
 		catch (RuntimeException | LinkageError ex) {
-			String cause = causeOf(ex);
-			String message = ("The session attribute '%s' cannot be deserialized and is treated as absent; if it holds a "
-					+ "login, the user has to log in again. Its class or the serializer has probably changed since it "
-					+ "was stored: %s")
-				.formatted(name, cause);
-			if (this.reportedCauses.size() < MAX_WARNINGS && this.reportedCauses.add(cause)) {
-				logger.warn(message, ex);
-			}
-			else {
-				logger.debug(message);
-			}
-			return null;
+			reportUnreadable(name, ex);
+			return new Decoded(null, false);
+		}
+	}
+
+	private void reportUnreadable(String name, Throwable failure) {
+		String cause = causeOf(failure);
+		String message = ("The session attribute '%s' cannot be deserialized and is treated as absent; if it holds a "
+				+ "login, the user has to log in again. Its class or the serializer has probably changed since it "
+				+ "was stored: %s")
+			.formatted(name, cause);
+		if (this.reportedCauses.size() < MAX_WARNINGS && this.reportedCauses.add(cause)) {
+			logger.warn(message, failure);
+		}
+		else {
+			logger.debug(message);
 		}
 	}
 
@@ -101,17 +117,6 @@ public final class AttributeSerializer {
 			throw error;
 		}
 		return cause.toString().lines().findFirst().orElse("");
-	}
-
-	/**
-	 * Return the default conversion of attributes.
-	 */
-	public static ConversionService javaSerialization(@Nullable ClassLoader classLoader) {
-		GenericConversionService serializer = new GenericConversionService();
-		serializer.addConverter(Object.class, byte[].class, new SerializingConverter());
-		serializer.addConverter(byte[].class, Object.class,
-				new DeserializingConverter(new DefaultDeserializer(classLoader)));
-		return serializer;
 	}
 
 }

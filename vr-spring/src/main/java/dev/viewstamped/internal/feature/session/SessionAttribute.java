@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 
+import dev.viewstamped.internal.feature.session.JavaSerialization.Decoded;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
 
 /**
  * One attribute of an HTTP session, with lazy deserialization and dirty checking. An
@@ -17,17 +20,23 @@ public final class SessionAttribute {
 
 	private final AttributeSerializer serializer;
 
-	/** The bytes stored in the group, or {@code null} if the attribute is not stored. */
+	/** The {@link PackedAttribute} in the group, or {@code null} if there is none. */
 	private byte @Nullable [] stored;
 
+	/** Those bytes uncompressed, once the attribute is loaded. */
+	private byte @Nullable [] plain;
+
 	/**
-	 * The serialized form of the unmodified value. It may differ from {@link #stored},
-	 * for example in the capacity or the order of a hash table.
+	 * The serialized form of the unmodified value, or {@code null} if it was not needed
+	 * yet. It may differ from {@link #plain}, for example after a change of its class.
 	 */
 	private byte @Nullable [] unmodified;
 
 	/** The most recent bytes that were verified to be readable. */
 	private byte @Nullable [] checked;
+
+	/** The uncompressed bytes of the latest change. */
+	private byte @Nullable [] sent;
 
 	private @Nullable Object value;
 
@@ -60,14 +69,30 @@ public final class SessionAttribute {
 	 * @param track whether every later save checks the value for modifications
 	 */
 	public synchronized @Nullable Object get(boolean track) {
-		if (!this.loaded && this.stored != null) {
-			Object read = this.serializer.read(this.name, this.stored);
-			this.unmodified = (read != null) ? this.serializer.write(this.name, read) : null;
-			this.value = read;
+		byte[] bytes = this.loaded ? null : unpack();
+		if (bytes != null) {
+			Decoded decoded = this.serializer.read(this.name, bytes);
+			// Later, only a second decoding could show what the value was
+			this.unmodified = decoded.repeatable() ? null : write(decoded.value());
+			this.value = decoded.value();
 		}
 		this.loaded = true;
-		this.tracked |= track;
+		this.tracked |= track && !isImmutable(this.value);
 		return this.value;
+	}
+
+	private byte @Nullable [] unpack() {
+		this.plain = (this.stored != null) ? this.serializer.unpack(this.name, this.stored) : null;
+		return this.plain;
+	}
+
+	private byte @Nullable [] write(@Nullable Object object) {
+		return (object != null) ? this.serializer.write(this.name, object) : null;
+	}
+
+	private static boolean isImmutable(@Nullable Object value) {
+		return value == null || value instanceof String || value instanceof Enum
+				|| ClassUtils.isPrimitiveWrapper(value.getClass());
 	}
 
 	/**
@@ -79,7 +104,7 @@ public final class SessionAttribute {
 			checkReadable(this.serializer.write(this.name, newValue));
 		}
 		if (!this.loaded) {
-			this.unmodified = this.stored;
+			this.unmodified = unpack();
 		}
 		this.value = newValue;
 		this.loaded = true;
@@ -88,35 +113,40 @@ public final class SessionAttribute {
 	}
 
 	/**
-	 * Add this attribute's change, if any, to the given map: the new bytes, or
-	 * {@code null} if it was removed.
+	 * Add this attribute's change, if any, to the given map: the new
+	 * {@link PackedAttribute}, or {@code null} if it was removed.
 	 * @throws IllegalArgumentException if the value cannot be serialized and read back
 	 */
 	public synchronized void addChangeTo(Map<String, byte @Nullable []> changes) {
 		if (this.value == null) {
 			if (this.assigned && this.stored != null) {
 				changes.put(this.name, null);
+				this.sent = null;
 			}
 		}
 		else if (this.tracked) {
 			byte[] bytes = this.serializer.write(this.name, this.value);
-			if (isModified(this.value, bytes)) {
+			if (this.plain == null || isModified(this.value, bytes, this.plain)) {
 				checkReadable(bytes);
-				changes.put(this.name, bytes);
+				changes.put(this.name, PackedAttribute.pack(bytes));
+				this.sent = bytes;
 			}
 		}
 	}
 
-	private boolean isModified(Object current, byte[] bytes) {
-		if (this.stored == null || this.unmodified == null) {
-			return true;
+	private boolean isModified(Object current, byte[] bytes, byte[] before) {
+		if (Arrays.equals(bytes, before)) {
+			return false;
+		}
+		if (this.unmodified == null) {
+			this.unmodified = write(this.serializer.read(this.name, before).value());
 		}
 		if (Arrays.equals(bytes, this.unmodified)) {
 			return false;
 		}
 		// A serializer that encrypts never writes the same bytes twice
-		return this.assigned || Arrays.equals(bytes, this.serializer.write(this.name, current))
-				|| !Objects.deepEquals(current, this.serializer.read(this.name, this.stored));
+		return this.assigned || Arrays.equals(bytes, write(current))
+				|| !Objects.deepEquals(current, this.serializer.read(this.name, before).value());
 	}
 
 	private void checkReadable(byte[] bytes) {
@@ -127,15 +157,18 @@ public final class SessionAttribute {
 	}
 
 	/**
-	 * Return the bytes as of the last load or save, or {@code null} if there were none.
+	 * Return the {@link PackedAttribute} as of the last load or save, or {@code null} if
+	 * there was none.
 	 */
 	public synchronized byte @Nullable [] stored() {
 		return this.stored;
 	}
 
-	public synchronized void saved(byte @Nullable [] bytes) {
-		this.stored = bytes;
-		this.unmodified = bytes;
+	/** Record that the group has the latest change. */
+	public synchronized void saved(byte @Nullable [] packed) {
+		this.stored = packed;
+		this.plain = this.sent;
+		this.unmodified = this.sent;
 	}
 
 }

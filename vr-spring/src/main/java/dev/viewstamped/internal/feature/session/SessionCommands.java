@@ -7,6 +7,10 @@ import java.util.UUID;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.UsesGlobalState;
+import dev.viewstamped.internal.json.BinaryValue;
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.support.LocalQuery;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +35,34 @@ public final class SessionCommands {
 	 * zero or a negative value if the session never expires
 	 * @param user the name of the logged-in user, {@code null} if unchanged, or an empty
 	 * string for an anonymous session
-	 * @param attributes the changed attributes in serialized form, with {@code null}
-	 * values for removed ones
+	 * @param attributes each changed {@link PackedAttribute}, with {@code null} values
+	 * for removed ones
 	 * @param loaded what the request knows of the stored session, or {@code null} for a
 	 * new one
 	 */
 	@UsesGlobalState
 	public record SaveSession(UUID session, @Nullable Instant createdAt, @Nullable String id, long idleMillis,
 			@Nullable Long timeoutMillis, @Nullable String user, Map<String, byte @Nullable []> attributes,
-			@Nullable Loaded loaded) implements Command<SaveResult> {
+			@Nullable Loaded loaded) implements Command<SaveResult>, BinaryValue {
+
+		SaveSession(ByteReader in) throws MalformedDataException {
+			this(in.readUuid(), in.readOptional(SessionFields::readTime), in.readOptional(SessionFields::readText),
+					in.readNumber(), in.readOptional(ByteReader::readSignedNumber),
+					in.readOptional(SessionFields::readText), SessionFields.readAttributes(in),
+					in.readOptional(Loaded::new));
+		}
+
+		@Override
+		public void writeTo(ByteWriter out) {
+			out.writeUuid(this.session);
+			out.writeOptional(this.createdAt, SessionFields::writeTime);
+			out.writeOptional(this.id, SessionFields::writeText);
+			out.writeNumber(this.idleMillis);
+			out.writeOptional(this.timeoutMillis, ByteWriter::writeSignedNumber);
+			out.writeOptional(this.user, SessionFields::writeText);
+			SessionFields.writeAttributes(out, this.attributes);
+			out.writeOptional(this.loaded, (same, loaded) -> loaded.writeTo(same));
+		}
 
 		boolean setsLogin() {
 			return (this.user != null && !this.user.isEmpty())
@@ -61,6 +84,16 @@ public final class SessionCommands {
 	 * a logout are ignored, because they could restore the login
 	 */
 	public record Loaded(@Nullable String id, int logouts) {
+
+		private Loaded(ByteReader in) throws MalformedDataException {
+			this(in.readOptional(SessionFields::readText), in.readNumber(Integer.MAX_VALUE));
+		}
+
+		private void writeTo(ByteWriter out) {
+			out.writeOptional(this.id, SessionFields::writeText);
+			out.writeNumber(this.logouts);
+		}
+
 	}
 
 	/**
@@ -108,13 +141,17 @@ public final class SessionCommands {
 	}
 
 	/**
-	 * Command that expires an HTTP session if it has timed out. Normally sent by the
-	 * session's timer.
+	 * Command that expires an HTTP session if it has timed out.
 	 *
 	 * @param session the session key
 	 */
 	@UsesGlobalState
 	public record ExpireSession(UUID session) implements Command<Void> {
+	}
+
+	/** Command of the timer that ends the HTTP sessions which have timed out. */
+	@UsesGlobalState
+	record ExpireSessions() implements Command<Void> {
 	}
 
 	/**
@@ -143,13 +180,30 @@ public final class SessionCommands {
 	 * @param usedAt the last access time that was reported to the group
 	 * @param timeoutMillis the maximum inactive interval, which is zero or negative if
 	 * the session never expires
-	 * @param attributes the serialized attributes
+	 * @param attributes each {@link PackedAttribute}
 	 * @param superseded whether another session of the same user may have been used more
 	 * recently, in which case the next access must be recorded
 	 * @param logouts how many logins have ended in this session
 	 */
 	public record FoundSession(UUID session, Instant createdAt, Instant usedAt, long timeoutMillis,
-			Map<String, byte[]> attributes, boolean superseded, int logouts) {
+			Map<String, byte[]> attributes, boolean superseded, int logouts) implements BinaryValue {
+
+		FoundSession(ByteReader in) throws MalformedDataException {
+			this(in.readUuid(), SessionFields.readTime(in), SessionFields.readTime(in), in.readSignedNumber(),
+					SessionFields.readAttributes(in), in.readBoolean(), in.readNumber(Integer.MAX_VALUE));
+		}
+
+		@Override
+		public void writeTo(ByteWriter out) {
+			out.writeUuid(this.session);
+			SessionFields.writeTime(out, this.createdAt);
+			SessionFields.writeTime(out, this.usedAt);
+			out.writeSignedNumber(this.timeoutMillis);
+			SessionFields.writeAttributes(out, this.attributes);
+			out.writeBoolean(this.superseded);
+			out.writeNumber(this.logouts);
+		}
+
 	}
 
 }

@@ -20,14 +20,15 @@ final class SessionProblem {
 	 */
 	static Problem of(VrException failure, boolean writeAfterServlet) {
 		HttpStatus status = Problem.of(failure).status();
-		boolean full = status == HttpStatus.INSUFFICIENT_STORAGE;
-		if (writeAfterServlet || status == HttpStatus.INTERNAL_SERVER_ERROR || status == HttpStatus.CONTENT_TOO_LARGE) {
-			return new Problem(HttpStatus.INTERNAL_SERVER_ERROR, full ? "session-storage-full" : "session-not-saved",
-					"The request may have taken effect, but the session may not have been saved.");
+
+		if (status == HttpStatus.INSUFFICIENT_STORAGE) {
+			return new Problem(status, "session-storage-full", writeAfterServlet
+					? "The request may have taken effect, but its session was not saved, because the session storage is full."
+					: "The session was not saved because the session storage is full.");
 		}
-		if (full) {
-			return new Problem(status, "session-storage-full",
-					"The session was not saved because the session storage is full.");
+		if (writeAfterServlet || status == HttpStatus.INTERNAL_SERVER_ERROR || status == HttpStatus.CONTENT_TOO_LARGE) {
+			return new Problem(HttpStatus.INTERNAL_SERVER_ERROR, "session-not-saved",
+					"The request may have taken effect, but the session may not have been saved.");
 		}
 		// Even if the outcome of a save is unknown, the request itself had no effect
 		return new Problem((status == HttpStatus.GATEWAY_TIMEOUT) ? HttpStatus.SERVICE_UNAVAILABLE : status,

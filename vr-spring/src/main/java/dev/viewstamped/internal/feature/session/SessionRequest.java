@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.feature.session;
 
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -34,6 +36,9 @@ public final class SessionRequest implements SessionFailures {
 
 	/** The thread that is resolving the request's own session. */
 	private volatile @Nullable Thread resolver;
+
+	/** The IDs that this request has found invalid, or has replaced or deleted. */
+	private final Set<String> invalidIds = ConcurrentHashMap.newKeySet();
 
 	private volatile @Nullable VrException failure;
 
@@ -96,11 +101,31 @@ public final class SessionRequest implements SessionFailures {
 		if (own != null && own.getId().equals(id)) {
 			return own;
 		}
+		if (this.invalidIds.contains(id)) {
+			return null;
+		}
 		ReplicatedSession found = loader.apply(id);
 		if (this.resolver == Thread.currentThread()) {
 			this.session = found;
+			if (found == null) {
+				this.invalidIds.add(id);
+			}
 		}
 		return found;
+	}
+
+	/**
+	 * Record that a session was saved or deleted, so that its old ID needs no lookup.
+	 * @param before its ID in the group before that, if it had one
+	 * @param after its ID now, if it has one
+	 */
+	public void onIdChanged(@Nullable String before, @Nullable String after) {
+		if (before != null) {
+			this.invalidIds.add(before);
+		}
+		if (after != null) {
+			this.invalidIds.remove(after);
+		}
 	}
 
 	boolean isSessionUsed() {

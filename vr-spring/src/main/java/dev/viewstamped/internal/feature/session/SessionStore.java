@@ -1,8 +1,7 @@
 package dev.viewstamped.internal.feature.session;
 
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
@@ -19,6 +19,7 @@ import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent.Kind;
 import dev.viewstamped.internal.feature.session.SessionCommands.DeleteSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.ExpireSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.ExpireSessions;
 import dev.viewstamped.internal.feature.session.SessionCommands.FindSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.FindSessionsOfUser;
 import dev.viewstamped.internal.feature.session.SessionCommands.FoundSession;
@@ -29,8 +30,14 @@ import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
 import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.handler.execution.InternalCommandContext;
+import dev.viewstamped.internal.json.BinaryValue;
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -43,42 +50,52 @@ import org.springframework.util.Assert;
  */
 public final class SessionStore implements GroupExtension {
 
-	/**
-	 * Keeps a session small enough for one log entry to carry its content when it ends.
-	 */
-	private static final int MAX_ATTRIBUTE_BYTES = 4 * 1024 * 1024;
+	/** Anonymous sessions may use one part in this many of the sessions' share. */
+	private static final int SHARE_PER_ANONYMOUS_SHARE = 3;
+
+	/** Bounds the time for which the expiry of many sessions holds up other commands. */
+	private static final int MAX_EXPIRED_SESSIONS = 64;
+
+	/** Bounds the size of their events. */
+	private static final int MAX_EXPIRED_BYTES = 128 * 1024;
+
+	private static final String SESSIONS = "vr.sessions";
 
 	/** Bounds the cost of a lookup for a user who has many sessions. */
 	private static final int MAX_COMPARED_SESSIONS = 16;
-
-	/** A lower bound for the size of a session in the state, excluding its attributes. */
-	private static final int MIN_SESSION_BYTES = 256;
 
 	/** The smallest UUID in key order. */
 	private static final UUID MIN_UUID = new UUID(0, 0);
 
 	private final ReplicatedMap<UUID, StoredSession> sessions;
 
-	private final ReplicatedMap<String, UUID> ids;
+	private final ReplicatedMap<String, SessionKey> ids;
 
-	private final ReplicatedMap<AttributeKey, byte[]> attributes;
+	private final ReplicatedMap<UUID, StoredAttributes> attributes;
 
 	private final ReplicatedMap<UserKey, Boolean> users;
 
 	private final AnonymousSessions anonymous;
+
+	private final SessionExpiry expiry;
+
+	private final int maxChangeBytes;
 
 	private final transient AtomicLong evictions = new AtomicLong();
 
 	/**
 	 * Create a new store.
 	 * @param state the replicated state that holds the maps
+	 * @param maxChangeBytes the limit for the uncompressed changes of one request
 	 */
-	public SessionStore(ReplicatedState state) {
-		this.sessions = state.map("vr.sessions", UUID.class, StoredSession.class);
-		this.ids = state.map("vr.session.ids", String.class, UUID.class);
-		this.attributes = state.map("vr.session.attributes", AttributeKey.class, byte[].class);
+	public SessionStore(ReplicatedState state, int maxChangeBytes) {
+		this.sessions = state.map(SESSIONS, UUID.class, StoredSession.class);
+		this.ids = state.map("vr.session.ids", String.class, SessionKey.class);
+		this.attributes = state.map("vr.session.attributes", UUID.class, StoredAttributes.class);
 		this.users = state.map("vr.session.users", UserKey.class, Boolean.class);
 		this.anonymous = new AnonymousSessions(state);
+		this.expiry = new SessionExpiry(state);
+		this.maxChangeBytes = maxChangeBytes;
 	}
 
 	/**
@@ -114,8 +131,7 @@ public final class SessionStore implements GroupExtension {
 		if (before == null) {
 			// A logout takes precedence over requests that are still in flight
 			return (command.createdAt() == null || command.id() == null) ? ignored
-					: new SaveResult(Outcome.SAVED, apply(command, new StoredSession(command.id(), command.createdAt(),
-							Instant.EPOCH, 0, "", 0, 0, null, null), context));
+					: new SaveResult(Outcome.SAVED, apply(command, null, context));
 		}
 		if (before.hasExpired(context.time())) {
 			// The expiry timer is overdue
@@ -131,80 +147,111 @@ public final class SessionStore implements GroupExtension {
 		if (idConflict && command.setsLogin()) {
 			return new SaveResult(Outcome.NEEDS_NEW_SESSION, before.logouts());
 		}
-		removeFromIndexes(key, before);
+
 		return idConflict ? new SaveResult(Outcome.ID_NOT_SAVED, apply(command.withoutId(), before, context))
 				: new SaveResult(Outcome.SAVED, apply(command, before, context));
 	}
 
 	/**
-	 * Store a request's changes, and return the session's number of logouts.
+	 * Store a request's changes.
+	 * @param before the session, or {@code null} if it is new
+	 * @return the session's number of logouts
 	 */
-	private int apply(SaveSession command, StoredSession before, CommandContext context) {
+	private int apply(SaveSession command, @Nullable StoredSession before, CommandContext context) {
 		UUID key = command.session();
-		long attributeCount = this.attributes.size();
-		int addedBytes = 0;
-		for (Map.Entry<String, byte @Nullable []> attribute : command.attributes().entrySet()) {
-			addedBytes += change(new AttributeKey(key, attribute.getKey()), attribute.getValue());
-		}
-		StoredSession after = before.changedBy(command, context.time(), addedBytes);
-		Assert.state(after.attributeBytes() <= MAX_ATTRIBUTE_BYTES,
-				() -> "The attributes of the session have %s bytes, but the limit is %s. Store large objects elsewhere"
-					.formatted(after.attributeBytes(), MAX_ATTRIBUTE_BYTES));
-		this.ids.put(after.id(), key);
-		if (!after.user().isEmpty()) {
-			this.users.put(new UserKey(after.user(), key), true);
-		}
-		else {
-			this.anonymous.add(key, after);
-		}
-		if (command.createdAt() != null) {
+		StoredSession base = (before != null) ? before : StoredSession.createdBy(command);
+		StoredSession after = base.changedBy(command, context.time(),
+				command.attributes().isEmpty() ? base.attributeBytes() : changeAttributes(command));
+		updateIndexes(key, before, after);
+		if (before == null) {
 			publish(Kind.CREATED, key, after, context);
 		}
 		storeOrExpire(key, after, context);
 		InternalCommandContext internal = InternalCommandContext.of(context);
-		boolean sameEntries = command.createdAt() == null && after.user().equals(before.user())
-				&& this.attributes.size() <= attributeCount;
-		if (sameEntries && addedBytes <= 0) {
+		if (before != null && after.user().equals(before.user()) && after.attributeBytes() <= before.attributeBytes()) {
 			// An exhausted quota must not cause an active session to expire
 			internal.exemptFromQuota();
 		}
-		else if (!evictFor(key, internal) && command.createdAt() == null && !before.user().isEmpty()) {
-			internal.useQuotaReserve();
+		else {
+			makeRoom(key, before, after, internal);
 		}
 		return after.logouts();
 	}
 
+	/** Set and remove attributes, and return the stored size of all. */
+	private int changeAttributes(SaveSession command) {
+		long changeBytes = StoredAttributes.plainBytes(command.attributes());
+		if (changeBytes > this.maxChangeBytes) {
+			throw new HandlerRefusal(
+					("The changed attributes of the session have %s bytes, but 'vr.limits.command-size' "
+							+ "is %s. Store large objects elsewhere")
+						.formatted(changeBytes, this.maxChangeBytes),
+					Reason.TOO_LARGE);
+		}
+		StoredAttributes changed = attributesOf(command.session()).with(command.attributes());
+		long bytes = StoredAttributes.plainBytes(changed.packed());
+		Assert.state(bytes <= PackedAttribute.MAX_SESSION_BYTES,
+				() -> "The attributes of the session have %s bytes, but the limit is %s. Store large objects elsewhere"
+					.formatted(bytes, PackedAttribute.MAX_SESSION_BYTES));
+		this.attributes.put(command.session(), changed);
+		return changed.storedBytes();
+	}
+
 	/**
-	 * Evict anonymous sessions, oldest first, until the command's changes fit within the
-	 * quota.
-	 * @param key the session that needs the space
-	 * @return whether the changes fit
+	 * Evict anonymous sessions until a new or growing session fits. If that is not
+	 * enough, only a user who is already logged in may use the reserve.
 	 */
-	private boolean evictFor(UUID key, InternalCommandContext context) {
-		long excessBytes = context.quotaExcessBytes();
+	private void makeRoom(UUID key, @Nullable StoredSession before, StoredSession after,
+			InternalCommandContext context) {
+		StateQuota quota = context.quota();
+		long anonymousLimit = quota.limitBytes(Objects.requireNonNull(quota.layout().areaOf(SESSIONS)))
+				/ SHARE_PER_ANONYMOUS_SHARE;
+		// An excess that existed before does not count against this command
+		long excessBytes = Math.min(this.anonymous.bytes() - anonymousLimit,
+				after.anonymousBytes() - ((before != null) ? before.anonymousBytes() : 0));
+		List<UUID> evicted = new ArrayList<>();
+		boolean wasLoggedIn = before != null && !before.isAnonymous();
+		if (!evict(excessBytes, key, evicted, context) && !wasLoggedIn) {
+			throw new HandlerRefusal(("An anonymous session of %s bytes exceeds the %s bytes that all of them may use. "
+					+ "Store less data in it, or raise 'vr.limits.state-size'")
+				.formatted(after.anonymousBytes(), anonymousLimit), Reason.STATE_FULL);
+		}
+		do {
+			excessBytes = context.quotaExcessBytes();
+		}
+		while (excessBytes > 0 && evict(excessBytes, key, evicted, context));
+		if (wasLoggedIn) {
+			context.useQuotaReserve();
+		}
+		if (!evicted.isEmpty() && context.quotaExcessBytes() == 0) {
+			this.evictions.addAndGet(evicted.size());
+		}
+	}
+
+	/**
+	 * End the oldest anonymous sessions, other than the one that needs the space.
+	 * @param evicted receives their keys
+	 * @return whether there were enough to free the bytes
+	 */
+	private boolean evict(long bytes, UUID except, List<UUID> evicted, CommandContext context) {
 		Iterator<UUID> oldest = Collections.emptyIterator();
-		int evicted = 0;
-		while (excessBytes > 0) {
-			oldest = oldest.hasNext() ? oldest : this.anonymous.oldest(key).iterator();
+		for (long left = bytes; left > 0;) {
+			oldest = oldest.hasNext() ? oldest : this.anonymous.oldest(except).iterator();
 			if (!oldest.hasNext()) {
-				boolean fits = evicted > 0 && context.quotaExcessBytes() == 0;
-				this.evictions.addAndGet(fits ? evicted : 0);
-				return fits;
+				return false;
 			}
 			UUID victim = oldest.next();
 			StoredSession session = Objects.requireNonNull(this.sessions.get(victim));
 			end(Kind.EXPIRED, victim, session, context);
-			// Attributes are stored in Base64
-			excessBytes -= MIN_SESSION_BYTES + session.attributeBytes() * 4L / 3;
-			evicted++;
+			left -= session.anonymousBytes();
+			evicted.add(victim);
 		}
-		this.evictions.addAndGet(evicted);
 		return true;
 	}
 
 	@ReplicatedCommand("vr.session.delete")
 	void delete(DeleteSession command, CommandContext context) {
-		UUID key = (command.session() != null) ? command.session() : this.ids.get(command.id());
+		UUID key = (command.session() != null) ? command.session() : keyOf(command.id());
 		StoredSession session = (key != null) ? this.sessions.get(key) : null;
 		if (key != null && session != null) {
 			end(Kind.DELETED, key, session, context);
@@ -220,9 +267,22 @@ public final class SessionStore implements GroupExtension {
 		}
 	}
 
+	@ReplicatedCommand("vr.session.expire-due")
+	void expire(ExpireSessions command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		Iterator<UUID> due = this.expiry.due(MAX_EXPIRED_SESSIONS, context).iterator();
+		for (long bytes = 0; due.hasNext() && bytes < MAX_EXPIRED_BYTES;) {
+			UUID key = due.next();
+			StoredSession session = Objects.requireNonNull(this.sessions.get(key));
+			storeOrExpire(key, session, context);
+			bytes += session.attributeBytes();
+		}
+		this.expiry.restart(context);
+	}
+
 	@ReplicatedQuery("vr.session.find")
 	@Nullable FoundSession find(FindSession query) {
-		UUID key = this.ids.get(query.id());
+		UUID key = keyOf(query.id());
 		StoredSession session = (key != null) ? this.sessions.get(key) : null;
 		return (key != null && session != null) ? withAttributes(key, session, isSuperseded(key, session)) : null;
 	}
@@ -260,91 +320,76 @@ public final class SessionStore implements GroupExtension {
 		}
 	}
 
-	/**
-	 * Set or remove an attribute.
-	 * @return the change in the session's size, in bytes
-	 */
-	private int change(AttributeKey key, byte @Nullable [] value) {
-		byte[] before = this.attributes.get(key);
-		if (value != null) {
-			this.attributes.put(key, value);
-		}
-		else {
-			this.attributes.remove(key);
-		}
-		return ((value != null) ? value.length : 0) - ((before != null) ? before.length : 0);
+	private @Nullable UUID keyOf(String id) {
+		SessionKey found = this.ids.get(id);
+		return (found != null) ? found.value() : null;
 	}
 
-	/**
-	 * Return whether a pending timer fires no later than the session expires. An overdue
-	 * timer does not count, because its command may have failed.
-	 */
-	private static boolean hasTimer(StoredSession session, Instant end, Instant now) {
-		Instant due = session.timerAt();
-		return due != null && due.isAfter(now) && !end.isBefore(due);
-	}
-
-	/**
-	 * Store a session and make sure that it has an expiry timer, or end it if it has
-	 * already expired. An access only postpones the expiry, so it needs no new timer.
-	 */
+	/** Store a session, or end it if it has already expired. */
 	private void storeOrExpire(UUID key, StoredSession session, CommandContext context) {
-		Instant end = session.expiry();
 		if (session.hasExpired(context.time())) {
 			end(Kind.EXPIRED, key, session, context);
 		}
-		else if (end != null && !hasTimer(session, end, context.time())) {
-			cancelTimer(session, context);
-			this.sessions.put(key, session.withTimer(context.schedule(end, new ExpireSession(key)), end));
-		}
 		else {
-			this.sessions.put(key, session);
+			this.sessions.put(key, this.expiry.track(key, session, context));
 		}
 	}
 
 	private void end(Kind kind, UUID key, StoredSession session, CommandContext context) {
 		publish(kind, key, session, context);
-		cancelTimer(session, context);
-		removeFromIndexes(key, session);
-		attributesOf(key).keySet().forEach((name) -> this.attributes.remove(new AttributeKey(key, name)));
+		this.expiry.remove(key, session);
+		updateIndexes(key, session, null);
+		this.attributes.remove(key);
 		this.sessions.remove(key);
 	}
 
 	private void publish(Kind kind, UUID key, StoredSession session, CommandContext context) {
-		context.publish(new ReplicatedSessionEvent(kind, session.id(), withAttributes(key, session, false)));
-	}
-
-	private static void cancelTimer(StoredSession session, CommandContext context) {
-		if (session.timer() != null) {
-			context.cancel(session.timer());
-		}
-	}
-
-	private void removeFromIndexes(UUID key, StoredSession session) {
-		this.ids.remove(session.id());
-		this.users.remove(new UserKey(session.user(), key));
-		this.anonymous.remove(key, session);
-	}
-
-	private FoundSession withAttributes(UUID key, StoredSession session, boolean superseded) {
-		return new FoundSession(key, session.createdAt(), session.usedAt(), session.timeoutMillis(), attributesOf(key),
-				superseded, session.logouts());
-	}
-
-	private Map<String, byte[]> attributesOf(UUID key) {
-		Map<String, byte[]> found = new HashMap<>();
-		try (Stream<Map.Entry<AttributeKey, byte[]>> from = this.attributes.range(new AttributeKey(key, ""), null)
-			.entries()) {
-			from.takeWhile((entry) -> entry.getKey().session().equals(key))
-				.forEach((entry) -> found.put(entry.getKey().name(), entry.getValue()));
-		}
-		return found;
+		context.publish(ReplicatedSessionEvent.of(kind, session.id(), withAttributes(key, session, false)));
 	}
 
 	/**
-	 * Key of an attribute. The attributes of a session are adjacent in key order.
+	 * Change the entries that differ between two states, either of which may be absent.
 	 */
-	record AttributeKey(UUID session, String name) {
+	private void updateIndexes(UUID key, @Nullable StoredSession before, @Nullable StoredSession after) {
+		if (before == null || after == null || !before.id().equals(after.id())) {
+			if (before != null) {
+				this.ids.remove(before.id());
+			}
+			if (after != null) {
+				this.ids.put(after.id(), new SessionKey(key));
+			}
+		}
+		if (before == null || after == null || !before.user().equals(after.user())) {
+			if (before != null && !before.isAnonymous()) {
+				this.users.remove(new UserKey(before.user(), key));
+			}
+			if (after != null && !after.isAnonymous()) {
+				this.users.put(new UserKey(after.user(), key), true);
+			}
+		}
+		this.anonymous.update(key, before, after);
+	}
+
+	private FoundSession withAttributes(UUID key, StoredSession session, boolean superseded) {
+		return new FoundSession(key, session.createdAt(), session.usedAt(), session.timeoutMillis(),
+				attributesOf(key).packed(), superseded, session.logouts());
+	}
+
+	private StoredAttributes attributesOf(UUID key) {
+		return Objects.requireNonNullElse(this.attributes.get(key), StoredAttributes.NONE);
+	}
+
+	/** The key of the session that an ID belongs to. */
+	record SessionKey(UUID value) implements BinaryValue {
+
+		SessionKey(ByteReader in) throws MalformedDataException {
+			this(in.readUuid());
+		}
+
+		@Override
+		public void writeTo(ByteWriter out) {
+			out.writeUuid(this.value);
+		}
 
 	}
 

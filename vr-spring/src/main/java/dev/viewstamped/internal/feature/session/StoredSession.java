@@ -2,9 +2,13 @@ package dev.viewstamped.internal.feature.session;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.UUID;
+import java.util.Objects;
 
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
+import dev.viewstamped.internal.json.BinaryValue;
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +22,17 @@ import org.jspecify.annotations.Nullable;
  * session never expires
  * @param user the name of the logged-in user, or an empty string for an anonymous session
  * @param logouts how many logins have ended in this session
- * @param attributeBytes the total size of the attributes
- * @param timer the ID of the expiry timer, or {@code null} if there is none
- * @param timerAt when the expiry timer is due
+ * @param attributeBytes the size of the attributes as they are stored
+ * @param dueMillis the session's time in the {@link SessionExpiry}, or 0 if it has none
  */
 public record StoredSession(String id, Instant createdAt, Instant usedAt, long timeoutMillis, String user, int logouts,
-		int attributeBytes, @Nullable UUID timer, @Nullable Instant timerAt) {
+		int attributeBytes, long dueMillis) implements BinaryValue {
+
+	/**
+	 * An upper bound for the entries of an anonymous session, without its ID and
+	 * attributes.
+	 */
+	private static final int FIXED_BYTES = 312;
 
 	/**
 	 * The timeout divided by this number gives the interval at which accesses are
@@ -33,6 +42,39 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 
 	/** The attribute in which Spring Security keeps a login. */
 	public static final String SECURITY_CONTEXT = "SPRING_SECURITY_CONTEXT";
+
+	StoredSession(ByteReader in) throws MalformedDataException {
+		this(SessionFields.readText(in), SessionFields.readTime(in), SessionFields.readTime(in), in.readSignedNumber(),
+				SessionFields.readText(in), in.readNumber(Integer.MAX_VALUE), in.readNumber(Integer.MAX_VALUE),
+				in.readNumber());
+	}
+
+	@Override
+	public void writeTo(ByteWriter out) {
+		SessionFields.writeText(out, this.id);
+		SessionFields.writeTime(out, this.createdAt);
+		SessionFields.writeTime(out, this.usedAt);
+		out.writeSignedNumber(this.timeoutMillis);
+		SessionFields.writeText(out, this.user);
+		out.writeNumber(this.logouts);
+		out.writeNumber(this.attributeBytes);
+		out.writeNumber(this.dueMillis);
+	}
+
+	/** Return the empty session that a command creates before its changes apply. */
+	static StoredSession createdBy(SaveSession command) {
+		return new StoredSession(Objects.requireNonNull(command.id()), Objects.requireNonNull(command.createdAt()),
+				Instant.EPOCH, 0, "", 0, 0, 0);
+	}
+
+	boolean isAnonymous() {
+		return this.user.isEmpty();
+	}
+
+	/** Return how much of the quota this session takes if it is anonymous, and else 0. */
+	long anonymousBytes() {
+		return isAnonymous() ? FIXED_BYTES + 2L * this.id.length() + this.attributeBytes : 0;
+	}
 
 	/**
 	 * Return how long a session may be accessed without reporting the access to the
@@ -64,15 +106,15 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 	 * Return this session with a request's changes applied.
 	 * @param command the request's changes
 	 * @param now the time of the command
-	 * @param addedBytes the change in the size of the attributes
+	 * @param newAttributeBytes the stored size of the attributes after the changes
 	 */
-	StoredSession changedBy(SaveSession command, Instant now, int addedBytes) {
+	StoredSession changedBy(SaveSession command, Instant now, int newAttributeBytes) {
 		Instant used = now.minusMillis(command.idleMillis());
 		return new StoredSession((command.id() != null) ? command.id() : this.id, this.createdAt,
 				used.isAfter(this.usedAt) ? used : this.usedAt,
 				(command.timeoutMillis() != null) ? command.timeoutMillis() : this.timeoutMillis,
 				(command.user() != null) ? command.user() : this.user, this.logouts + (isLogout(command) ? 1 : 0),
-				this.attributeBytes + addedBytes, this.timer, this.timerAt);
+				newAttributeBytes, this.dueMillis);
 	}
 
 	private boolean isLogout(SaveSession command) {
@@ -82,9 +124,9 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 				&& (contextRemoved || (command.user() != null && !command.user().equals(this.user)));
 	}
 
-	StoredSession withTimer(UUID newTimer, Instant newTimerAt) {
+	StoredSession dueAt(long newDueMillis) {
 		return new StoredSession(this.id, this.createdAt, this.usedAt, this.timeoutMillis, this.user, this.logouts,
-				this.attributeBytes, newTimer, newTimerAt);
+				this.attributeBytes, newDueMillis);
 	}
 
 }

@@ -61,7 +61,8 @@ public final class Timers implements CommandScheduler {
 	 * Declare the maps of timers, with their share of the quota.
 	 */
 	public static List<Maps> maps(int percent) {
-		// Timers that expire sessions or leases are bounded by the number of those
+		// The library's own timers are bounded by the sessions and leases that they
+		// expire
 		return List.of(new Maps("vr.timer", new StateArea(3, "timers", percent, Reserve.ON_REMOVAL, true,
 				StateArea.REJECTED, "Cancel timers, retry or discard parked ones"), true));
 	}

@@ -190,6 +190,7 @@ public final class CallContext implements InternalCommandContext {
 		return (excess != null) ? new QuotaRefusal(limits, growth, excess) : null;
 	}
 
+	@Override
 	public StateQuota quota() {
 		return this.quota;
 	}

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.handler.execution;
 
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.state.StateQuota;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,9 @@ public interface InternalCommandContext extends CommandContext {
 	 * is bounded by entries that the quota has already admitted.
 	 */
 	void exemptFromQuota();
+
+	/** Return the quota, with the size of the state before this command. */
+	StateQuota quota();
 
 	/**
 	 * Allow this command to use the reserve of the state quota.

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.session;
 
 import java.util.List;
+import java.util.Set;
 
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
@@ -9,8 +10,6 @@ import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import org.junit.jupiter.api.Test;
-
-import org.springframework.http.HttpStatus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +32,7 @@ class SessionProblemTests {
 	@Test
 	void saveAfterTheControllerNeverInvitesARetry() {
 		assertThat(FAILURES).map((failure) -> SessionProblem.of(failure, true).toResponse(failure))
-			.allMatch((response) -> response.getStatusCode() == HttpStatus.INTERNAL_SERVER_ERROR
+			.allMatch((response) -> Set.of(500, 507).contains(response.getStatusCode().value())
 					&& response.getHeaders().isEmpty());
 	}
 

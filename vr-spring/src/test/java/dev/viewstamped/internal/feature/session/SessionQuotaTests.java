@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,9 +20,12 @@ import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests for {@link SessionStore} under the state quota.
@@ -33,7 +37,7 @@ class SessionQuotaTests {
 	private static final int QUOTA_BYTES = 2 * KB * KB;
 
 	private final ServiceReplica replica = ServiceReplica
-		.of((state) -> List.of(new SessionStore(state), new Data(state)));
+		.of((state) -> List.of(new SessionStore(state, KB * KB), new Data(state)));
 
 	private long opNumber;
 
@@ -49,26 +53,49 @@ class SessionQuotaTests {
 		UUID user = create("ann", 8 * KB);
 		List<UUID> visitors = createMany(200, "", 8 * KB);
 		List<UUID> left = visitors.stream().filter(this::exists).toList();
-		assertThat(left).hasSizeBetween(35, 45).isEqualTo(visitors.subList(200 - left.size(), 200));
+		assertThat(left).hasSizeBetween(58, 62).isEqualTo(visitors.subList(200 - left.size(), 200));
 		assertThat(exists(user)).isTrue();
-		assertThat(usedBytes(ServiceReplica.areaOf("vr.sessions"))).isLessThanOrEqualTo(QUOTA_BYTES / 4);
+		assertThat(usedBytes(ServiceReplica.areaOf("vr.sessions"))).isLessThanOrEqualTo(QUOTA_BYTES / 4 + 9 * KB);
 	}
 
 	@Test
 	void largeSessionEvictsManySmallOnes() {
 		createMany(1500, "", 10);
-		assertThat(exists(create("ann", 200 * KB))).isTrue();
-		assertThat(usedBytes(ServiceReplica.areaOf("vr.sessions"))).isBetween(QUOTA_BYTES / 8L, QUOTA_BYTES / 4L);
+		assertThat(exists(create("", 200 * KB))).isTrue();
+		assertThat(usedBytes(ServiceReplica.areaOf("vr.sessions"))).isBetween(QUOTA_BYTES / 4L - 20 * KB,
+				QUOTA_BYTES / 4L);
 	}
 
 	@Test
 	void newSessionsAreRefusedWhenOnlyLoggedInOnesAreLeft() {
 		UUID user = create("ann", KB);
-		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> createMany(1000, "bob", KB))
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> createMany(2000, "bob", KB))
 			.withMessageContaining("vr.limits.state-shares.sessions");
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> create("", KB));
-		run(new SaveSession(user, null, null, 0, null, null, Map.of("token", new byte[4 * KB]), null));
+		run(new SaveSession(user, null, null, 0, null, null, Map.of("token", incompressible(4 * KB)), null));
 		assertThat(exists(user)).isTrue();
+	}
+
+	@Test
+	void loginsEvictOnlyAsManyAnonymousSessionsAsTheyNeed() {
+		createMany(100, "", 8 * KB);
+		createMany(150, "ann", 8 * KB);
+		assertThat(usedBytes(ServiceReplica.areaOf("vr.sessions"))).isBetween(QUOTA_BYTES / 4L * 3 - 9 * KB,
+				QUOTA_BYTES / 4L * 3);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "ann" })
+	void sessionsLeaveRoomForTheApplicationAndItsTimers(String user) {
+		catchThrowable(() -> createMany(5000, user, 10));
+		assertThat(usedBytes(ServiceReplica.areaOf("vr.timers"))).isLessThan(KB);
+		IntStream.range(0, 100).forEach((key) -> run(new Store(key)));
+	}
+
+	@Test
+	void sessionCostsLittleBeyondItsAttributes() {
+		createMany(100, "ann.lee@example.com", 500);
+		assertThat(usedBytes(ServiceReplica.areaOf("vr.sessions")) / 100 - 500).isLessThan(450);
 	}
 
 	@Test
@@ -120,8 +147,14 @@ class SessionQuotaTests {
 	private UUID create(String user, int bytes) {
 		UUID key = UUID.nameUUIDFromBytes(Integer.toString(++this.created).getBytes(StandardCharsets.UTF_8));
 		run(new SaveSession(key, Instant.ofEpochMilli(this.created), key.toString(), 0, 1_800_000L, user,
-				Map.of("cart", new byte[bytes]), null));
+				Map.of("cart", incompressible(bytes)), null));
 		return key;
+	}
+
+	private static byte[] incompressible(int bytes) {
+		byte[] plain = new byte[bytes];
+		new Random(bytes).nextBytes(plain);
+		return PackedAttribute.pack(plain);
 	}
 
 	private boolean exists(UUID key) {

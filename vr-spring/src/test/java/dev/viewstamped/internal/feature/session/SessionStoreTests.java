@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.handler.execution.LocalOperations;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.session.ReplicatedSession;
@@ -28,6 +29,7 @@ import org.springframework.core.serializer.support.SerializingConverter;
 import org.springframework.session.SaveMode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link SessionStore} in a group whose timers do not fire, as when many timers
@@ -37,7 +39,8 @@ class SessionStoreTests {
 
 	private static final Duration TOO_LONG = Duration.ofHours(1);
 
-	private final LocalOperations group = new LocalOperations(new ServiceReplica(SessionStore::new));
+	private final LocalOperations group = new LocalOperations(
+			new ServiceReplica((state) -> new SessionStore(state, 1 << 20)));
 
 	/**
 	 * Whether the serializer appends a different byte each time, to mimic encryption.
@@ -63,6 +66,13 @@ class SessionStoreTests {
 		session.setAttribute("colour", "blue");
 		late.save(session);
 		assertThat(late.findById(id)).isNull();
+	}
+
+	@Test
+	void sizeLimitsCountUncompressedBytes() {
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> createSession(Map.of("zeros", new byte[2 << 20])))
+			.withMessageContaining("vr.limits.command-size");
 	}
 
 	@Test

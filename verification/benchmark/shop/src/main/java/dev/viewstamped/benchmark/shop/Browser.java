@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 
 import dev.viewstamped.benchmark.Settings;
@@ -37,19 +38,23 @@ final class Browser implements AutoCloseable {
 	 */
 	String send(String method, String path, String csrfToken) throws IOException {
 		this.instance = STICKY ? this.instance : (this.instance + 1) % Settings.REPLICAS;
-		if (this.connections[this.instance] == null) {
+		String request = method + " " + path + " HTTP/1.1\r\nHost: shop\r\nContent-Length: 0\r\n"
+				+ header("Cookie", this.cookie) + header("X-CSRF-TOKEN", csrfToken) + "\r\n";
+		Connection kept = this.connections[this.instance];
+		// As browsers do, repeat a request if the server had closed the idle connection
+		if (kept == null || !kept.send(request)) {
+			disconnect();
 			this.connections[this.instance] = new Connection(Settings.port(this.instance));
+			if (!this.connections[this.instance].send(request)) {
+				throw new EOFException("The connection was closed");
+			}
 		}
-		Connection connection = this.connections[this.instance];
-		try {
-			connection.write(method + " " + path + " HTTP/1.1\r\nHost: shop\r\nContent-Length: 0\r\n"
-					+ header("Cookie", this.cookie) + header("X-CSRF-TOKEN", csrfToken) + "\r\n");
-			return readResponse(connection);
-		}
-		catch (IOException ex) {
-			this.connections[this.instance] = null;
-			connection.socket.close();
-			throw ex;
+		return readResponse(this.connections[this.instance]);
+	}
+
+	private void disconnect() throws IOException {
+		if (this.connections[this.instance] != null) {
+			this.connections[this.instance].socket.close();
 		}
 	}
 
@@ -102,8 +107,18 @@ final class Browser implements AutoCloseable {
 			this.in = new BufferedInputStream(this.socket.getInputStream());
 		}
 
-		void write(String request) throws IOException {
-			this.socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+		/** Send a request, and return whether a response has begun. */
+		boolean send(String request) throws IOException {
+			try {
+				this.socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+				this.in.mark(1);
+				boolean answered = this.in.read() >= 0;
+				this.in.reset();
+				return answered;
+			}
+			catch (SocketException ex) {
+				return false;
+			}
 		}
 
 		String readLine() throws IOException {

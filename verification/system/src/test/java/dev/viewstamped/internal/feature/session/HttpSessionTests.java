@@ -46,6 +46,8 @@ class HttpSessionTests {
 
 	private static final AtomicInteger CALLS = new AtomicInteger();
 
+	private static final AtomicInteger READS = new AtomicInteger();
+
 	private static ConfigurableApplicationContext tomcat;
 
 	private static EmbeddedVrCluster cluster;
@@ -164,6 +166,21 @@ class HttpSessionTests {
 	}
 
 	@Test
+	void loginAndLogoutReadTheSessionOnceEach() {
+		try (EmbeddedVrCluster single = EmbeddedVrCluster.of(ShopApplication.class, CallCounter.class)
+			.size(1)
+			.property("shop.limit-sessions", false)
+			.build()) {
+			single.start();
+			Browser browser = new Browser(() -> single.baseUrl(0));
+			browser.get("/add");
+			int before = READS.get();
+			browser.logIn("hal").send("POST", "/logout");
+			assertThat(READS).hasValue(before + 2);
+		}
+	}
+
+	@Test
 	void readingTheOnlySessionOfAUserCostsOneCall() {
 		Browser browser = Store.GROUP.browser().logIn("eve");
 		int before = CALLS.get();
@@ -262,7 +279,10 @@ class HttpSessionTests {
 
 		@Bean
 		CommandObserver callCounter() {
-			return (name, outcome, nanos) -> CALLS.addAndGet(name.startsWith("vr.session.") ? 1 : 0);
+			return (name, outcome, nanos) -> {
+				CALLS.addAndGet(name.startsWith("vr.session.") ? 1 : 0);
+				READS.addAndGet(name.equals("vr.session.find") ? 1 : 0);
+			};
 		}
 
 	}

@@ -1,0 +1,115 @@
+package dev.viewstamped.internal.feature.session;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.ObjectInputFilter;
+import java.io.ObjectInputFilter.FilterInfo;
+import java.io.ObjectInputFilter.Status;
+import java.io.ObjectStreamClass;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.ConfigurableObjectInputStream;
+import org.springframework.core.convert.support.GenericConversionService;
+import org.springframework.core.serializer.support.SerializationFailedException;
+import org.springframework.core.serializer.support.SerializingConverter;
+import org.springframework.util.Assert;
+
+/**
+ * The default conversion of session attributes. In addition to the JVM's filter, it
+ * bounds the stack and the memory that a stream can claim.
+ */
+public final class JavaSerialization extends GenericConversionService {
+
+	private static final int MAX_DEPTH = 300;
+
+	/** A hash table has more slots than its entries have bytes. */
+	private static final int MAX_ARRAY_ELEMENTS_PER_BYTE = 8;
+
+	private static final int MIN_ARRAY_ELEMENTS = 1 << 16;
+
+	private final @Nullable ClassLoader classLoader;
+
+	/** Asking a class loader costs more than reading a small object. */
+	private final Map<String, Class<?>> classes = new ConcurrentHashMap<>();
+
+	public JavaSerialization(@Nullable ClassLoader classLoader) {
+		this.classLoader = classLoader;
+		addConverter(Object.class, byte[].class, new SerializingConverter());
+		addConverter(byte[].class, Object.class, (bytes) -> read(bytes).value());
+	}
+
+	Decoded read(byte[] bytes) {
+		try (Input in = new Input(bytes)) {
+			return in.decode();
+		}
+		catch (IOException | ClassNotFoundException | StackOverflowError ex) {
+			throw new SerializationFailedException("Failed to deserialize an attribute", ex);
+		}
+	}
+
+	/**
+	 * A value that was deserialized.
+	 *
+	 * @param repeatable whether another decoding of the same bytes is known to serialize
+	 * as this one does
+	 */
+	record Decoded(@Nullable Object value, boolean repeatable) {
+	}
+
+	private final class Input extends ConfigurableObjectInputStream {
+
+		private long elementsLeft;
+
+		private boolean repeatable = true;
+
+		Input(byte[] bytes) throws IOException {
+			super(new ByteArrayInputStream(bytes), JavaSerialization.this.classLoader);
+			this.elementsLeft = MIN_ARRAY_ELEMENTS + (long) MAX_ARRAY_ELEMENTS_PER_BYTE * bytes.length;
+		}
+
+		Decoded decode() throws IOException, ClassNotFoundException {
+			setObjectInputFilter(ObjectInputFilter.merge(this::checkLimits, getObjectInputFilter()));
+			enableResolveObject(true);
+			Object value = readObject();
+			return new Decoded(value, this.repeatable);
+		}
+
+		private Status checkLimits(FilterInfo info) {
+			this.elementsLeft -= Math.max(0, info.arrayLength());
+			Assert.isTrue(this.elementsLeft >= 0, "Its arrays claim far more elements than it has bytes");
+			Assert.isTrue(info.depth() <= MAX_DEPTH, "Its objects are nested more than " + MAX_DEPTH + " deep");
+			return Status.UNDECIDED;
+		}
+
+		@Override
+		protected Class<?> resolveClass(ObjectStreamClass descriptor) throws IOException, ClassNotFoundException {
+			Class<?> type = JavaSerialization.this.classes.get(descriptor.getName());
+			if (type == null) {
+				type = super.resolveClass(descriptor);
+				JavaSerialization.this.classes.put(descriptor.getName(), type);
+			}
+			return type;
+		}
+
+		/** The order of a hash table can depend on the identity of its keys. */
+		@Override
+		protected Object resolveObject(Object read) {
+			if (read instanceof Set || read instanceof Map) {
+				this.repeatable &= read instanceof SortedSet || read instanceof SortedMap
+						|| read instanceof LinkedHashSet || read instanceof LinkedHashMap
+						|| read.getClass().getName().startsWith("java.util.Collections$");
+			}
+			return read;
+		}
+
+	}
+
+}

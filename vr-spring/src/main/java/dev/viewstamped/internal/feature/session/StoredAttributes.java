@@ -1,0 +1,56 @@
+package dev.viewstamped.internal.feature.session;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+import dev.viewstamped.internal.json.BinaryValue;
+import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attributes of an HTTP session. They are one entry, because each entry has an
+ * overhead, and a request reads all of them. The log holds only the part that changes.
+ *
+ * @param packed each {@link PackedAttribute} by its name, in the order of their creation
+ */
+record StoredAttributes(Map<String, byte[]> packed) implements BinaryValue {
+
+	static final StoredAttributes NONE = new StoredAttributes(Map.of());
+
+	StoredAttributes(ByteReader in) throws MalformedDataException {
+		this(SessionFields.readAttributes(in));
+	}
+
+	@Override
+	public void writeTo(ByteWriter out) {
+		SessionFields.writeAttributes(out, this.packed);
+	}
+
+	/**
+	 * Return these attributes after changes, in which {@code null} stands for a removal.
+	 */
+	StoredAttributes with(Map<String, byte @Nullable []> changes) {
+		Map<String, byte[]> changed = new LinkedHashMap<>(this.packed);
+		changes.forEach((name, value) -> changed.compute(name, (same, before) -> value));
+		return new StoredAttributes(changed);
+	}
+
+	/**
+	 * Return the size that limits count: that of the names and the uncompressed values.
+	 */
+	static long plainBytes(Map<String, ? extends byte @Nullable []> attributes) {
+		long bytes = 0;
+		for (Map.Entry<String, ? extends byte @Nullable []> attribute : attributes.entrySet()) {
+			byte[] value = attribute.getValue();
+			bytes += attribute.getKey().length() + ((value != null) ? PackedAttribute.plainLength(value) : 0);
+		}
+		return bytes;
+	}
+
+	int storedBytes() {
+		return toBytes(new byte[0]).length;
+	}
+
+}
