@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -139,6 +140,17 @@ public final class AllowedExceptions implements ExceptionTypes {
 		return null;
 	}
 
+	/**
+	 * Find an enum in one of the packages from which exceptions may be loaded.
+	 * @return the type, or {@code null} if it is elsewhere, or is no enum
+	 */
+	@Nullable Class<?> findEnum(String name) {
+		String packageName = ClassUtils.getPackageName(name);
+		boolean listed = isInApplication(packageName) || Stream.concat(this.added.stream(), this.declared.stream())
+			.anyMatch((type) -> type.getPackageName().equals(packageName));
+		return listed ? load(name, this.classLoader, Class::isEnum) : null;
+	}
+
 	private boolean isInApplication(String packageName) {
 		return this.packages.stream().anyMatch((listed) -> isWithin(packageName, listed));
 	}
@@ -153,9 +165,13 @@ public final class AllowedExceptions implements ExceptionTypes {
 	}
 
 	private static @Nullable Class<?> load(String name, @Nullable ClassLoader classLoader) {
+		return load(name, classLoader, AllowedExceptions::isSpecific);
+	}
+
+	private static @Nullable Class<?> load(String name, @Nullable ClassLoader classLoader, Predicate<Class<?>> wanted) {
 		try {
 			Class<?> type = Class.forName(name, false, classLoader);
-			return isSpecific(type) ? type : null;
+			return wanted.test(type) ? type : null;
 		}
 		catch (ClassNotFoundException | LinkageError ex) {
 			// The type belongs to another release, or to a library that is absent here

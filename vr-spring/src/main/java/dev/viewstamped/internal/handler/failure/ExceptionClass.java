@@ -35,14 +35,17 @@ final class ExceptionClass {
 
 	private final boolean computesMessage;
 
+	private final AllowedExceptions allowed;
+
 	private final SingletonSupplier<Constructor<?>> constructor = SingletonSupplier.of(this::messageConstructor);
 
 	/**
 	 * Inspect a class.
 	 * @throws RuntimeException if a field is not accessible, as in some JDK exceptions
 	 */
-	ExceptionClass(Class<?> type, JsonMapper mapper) {
+	ExceptionClass(Class<?> type, JsonMapper mapper, AllowedExceptions allowed) {
 		this.type = type;
+		this.allowed = allowed;
 		this.computesMessage = ClassUtils.getMethod(type, "getMessage").getDeclaringClass() != Throwable.class;
 		addFields(type, mapper);
 	}
@@ -75,12 +78,13 @@ final class ExceptionClass {
 				&& !Principal.class.isAssignableFrom(field.getType());
 	}
 
-	private static FieldCodec codecOf(Field field, JsonMapper mapper) {
+	private FieldCodec codecOf(Field field, JsonMapper mapper) {
 		FieldCodec codec = HttpError.WEB_PRESENT ? WebErrors.codecOf(field.getType()) : null;
 		if (codec == null && Denial.SECURITY_PRESENT) {
 			codec = SecurityErrors.codecOf(field.getType());
 		}
-		return (codec != null) ? codec : FieldCodec.of(mapper, field.getGenericType());
+		return (codec != null) ? codec
+				: FieldCodec.of(mapper, field.getGenericType()).withEnumsOf(field.getType(), this.allowed);
 	}
 
 	/**

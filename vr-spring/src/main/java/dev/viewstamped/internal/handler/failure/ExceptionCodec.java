@@ -173,7 +173,7 @@ final class ExceptionCodec {
 	}
 
 	private ExceptionClass classOf(Class<?> type) {
-		return this.classes.computeIfAbsent(type, (key) -> new ExceptionClass(key, this.mapper));
+		return this.classes.computeIfAbsent(type, (key) -> new ExceptionClass(key, this.mapper, this.allowed));
 	}
 
 	private static String readString(ByteReader in) throws MalformedDataException {

@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -19,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.json.JsonType;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.Assert;
 
 /**
  * Converts the value of an exception's field to JSON and back.
@@ -43,6 +47,9 @@ record FieldCodec(Function<Object, byte[]> writer, Function<byte[], @Nullable Ob
 			Short.class, Integer.class, Long.class, Float.class, Double.class, BigInteger.class, BigDecimal.class,
 			UUID.class, URI.class, Instant.class, Duration.class, LocalDate.class, LocalTime.class, LocalDateTime.class,
 			OffsetDateTime.class, ZonedDateTime.class);
+
+	/** The first byte of an enum constant. */
+	private static final byte ENUM = 127;
 
 	/**
 	 * Create a codec that treats the value like the result of a handler. The first byte
@@ -63,6 +70,32 @@ record FieldCodec(Function<Object, byte[]> writer, Function<byte[], @Nullable Ob
 			return (tag < 0 && isUntyped(type)) ? json.write(prefix, value)
 					: json.writeLossless(prefix, value, RoundTripCheck.Purpose.READ);
 		}, (bytes) -> codecOf.apply(bytes[0]).read(bytes, 1));
+	}
+
+	/**
+	 * Extend this codec to the constants of enums in a field of a more general type, such
+	 * as an interface for error codes. An allowed enum is sent by its name.
+	 */
+	FieldCodec withEnumsOf(Class<?> declared, AllowedExceptions allowed) {
+		return declared.isEnum() ? this : new FieldCodec((value) -> {
+			if (value instanceof Enum<?> constant && allowed.findEnum(constant.getDeclaringClass().getName()) != null) {
+				return ((char) ENUM + constant.getDeclaringClass().getName() + " " + constant.name())
+					.getBytes(StandardCharsets.UTF_8);
+			}
+			return this.writer.apply(value);
+		}, (bytes) -> {
+			if (bytes[0] != ENUM) {
+				return this.reader.apply(bytes);
+			}
+			String[] names = new String(bytes, 1, bytes.length - 1, StandardCharsets.UTF_8).split(" ");
+			Class<?> type = allowed.findEnum(names[0]);
+			Assert.isTrue(type != null && declared.isAssignableFrom(type),
+					() -> names[0] + " is no enum that is allowed here");
+			return Stream.of(type.getEnumConstants())
+				.filter((constant) -> ((Enum<?>) constant).name().equals(names[1]))
+				.findFirst()
+				.orElseThrow(() -> new IllegalArgumentException(names[0] + " has no constant " + names[1]));
+		});
 	}
 
 	/**

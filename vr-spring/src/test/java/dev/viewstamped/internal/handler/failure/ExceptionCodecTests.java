@@ -43,6 +43,13 @@ class ExceptionCodecTests {
 	}
 
 	@Test
+	void enumConstantArrivesInAFieldOfAnInterfaceIfItsPackageIsAllowed() throws Exception {
+		NotFound copy = send(new NotFound("none", Code.GONE, Code.GONE));
+		assertThat(List.of(copy.id, copy.key)).containsOnly(Code.GONE);
+		assertThat(send(new NotFound("none", 1, Thread.State.NEW)).key).isNull();
+	}
+
+	@Test
 	void largeValuesAreLeftOut() throws Exception {
 		NotFound copy = send(new NotFound("€".repeat(9000), "x".repeat(7000), 1L));
 		assertThat(copy.getMessage()).startsWith("€€€").endsWith("…");
@@ -64,6 +71,13 @@ class ExceptionCodecTests {
 		byte[] bytes = codec.write(exception, true);
 		assertThat(bytes).isNotNull().hasSizeLessThanOrEqualTo(ExceptionCodec.MAX_BYTES);
 		return (E) Objects.requireNonNull(codec.read(Objects.requireNonNull(bytes), ""));
+	}
+
+	enum Code {
+
+		GONE {
+		}
+
 	}
 
 	record OrderId(long number) implements Serializable {
