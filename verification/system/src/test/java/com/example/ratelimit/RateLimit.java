@@ -17,6 +17,8 @@ class RateLimit {
 
 	private static final int BURST = 10;
 
+	static final int MAX_CALLERS = 10_000;
+
 	/** When each caller's bucket is full again. */
 	private final ReplicatedMap<String, Instant> fullAt;
 
@@ -31,13 +33,14 @@ class RateLimit {
 	@ReplicatedCommand("rate-limit.acquire")
 	public Duration acquire(String caller) {
 		Instant now = this.context.time();
-		Instant before = this.fullAt.get(caller);
+		String bucket = (this.fullAt.containsKey(caller) || this.fullAt.size() < MAX_CALLERS) ? caller : "others";
+		Instant before = this.fullAt.get(bucket);
 		Instant after = ((before != null) ? before : now).plus(REFILL);
 		Instant limit = now.plus(REFILL.multipliedBy(BURST));
 		if (after.isAfter(limit)) {
 			return Duration.between(limit, after);
 		}
-		this.fullAt.putUntil(caller, after, after);
+		this.fullAt.putUntil(bucket, after, after);
 		return Duration.ZERO;
 	}
 

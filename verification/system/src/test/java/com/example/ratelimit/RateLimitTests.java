@@ -1,6 +1,7 @@
 package com.example.ratelimit;
 
 import java.time.Duration;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.embedded.VrTest;
 import dev.viewstamped.embedded.VrTestClock;
@@ -32,6 +33,14 @@ class RateLimitTests {
 		assertAllows("ann", 1);
 		clock.advance(Duration.ofHours(1));
 		assertAllows("ann", 10);
+	}
+
+	@Test
+	void newCallersShareABucketWhileTheMapIsFull(@Autowired RateLimit limit) throws Exception {
+		IntStream.range(0, RateLimit.MAX_CALLERS).parallel().forEach((caller) -> limit.acquire("user:" + caller));
+		assertAllows("new", 10);
+		assertAllows("newer", 0);
+		assertAllows("7", 9);
 	}
 
 	private void assertAllows(String user, int requests) throws Exception {
