@@ -6,8 +6,10 @@ import json
 import logging
 import os
 import re
+import subprocess
 import time
 from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import NamedTuple
 
@@ -146,6 +148,24 @@ class Shop(Group):
     def kill(self, *pods):
         logging.info("Killing %s", pods)
         kubectl("-n", self.namespace, "delete", "pod", *pods, "--force", "--grace-period=0", "--wait=false")
+
+    def allowed_evictions(self):
+        [budget] = items("pdb", "-n", self.namespace)
+        return budget["status"]["disruptionsAllowed"]
+
+    def evict(self, pods):
+        """Asks for the eviction of all these pods at once, and returns those that the budget has allowed."""
+
+        def is_evicted(pod):
+            eviction = self.directory / f"{pod}.json"
+            eviction.write_text(json.dumps({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod}}))
+            result = subprocess.run(["kubectl", "create", "--raw", f"/api/v1/namespaces/{self.namespace}/pods/{pod}/eviction", "-f", eviction],
+                                    capture_output=True, text=True)
+            assert result.returncode == 0 or "Cannot evict pod" in result.stderr, result.stderr
+            return result.returncode == 0
+
+        with ThreadPoolExecutor(len(pods)) as threads:
+            return list(itertools.compress(pods, threads.map(is_evicted, pods)))
 
     @contextlib.contextmanager
     def step(self, name, pods=3):

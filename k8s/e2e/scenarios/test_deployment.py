@@ -71,6 +71,27 @@ def test_deployment_undoes_a_broken_release(boot):
     shop.verify()
 
 
+def test_deployment_survives_every_eviction_that_its_budget_allows(boot):
+    shop = open_shop(boot)
+    with shop.step("Evictions"):
+        eventually(shop.allowed_evictions, "the budget allows an eviction")
+        assert len(shop.evict(shop.members())) == 1
+
+    with shop.step("Evictions during a rollout"):
+        old = shop.members()
+        shop.steps.run("kubectl -n $NS rollout restart deployment vr")
+        eventually(lambda: len(shop.pods()) == 6, "the new pods exist")
+        # Otherwise the controller would delete the old pods first
+        kubectl("-n", shop.namespace, "rollout", "pause", "deployment/vr")
+        eventually(lambda: shop.allowed_evictions() >= 3, "the budget counts the new pods")
+        evicted = shop.evict(old)
+        evicted += shop.evict([pod for pod in shop.pods() if pod not in old])
+        assert set(old) <= set(evicted)
+        print(f"\n{len(evicted)} of 6 pods were evicted together.", end=" ")
+        kubectl("-n", shop.namespace, "rollout", "resume", "deployment/vr")
+    shop.verify()
+
+
 def kill_majority(shop):
     """Kills both backups. The primary has every acknowledged write, so none may be lost."""
     survivor, *backups = shop.members()
