@@ -23,6 +23,7 @@
 		<module>shop</module>
 		<module>shop-ours</module>
 		<module>shop-redis</module>
+		<module>shop-hazelcast</module>
 		<module>micro</module>
 		<module>run</module>
 	</modules>

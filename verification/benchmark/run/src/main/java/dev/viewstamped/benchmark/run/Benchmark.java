@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 import dev.viewstamped.benchmark.LoadResult;
 import dev.viewstamped.benchmark.run.Turns.Turn;
@@ -134,6 +135,12 @@ public final class Benchmark {
 					(turn) -> add(new Series(lineup.name(), row.name(), turn.clients()), turn));
 		}
 		turns.take();
+		if (lineup.name().equals(Plan.JOBS)) {
+			for (Function<String, Row> system : List.<Function<String, Row>>of(ShopRows::ours, ShopRows::hazelcast)) {
+				ShopFaults.measure(clusters.start(system.apply("change"), this.options), system, this.results);
+			}
+			clusters.retain(List.of());
+		}
 	}
 
 	private void add(Series series, Turn turn) {

@@ -126,10 +126,18 @@ final class Child implements AutoCloseable {
 	 * Suspend the process. Requires a system that supports SIGSTOP.
 	 */
 	void freeze() throws InterruptedException {
+		signal("-STOP");
+	}
+
+	void resume() throws InterruptedException {
+		signal("-CONT");
+	}
+
+	private void signal(String option) throws InterruptedException {
 		try {
-			int exit = new ProcessBuilder("kill", "-STOP", Long.toString(pid())).inheritIO().start().waitFor();
+			int exit = new ProcessBuilder("kill", option, Long.toString(pid())).inheritIO().start().waitFor();
 			if (exit != 0) {
-				throw new IllegalStateException("kill -STOP " + pid() + " exited with " + exit);
+				throw new IllegalStateException("kill " + option + " " + pid() + " exited with " + exit);
 			}
 		}
 		catch (IOException ex) {

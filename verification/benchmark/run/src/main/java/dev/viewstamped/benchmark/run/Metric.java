@@ -47,7 +47,12 @@ enum Metric {
 	/** The longest time without an acknowledgement. */
 	GAP("longest gap ms"),
 
-	/** The share of the calls that neither succeeded nor were refused. */
+	/** The latency of the slowest request. */
+	LONGEST("longest request ms"),
+
+	/**
+	 * The share of the calls that neither succeeded nor were refused.
+	 */
 	UNKNOWN("unknown outcomes %"),
 
 	/** The operations that failed. */

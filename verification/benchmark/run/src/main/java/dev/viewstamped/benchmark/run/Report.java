@@ -22,7 +22,9 @@ final class Report {
 
 	private static final List<Target> TARGETS = List.of(overRedis("read", 32, 2), overRedis("change", 32, 1.4),
 			overRedis("login", 32, 1), overRedis("reused-lock", 32, 1.1), overRedis("rate-limit", 32, 1),
-			overRedis("rate-limit", 1, 0.9), new Target("replicated", FLOOR, ANY, Limit.atMost(1.3)),
+			overRedis("rate-limit", 1, 0.9), overHazelcast("read", 32, 2.5), overHazelcast("change", 32, 2.2),
+			overHazelcast("login", 32, 2), overHazelcast("reused-lock", ANY, 1.1),
+			overHazelcast("shared-lock", ANY, 1.1), new Target("replicated", FLOOR, ANY, Limit.atMost(1.3)),
 			new Target("record", FLOOR, ANY, Limit.atMost(1.7)), new Target("class", FLOOR, ANY, Limit.atMost(1.7)),
 			new Target("client", JGROUPS, 1, Limit.atLeast(1.3)), new Target("client", JGROUPS, 64, Limit.atLeast(1.2)),
 			new Target("client", JGROUPS, 256, Limit.atLeast(1)),
@@ -80,6 +82,11 @@ final class Report {
 		return job + "/" + ShopRows.REFERENCE;
 	}
 
+	private static Target overHazelcast(String job, int clients, double ratio) {
+		return new Target(job + "/" + ShopRows.OURS, List.of(job + "/" + ShopRows.HAZELCAST), clients,
+				Limit.atLeast(ratio));
+	}
+
 	private static Target overRedis(String job, int clients, double ratio) {
 		return new Target(job + "/" + ShopRows.OURS, List.of(onReference(job)), clients, Limit.atLeast(ratio));
 	}
@@ -116,12 +123,14 @@ final class Report {
 
 	private Table settings() {
 		Rows rows = new Rows();
-		return new Table(List.of("row", "settings"), this.results.series()
-			.stream()
-			.filter((series) -> CpuCost.named(series.lineup()) == null && !series.lineup().equals(Overload.NAME))
-			.map((series) -> List.of(ShopRows.systemOf(series.row()), rows.get(series.row()).settings()))
-			.distinct()
-			.toList());
+		return new Table(List.of("row", "settings"),
+				this.results.series()
+					.stream()
+					.filter((series) -> CpuCost.named(series.lineup()) == null && !series.lineup().equals(Overload.NAME)
+							&& !series.lineup().equals(ShopFaults.NAME))
+					.map((series) -> List.of(ShopRows.systemOf(series.row()), rows.get(series.row()).settings()))
+					.distinct()
+					.toList());
 	}
 
 	private Figure ratio(Series series, List<String> others) {

@@ -18,6 +18,8 @@ final class ShopRows {
 
 	static final String PUB_SUB = "redis-pub-sub";
 
+	static final String HAZELCAST = "hazelcast";
+
 	static final String FLOOR = "local";
 
 	/** The titles of the jobs, by their names. */
@@ -43,6 +45,7 @@ final class ShopRows {
 	static List<Row> all() {
 		Row ours = ours("mixed");
 		Row redis = redis("mixed", REFERENCE, "");
+		Row hazelcast = hazelcast("mixed");
 		Row local = local("mixed");
 		List<Row> rows = new ArrayList<>();
 		for (String job : JOBS.keySet()) {
@@ -51,6 +54,7 @@ final class ShopRows {
 			if (job.equals("reused-lock") || job.equals("shared-lock")) {
 				rows.add(redis(job, PUB_SUB, "-pub-sub").burnIn(redis, BURN_IN_FACTOR));
 			}
+			rows.add(hazelcast(job).burnIn(hazelcast, BURN_IN_FACTOR));
 			rows.add(local(job).burnIn(local, BURN_IN_FACTOR - 1));
 		}
 		return rows;
@@ -64,15 +68,20 @@ final class ShopRows {
 		return row.substring(row.indexOf('/') + 1);
 	}
 
-	private static Row ours(String job) {
+	static Row ours(String job) {
 		return new Row(job + "/" + OURS, "shop-ours", "shop.ours.ReplicatedShop", "shop.Jobs:" + job,
-				"this library with its defaults; three copies");
+				"this library with its defaults, which keep all data on three replicas");
 	}
 
 	private static Row redis(String job, String system, String variant) {
 		return new Row(job + "/" + system, "shop-redis", "shop.redis.RedisShop", "shop.Jobs:" + job + variant,
-				"the installed redis-server without a replica or a disk; one copy")
+				"the installed redis-server without a replica or a disk")
 			.needs("redis-server", "redis-server");
+	}
+
+	static Row hazelcast(String job) {
+		return new Row(job + "/" + HAZELCAST, "shop-hazelcast", "shop.hazelcast.HazelcastShop", "shop.Jobs:" + job,
+				"Hazelcast 5.7.0, embedded, with its default timeouts and one backup");
 	}
 
 	private static Row local(String job) {

@@ -23,11 +23,18 @@ final class Browser implements AutoCloseable {
 
 	private final Connection[] connections = new Connection[Settings.REPLICAS];
 
+	private final int avoided;
+
 	private int instance;
 
 	private String cookie = "";
 
-	Browser(int number) {
+	/**
+	 * Create a browser.
+	 * @param avoided the instance that the load balancer leaves out, or -1
+	 */
+	Browser(int number, int avoided) {
+		this.avoided = avoided;
 		this.instance = number % Settings.REPLICAS;
 	}
 
@@ -38,6 +45,9 @@ final class Browser implements AutoCloseable {
 	 */
 	String send(String method, String path, String csrfToken) throws IOException {
 		this.instance = STICKY ? this.instance : (this.instance + 1) % Settings.REPLICAS;
+		if (this.instance == this.avoided) {
+			this.instance = (this.instance + 1) % Settings.REPLICAS;
+		}
 		String request = method + " " + path + " HTTP/1.1\r\nHost: shop\r\nContent-Length: 0\r\n"
 				+ header("Cookie", this.cookie) + header("X-CSRF-TOKEN", csrfToken) + "\r\n";
 		Connection kept = this.connections[this.instance];

@@ -25,8 +25,8 @@ final class Customer implements AutoCloseable {
 
 	private long permits;
 
-	Customer(int number) {
-		this.browser = new Browser(number);
+	Customer(int number, int avoidedInstance) {
+		this.browser = new Browser(number, avoidedInstance);
 		this.number = number;
 	}
 

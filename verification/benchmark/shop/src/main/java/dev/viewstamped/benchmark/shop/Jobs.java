@@ -22,18 +22,23 @@ public final class Jobs implements Kv {
 
 	private final Job job;
 
+	private final int avoidedInstance;
+
 	/**
 	 * Create the load.
 	 * @param lanes the number of customers
-	 * @param job the name of the job
+	 * @param job the name of the job, optionally with {@code @} and an instance to leave
+	 * out
 	 */
 	public Jobs(int lanes, String job) {
 		this.customers = new Customer[lanes];
-		this.job = switch (job) {
+		String[] words = job.split("@");
+		this.avoidedInstance = (words.length > 1) ? Integer.parseInt(words[1]) : -1;
+		this.job = switch (words[0]) {
 			case "mixed" -> mixed();
 			case "shared-lock-pub-sub" -> (customer) -> customer.lockSharedKey("pubSubLocks");
 			case "reused-lock-pub-sub" -> (customer) -> customer.lockReusedKey("pubSubLocks");
-			default -> JOBS.get(job);
+			default -> JOBS.get(words[0]);
 		};
 	}
 
@@ -45,7 +50,7 @@ public final class Jobs implements Kv {
 
 	@Override
 	public void connect() throws IOException {
-		try (Customer probe = new Customer(0)) {
+		try (Customer probe = new Customer(0, this.avoidedInstance)) {
 			for (int i = 0; i < Settings.REPLICAS; i++) {
 				probe.acquirePermit();
 			}
@@ -56,7 +61,7 @@ public final class Jobs implements Kv {
 	public CompletableFuture<Long> put(Operation operation) {
 		int lane = operation.lane();
 		if (this.customers[lane] == null) {
-			this.customers[lane] = new Customer(lane);
+			this.customers[lane] = new Customer(lane, this.avoidedInstance);
 		}
 		try {
 			return CompletableFuture.completedFuture(this.job.run(this.customers[lane]) ? RIGHT : WRONG);
