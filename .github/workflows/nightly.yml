@@ -39,7 +39,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { name: Web stacks, options: -Pstacks }
+          # The logins need Node.js, which the runner has
+          - { name: Web stacks and logins, options: -Pstacks }
           - { name: Fuzzing, options: -pl vr-spring -am -Pfuzz -DskipTests -Dfuzz.seconds=1200 }
     steps:
       - uses: actions/checkout@v5

@@ -20,6 +20,7 @@
 		<module>jetty</module>
 		<module>webflux</module>
 		<module>gateway</module>
+		<module>logins</module>
 		<module>worker</module>
 		<module>war</module>
 		<module>run</module>

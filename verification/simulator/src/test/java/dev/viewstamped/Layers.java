@@ -31,7 +31,7 @@ public final class Layers {
 			below("internal.shard.", "model", "routing", "member", "transaction", "move directory"),
 			below("internal.", "shard", "template", "group web template.validation", "proxy"),
 			below("internal.feature.", "event timer idempotency maintenance activity certificate backup cache", "lock",
-					"leader kubernetes session", "layout"),
+					"leader kubernetes session", "layout login"),
 			below("", "integration shedlock"),
 			// vr-spring-boot-autoconfigure
 			below("internal.", "embedded.demo"),

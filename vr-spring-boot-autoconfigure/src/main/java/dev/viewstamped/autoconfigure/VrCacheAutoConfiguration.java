@@ -58,7 +58,7 @@ public final class VrCacheAutoConfiguration {
 			if (group.extension(CacheExtension.class).isEmpty()) {
 				LogFactory.getLog(VrCacheAutoConfiguration.class)
 					.warn("'vr.cache.enabled' is ignored, because the application has its own CacheManager or sets "
-							+ "'spring.cache.type'. Remove that for evictions to reach the other instances, and configure the caches with 'spring.cache.caffeine.spec', 'vr.cache.specs' or a CacheManagerCustomizer<CaffeineCacheManager>");
+							+ "'spring.cache.type'. Remove that for evictions to reach the other instances, and configure the caches with 'spring.cache.caffeine.spec' or a CacheManagerCustomizer<CaffeineCacheManager>");
 			}
 		};
 	}
@@ -117,7 +117,7 @@ public final class VrCacheAutoConfiguration {
 
 			/** Configure the manager as Spring Boot configures its own for Caffeine. */
 			@Bean
-			CaffeineCacheManager cacheManager(ReplicaGroup group, CacheProperties boot, VrCacheProperties properties,
+			CaffeineCacheManager cacheManager(ReplicaGroup group, CacheProperties boot,
 					ObjectProvider<Caffeine<Object, Object>> caffeine, ObjectProvider<CaffeineSpec> spec,
 					ObjectProvider<CacheLoader<Object, Object>> loader,
 					ObjectProvider<CacheManagerCustomizer<?>> customizers) {
@@ -125,20 +125,18 @@ public final class VrCacheAutoConfiguration {
 				caffeine.ifAvailable(manager::setCaffeine);
 				spec.ifAvailable(manager::setCaffeineSpec);
 				if (StringUtils.hasText(boot.getCaffeine().getSpec())) {
-					manager.setCaffeine(builder("spring.cache.caffeine.spec", boot.getCaffeine().getSpec()));
+					manager.setCaffeine(builder(boot.getCaffeine().getSpec()));
 				}
 				loader.ifAvailable(manager::setCacheLoader);
 				if (!boot.getCacheNames().isEmpty()) {
 					manager.setCacheNames(boot.getCacheNames());
 				}
-				properties.specs()
-					.forEach((name, text) -> manager.registerCustomCache(name,
-							builder("vr.cache.specs." + name, text).build()));
+
 				return new CacheManagerCustomizers(customizers.orderedStream().toList()).customize(manager);
 			}
 
 			/** Parse a specification, and record the statistics that the meters need. */
-			private static Caffeine<Object, Object> builder(String property, String spec) {
+			private static Caffeine<Object, Object> builder(String spec) {
 				try {
 					Caffeine<Object, Object> builder = Caffeine
 						.from(spec.contains("recordStats") ? spec : spec + ",recordStats");
@@ -146,7 +144,8 @@ public final class VrCacheAutoConfiguration {
 					return builder;
 				}
 				catch (IllegalArgumentException | IllegalStateException ex) {
-					throw StartupException.ofProperty(property, spec, "Caffeine refuses it: " + ex.getMessage(),
+					throw StartupException.ofProperty("spring.cache.caffeine.spec", spec,
+							"Caffeine refuses it: " + ex.getMessage(),
 							"Set a specification without a refresh, such as 'maximumSize=500,expireAfterWrite=10m'.");
 				}
 			}

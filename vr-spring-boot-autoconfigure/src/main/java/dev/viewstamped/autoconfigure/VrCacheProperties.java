@@ -1,7 +1,6 @@
 package dev.viewstamped.autoconfigure;
 
 import java.time.Duration;
-import java.util.Map;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -14,14 +13,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param timeToLive How long a value is kept after it was stored, unless its cache
  * expires values after a write. This bounds the effect of an eviction that was lost.
  * @param maxEntries Maximum number of entries in a cache that has no limit of its own.
- * @param specs Caffeine specifications of individual caches, by their names, in the
- * format of spring.cache.caffeine.spec.
  * @param maxStaleness Longest time for which another instance can serve a value after its
  * eviction. An instance that has had no contact with the group for that long bypasses its
  * caches.
  */
 @ConfigurationProperties("vr.cache")
 public record VrCacheProperties(@DefaultValue("false") boolean enabled, @DefaultValue("10m") Duration timeToLive,
-		@DefaultValue("10000") long maxEntries, @DefaultValue Map<String, String> specs,
-		@DefaultValue("5s") Duration maxStaleness) {
+		@DefaultValue("10000") long maxEntries, @DefaultValue("5s") Duration maxStaleness) {
 }

@@ -3,6 +3,10 @@ package dev.viewstamped.autoconfigure;
 import java.time.Clock;
 
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.boot.config.OnClientRegistrationsCondition;
+import dev.viewstamped.internal.feature.login.ReactiveSharedAuthorizedClients;
+import dev.viewstamped.internal.feature.login.ReactiveSharedOidcSessions;
+import dev.viewstamped.internal.feature.login.ReactiveSharedOneTimeTokens;
 import dev.viewstamped.internal.feature.session.JavaSerialization;
 import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.feature.session.WebSessionCookies;
@@ -16,6 +20,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -26,10 +31,16 @@ import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
 import org.springframework.boot.session.autoconfigure.SessionTimeout;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.convert.ConversionService;
+import org.springframework.security.authentication.ott.reactive.ReactiveOneTimeTokenService;
 import org.springframework.security.core.session.ReactiveSessionRegistry;
+import org.springframework.security.oauth2.client.ReactiveOAuth2AuthorizedClientService;
+import org.springframework.security.oauth2.client.oidc.server.session.ReactiveOidcSessionRegistry;
+import org.springframework.security.oauth2.client.registration.ReactiveClientRegistrationRepository;
 import org.springframework.session.ReactiveSessionRepository;
+import org.springframework.session.Session;
 import org.springframework.session.SessionIdGenerator;
 import org.springframework.session.UuidSessionIdGenerator;
 import org.springframework.session.config.ReactiveSessionRepositoryCustomizer;
@@ -43,16 +54,18 @@ import org.springframework.web.server.session.WebSessionManager;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a Spring Session repository that
  * stores the sessions of WebFlux in the replica group, unless the application has one.
+ * Spring Security's stores for the rest of a login come with it.
  */
-@AutoConfiguration(before = SessionAutoConfiguration.class,
-		beforeName = "org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration",
+@AutoConfiguration(before = SessionAutoConfiguration.class, beforeName = {
+		"org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration",
+		"org.springframework.boot.security.oauth2.client.autoconfigure.reactive.ReactiveOAuth2ClientAutoConfiguration" },
 		after = VrAutoConfiguration.class,
 		afterName = "org.springframework.boot.session.data.redis.autoconfigure.SessionDataRedisAutoConfiguration")
 @ConditionalOnWebApplication(type = Type.REACTIVE)
 @ConditionalOnClass({ ReactiveSessionRepository.class, SessionTimeout.class, Mono.class })
 @ConditionalOnBean(VrOperations.class)
-@ConditionalOnMissingBean(value = ReactiveSessionRepository.class,
-		name = WebHttpHandlerBuilder.WEB_SESSION_MANAGER_BEAN_NAME)
+@ConditionalOnMissingBean(name = WebHttpHandlerBuilder.WEB_SESSION_MANAGER_BEAN_NAME)
+@Conditional(VrReactiveSessionAutoConfiguration.OnOwnRepositoryCondition.class)
 public final class VrReactiveSessionAutoConfiguration {
 
 	@Bean
@@ -66,6 +79,7 @@ public final class VrReactiveSessionAutoConfiguration {
 	 * qualifier as in a servlet application
 	 */
 	@Bean
+	@ConditionalOnMissingBean
 	ReactiveReplicatedSessionRepository vrSessionRepository(VrOperations vr,
 			@Qualifier("springSessionConversionService") ObjectProvider<ConversionService> serializer,
 			ObjectProvider<SessionIdGenerator> idGenerator, ObjectProvider<SessionTimeout> timeout,
@@ -82,7 +96,7 @@ public final class VrReactiveSessionAutoConfiguration {
 	}
 
 	@Bean(WebHttpHandlerBuilder.WEB_SESSION_MANAGER_BEAN_NAME)
-	WebSessionManager webSessionManager(ReactiveReplicatedSessionRepository repository,
+	WebSessionManager webSessionManager(ReactiveSessionRepository<? extends Session> repository,
 			ObjectProvider<WebSessionIdResolver> idResolver) {
 		WebSessionCookies sessions = new WebSessionCookies();
 		sessions.setSessionStore(new SpringSessionWebSessionStore<>(repository));
@@ -113,6 +127,57 @@ public final class VrReactiveSessionAutoConfiguration {
 		SpringSessionBackedReactiveSessionRegistry<ReplicatedSession> vrSessionRegistry(
 				ReactiveReplicatedSessionRepository repository) {
 			return new SpringSessionBackedReactiveSessionRegistry<>(repository, repository);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(ReactiveOneTimeTokenService.class)
+	static class OneTimeTokenConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		ReactiveOneTimeTokenService vrOneTimeTokenService(VrOperations vr) {
+			return new ReactiveSharedOneTimeTokens(vr);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(ReactiveOAuth2AuthorizedClientService.class)
+	static class OAuth2ClientConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		@Conditional(OnClientRegistrationsCondition.class)
+		ReactiveOAuth2AuthorizedClientService vrAuthorizedClientService(VrOperations vr,
+				ReactiveClientRegistrationRepository registrations) {
+			return new ReactiveSharedAuthorizedClients(vr, registrations);
+		}
+
+		@Bean
+		@ConditionalOnMissingBean
+		ReactiveOidcSessionRegistry vrOidcSessionRegistry(VrOperations vr) {
+			return new ReactiveSharedOidcSessions(vr);
+		}
+
+	}
+
+	/** The application has no repository, or declares this library's to wrap it. */
+	static class OnOwnRepositoryCondition extends AnyNestedCondition {
+
+		OnOwnRepositoryCondition() {
+			super(ConfigurationPhase.REGISTER_BEAN);
+		}
+
+		@ConditionalOnMissingBean(ReactiveSessionRepository.class)
+		static class NoRepository {
+
+		}
+
+		@ConditionalOnBean(ReactiveReplicatedSessionRepository.class)
+		static class DeclaredRepository {
+
 		}
 
 	}

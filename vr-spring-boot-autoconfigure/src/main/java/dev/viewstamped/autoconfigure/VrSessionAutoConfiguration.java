@@ -3,7 +3,12 @@ package dev.viewstamped.autoconfigure;
 import java.time.Clock;
 
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.boot.config.OnClientRegistrationsCondition;
+import dev.viewstamped.internal.feature.login.SharedAuthorizedClients;
+import dev.viewstamped.internal.feature.login.SharedOidcSessions;
+import dev.viewstamped.internal.feature.login.SharedOneTimeTokens;
 import dev.viewstamped.internal.feature.session.JavaSerialization;
+import dev.viewstamped.internal.feature.session.SessionRequest;
 import dev.viewstamped.internal.feature.session.SessionRequestFilter;
 import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.group.GroupExtension;
@@ -12,11 +17,13 @@ import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -30,10 +37,16 @@ import org.springframework.boot.session.autoconfigure.SessionTimeout;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.convert.ConversionService;
+import org.springframework.security.authentication.ott.OneTimeTokenService;
+import org.springframework.security.core.session.SessionInformation;
 import org.springframework.security.core.session.SessionRegistry;
+import org.springframework.security.oauth2.client.OAuth2AuthorizedClientService;
+import org.springframework.security.oauth2.client.oidc.session.OidcSessionRegistry;
+import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
 import org.springframework.session.SessionIdGenerator;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.UuidSessionIdGenerator;
@@ -45,15 +58,18 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a Spring Session repository that
- * stores HTTP sessions in the replica group, unless the application has one.
+ * stores HTTP sessions in the replica group, unless the application has one. Spring
+ * Security's stores for the rest of a login come with it.
  */
-@AutoConfiguration(before = SessionAutoConfiguration.class, after = VrAutoConfiguration.class,
+@AutoConfiguration(before = SessionAutoConfiguration.class,
+		beforeName = "org.springframework.boot.security.oauth2.client.autoconfigure.OAuth2ClientAutoConfiguration",
+		after = VrAutoConfiguration.class,
 		afterName = { "org.springframework.boot.session.data.redis.autoconfigure.SessionDataRedisAutoConfiguration",
 				"org.springframework.boot.session.jdbc.autoconfigure.JdbcSessionAutoConfiguration" })
 @ConditionalOnWebApplication(type = Type.SERVLET)
 @ConditionalOnClass({ SessionRepository.class, SessionTimeout.class })
 @ConditionalOnBean(VrOperations.class)
-@ConditionalOnMissingBean(SessionRepository.class)
+@Conditional(VrSessionAutoConfiguration.OnOwnRepositoryCondition.class)
 @EnableConfigurationProperties(SessionProperties.class)
 @Import(SpringHttpSessionConfiguration.class)
 public final class VrSessionAutoConfiguration {
@@ -69,6 +85,7 @@ public final class VrSessionAutoConfiguration {
 	 * qualifier as in {@code JdbcHttpSessionConfiguration}
 	 */
 	@Bean
+	@ConditionalOnMissingBean
 	ReplicatedSessionRepository vrSessionRepository(VrOperations vr,
 			@Qualifier("springSessionConversionService") ObjectProvider<ConversionService> serializer,
 			ObjectProvider<SessionIdGenerator> idGenerator, ObjectProvider<SessionTimeout> timeout,
@@ -114,7 +131,65 @@ public final class VrSessionAutoConfiguration {
 		@ConditionalOnMissingBean(SessionRegistry.class)
 		SpringSessionBackedSessionRegistry<ReplicatedSession> vrSessionRegistry(
 				ReplicatedSessionRepository repository) {
-			return new SpringSessionBackedSessionRegistry<>(repository);
+			return new SpringSessionBackedSessionRegistry<>(repository) {
+
+				@Override
+				public @Nullable SessionInformation getSessionInformation(String sessionId) {
+					return SessionRequest.usingOwnSession(() -> super.getSessionInformation(sessionId));
+				}
+
+			};
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(OneTimeTokenService.class)
+	static class OneTimeTokenConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		OneTimeTokenService vrOneTimeTokenService(VrOperations vr) {
+			return new SharedOneTimeTokens(vr);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(OAuth2AuthorizedClientService.class)
+	static class OAuth2ClientConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		@Conditional(OnClientRegistrationsCondition.class)
+		OAuth2AuthorizedClientService vrAuthorizedClientService(VrOperations vr,
+				ClientRegistrationRepository registrations) {
+			return new SharedAuthorizedClients(vr, registrations);
+		}
+
+		@Bean
+		@ConditionalOnMissingBean
+		OidcSessionRegistry vrOidcSessionRegistry(VrOperations vr) {
+			return new SharedOidcSessions(vr);
+		}
+
+	}
+
+	/** The application has no repository, or declares this library's to wrap it. */
+	static class OnOwnRepositoryCondition extends AnyNestedCondition {
+
+		OnOwnRepositoryCondition() {
+			super(ConfigurationPhase.REGISTER_BEAN);
+		}
+
+		@ConditionalOnMissingBean(SessionRepository.class)
+		static class NoRepository {
+
+		}
+
+		@ConditionalOnBean(ReplicatedSessionRepository.class)
+		static class DeclaredRepository {
+
 		}
 
 	}

@@ -4,15 +4,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 import dev.viewstamped.CommandResult;
-import dev.viewstamped.Query;
-import dev.viewstamped.QueryResult;
-import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.session.JavaSerialization;
 import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent;
 import dev.viewstamped.internal.feature.session.SessionCommands.DeleteSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.ExpireSession;
@@ -30,6 +26,8 @@ import org.springframework.session.ReactiveFindByIndexNameSessionRepository;
 import org.springframework.session.ReactiveSessionRepository;
 import org.springframework.session.SaveMode;
 import org.springframework.session.SessionIdGenerator;
+import org.springframework.session.UuidSessionIdGenerator;
+import org.springframework.util.ClassUtils;
 
 /**
  * The counterpart of {@link ReplicatedSessionRepository} for WebFlux, with the same store
@@ -46,6 +44,16 @@ public final class ReactiveReplicatedSessionRepository implements ReactiveSessio
 
 	private ApplicationEventPublisher publisher = (event) -> {
 	};
+
+	/**
+	 * Create a repository with Java serialization and random IDs, for an application that
+	 * declares or wraps the repository itself.
+	 * @param vr sends commands and queries to the group
+	 */
+	public ReactiveReplicatedSessionRepository(VrOperations vr) {
+		this(vr, new JavaSerialization(ClassUtils.getDefaultClassLoader()), UuidSessionIdGenerator.getInstance(),
+				Clock.systemUTC());
+	}
 
 	/**
 	 * Create a repository. The replicas of the group must have an auto-configured
@@ -97,50 +105,40 @@ public final class ReactiveReplicatedSessionRepository implements ReactiveSessio
 	@Override
 	public Mono<Void> save(ReplicatedSession session) {
 		return WebSessionRequest.with((request) -> request
-			.write(call(() -> session.saveLater((command) -> this.vr.submit(command).thenApply(CommandResult::value))))
+			.write(WebSessionRequest
+				.call(() -> session.saveLater((command) -> this.vr.submit(command).thenApply(CommandResult::value))))
 			.doOnSuccess((saved) -> request.onSaved(Objects.requireNonNull(session.savedId()))));
 	}
 
 	@Override
 	public Mono<ReplicatedSession> findById(String id) {
-		return WebSessionRequest.with((request) -> request.send(findUnexpired(id)).doOnNext(request::onFound));
+		return WebSessionRequest.with((request) -> findUnexpired(id).doOnNext(request::onFound));
 	}
 
 	private Mono<ReplicatedSession> findUnexpired(String id) {
 		// Either the expiry timer is overdue or the local clock is ahead, so let the
 		// group's time decide
 		return find(id).flatMap((session) -> session.isExpired()
-				? call(() -> this.vr.submit(new ExpireSession(session.key()))).then(find(id)) : Mono.just(session));
+				? WebSessionRequest.execute(this.vr, new ExpireSession(session.key())).then(find(id))
+				: Mono.just(session));
 	}
 
 	private Mono<ReplicatedSession> find(String id) {
-		return query(new FindSession(id)).map((found) -> this.sessions.restore(id, found));
+		return WebSessionRequest.query(this.vr, new FindSession(id)).map((found) -> this.sessions.restore(id, found));
 	}
 
 	@Override
 	public Mono<Void> deleteById(String id) {
 		return WebSessionRequest.with((request) -> request
-			.write(call(() -> this.vr.submit(new DeleteSession(id, request.keyOf(id)))).then()));
+			.write(WebSessionRequest.execute(this.vr, new DeleteSession(id, request.keyOf(id)))));
 	}
 
 	@Override
 	public Mono<Map<String, ReplicatedSession>> findByIndexNameAndIndexValue(String indexName, String indexValue) {
 		Flux<String> ids = indexName.equals(PRINCIPAL_NAME_INDEX_NAME)
-				? query(new FindSessionsOfUser(indexValue)).flatMapMany(Flux::fromIterable) : Flux.empty();
-		return WebSessionRequest
-			.with((request) -> request.send(ids.concatMap(this::findUnexpired).collectMap(ReplicatedSession::getId)));
-	}
-
-	private <R> Mono<R> query(Query<R> query) {
-		return call(() -> this.vr.submitQuery(query, ReadOptions.lease())).mapNotNull(QueryResult::value);
-	}
-
-	/**
-	 * The application continues on the thread of the signal, which must not be one of the
-	 * library's.
-	 */
-	private static <T> Mono<T> call(Supplier<CompletableFuture<T>> call) {
-		return Mono.fromFuture(call, true).publishOn(Schedulers.parallel());
+				? WebSessionRequest.query(this.vr, new FindSessionsOfUser(indexValue)).flatMapMany(Flux::fromIterable)
+				: Flux.empty();
+		return ids.concatMap(this::findUnexpired).collectMap(ReplicatedSession::getId);
 	}
 
 	/**

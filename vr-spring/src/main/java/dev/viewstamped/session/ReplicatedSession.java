@@ -15,6 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import dev.viewstamped.internal.feature.session.ProviderLogin;
 import dev.viewstamped.internal.feature.session.SessionAttribute;
 import dev.viewstamped.internal.feature.session.SessionCommands.FoundSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.Loaded;
@@ -67,6 +68,11 @@ public final class ReplicatedSession implements Session {
 	private volatile Instant usedAt;
 
 	private volatile Duration timeout;
+
+	/** The login at an identity provider, if this request has made one. */
+	private volatile @Nullable ProviderLogin provider;
+
+	private volatile @Nullable ProviderLogin savedProvider;
 
 	/**
 	 * Create a new, unsaved session.
@@ -144,6 +150,11 @@ public final class ReplicatedSession implements Session {
 	 */
 	@Override
 	public void setAttribute(String name, @Nullable Object value) {
+		if (value instanceof ProviderLogin login) {
+			// It is saved with the security context that follows
+			this.provider = login;
+			return;
+		}
 		this.attributes.computeIfAbsent(name, (absent) -> this.factory.attribute(absent, null)).set(value);
 		this.factory.listener().onChange(this, false);
 	}
@@ -243,6 +254,8 @@ public final class ReplicatedSession implements Session {
 
 		private final Map<String, byte @Nullable []> changed = new HashMap<>();
 
+		private final @Nullable ProviderLogin provider = ReplicatedSession.this.provider;
+
 		private UUID key = key();
 
 		/**
@@ -267,6 +280,7 @@ public final class ReplicatedSession implements Session {
 			}
 			this.changed.forEach((name, bytes) -> Objects.requireNonNull(attributes.get(name)).saved(bytes));
 			ReplicatedSession.this.key = this.key;
+			ReplicatedSession.this.savedProvider = this.provider;
 			Saved before = ReplicatedSession.this.saved;
 			String savedId = (before == null || result.outcome() == SaveResult.Outcome.SAVED) ? this.id : before.id;
 			ReplicatedSession.this.saved = new Saved(savedId, this.usedAt, this.timeout, false, result.logouts());
@@ -276,7 +290,9 @@ public final class ReplicatedSession implements Session {
 		private @Nullable SaveSession command(@Nullable Saved before, Map<String, byte @Nullable []> attributes) {
 			boolean sameId = before != null && this.id.equals(before.id);
 			boolean sameTimeout = before != null && this.timeout.equals(before.timeout);
-			if (before != null && sameId && sameTimeout && attributes.isEmpty() && !before.isOutdatedBy(this.usedAt)) {
+			boolean sameProvider = before != null && this.provider == ReplicatedSession.this.savedProvider;
+			if (before != null && sameId && sameTimeout && sameProvider && attributes.isEmpty()
+					&& !before.isOutdatedBy(this.usedAt)) {
 				return null;
 			}
 			boolean sameUser = attributes.keySet().stream().noneMatch(PRINCIPAL_ATTRIBUTES::contains);
@@ -285,7 +301,8 @@ public final class ReplicatedSession implements Session {
 					Duration.between(this.usedAt, ReplicatedSession.this.factory.now()).toMillis());
 			return new SaveSession(this.key, (before == null) ? getCreationTime() : null, sameId ? null : this.id,
 					idleMillis, sameTimeout ? null : this.timeout.toMillis(), (sameUser || user != null) ? user : "",
-					attributes, (before != null) ? new Loaded(sameId ? null : before.id, before.logouts) : null);
+					attributes, (before != null) ? new Loaded(sameId ? null : before.id, before.logouts) : null,
+					sameProvider ? null : this.provider);
 		}
 
 	}

@@ -10,6 +10,7 @@ import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.session.JavaSerialization;
 import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent;
 import dev.viewstamped.internal.feature.session.SessionCommands.DeleteSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.ExpireSession;
@@ -26,6 +27,8 @@ import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.FlushMode;
 import org.springframework.session.SaveMode;
 import org.springframework.session.SessionIdGenerator;
+import org.springframework.session.UuidSessionIdGenerator;
+import org.springframework.util.ClassUtils;
 
 /**
  * Spring Session {@link FindByIndexNameSessionRepository repository} that stores HTTP
@@ -50,6 +53,16 @@ public final class ReplicatedSessionRepository
 
 	private ApplicationEventPublisher publisher = (event) -> {
 	};
+
+	/**
+	 * Create a repository with Java serialization and random IDs, for an application that
+	 * declares or wraps the repository itself.
+	 * @param vr sends commands and queries to the group
+	 */
+	public ReplicatedSessionRepository(VrOperations vr) {
+		this(vr, new JavaSerialization(ClassUtils.getDefaultClassLoader()), UuidSessionIdGenerator.getInstance(),
+				Clock.systemUTC());
+	}
 
 	/**
 	 * Create a repository. The replicas of the group must have the auto-configured
@@ -102,6 +115,7 @@ public final class ReplicatedSessionRepository
 	@Override
 	public ReplicatedSession createSession() {
 		ReplicatedSession session = this.sessions.create();
+		SessionRequest.current().onCreated(session);
 		onChange(session, false);
 		return session;
 	}
@@ -117,6 +131,7 @@ public final class ReplicatedSessionRepository
 		}
 	}
 
+	/** Read a session as it is stored, even if it is that of the current request. */
 	@Override
 	public @Nullable ReplicatedSession findById(String id) {
 		return SessionRequest.current().find(id, this::findUnexpired);

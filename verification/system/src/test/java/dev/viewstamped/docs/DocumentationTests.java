@@ -36,9 +36,11 @@ class DocumentationTests {
 	void everyJavaBlockIsASourceFileInAPackageWithTests() {
 		Path directory = Path.of("src/test/java/com/example");
 		List<Path> tested = SourceTree.files(directory, "Tests.java").stream().map(Path::getParent).toList();
-		List<String> sources = SourceTree.files(directory, ".java")
-			.stream()
-			.filter((file) -> tested.contains(file.getParent()))
+		// These examples run as processes, in LoginVerification
+		Path logins = Path.of("../stacks/application/src/main/java/com/example/logins");
+		List<String> sources = Stream
+			.concat(SourceTree.files(directory, ".java").stream().filter((file) -> tested.contains(file.getParent())),
+					SourceTree.files(logins, ".java").stream())
 			.map(Page::read)
 			.flatMap((source) -> Stream.of(source, PREAMBLE.matcher(source).replaceFirst("")))
 			.toList();

@@ -54,10 +54,15 @@ final class Instances implements AutoCloseable {
 	Instances(String name, String module, boolean ownPort, String... options) throws IOException {
 		this.module = module;
 		this.ownPort = ownPort;
-		this.options = List.of(options);
+		this.options = new ArrayList<>(List.of(options));
 		this.folder = Path.of("target", "instances", name).toAbsolutePath();
 		FileSystemUtils.deleteRecursively(this.folder);
 		Files.createDirectories(this.folder);
+	}
+
+	/** Add an option for the instances that start from now on. */
+	void addOption(String option) {
+		this.options.add(option);
 	}
 
 	void startAll() throws IOException {

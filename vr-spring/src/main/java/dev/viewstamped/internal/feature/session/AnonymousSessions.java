@@ -55,12 +55,21 @@ final class AnonymousSessions {
 	 * @param except the session that needs the space, which is never returned
 	 * @return the keys of the sessions, or an empty list if there are none
 	 */
-	List<UUID> oldest(UUID except) {
+	List<UUID> oldest(@Nullable UUID except) {
 		return this.index.entries()
 			.map((entry) -> entry.getKey().session())
 			.filter((session) -> !session.equals(except))
 			.limit(BATCH)
 			.toList();
+	}
+
+	@Nullable UUID newest() {
+		return this.index.range(null, null)
+			.descending()
+			.entries()
+			.findFirst()
+			.map((entry) -> entry.getKey().session())
+			.orElse(null);
 	}
 
 	record Key(Instant createdAt, UUID session) {

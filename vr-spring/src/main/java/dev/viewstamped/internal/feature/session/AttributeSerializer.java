@@ -97,10 +97,12 @@ public final class AttributeSerializer {
 
 	private void reportUnreadable(String name, Throwable failure) {
 		String cause = causeOf(failure);
+		String reason = cause.contains("$$SpringCGLIB$$")
+				? "It holds a class-based proxy, such as that of another scoped bean, whose generated class differs between releases. Inject an ObjectProvider of that bean instead"
+				: "Its class or the serializer has probably changed since it was stored";
 		String message = ("The session attribute '%s' cannot be deserialized and is treated as absent; if it holds a "
-				+ "login, the user has to log in again. Its class or the serializer has probably changed since it "
-				+ "was stored: %s")
-			.formatted(name, cause);
+				+ "login, the user has to log in again. %s: %s")
+			.formatted(name, reason, cause);
 		if (this.reportedCauses.size() < MAX_WARNINGS && this.reportedCauses.add(cause)) {
 			logger.warn(message, failure);
 		}

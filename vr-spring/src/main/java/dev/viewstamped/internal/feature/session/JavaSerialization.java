@@ -9,6 +9,7 @@ import java.io.ObjectStreamClass;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -43,7 +44,7 @@ public final class JavaSerialization extends GenericConversionService {
 	public JavaSerialization(@Nullable ClassLoader classLoader) {
 		this.classLoader = classLoader;
 		addConverter(Object.class, byte[].class, new SerializingConverter());
-		addConverter(byte[].class, Object.class, (bytes) -> read(bytes).value());
+		addConverter(byte[].class, Object.class, (bytes) -> Objects.requireNonNull(read(bytes).value()));
 	}
 
 	Decoded read(byte[] bytes) {

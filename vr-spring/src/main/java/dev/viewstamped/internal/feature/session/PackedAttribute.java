@@ -23,7 +23,7 @@ import org.springframework.util.Assert;
  * dictionary must never change, because an attribute that cannot be read logs its user
  * out. A better one needs a new encoding.
  */
-final class PackedAttribute {
+public final class PackedAttribute {
 
 	/**
 	 * Keeps a session small enough for one log entry to carry its content when it ends.
@@ -49,7 +49,7 @@ final class PackedAttribute {
 	}
 
 	/** Compress bytes, unless that makes them no smaller. */
-	static byte[] pack(byte[] plain) {
+	public static byte[] pack(byte[] plain) {
 		Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
 		try {
 			deflater.setDictionary(DICTIONARY_1);
@@ -86,7 +86,7 @@ final class PackedAttribute {
 	 * Return the original bytes. No more memory is used than the header declares.
 	 * @throws IllegalArgumentException if the data is damaged, or has an unknown encoding
 	 */
-	static byte[] unpack(byte[] packed) {
+	public static byte[] unpack(byte[] packed) {
 		try {
 			ByteReader in = new ByteReader(packed);
 			int encoding = in.readByte();

@@ -39,17 +39,18 @@ public final class SessionCommands {
 	 * for removed ones
 	 * @param loaded what the request knows of the stored session, or {@code null} for a
 	 * new one
+	 * @param provider the login at an identity provider, or {@code null} if unchanged
 	 */
 	@UsesGlobalState
 	public record SaveSession(UUID session, @Nullable Instant createdAt, @Nullable String id, long idleMillis,
 			@Nullable Long timeoutMillis, @Nullable String user, Map<String, byte @Nullable []> attributes,
-			@Nullable Loaded loaded) implements Command<SaveResult>, BinaryValue {
+			@Nullable Loaded loaded, @Nullable ProviderLogin provider) implements Command<SaveResult>, BinaryValue {
 
 		SaveSession(ByteReader in) throws MalformedDataException {
 			this(in.readUuid(), in.readOptional(SessionFields::readTime), in.readOptional(SessionFields::readText),
 					in.readNumber(), in.readOptional(ByteReader::readSignedNumber),
 					in.readOptional(SessionFields::readText), SessionFields.readAttributes(in),
-					in.readOptional(Loaded::new));
+					in.readOptional(Loaded::new), in.readOptional(ProviderLogin::new));
 		}
 
 		@Override
@@ -62,16 +63,17 @@ public final class SessionCommands {
 			out.writeOptional(this.user, SessionFields::writeText);
 			SessionFields.writeAttributes(out, this.attributes);
 			out.writeOptional(this.loaded, (same, loaded) -> loaded.writeTo(same));
+			out.writeOptional(this.provider, (same, provider) -> provider.writeTo(same));
 		}
 
 		boolean setsLogin() {
-			return (this.user != null && !this.user.isEmpty())
+			return this.provider != null || (this.user != null && !this.user.isEmpty())
 					|| this.attributes.get(StoredSession.SECURITY_CONTEXT) != null;
 		}
 
 		SaveSession withoutId() {
 			return new SaveSession(this.session, this.createdAt, null, this.idleMillis, this.timeoutMillis, this.user,
-					this.attributes, this.loaded);
+					this.attributes, this.loaded, this.provider);
 		}
 
 	}

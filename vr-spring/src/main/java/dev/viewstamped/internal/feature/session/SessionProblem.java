@@ -14,6 +14,16 @@ final class SessionProblem {
 	}
 
 	/**
+	 * Variant for a failure that may concern another part of a login, such as a one-time
+	 * token.
+	 */
+	static Problem of(VrException failure, boolean sessionWriteFailed, boolean applicationReached) {
+		Problem general = Problem.of(failure);
+		return (!sessionWriteFailed && general.status() == HttpStatus.CONTENT_TOO_LARGE) ? general
+				: of(failure, sessionWriteFailed && applicationReached);
+	}
+
+	/**
 	 * Return the problem for a failure.
 	 * @param writeAfterServlet whether the application may have acted on the request, so
 	 * that the client must not be invited to repeat it

@@ -6,9 +6,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import dev.viewstamped.Command;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.handler.failure.Causes;
 import dev.viewstamped.internal.web.Problem;
 import dev.viewstamped.internal.web.SessionFailures;
@@ -28,14 +30,14 @@ public final class SessionRequest implements SessionFailures {
 
 	private static final ThreadLocal<SessionRequest> CURRENT = new ThreadLocal<>();
 
+	/** Unset while the application runs. */
+	private static final ThreadLocal<@Nullable Caller> CALLER = new ThreadLocal<>();
+
 	private volatile @Nullable HttpServletRequest request;
 
 	private volatile @Nullable HttpServletResponse response;
 
 	private volatile @Nullable ReplicatedSession session;
-
-	/** The thread that is resolving the request's own session. */
-	private volatile @Nullable Thread resolver;
 
 	/** The IDs that this request has found invalid, or has replaced or deleted. */
 	private final Set<String> invalidIds = ConcurrentHashMap.newKeySet();
@@ -77,7 +79,7 @@ public final class SessionRequest implements SessionFailures {
 	 */
 	<T extends @Nullable Object> T resolve(Supplier<T> call) {
 		Runnable unbind = bind();
-		this.resolver = Thread.currentThread();
+		Caller previous = enter(Caller.SPRING_SESSION);
 		try {
 			T result = call.get();
 			if (result instanceof HttpSession) {
@@ -86,29 +88,71 @@ public final class SessionRequest implements SessionFailures {
 			return result;
 		}
 		finally {
-			this.resolver = null;
+			enter(previous);
 			unbind.run();
 		}
 	}
 
 	/**
-	 * Find a session, using the cached instance for the request's own session. Spring
-	 * Session looks that session up again on each commit, and would send the old ID to
-	 * the browser if a concurrent login had replaced it.
+	 * Record whose code this thread is running, or {@code null} for the application's,
+	 * and return whose it was.
+	 */
+	static @Nullable Caller enter(@Nullable Caller caller) {
+		Caller previous = CALLER.get();
+		CALLER.set(caller);
+		return previous;
+	}
+
+	/**
+	 * Run a lookup that every request makes, for which its own copy of its session is
+	 * enough.
+	 */
+	public static <T extends @Nullable Object> T usingOwnSession(Supplier<T> lookup) {
+		Caller previous = enter(Caller.REGISTRY);
+		try {
+			return lookup.get();
+		}
+		finally {
+			enter(previous);
+		}
+	}
+
+	/** Return the request's own session if it has the given ID. */
+	public @Nullable ReplicatedSession own(String id) {
+		ReplicatedSession own = this.session;
+		return (own != null && own.getId().equals(id)) ? own : null;
+	}
+
+	boolean hasOwnSession() {
+		return this.session != null;
+	}
+
+	public void onCreated(ReplicatedSession created) {
+		if (CALLER.get() == Caller.SPRING_SESSION) {
+			this.session = created;
+		}
+	}
+
+	/**
+	 * Find a session. The application reads what is stored, but Spring Session gets the
+	 * request's own copy. It looks that session up again on each commit, and would send
+	 * the old ID to the browser if a concurrent login had replaced it.
 	 */
 	public @Nullable ReplicatedSession find(String id, Function<String, @Nullable ReplicatedSession> loader) {
-		ReplicatedSession own = this.session;
-		if (own != null && own.getId().equals(id)) {
+		ReplicatedSession own = own(id);
+		if (own != null && CALLER.get() != null) {
 			return own;
 		}
 		if (this.invalidIds.contains(id)) {
 			return null;
 		}
 		ReplicatedSession found = loader.apply(id);
-		if (this.resolver == Thread.currentThread()) {
-			this.session = found;
+		if (CALLER.get() == Caller.SPRING_SESSION) {
 			if (found == null) {
 				this.invalidIds.add(id);
+			}
+			else if (this.session == null) {
+				this.session = found;
 			}
 		}
 		return found;
@@ -137,8 +181,8 @@ public final class SessionRequest implements SessionFailures {
 	 * @return the session key, or {@code null} if the ID belongs to another session
 	 */
 	public @Nullable UUID forget(String id) {
-		ReplicatedSession own = this.session;
-		if (own == null || !own.getId().equals(id)) {
+		ReplicatedSession own = own(id);
+		if (own == null) {
 			return null;
 		}
 		this.session = null;
@@ -160,6 +204,11 @@ public final class SessionRequest implements SessionFailures {
 			this.failure = ex;
 			throw ex;
 		}
+	}
+
+	/** Execute a command for the request of this thread. */
+	public static <R extends @Nullable Object> @Nullable R execute(VrOperations vr, Command<R> command) {
+		return current().send(() -> vr.execute(command));
 	}
 
 	public void write(Runnable write) {
@@ -191,11 +240,18 @@ public final class SessionRequest implements SessionFailures {
 
 	@Override
 	public Problem problemOf(VrException failure) {
-		return SessionProblem.of(failure, this.writeFailed && this.servletReached);
+		return SessionProblem.of(failure, this.writeFailed, this.servletReached);
 	}
 
 	void servletReached() {
 		this.servletReached = true;
+	}
+
+	/** Who looks sessions up, other than the application. */
+	enum Caller {
+
+		SPRING_SESSION, REGISTRY
+
 	}
 
 }

@@ -7,6 +7,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.web.Problem;
 import dev.viewstamped.internal.web.SessionFailures;
+import dev.viewstamped.internal.feature.session.SessionRequest.Caller;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 import jakarta.servlet.DispatcherType;
@@ -84,10 +85,7 @@ public final class SessionRequestFilter implements Filter {
 				chain.doFilter(request, response);
 			}
 			else {
-				this.sessionFilter.get()
-					.doFilter(request, response, (wrapped, wrappedResponse) -> chain.doFilter(
-							new SessionRequestWrapper((HttpServletRequest) wrapped, state),
-							new SessionResponseWrapper((HttpServletResponse) wrappedResponse, state::isSessionUsed)));
+				filterWithSession(state, request, response, chain);
 			}
 		}
 		catch (IOException | ServletException | RuntimeException ex) {
@@ -103,6 +101,31 @@ public final class SessionRequestFilter implements Filter {
 		}
 		finally {
 			unbind.run();
+		}
+	}
+
+	private void filterWithSession(SessionRequest state, HttpServletRequest request, HttpServletResponse response,
+			FilterChain chain) throws IOException, ServletException {
+		Caller outer = SessionRequest.enter(Caller.SPRING_SESSION);
+		try {
+			this.sessionFilter.get().doFilter(request, response, (wrapped, wrappedResponse) -> {
+				if (state.hasOwnSession()) {
+					// After an asynchronous dispatch, a commit within the application
+					// would ask this
+					((HttpServletRequest) wrapped).isRequestedSessionIdValid();
+				}
+				SessionRequest.enter(null);
+				try {
+					chain.doFilter(new SessionRequestWrapper((HttpServletRequest) wrapped, state),
+							new SessionResponseWrapper((HttpServletResponse) wrappedResponse, state::isSessionUsed));
+				}
+				finally {
+					SessionRequest.enter(Caller.SPRING_SESSION);
+				}
+			});
+		}
+		finally {
+			SessionRequest.enter(outer);
 		}
 	}
 

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 import dev.viewstamped.CommandContext;
@@ -16,6 +18,12 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.feature.session.LoginCommands.ConsumeOneTimeToken;
+import dev.viewstamped.internal.feature.session.LoginCommands.DeleteProviderSessions;
+import dev.viewstamped.internal.feature.session.LoginCommands.FindTokens;
+import dev.viewstamped.internal.feature.session.LoginCommands.IssueOneTimeToken;
+import dev.viewstamped.internal.feature.session.LoginCommands.IssuedToken;
+import dev.viewstamped.internal.feature.session.LoginCommands.SaveTokens;
 import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent.Kind;
 import dev.viewstamped.internal.feature.session.SessionCommands.DeleteSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.ExpireSession;
@@ -79,6 +87,12 @@ public final class SessionStore implements GroupExtension {
 
 	private final SessionExpiry expiry;
 
+	private final ReplicatedMap<TagKey, Boolean> tags;
+
+	private final UserTokens tokens;
+
+	private final OneTimeTokens oneTimeTokens;
+
 	private final int maxChangeBytes;
 
 	private final transient AtomicLong evictions = new AtomicLong();
@@ -95,6 +109,9 @@ public final class SessionStore implements GroupExtension {
 		this.users = state.map("vr.session.users", UserKey.class, Boolean.class);
 		this.anonymous = new AnonymousSessions(state);
 		this.expiry = new SessionExpiry(state);
+		this.tags = state.map("vr.session.tags", TagKey.class, Boolean.class);
+		this.tokens = new UserTokens(state);
+		this.oneTimeTokens = new OneTimeTokens(state);
 		this.maxChangeBytes = maxChangeBytes;
 	}
 
@@ -162,7 +179,7 @@ public final class SessionStore implements GroupExtension {
 		StoredSession base = (before != null) ? before : StoredSession.createdBy(command);
 		StoredSession after = base.changedBy(command, context.time(),
 				command.attributes().isEmpty() ? base.attributeBytes() : changeAttributes(command));
-		updateIndexes(key, before, after);
+		updateIndexes(key, before, after, context);
 		if (before == null) {
 			publish(Kind.CREATED, key, after, context);
 		}
@@ -203,9 +220,7 @@ public final class SessionStore implements GroupExtension {
 	 */
 	private void makeRoom(UUID key, @Nullable StoredSession before, StoredSession after,
 			InternalCommandContext context) {
-		StateQuota quota = context.quota();
-		long anonymousLimit = quota.limitBytes(Objects.requireNonNull(quota.layout().areaOf(SESSIONS)))
-				/ SHARE_PER_ANONYMOUS_SHARE;
+		long anonymousLimit = shareBytes(context) / SHARE_PER_ANONYMOUS_SHARE;
 		// An excess that existed before does not count against this command
 		long excessBytes = Math.min(this.anonymous.bytes() - anonymousLimit,
 				after.anonymousBytes() - ((before != null) ? before.anonymousBytes() : 0));
@@ -216,10 +231,7 @@ public final class SessionStore implements GroupExtension {
 					+ "Store less data in it, or raise 'vr.limits.state-size'")
 				.formatted(after.anonymousBytes(), anonymousLimit), Reason.STATE_FULL);
 		}
-		do {
-			excessBytes = context.quotaExcessBytes();
-		}
-		while (excessBytes > 0 && evict(excessBytes, key, evicted, context));
+		fitIntoQuota(after.user(), (bytes) -> evict(bytes, key, evicted, context), context);
 		if (wasLoggedIn) {
 			context.useQuotaReserve();
 		}
@@ -228,12 +240,34 @@ public final class SessionStore implements GroupExtension {
 		}
 	}
 
+	private static long shareBytes(InternalCommandContext context) {
+		StateQuota quota = context.quota();
+		return quota.limitBytes(Objects.requireNonNull(quota.layout().areaOf(SESSIONS)));
+	}
+
+	/**
+	 * Evict the tokens of users without a session until the command fits.
+	 * @param user the user who needs the space
+	 * @param evictMore frees further bytes if there are no such tokens, and returns
+	 * whether it has
+	 */
+	private void fitIntoQuota(String user, LongPredicate evictMore, InternalCommandContext context) {
+		for (long left = context.quotaExcessBytes(); left > 0; left = context.quotaExcessBytes()) {
+			for (long freed = 1; left > 0 && freed > 0; left -= freed) {
+				freed = this.tokens.evictOldest(context.time(), user);
+			}
+			if (left > 0 && !evictMore.test(left)) {
+				return;
+			}
+		}
+	}
+
 	/**
 	 * End the oldest anonymous sessions, other than the one that needs the space.
 	 * @param evicted receives their keys
 	 * @return whether there were enough to free the bytes
 	 */
-	private boolean evict(long bytes, UUID except, List<UUID> evicted, CommandContext context) {
+	private boolean evict(long bytes, @Nullable UUID except, List<UUID> evicted, CommandContext context) {
 		Iterator<UUID> oldest = Collections.emptyIterator();
 		for (long left = bytes; left > 0;) {
 			oldest = oldest.hasNext() ? oldest : this.anonymous.oldest(except).iterator();
@@ -270,14 +304,71 @@ public final class SessionStore implements GroupExtension {
 	@ReplicatedCommand("vr.session.expire-due")
 	void expire(ExpireSessions command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
-		Iterator<UUID> due = this.expiry.due(MAX_EXPIRED_SESSIONS, context).iterator();
-		for (long bytes = 0; due.hasNext() && bytes < MAX_EXPIRED_BYTES;) {
-			UUID key = due.next();
+		forBatch(this.expiry.due(MAX_EXPIRED_SESSIONS, context),
+				(key, session) -> storeOrExpire(key, session, context));
+		this.expiry.restart(context);
+	}
+
+	@ReplicatedCommand("vr.session.delete-by-provider")
+	boolean delete(DeleteProviderSessions command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		return forBatch(command.tags()
+			.stream()
+			.flatMap((tag) -> this.tags.startingWith(tag).entries().limit(MAX_EXPIRED_SESSIONS))
+			.map((entry) -> entry.getKey().session())
+			.distinct()
+			.limit(MAX_EXPIRED_SESSIONS)
+			.toList(), (key, session) -> end(Kind.DELETED, key, session, context));
+	}
+
+	/**
+	 * Act on as many sessions as one command should end, and return whether others may be
+	 * left.
+	 */
+	private boolean forBatch(List<UUID> keys, BiConsumer<UUID, StoredSession> action) {
+		Iterator<UUID> left = keys.iterator();
+		for (long bytes = 0; left.hasNext() && bytes < MAX_EXPIRED_BYTES;) {
+			UUID key = left.next();
 			StoredSession session = Objects.requireNonNull(this.sessions.get(key));
-			storeOrExpire(key, session, context);
+			action.accept(key, session);
 			bytes += session.attributeBytes();
 		}
-		this.expiry.restart(context);
+		return left.hasNext() || keys.size() == MAX_EXPIRED_SESSIONS;
+	}
+
+	@ReplicatedCommand("vr.session.save-tokens")
+	void save(SaveTokens command, CommandContext context) {
+		InternalCommandContext internal = InternalCommandContext.of(context);
+		boolean hasSession = hasSession(command.user());
+		if (command.packed() == null || this.tokens.find(command.user(), command.client()) != null) {
+			// The provider may have revoked the tokens that these replace
+			internal.exemptFromQuota();
+		}
+		this.tokens.save(command, hasSession, context.time());
+		// The newest anonymous session is probably that of this login
+		UUID newest = this.anonymous.newest();
+		fitIntoQuota(command.user(), (bytes) -> evict(bytes, newest, new ArrayList<>(), context), internal);
+		if (hasSession) {
+			internal.useQuotaReserve();
+		}
+	}
+
+	@ReplicatedQuery("vr.session.find-tokens")
+	byte @Nullable [] find(FindTokens query) {
+		return this.tokens.find(query.user(), query.client());
+	}
+
+	@ReplicatedCommand("vr.session.issue-token")
+	IssuedToken issue(IssueOneTimeToken command, CommandContext context) {
+		InternalCommandContext internal = InternalCommandContext.of(context);
+		IssuedToken token = this.oneTimeTokens.issue(command, context.time(), shareBytes(internal));
+		fitIntoQuota("", (bytes) -> false, internal);
+		return token;
+	}
+
+	@ReplicatedCommand("vr.session.consume-token")
+	@Nullable IssuedToken consume(ConsumeOneTimeToken command, CommandContext context) {
+		return this.oneTimeTokens.consume(command.hash(), context.time());
 	}
 
 	@ReplicatedQuery("vr.session.find")
@@ -338,7 +429,7 @@ public final class SessionStore implements GroupExtension {
 	private void end(Kind kind, UUID key, StoredSession session, CommandContext context) {
 		publish(kind, key, session, context);
 		this.expiry.remove(key, session);
-		updateIndexes(key, session, null);
+		updateIndexes(key, session, null, context);
 		this.attributes.remove(key);
 		this.sessions.remove(key);
 	}
@@ -350,7 +441,8 @@ public final class SessionStore implements GroupExtension {
 	/**
 	 * Change the entries that differ between two states, either of which may be absent.
 	 */
-	private void updateIndexes(UUID key, @Nullable StoredSession before, @Nullable StoredSession after) {
+	private void updateIndexes(UUID key, @Nullable StoredSession before, @Nullable StoredSession after,
+			CommandContext context) {
 		if (before == null || after == null || !before.id().equals(after.id())) {
 			if (before != null) {
 				this.ids.remove(before.id());
@@ -362,12 +454,30 @@ public final class SessionStore implements GroupExtension {
 		if (before == null || after == null || !before.user().equals(after.user())) {
 			if (before != null && !before.isAnonymous()) {
 				this.users.remove(new UserKey(before.user(), key));
+				onSessionsChanged(before.user(), context);
 			}
 			if (after != null && !after.isAnonymous()) {
 				this.users.put(new UserKey(after.user(), key), true);
+				onSessionsChanged(after.user(), context);
 			}
 		}
+		List<UUID> tagsBefore = (before != null) ? before.provider().tags() : List.of();
+		List<UUID> tagsAfter = (after != null) ? after.provider().tags() : List.of();
+		if (!tagsBefore.equals(tagsAfter)) {
+			tagsBefore.forEach((tag) -> this.tags.remove(new TagKey(tag, key)));
+			tagsAfter.forEach((tag) -> this.tags.put(new TagKey(tag, key), true));
+		}
 		this.anonymous.update(key, before, after);
+	}
+
+	private void onSessionsChanged(String user, CommandContext context) {
+		if (this.tokens.hasAny(user)) {
+			this.tokens.onSessionsChanged(user, hasSession(user), context.time());
+		}
+	}
+
+	private boolean hasSession(String user) {
+		return this.users.startingWith(user).entries().findFirst().isPresent();
 	}
 
 	private FoundSession withAttributes(UUID key, StoredSession session, boolean superseded) {
@@ -391,6 +501,10 @@ public final class SessionStore implements GroupExtension {
 			out.writeUuid(this.value);
 		}
 
+	}
+
+	/** Key of a session in the index of {@link ProviderLogin} tags. */
+	record TagKey(UUID tag, UUID session) {
 	}
 
 	/**

@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param logouts how many logins have ended in this session
  * @param attributeBytes the size of the attributes as they are stored
  * @param dueMillis the session's time in the {@link SessionExpiry}, or 0 if it has none
+ * @param provider the names under which an identity provider can end the session
  */
 public record StoredSession(String id, Instant createdAt, Instant usedAt, long timeoutMillis, String user, int logouts,
-		int attributeBytes, long dueMillis) implements BinaryValue {
+		int attributeBytes, long dueMillis, ProviderLogin provider) implements BinaryValue {
 
 	/**
 	 * An upper bound for the entries of an anonymous session, without its ID and
@@ -46,7 +47,7 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 	StoredSession(ByteReader in) throws MalformedDataException {
 		this(SessionFields.readText(in), SessionFields.readTime(in), SessionFields.readTime(in), in.readSignedNumber(),
 				SessionFields.readText(in), in.readNumber(Integer.MAX_VALUE), in.readNumber(Integer.MAX_VALUE),
-				in.readNumber());
+				in.readNumber(), new ProviderLogin(in));
 	}
 
 	@Override
@@ -59,12 +60,13 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 		out.writeNumber(this.logouts);
 		out.writeNumber(this.attributeBytes);
 		out.writeNumber(this.dueMillis);
+		this.provider.writeTo(out);
 	}
 
 	/** Return the empty session that a command creates before its changes apply. */
 	static StoredSession createdBy(SaveSession command) {
 		return new StoredSession(Objects.requireNonNull(command.id()), Objects.requireNonNull(command.createdAt()),
-				Instant.EPOCH, 0, "", 0, 0, 0);
+				Instant.EPOCH, 0, "", 0, 0, 0, ProviderLogin.NONE);
 	}
 
 	boolean isAnonymous() {
@@ -114,7 +116,8 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 				used.isAfter(this.usedAt) ? used : this.usedAt,
 				(command.timeoutMillis() != null) ? command.timeoutMillis() : this.timeoutMillis,
 				(command.user() != null) ? command.user() : this.user, this.logouts + (isLogout(command) ? 1 : 0),
-				newAttributeBytes, this.dueMillis);
+				newAttributeBytes, this.dueMillis, (command.provider() != null) ? command.provider()
+						: (isLogout(command) && "".equals(command.user())) ? ProviderLogin.NONE : this.provider);
 	}
 
 	private boolean isLogout(SaveSession command) {
@@ -126,7 +129,7 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 
 	StoredSession dueAt(long newDueMillis) {
 		return new StoredSession(this.id, this.createdAt, this.usedAt, this.timeoutMillis, this.user, this.logouts,
-				this.attributeBytes, newDueMillis);
+				this.attributeBytes, newDueMillis, this.provider);
 	}
 
 }

@@ -2,18 +2,27 @@ package dev.viewstamped.internal.feature.session;
 
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
+import dev.viewstamped.Command;
 import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.CommandResult;
+import dev.viewstamped.Query;
+import dev.viewstamped.QueryResult;
+import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.handler.failure.Causes;
 import dev.viewstamped.internal.web.Problem;
 import dev.viewstamped.internal.web.SessionFailures;
 import dev.viewstamped.session.ReplicatedSession;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebSession;
@@ -73,6 +82,31 @@ public final class WebSessionRequest implements SessionFailures {
 		return send(call).doOnError((ex) -> this.writeFailed = true);
 	}
 
+	/** Execute a command for the subscriber's request. */
+	public static <R> Mono<R> execute(VrOperations vr, Command<R> command) {
+		return with((request) -> request.send(call(() -> vr.submit(command)).mapNotNull(CommandResult::value)));
+	}
+
+	/** Run a query for the subscriber's request. */
+	public static <R> Mono<R> query(VrOperations vr, Query<R> query) {
+		return with((request) -> request
+			.send(call(() -> vr.submitQuery(query, ReadOptions.lease())).mapNotNull(QueryResult::value)));
+	}
+
+	/**
+	 * The application continues on the thread of the signal, which must not be one of the
+	 * library's.
+	 */
+	public static <T> Mono<T> call(Supplier<CompletableFuture<T>> call) {
+		return Mono.fromFuture(call, true).publishOn(Schedulers.parallel());
+	}
+
+	/** Return the request's own session if it has the given ID. */
+	public @Nullable WebSession own(String id) {
+		WebSession own = this.session;
+		return (own != null && own.getId().equals(id)) ? own : null;
+	}
+
 	public void onFound(ReplicatedSession session) {
 		this.found.add(session);
 	}
@@ -124,7 +158,7 @@ public final class WebSessionRequest implements SessionFailures {
 
 	@Override
 	public Problem problemOf(VrException failure) {
-		return SessionProblem.of(failure, this.writeFailed && this.handlerReached);
+		return SessionProblem.of(failure, this.writeFailed, this.handlerReached);
 	}
 
 }

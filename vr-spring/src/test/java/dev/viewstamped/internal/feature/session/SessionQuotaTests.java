@@ -1,9 +1,11 @@
 package dev.viewstamped.internal.feature.session;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -14,7 +16,12 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.feature.session.LoginCommands.FindTokens;
+import dev.viewstamped.internal.feature.session.LoginCommands.IssueOneTimeToken;
+import dev.viewstamped.internal.feature.session.LoginCommands.SaveTokens;
+import dev.viewstamped.internal.feature.session.SessionCommands.DeleteSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.FindSession;
+import dev.viewstamped.internal.feature.session.SessionCommands.FindSessionsOfUser;
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.protocol.state.StateArea;
@@ -72,7 +79,7 @@ class SessionQuotaTests {
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> createMany(2000, "bob", KB))
 			.withMessageContaining("vr.limits.state-shares.sessions");
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> create("", KB));
-		run(new SaveSession(user, null, null, 0, null, null, Map.of("token", incompressible(4 * KB)), null));
+		run(new SaveSession(user, null, null, 0, null, null, Map.of("token", incompressible(4 * KB)), null, null));
 		assertThat(exists(user)).isTrue();
 	}
 
@@ -99,6 +106,36 @@ class SessionQuotaTests {
 	}
 
 	@Test
+	void tokensStayWhileTheirUserHasASessionAndGoBeforeALoginIsRefused() {
+		this.replica.clockOffsetNanos = Duration.ofSeconds(1).toNanos();
+		UUID client = new UUID(0, 1);
+		List<String> users = List.of("stays", "leaves", "logs-in");
+		users.forEach((user) -> run(new SaveTokens(user, client, incompressible(8 * KB))));
+		run(new DeleteSession("",
+				Stream.of("stays", "stays", "leaves").map((user) -> create(user, KB)).toList().get(0)));
+		run(new DeleteSession(Objects.requireNonNull(this.replica.query(new FindSessionsOfUser("leaves"))).get(0),
+				null));
+		assertThat(users).allMatch((user) -> this.replica.query(new FindTokens(user, client)) != null);
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> createMany(2000, "bob", KB));
+		assertThat(users).filteredOn((user) -> this.replica.query(new FindTokens(user, client)) != null)
+			.containsExactly("stays", "logs-in");
+		run(new SaveTokens("stays", client, incompressible(200 * KB)));
+	}
+
+	@Test
+	void oneTimeTokensHaveTheirOwnLimitsAndEvictNoSession() {
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> run(new IssueOneTimeToken(new UUID(0, 0), "a".repeat(255), 1000)));
+		List<UUID> visitors = createMany(50, "", 8 * KB);
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(
+				() -> IntStream.range(0, 100).forEach((i) -> run(new IssueOneTimeToken(new UUID(0, i), "ann", 60_000))))
+			.withMessageContaining("96 one-time tokens");
+		assertThat(visitors).allMatch(this::exists);
+		this.replica.clockOffsetNanos += Duration.ofMinutes(2).toNanos();
+		run(new IssueOneTimeToken(new UUID(1, 0), "ann", 1000));
+	}
+
+	@Test
 	void refusedSessionEvictsNothing() {
 		List<UUID> visitors = createMany(5, "", KB);
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> create("", 600 * KB));
@@ -108,7 +145,7 @@ class SessionQuotaTests {
 	@Test
 	void sessionThatLogsInIsNoLongerEvicted() {
 		UUID visitor = create("", KB);
-		run(new SaveSession(visitor, null, null, 0, null, "ann", Map.of(), null));
+		run(new SaveSession(visitor, null, null, 0, null, "ann", Map.of(), null, null));
 		createMany(100, "", 8 * KB);
 		assertThat(exists(visitor)).isTrue();
 	}
@@ -134,7 +171,7 @@ class SessionQuotaTests {
 	void stateAboveQuotaEvictsOnlyEnoughForNewSession() {
 		List<UUID> visitors = createMany(40, "", 8 * KB);
 		this.replica.quotaBytes = QUOTA_BYTES / 10;
-		run(new SaveSession(visitors.get(0), null, null, 0, null, null, Map.of(), null));
+		run(new SaveSession(visitors.get(0), null, null, 0, null, null, Map.of(), null, null));
 		assertThat(visitors).allMatch(this::exists);
 		create("ann", 4 * KB);
 		assertThat(visitors).filteredOn(this::exists).isEqualTo(visitors.subList(1, 40));
@@ -147,7 +184,7 @@ class SessionQuotaTests {
 	private UUID create(String user, int bytes) {
 		UUID key = UUID.nameUUIDFromBytes(Integer.toString(++this.created).getBytes(StandardCharsets.UTF_8));
 		run(new SaveSession(key, Instant.ofEpochMilli(this.created), key.toString(), 0, 1_800_000L, user,
-				Map.of("cart", incompressible(bytes)), null));
+				Map.of("cart", incompressible(bytes)), null, null));
 		return key;
 	}
 

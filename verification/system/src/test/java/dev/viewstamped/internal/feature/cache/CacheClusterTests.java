@@ -90,13 +90,6 @@ class CacheClusterTests {
 					.isEqualTo(limits(boot.getBean(CacheManager.class)))));
 	}
 
-	@Test
-	void cacheCanHaveItsOwnSpecification() {
-		this.enabled.withPropertyValues("vr.cache.specs.a=maximumSize=3,expireAfterWrite=1m")
-			.run((context) -> assertThat(limits(context.getBean(CacheManager.class)))
-				.containsExactly("Optional[3] Optional[PT1M]", "Optional[10000] Optional.empty"));
-	}
-
 	private static List<String> limits(CacheManager caches) {
 		return Stream.of("a", "b").map(caches::getCache).map((cache) -> {
 			if (!(cache instanceof CaffeineCache caffeine)) {
@@ -113,8 +106,8 @@ class CacheClusterTests {
 		this.enabled.withPropertyValues("spring.cache.jcache.config=ehcache.xml")
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContaining("uses JCache, but 'vr.cache.enabled'"));
-		this.enabled.withPropertyValues("vr.cache.specs.a=refreshAfterWrite=1m")
-			.run((context) -> assertThat(context).getFailure().hasMessageContaining("'vr.cache.specs.a'"));
+		this.enabled.withPropertyValues("spring.cache.caffeine.spec=refreshAfterWrite=1m")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("'spring.cache.caffeine.spec'"));
 		this.enabled.withBean(CacheLoader.class, () -> (key) -> key)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("CacheLoader would escape"));
 		this.enabled.withClassLoader(new FilteredClassLoader("com.github.benmanes"))

@@ -181,6 +181,19 @@ class HttpSessionTests {
 	}
 
 	@Test
+	void applicationReadsItsOwnSessionAsItIsStored() throws InterruptedException {
+		Browser browser = Store.GROUP.browser();
+		browser.get("/add");
+		ShopApplication.polling = new CountDownLatch(1);
+		ShopApplication.resume = new CountDownLatch(1);
+		CompletableFuture<HttpResponse<String>> slow = get(browser, "/read-again");
+		ShopApplication.polling.await();
+		browser.get("/add");
+		ShopApplication.resume.countDown();
+		assertThat(slow.join().body()).isEqualTo("[plain, plain]");
+	}
+
+	@Test
 	void readingTheOnlySessionOfAUserCostsOneCall() {
 		Browser browser = Store.GROUP.browser().logIn("eve");
 		int before = CALLS.get();

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -41,6 +42,8 @@ import org.springframework.security.oauth2.core.endpoint.OAuth2AccessTokenRespon
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoderFactory;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.session.SessionRepository;
+import org.springframework.session.web.http.SessionRepositoryFilter;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -223,6 +226,16 @@ class ShopApplication {
 				resume.await();
 				return "news";
 			};
+		}
+
+		@GetMapping("/read-again")
+		String readAgain(HttpServletRequest request) throws InterruptedException {
+			String id = request.getSession().getId();
+			polling.countDown();
+			resume.await();
+			SessionRepository<?> sessions = (SessionRepository<?>) request
+				.getAttribute(SessionRepositoryFilter.SESSION_REPOSITORY_ATTR);
+			return Objects.requireNonNull(sessions.findById(id)).getRequiredAttribute("cart").toString();
 		}
 
 		@GetMapping("/quit-slowly")

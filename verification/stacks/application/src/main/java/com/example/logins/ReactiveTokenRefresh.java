@@ -1,0 +1,44 @@
+package com.example.logins;
+
+import java.time.Instant;
+
+import dev.viewstamped.HeldLock;
+import dev.viewstamped.ReplicatedLocks;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.security.oauth2.client.OAuth2AuthorizedClient;
+import org.springframework.security.oauth2.client.ReactiveOAuth2AuthorizedClientManager;
+import org.springframework.security.oauth2.client.ReactiveOAuth2AuthorizedClientService;
+import org.springframework.security.oauth2.client.registration.ReactiveClientRegistrationRepository;
+import org.springframework.security.oauth2.client.web.DefaultReactiveOAuth2AuthorizedClientManager;
+import org.springframework.security.oauth2.client.web.server.ServerOAuth2AuthorizedClientRepository;
+
+@Configuration(proxyBeanMethods = false)
+public class ReactiveTokenRefresh {
+
+	@Bean
+	ReactiveOAuth2AuthorizedClientManager authorizedClientManager(ReactiveClientRegistrationRepository registrations,
+			ServerOAuth2AuthorizedClientRepository clients, ReactiveOAuth2AuthorizedClientService tokens,
+			ReplicatedLocks locks) {
+		var manager = new DefaultReactiveOAuth2AuthorizedClientManager(registrations, clients);
+		return (request) -> {
+			String registration = request.getClientRegistrationId();
+			String user = request.getPrincipal().getName();
+			Mono<HeldLock> lock = Mono.fromCallable(() -> locks.lock("refresh:" + registration + ":" + user))
+				.subscribeOn(Schedulers.boundedElastic())
+				.doOnDiscard(HeldLock.class, HeldLock::close);
+			return tokens.<OAuth2AuthorizedClient>loadAuthorizedClient(registration, user)
+				.filter((stored) -> isFresh(stored.getAccessToken().getExpiresAt()))
+				.switchIfEmpty(Mono.usingWhen(lock, (held) -> manager.authorize(request),
+						(held) -> Mono.fromRunnable(held::close)));
+		};
+	}
+
+	private static boolean isFresh(Instant expiry) {
+		return expiry != null && expiry.isAfter(Instant.now().plusSeconds(60));
+	}
+
+}

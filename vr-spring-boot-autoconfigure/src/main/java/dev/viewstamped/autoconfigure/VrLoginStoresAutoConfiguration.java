@@ -1,0 +1,63 @@
+package dev.viewstamped.autoconfigure;
+
+import java.util.List;
+
+import dev.viewstamped.internal.boot.diagnostics.LocalLoginStores;
+import dev.viewstamped.internal.group.GroupSettings;
+import dev.viewstamped.internal.group.ReplicaGroup;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.server.SecurityWebFilterChain;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for a warning about the stores of
+ * Spring Security that would not work with several instances.
+ */
+@AutoConfiguration(after = VrAutoConfiguration.class)
+@ConditionalOnClass(name = "org.springframework.security.web.server.SecurityWebFilterChain")
+@ConditionalOnBean(ReplicaGroup.class)
+public final class VrLoginStoresAutoConfiguration {
+
+	private static boolean isAlone(ReplicaGroup group) {
+		GroupSettings settings = group.settings();
+		return settings.replica() != null && settings.discovery() == null && settings.addresses().peers().size() == 1;
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = Type.SERVLET)
+	static class ServletConfiguration {
+
+		@Bean
+		SmartInitializingSingleton vrLocalLoginStoresWarning(ApplicationContext context, ReplicaGroup group,
+				ObjectProvider<SecurityFilterChain> chains) {
+			return () -> LocalLoginStores.report(context, isAlone(group) ? List.of()
+					: chains.stream().flatMap((chain) -> chain.getFilters().stream()).toList(), false);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = Type.REACTIVE)
+	static class ReactiveConfiguration {
+
+		@Bean
+		SmartInitializingSingleton vrLocalLoginStoresWarning(ApplicationContext context, ReplicaGroup group,
+				ObjectProvider<SecurityWebFilterChain> chains) {
+			return () -> LocalLoginStores.report(context, isAlone(group) ? List.of()
+					: chains.stream().flatMap((chain) -> chain.getWebFilters().toStream()).toList(), true);
+		}
+
+	}
+
+}

@@ -1,0 +1,38 @@
+package dev.viewstamped.internal.boot.config;
+
+import java.util.Objects;
+
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.web.context.reactive.ReactiveWebApplicationContext;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Matches if the application has a repository of OAuth2 client registrations for its web
+ * stack, or Spring Boot is about to create one.
+ */
+public final class OnClientRegistrationsCondition extends SpringBootCondition {
+
+	private static final String PACKAGE = "org.springframework.security.oauth2.client.registration.";
+
+	private static final String BOOT_PROPERTIES = "org.springframework.boot.security.oauth2.client.autoconfigure.OAuth2ClientProperties";
+
+	@Override
+	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+		ClassLoader loader = context.getClassLoader();
+		boolean reactive = context.getResourceLoader() instanceof ReactiveWebApplicationContext;
+		Class<?> repository = ClassUtils
+			.resolveClassName(PACKAGE + (reactive ? "Reactive" : "") + "ClientRegistrationRepository", loader);
+		boolean declared = Objects.requireNonNull(context.getBeanFactory())
+			.getBeanNamesForType(repository, true, false).length > 0;
+		boolean configured = ClassUtils.isPresent(BOOT_PROPERTIES, loader) && Binder.get(context.getEnvironment())
+			.bind("spring.security.oauth2.client.registration", Bindable.mapOf(String.class, Object.class))
+			.isBound();
+		return new ConditionOutcome(declared || configured, "OAuth2 client registrations: " + (declared || configured));
+	}
+
+}
