@@ -117,6 +117,11 @@ final class TestStateMachine implements StateMachine {
 	}
 
 	@Override
+	public boolean isUrgent(String kind) {
+		return this.service.isUrgent(kind);
+	}
+
+	@Override
 	public boolean knows(byte[] command) {
 		return Arrays.equals(command, CLEAR) || this.service.knows(command);
 	}

@@ -254,7 +254,7 @@ public final class ReplicatedSession implements Session {
 
 		private final Map<String, byte @Nullable []> changed = new HashMap<>();
 
-		private final @Nullable ProviderLogin provider = ReplicatedSession.this.provider;
+		private @Nullable ProviderLogin provider = ReplicatedSession.this.provider;
 
 		private UUID key = key();
 
@@ -275,6 +275,7 @@ public final class ReplicatedSession implements Session {
 				Map<String, byte @Nullable []> all = new HashMap<>();
 				attributes.forEach((name, attribute) -> all.put(name, attribute.stored()));
 				all.putAll(this.changed);
+				this.provider = (this.provider != null) ? this.provider : result.provider();
 				this.key = UUID.randomUUID();
 				return command(null, all);
 			}
@@ -290,7 +291,8 @@ public final class ReplicatedSession implements Session {
 		private @Nullable SaveSession command(@Nullable Saved before, Map<String, byte @Nullable []> attributes) {
 			boolean sameId = before != null && this.id.equals(before.id);
 			boolean sameTimeout = before != null && this.timeout.equals(before.timeout);
-			boolean sameProvider = before != null && this.provider == ReplicatedSession.this.savedProvider;
+			boolean sameProvider = this.provider == null
+					|| (before != null && this.provider == ReplicatedSession.this.savedProvider);
 			if (before != null && sameId && sameTimeout && sameProvider && attributes.isEmpty()
 					&& !before.isOutdatedBy(this.usedAt)) {
 				return null;

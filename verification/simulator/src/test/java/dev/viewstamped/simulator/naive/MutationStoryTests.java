@@ -285,7 +285,7 @@ class MutationStoryTests {
 
 	@Test
 	void countingConfirmationsOfAnEarlierRoundIsCaught() {
-		NaiveRule.replace("message.round() != this.round ||", "")
+		NaiveRule.replace("find(message.round());", "this.latest;")
 			.isCaughtBy(MutationStoryTests.class, "confirmationOfAnEarlierRoundDoesNotCount", "LINEARIZABLE-READ");
 	}
 

@@ -47,8 +47,8 @@ class EffectAtCommitTests {
 	 */
 	@Test
 	void reconfiguringOnAppendIsCaught() {
-		NaiveRule.replace("this.inFlight.add(entry); appended();",
-				"this.inFlight.add(entry); appended(); if (operation == Operation.RECONFIGURE) { this.state.commit(this.state.log().opNumber()); }")
+		NaiveRule.replace("this.inFlight.add(entry); appended(Prepare.NO_REPLIER);",
+				"this.inFlight.add(entry); appended(Prepare.NO_REPLIER); if (operation == Operation.RECONFIGURE) { this.state.commit(this.state.log().opNumber()); }")
 			.isCaughtBy(getClass(), "uncommittedReconfigurationHasNoEffect", "S2-HELD-BY-QUORUM");
 	}
 

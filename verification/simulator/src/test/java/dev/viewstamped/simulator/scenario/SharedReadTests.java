@@ -123,7 +123,7 @@ class SharedReadTests {
 
 	@Test
 	void readingWithoutConfirmedViewIsCaught() {
-		NaiveRule.replace("if (this.confirmedBy.size() + 1 >= this.state.quorums().replication())", "if (true)")
+		NaiveRule.replace("return confirmedBy.size() + 1 >= this.state.quorums().replication();", "return true;")
 			.isCaughtBy(getClass(), "callersAtDeposedPrimaryAreNotServed", "LINEARIZABLE-READ");
 	}
 

@@ -30,15 +30,17 @@ public class ReactiveTokenRefresh {
 			Mono<HeldLock> lock = Mono.fromCallable(() -> locks.lock("refresh:" + registration + ":" + user))
 				.subscribeOn(Schedulers.boundedElastic())
 				.doOnDiscard(HeldLock.class, HeldLock::close);
-			return tokens.<OAuth2AuthorizedClient>loadAuthorizedClient(registration, user)
-				.filter((stored) -> isFresh(stored.getAccessToken().getExpiresAt()))
-				.switchIfEmpty(Mono.usingWhen(lock, (held) -> manager.authorize(request),
-						(held) -> Mono.fromRunnable(held::close)));
+			Mono<OAuth2AuthorizedClient> authorize = Mono.defer(() -> manager.authorize(request));
+			return tokens.loadAuthorizedClient(registration, user).flatMap((stored) -> {
+				if (stored.getRefreshToken() == null) {
+					return authorize;
+				}
+				if (stored.getAccessToken().getExpiresAt().isAfter(Instant.now().plusSeconds(60))) {
+					return Mono.just(stored);
+				}
+				return Mono.usingWhen(lock, (held) -> authorize, (held) -> Mono.fromRunnable(held::close));
+			}).switchIfEmpty(authorize);
 		};
-	}
-
-	private static boolean isFresh(Instant expiry) {
-		return expiry != null && expiry.isAfter(Instant.now().plusSeconds(60));
 	}
 
 }

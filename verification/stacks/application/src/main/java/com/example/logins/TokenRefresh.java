@@ -26,9 +26,11 @@ public class TokenRefresh {
 			String registration = request.getClientRegistrationId();
 			String user = request.getPrincipal().getName();
 			OAuth2AuthorizedClient stored = tokens.loadAuthorizedClient(registration, user);
-			Instant expiry = (stored != null) ? stored.getAccessToken().getExpiresAt() : null;
+			if (stored == null || stored.getRefreshToken() == null) {
+				return manager.authorize(request);
+			}
 			// The manager refreshes a token 60 s before it expires
-			if (expiry != null && expiry.isAfter(Instant.now().plusSeconds(60))) {
+			if (stored.getAccessToken().getExpiresAt().isAfter(Instant.now().plusSeconds(60))) {
 				return stored;
 			}
 			try (HeldLock lock = locks.lock("refresh:" + registration + ":" + user)) {

@@ -11,9 +11,16 @@ package dev.viewstamped.internal.protocol.state;
  * {@linkplain Reserve#ALWAYS own reserve}, because that already bounds its growth
  * @param consequence what happens once the share is full, as a clause
  * @param remedy what an operator can do about a full share, as the start of a sentence
+ * @param leavesRoom whether the area stops growing one reserve below the quota, so that
+ * the application can still write
  */
 public record StateArea(int index, String label, int percent, Reserve reserve, boolean auxiliary, String consequence,
-		String remedy) {
+		String remedy, boolean leavesRoom) {
+
+	public StateArea(int index, String label, int percent, Reserve reserve, boolean auxiliary, String consequence,
+			String remedy) {
+		this(index, label, percent, reserve, auxiliary, consequence, remedy, false);
+	}
 
 	/** The usual consequence of a full share. */
 	public static final String REJECTED = "commands that add to this share are rejected";

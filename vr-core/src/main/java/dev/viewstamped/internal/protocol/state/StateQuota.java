@@ -89,12 +89,14 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 		boolean reserved = mayUseReserve || growth.removesEntries();
 		long extraBytes = reserved ? reserveBytes() : 0;
 		boolean withinReserve = true;
+		long totalLimitBytes = this.quotaBytes;
 		Excess worst = null;
 		for (StateArea area : this.layout.areas()) {
 			if (size.bytes(area) > 0 && !(area.auxiliary() && changesAreaWithOwnReserve(size))) {
 				withinReserve &= (area.reserve() == Reserve.ALWAYS
 						|| (area.reserve() == Reserve.ON_REMOVAL && reserved))
 						&& this.used.bytes(area) + size.bytes(area) <= reserveBytes();
+				totalLimitBytes = (area.leavesRoom() && !reserved) ? this.quotaBytes - reserveBytes() : totalLimitBytes;
 				if (limitBytes(area) < this.quotaBytes && !shrinksOversizedState(growth, area)) {
 					worst = worse(worst, area,
 							excessBytes(this.used.bytes(area), size.bytes(area), limitBytes(area), extraBytes));
@@ -102,7 +104,7 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 			}
 		}
 		return withinReserve ? worst : worse(worst, null,
-				excessBytes(countedBytes(reserved), size.totalBytes(), this.quotaBytes, extraBytes));
+				excessBytes(countedBytes(reserved), size.totalBytes(), totalLimitBytes, extraBytes));
 	}
 
 	private boolean changesAreaWithOwnReserve(StateSize growth) {

@@ -2,6 +2,8 @@ package dev.viewstamped.internal.boot.config;
 
 import java.util.Objects;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -19,7 +21,7 @@ public final class OnClientRegistrationsCondition extends SpringBootCondition {
 
 	private static final String PACKAGE = "org.springframework.security.oauth2.client.registration.";
 
-	private static final String BOOT_PROPERTIES = "org.springframework.boot.security.oauth2.client.autoconfigure.OAuth2ClientProperties";
+	private static final String BOOT = "org.springframework.boot.security.oauth2.client.autoconfigure.";
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
@@ -27,11 +29,14 @@ public final class OnClientRegistrationsCondition extends SpringBootCondition {
 		boolean reactive = context.getResourceLoader() instanceof ReactiveWebApplicationContext;
 		Class<?> repository = ClassUtils
 			.resolveClassName(PACKAGE + (reactive ? "Reactive" : "") + "ClientRegistrationRepository", loader);
-		boolean declared = Objects.requireNonNull(context.getBeanFactory())
-			.getBeanNamesForType(repository, true, false).length > 0;
-		boolean configured = ClassUtils.isPresent(BOOT_PROPERTIES, loader) && Binder.get(context.getEnvironment())
-			.bind("spring.security.oauth2.client.registration", Bindable.mapOf(String.class, Object.class))
-			.isBound();
+		ConfigurableListableBeanFactory beans = Objects.requireNonNull(context.getBeanFactory());
+		boolean declared = beans.getBeanNamesForType(repository, true, false).length > 0;
+		String creator = BOOT + (reactive ? "reactive.Reactive" : "") + "OAuth2ClientAutoConfiguration";
+		boolean configured = ClassUtils.isPresent(creator, loader)
+				&& !ConditionEvaluationReport.get(beans).getExclusions().contains(creator)
+				&& Binder.get(context.getEnvironment())
+					.bind("spring.security.oauth2.client.registration", Bindable.mapOf(String.class, Object.class))
+					.isBound();
 		return new ConditionOutcome(declared || configured, "OAuth2 client registrations: " + (declared || configured));
 	}
 

@@ -68,8 +68,7 @@ final class LocalCache {
 		this.values = values;
 		this.nanoTime = nanoTime;
 		this.current = current;
-		this.timeToLiveNanos = (policy.expireAfterWrite().isPresent() || policy.expireVariably().isPresent())
-				? Long.MAX_VALUE : settings.timeToLive().toNanos();
+		this.timeToLiveNanos = policy.expireAfterWrite().isPresent() ? Long.MAX_VALUE : settings.timeToLive().toNanos();
 		this.maxEntries = policy.eviction().isPresent() ? Long.MAX_VALUE : settings.maxEntries();
 		this.oldestNanos = nanoTime.getAsLong();
 	}

@@ -463,7 +463,8 @@ public final class LockTable {
 			next = holder(request.lock());
 		}
 		if (next != null) {
-			this.recent.granted(grant(next, request(next), RequestState.HELD, context).lock(), next.session());
+			grant(next, request(next), RequestState.HELD, context);
+			this.recent.granted(request.lock(), next.session());
 		}
 		return true;
 	}

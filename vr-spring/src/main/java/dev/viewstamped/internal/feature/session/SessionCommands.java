@@ -103,8 +103,13 @@ public final class SessionCommands {
 	 *
 	 * @param outcome what has become of the changes
 	 * @param logouts the number of logouts that the sender knows of now
+	 * @param provider what a new session must inherit, if one is needed
 	 */
-	public record SaveResult(Outcome outcome, int logouts) {
+	public record SaveResult(Outcome outcome, int logouts, @Nullable ProviderLogin provider) {
+
+		SaveResult(Outcome outcome, int logouts) {
+			this(outcome, logouts, null);
+		}
 
 		/**
 		 * Only one of the requests that have loaded a session can change its ID. The

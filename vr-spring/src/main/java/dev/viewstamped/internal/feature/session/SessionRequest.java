@@ -108,7 +108,7 @@ public final class SessionRequest implements SessionFailures {
 	 * enough.
 	 */
 	public static <T extends @Nullable Object> T usingOwnSession(Supplier<T> lookup) {
-		Caller previous = enter(Caller.REGISTRY);
+		Caller previous = enter(Caller.LOOKUP);
 		try {
 			return lookup.get();
 		}
@@ -250,7 +250,13 @@ public final class SessionRequest implements SessionFailures {
 	/** Who looks sessions up, other than the application. */
 	enum Caller {
 
-		SPRING_SESSION, REGISTRY
+		/** Finds or creates the request's own session. */
+		SPRING_SESSION,
+
+		/**
+		 * Only needs the copy that the request has, as the registry and an error page do.
+		 */
+		LOOKUP
 
 	}
 

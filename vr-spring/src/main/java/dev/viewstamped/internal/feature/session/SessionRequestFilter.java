@@ -82,7 +82,13 @@ public final class SessionRequestFilter implements Filter {
 		try {
 			if (errorPage) {
 				// Spring Session's own registration would wrap the request a second time
-				chain.doFilter(request, response);
+				Caller outer = SessionRequest.enter(Caller.LOOKUP);
+				try {
+					chain.doFilter(request, response);
+				}
+				finally {
+					SessionRequest.enter(outer);
+				}
 			}
 			else {
 				filterWithSession(state, request, response, chain);

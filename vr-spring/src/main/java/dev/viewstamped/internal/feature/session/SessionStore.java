@@ -122,7 +122,7 @@ public final class SessionStore implements GroupExtension {
 		return List.of(new Maps("vr.session",
 				new StateArea(1, "sessions", percent, Reserve.ALWAYS, false,
 						"anonymous sessions are evicted, and new sessions are rejected if there are none to evict",
-						"Store less data in sessions, shorten their timeout"),
+						"Store less data in sessions, shorten their timeout", true),
 				true));
 	}
 
@@ -162,7 +162,7 @@ public final class SessionStore implements GroupExtension {
 		boolean idConflict = loaded != null && command.id() != null && !before.id().equals(loaded.id())
 				&& !before.id().equals(command.id());
 		if (idConflict && command.setsLogin()) {
-			return new SaveResult(Outcome.NEEDS_NEW_SESSION, before.logouts());
+			return new SaveResult(Outcome.NEEDS_NEW_SESSION, before.logouts(), before.provider());
 		}
 
 		return idConflict ? new SaveResult(Outcome.ID_NOT_SAVED, apply(command.withoutId(), before, context))
@@ -246,12 +246,18 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	/**
-	 * Evict the tokens of users without a session until the command fits.
+	 * Remove expired sessions, and then the tokens of users without a session, until the
+	 * command fits.
 	 * @param user the user who needs the space
 	 * @param evictMore frees further bytes if there are no such tokens, and returns
 	 * whether it has
 	 */
 	private void fitIntoQuota(String user, LongPredicate evictMore, InternalCommandContext context) {
+		if (context.quotaExcessBytes() == 0) {
+			return;
+		}
+		// The timer may be behind, or may have failed
+		expireDue(context);
 		for (long left = context.quotaExcessBytes(); left > 0; left = context.quotaExcessBytes()) {
 			for (long freed = 1; left > 0 && freed > 0; left -= freed) {
 				freed = this.tokens.evictOldest(context.time(), user);
@@ -304,9 +310,13 @@ public final class SessionStore implements GroupExtension {
 	@ReplicatedCommand("vr.session.expire-due")
 	void expire(ExpireSessions command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
+		expireDue(context);
+		this.expiry.restart(context);
+	}
+
+	private void expireDue(CommandContext context) {
 		forBatch(this.expiry.due(MAX_EXPIRED_SESSIONS, context),
 				(key, session) -> storeOrExpire(key, session, context));
-		this.expiry.restart(context);
 	}
 
 	@ReplicatedCommand("vr.session.delete-by-provider")

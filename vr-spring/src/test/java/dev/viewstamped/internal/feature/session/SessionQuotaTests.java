@@ -100,6 +100,20 @@ class SessionQuotaTests {
 	}
 
 	@Test
+	void loginsLeaveRoomForAnApplicationThatAlreadyHasMoreThanTheRest() {
+		IntStream.range(0, 200).forEach((key) -> run(new Store(key)));
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> createMany(2000, "ann", KB));
+		IntStream.range(200, 250).forEach((key) -> run(new Store(key)));
+	}
+
+	@Test
+	void expiredSessionsMakeRoomEvenIfTheirTimerHasNotRun() {
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> createMany(2000, "ann", KB));
+		this.replica.clockOffsetNanos += Duration.ofHours(1).toNanos();
+		assertThat(createMany(200, "bob", KB)).allMatch(this::exists);
+	}
+
+	@Test
 	void sessionCostsLittleBeyondItsAttributes() {
 		createMany(100, "ann.lee@example.com", 500);
 		assertThat(usedBytes(ServiceReplica.areaOf("vr.sessions")) / 100 - 500).isLessThan(450);

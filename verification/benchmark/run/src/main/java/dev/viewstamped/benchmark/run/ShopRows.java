@@ -55,7 +55,7 @@ final class ShopRows {
 				rows.add(redis(job, PUB_SUB, "-pub-sub").burnIn(redis, BURN_IN_FACTOR));
 			}
 			rows.add(hazelcast(job).burnIn(hazelcast, BURN_IN_FACTOR));
-			rows.add(local(job).burnIn(local, BURN_IN_FACTOR - 1));
+			rows.add(local(job).burnIn(local, 1));
 		}
 		return rows;
 	}

@@ -180,6 +180,21 @@ class HttpSessionTests {
 		}
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void errorPageOfAnEarlierRequestDoesNotUndoALogin(Store store) throws InterruptedException {
+		Browser browser = store.browser();
+		browser.get("/add");
+		ShopApplication.polling = new CountDownLatch(1);
+		ShopApplication.resume = new CountDownLatch(1);
+		CompletableFuture<HttpResponse<String>> slow = get(browser, "/fail-slowly");
+		ShopApplication.polling.await();
+		browser.logIn("ida");
+		ShopApplication.resume.countDown();
+		assertThat(slow.join().statusCode()).isEqualTo(404);
+		assertThat(browser.text("/me")).isEqualTo("ida");
+	}
+
 	@Test
 	void applicationReadsItsOwnSessionAsItIsStored() throws InterruptedException {
 		Browser browser = Store.GROUP.browser();

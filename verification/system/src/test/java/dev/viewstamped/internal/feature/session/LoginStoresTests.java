@@ -56,6 +56,7 @@ import org.springframework.security.oauth2.server.authorization.client.Registere
 import org.springframework.security.oauth2.server.authorization.settings.AuthorizationServerSettings;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.SessionRepository;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -163,7 +164,8 @@ class LoginStoresTests {
 	}
 
 	/**
-	 * Log in with another claim as the user name, and change the session ID afterwards.
+	 * Log in with another claim as the user name, and continue in a copy that has lost a
+	 * race for a new ID.
 	 */
 	private static String logIn(OidcSessionRegistry reference, String issuer, String sid, String sub,
 			String... audience) {
@@ -185,7 +187,11 @@ class LoginStoresTests {
 			return null;
 		});
 		sessions.save(session);
-		String id = sessions.findById(session.getId()).changeSessionId();
+		ReplicatedSession loser = sessions.findById(session.getId());
+		String taken = sessions.findById(session.getId()).changeSessionId();
+		loser.setAttribute(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, "ann");
+		String id = loser.changeSessionId();
+		sessions.deleteById(taken);
 		reference.saveSessionInformation(information.withSessionId(id));
 		return id;
 	}

@@ -238,6 +238,13 @@ class ShopApplication {
 			return Objects.requireNonNull(sessions.findById(id)).getRequiredAttribute("cart").toString();
 		}
 
+		@GetMapping("/fail-slowly")
+		void failSlowly(HttpSession session, HttpServletResponse response) throws InterruptedException, IOException {
+			polling.countDown();
+			resume.await();
+			response.sendError(404);
+		}
+
 		@GetMapping("/quit-slowly")
 		String quitSlowly(HttpSession session) throws InterruptedException {
 			polling.countDown();

@@ -92,8 +92,8 @@ public final class NormalCase {
 		this.committedOnceStored = 0;
 		this.acknowledgedNumber = 0;
 
-		this.acknowledgementDue = this.state.isBackup();
 		this.acknowledgementDeferred = false;
+		this.acknowledgementDue = this.state.isBackup();
 		advanceCommit();
 	}
 
