@@ -208,8 +208,8 @@ class MutationTests {
 						NaiveRule.replace("return nanos + nanos / DRIFT_DIVISOR;", "return nanos / 10;"), "ONE-HOLDER")
 				.from(342),
 			Mutation.of("checks a command against the quota without the state",
-					NaiveRule.replace("countedBytes(reserved), size.totalBytes(), totalLimitBytes",
-							"0, size.totalBytes(), totalLimitBytes"),
+					NaiveRule.replace("countedBytes(reserved), size.totalBytes(), this.quotaBytes",
+							"0, size.totalBytes(), this.quotaBytes"),
 					"S20-QUOTA")
 				.from(22),
 			Mutation

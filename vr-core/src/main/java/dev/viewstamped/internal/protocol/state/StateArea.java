@@ -11,8 +11,8 @@ package dev.viewstamped.internal.protocol.state;
  * {@linkplain Reserve#ALWAYS own reserve}, because that already bounds its growth
  * @param consequence what happens once the share is full, as a clause
  * @param remedy what an operator can do about a full share, as the start of a sentence
- * @param leavesRoom whether the area stops growing one reserve below the quota, so that
- * the application can still write
+ * @param leavesRoom whether the area stops growing one reserve below the quota, or half
+ * of one if it may use the reserve, so that the application can still write
  */
 public record StateArea(int index, String label, int percent, Reserve reserve, boolean auxiliary, String consequence,
 		String remedy, boolean leavesRoom) {

@@ -89,22 +89,30 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 		boolean reserved = mayUseReserve || growth.removesEntries();
 		long extraBytes = reserved ? reserveBytes() : 0;
 		boolean withinReserve = true;
-		long totalLimitBytes = this.quotaBytes;
+		boolean leavesRoom = false;
 		Excess worst = null;
 		for (StateArea area : this.layout.areas()) {
 			if (size.bytes(area) > 0 && !(area.auxiliary() && changesAreaWithOwnReserve(size))) {
 				withinReserve &= (area.reserve() == Reserve.ALWAYS
 						|| (area.reserve() == Reserve.ON_REMOVAL && reserved))
 						&& this.used.bytes(area) + size.bytes(area) <= reserveBytes();
-				totalLimitBytes = (area.leavesRoom() && !reserved) ? this.quotaBytes - reserveBytes() : totalLimitBytes;
+				leavesRoom |= area.leavesRoom();
 				if (limitBytes(area) < this.quotaBytes && !shrinksOversizedState(growth, area)) {
 					worst = worse(worst, area,
 							excessBytes(this.used.bytes(area), size.bytes(area), limitBytes(area), extraBytes));
 				}
 			}
 		}
-		return withinReserve ? worst : worse(worst, null,
-				excessBytes(countedBytes(reserved), size.totalBytes(), totalLimitBytes, extraBytes));
+		if (withinReserve) {
+			return worst;
+		}
+		// Only the application can take the last quarter of the room, and then it is full
+		// anyway
+		if (leavesRoom && (!reserved || this.used.totalBytes() <= this.quotaBytes - reserveBytes() / 4)) {
+			return worse(worst, null, excessBytes(this.used.totalBytes(), size.totalBytes(),
+					this.quotaBytes - reserveBytes(), extraBytes / 2));
+		}
+		return worse(worst, null, excessBytes(countedBytes(reserved), size.totalBytes(), this.quotaBytes, extraBytes));
 	}
 
 	private boolean changesAreaWithOwnReserve(StateSize growth) {

@@ -22,7 +22,7 @@ public final class DisplacedCacheFailureAnalyzer extends AbstractFailureAnalyzer
 	private static final String DESCRIPTION = "The application uses %s, but 'vr.cache.enabled' replaces the cache manager "
 			+ "that Spring Boot would provide for it";
 
-	private static final String ACTION = "Remove 'vr.cache.enabled' to keep that cache. To replace it, remove its "
+	private static final String ACTION = "Remove 'vr.cache.enabled' to keep that cache. To use the replicated cache, remove the other one's "
 			+ "configuration and set the sizes and lifetimes with 'spring.cache.caffeine.spec'. Hibernate's second-level "
 			+ "cache is not replicated either way, so turn it off for entities that change.";
 
@@ -51,10 +51,13 @@ public final class DisplacedCacheFailureAnalyzer extends AbstractFailureAnalyzer
 	@Override
 	protected @Nullable FailureAnalysis analyze(Throwable rootFailure, NoSuchBeanDefinitionException cause) {
 		Class<?> type = cause.getBeanType();
-		boolean displaced = type != null && cause.getNumberOfBeansFound() == 0 && this.environment != null
+		if (type == null) {
+			return null;
+		}
+		boolean displaced = cause.getNumberOfBeansFound() == 0 && this.environment != null
 				&& this.environment.getProperty("vr.cache.enabled", Boolean.class, false)
 				&& (CacheManager.class.isAssignableFrom(type) || type.getName().equals("javax.cache.CacheManager"));
-		return displaced ? new FailureAnalysis(DESCRIPTION.formatted(type) + ".", ACTION, cause) : null;
+		return displaced ? new FailureAnalysis(DESCRIPTION.formatted(type.getName()) + ".", ACTION, cause) : null;
 	}
 
 	@Override

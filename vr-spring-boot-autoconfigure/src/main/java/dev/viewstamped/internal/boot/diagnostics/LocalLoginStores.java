@@ -20,7 +20,7 @@ public final class LocalLoginStores {
 
 	private static final String SECURITY = "org.springframework.security.";
 
-	private static final String SHARED = "Remove your bean of it and add 'spring-boot-session', which brings a shared one";
+	private static final String SHARED = "A shared one comes with this library's sessions (the dependency 'spring-boot-session'), unless you declare such a bean";
 
 	private static final String AUTHORIZATION_SERVER = ". Also load the signing keys from a secret, so that all instances have the same";
 

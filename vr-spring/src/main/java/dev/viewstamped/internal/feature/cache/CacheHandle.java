@@ -224,7 +224,7 @@ final class CacheHandle extends CaffeineCache {
 				this.local.replace(key, value, written, direct);
 			}
 			else {
-				this.local.evict(key.slot());
+				this.local.evictKey(key);
 			}
 			this.invalidations.send(this.name, key.hash(), direct);
 		}, (ex) -> this.errorHandler.get().handleCachePutError(ex, this, key.value(), value));
@@ -246,7 +246,7 @@ final class CacheHandle extends CaffeineCache {
 	}
 
 	private boolean evictEverywhere(Key key) {
-		boolean present = this.local.evict(key.slot());
+		boolean present = this.local.evictKey(key);
 		this.invalidations.send(this.name, key.hash(), false);
 		return present;
 	}

@@ -142,7 +142,7 @@ final class LocalCache {
 	 */
 	synchronized long replace(Key key, @Nullable Object value, long sinceVersion, boolean direct) {
 		boolean unchanged = isUnchanged(key, sinceVersion);
-		evict(key.slot());
+		evictKey(key);
 		if (unchanged) {
 			put(key, value, direct);
 		}
@@ -182,6 +182,13 @@ final class LocalCache {
 	synchronized boolean hasDirectPut(Object slot) {
 		Stored stored = this.index.get(slot);
 		return stored != null && stored.direct();
+	}
+
+	/**
+	 * Evict a key, even if the application has stored it in the Caffeine cache itself.
+	 */
+	synchronized boolean evictKey(Key key) {
+		return evict(key.slot()) | this.values.evictIfPresent(key.value());
 	}
 
 	synchronized boolean evict(Object slot) {

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.session;
 
 import java.io.ByteArrayInputStream;
+import java.io.Externalizable;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputFilter.FilterInfo;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,7 @@ import org.springframework.core.convert.support.GenericConversionService;
 import org.springframework.core.serializer.support.SerializationFailedException;
 import org.springframework.core.serializer.support.SerializingConverter;
 import org.springframework.util.Assert;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * The default conversion of session attributes. In addition to the JVM's filter, it
@@ -35,6 +38,23 @@ public final class JavaSerialization extends GenericConversionService {
 	private static final int MAX_ARRAY_ELEMENTS_PER_BYTE = 8;
 
 	private static final int MIN_ARRAY_ELEMENTS = 1 << 16;
+
+	/**
+	 * Whether the serialization of a class runs code that may differ each time, for
+	 * example by filling a hash table. That of the JDK and of Spring Security does not.
+	 */
+	private static final ClassValue<Boolean> RUNS_OWN_CODE = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			return !type.getName().startsWith("java.") && !type.getName().startsWith("org.springframework.security.")
+					&& (Externalizable.class.isAssignableFrom(type)
+							|| Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+								.anyMatch((method) -> method.getName()
+									.matches("readObject|writeObject|readResolve|writeReplace")));
+		}
+
+	};
 
 	private final @Nullable ClassLoader classLoader;
 
@@ -97,6 +117,7 @@ public final class JavaSerialization extends GenericConversionService {
 				type = super.resolveClass(descriptor);
 				JavaSerialization.this.classes.put(descriptor.getName(), type);
 			}
+			this.repeatable &= !RUNS_OWN_CODE.get(type);
 			return type;
 		}
 

@@ -101,7 +101,7 @@ public final class SessionRequestFilter implements Filter {
 			}
 			Problem problem = (errorPage && status != null) ? new Problem(status, "session-unavailable",
 					"The error page requires the session, which is unavailable.") : state.problemOf(failure);
-			logger.warn("Responding with %s, because the HTTP session could not be loaded or saved: %s"
+			logger.warn("Responding with %s, because the HTTP session or the login could not be loaded or saved: %s"
 				.formatted(problem.status().value(), failure.getMessage()));
 			Problem.write(problem.toResponse(failure), this.traceId.get(), response);
 		}

@@ -373,6 +373,8 @@ public final class SessionStore implements GroupExtension {
 		InternalCommandContext internal = InternalCommandContext.of(context);
 		IssuedToken token = this.oneTimeTokens.issue(command, context.time(), shareBytes(internal));
 		fitIntoQuota("", (bytes) -> false, internal);
+		// They may not evict the anonymous sessions that can fill the share
+		internal.useQuotaReserve();
 		return token;
 	}
 

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.feature.session;
 
 import java.io.IOException;
-import java.io.ObjectOutputStream;
+import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.security.web.csrf.CsrfToken;
+import org.springframework.security.web.csrf.DefaultCsrfToken;
 import org.springframework.util.DigestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
  */
 class SessionAttributeTests {
 
-	private static final AtomicInteger WRITES = new AtomicInteger();
+	private static final AtomicInteger READS = new AtomicInteger();
 
 	private final AttributeSerializer serializer = new AttributeSerializer(new JavaSerialization(null));
 
@@ -71,12 +72,16 @@ class SessionAttributeTests {
 	}
 
 	@Test
-	void unchangedValueIsSerializedOnlyWhenItIsSaved() {
-		SessionAttribute attribute = stored(new Counted());
-		int before = WRITES.get();
+	void valueWithoutCodeOfItsOwnNeedsNoBaseline() {
+		byte[] bytes = this.serializer.write("cart", new ArrayList<>(List.of(new DefaultCsrfToken("a", "b", "c"))));
+		assertThat(this.serializer.read("cart", bytes).repeatable()).isTrue();
+	}
+
+	@Test
+	void valueThatChangesItselfWhenItIsReadIsNotWrittenByARead() {
+		SessionAttribute attribute = stored(new Stamped());
 		attribute.get(true);
 		assertThat(changesOf(attribute)).isEmpty();
-		assertThat(WRITES).hasValue(before + 1);
 	}
 
 	@Test
@@ -122,11 +127,13 @@ class SessionAttributeTests {
 	}
 
 	@SuppressWarnings("serial")
-	static class Counted implements Serializable {
+	static class Stamped implements Serializable {
 
-		private void writeObject(ObjectOutputStream out) throws IOException {
-			WRITES.incrementAndGet();
-			out.defaultWriteObject();
+		private int stamp;
+
+		private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+			in.defaultReadObject();
+			this.stamp = READS.incrementAndGet();
 		}
 
 	}

@@ -102,8 +102,11 @@ class SessionQuotaTests {
 	@Test
 	void loginsLeaveRoomForAnApplicationThatAlreadyHasMoreThanTheRest() {
 		IntStream.range(0, 200).forEach((key) -> run(new Store(key)));
+		List<UUID> users = createMany(100, "ann", KB);
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> createMany(2000, "ann", KB));
-		IntStream.range(200, 250).forEach((key) -> run(new Store(key)));
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> users.forEach((user) -> run(
+				new SaveSession(user, null, null, 0, null, null, Map.of("more", incompressible(4 * KB)), null, null))));
+		IntStream.range(200, 225).forEach((key) -> run(new Store(key)));
 	}
 
 	@Test
@@ -140,7 +143,8 @@ class SessionQuotaTests {
 	void oneTimeTokensHaveTheirOwnLimitsAndEvictNoSession() {
 		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> run(new IssueOneTimeToken(new UUID(0, 0), "a".repeat(255), 1000)));
-		List<UUID> visitors = createMany(50, "", 8 * KB);
+		createMany(130, "ann", 8 * KB);
+		List<UUID> visitors = createMany(1000, "", 10).stream().filter(this::exists).toList();
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(
 				() -> IntStream.range(0, 100).forEach((i) -> run(new IssueOneTimeToken(new UUID(0, i), "ann", 60_000))))
 			.withMessageContaining("96 one-time tokens");
