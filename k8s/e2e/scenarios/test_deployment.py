@@ -71,7 +71,7 @@ def test_deployment_undoes_a_broken_release(boot):
     shop.verify()
 
 
-def test_deployment_survives_every_eviction_that_its_budget_allows(boot):
+def test_deployment_survives_all_allowed_evictions(boot):
     shop = open_shop(boot)
     with shop.step("Evictions"):
         eventually(shop.allowed_evictions, "the budget allows an eviction")
