@@ -11,7 +11,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.security.oauth2.client.OAuth2AuthorizedClient;
 import org.springframework.security.oauth2.client.ReactiveOAuth2AuthorizedClientManager;
+import org.springframework.security.oauth2.client.ReactiveOAuth2AuthorizedClientProviderBuilder;
 import org.springframework.security.oauth2.client.ReactiveOAuth2AuthorizedClientService;
+import org.springframework.security.oauth2.client.RefreshTokenReactiveOAuth2AuthorizedClientProvider;
 import org.springframework.security.oauth2.client.registration.ReactiveClientRegistrationRepository;
 import org.springframework.security.oauth2.client.web.DefaultReactiveOAuth2AuthorizedClientManager;
 import org.springframework.security.oauth2.client.web.server.ServerOAuth2AuthorizedClientRepository;
@@ -24,6 +26,10 @@ public class ReactiveTokenRefresh {
 			ServerOAuth2AuthorizedClientRepository clients, ReactiveOAuth2AuthorizedClientService tokens,
 			ReplicatedLocks locks) {
 		var manager = new DefaultReactiveOAuth2AuthorizedClientManager(registrations, clients);
+		var refresh = new RefreshTokenReactiveOAuth2AuthorizedClientProvider();
+		refresh.setAuthorizationSuccessHandler((client, principal, attributes) -> Mono.empty());
+		var providers = ReactiveOAuth2AuthorizedClientProviderBuilder.builder().authorizationCode();
+		manager.setAuthorizedClientProvider(providers.provider(refresh).clientCredentials().build());
 		return (request) -> {
 			String registration = request.getClientRegistrationId();
 			String user = request.getPrincipal().getName();

@@ -69,7 +69,7 @@ class LoginVerification {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "logins", "gateway" })
+	@ValueSource(strings = { "gateway", "logins" })
 	void loginsHoldThroughAKillAndARollout(String module) throws Exception {
 		String client = "-Dspring.security.oauth2.client.";
 		String route = "-Dspring.cloud.gateway.server.webflux.routes[0].";
@@ -104,6 +104,7 @@ class LoginVerification {
 			}
 			this.running = List.of(0, 1, 2);
 			verify(ann.get(2), ann.get(3), bob, tokens.get(2));
+			verifyRefreshByOlderLogin();
 			verifyOneRefresh();
 			IntStream.range(0, 3).forEach((id) -> assertNotBlocked(instances, id));
 		}
@@ -126,6 +127,13 @@ class LoginVerification {
 			browser.post("/login/ott", "token=" + oneTimeToken);
 			return browser.get("/me").body();
 		})).containsOnlyOnce("cat");
+	}
+
+	private void verifyRefreshByOlderLogin() {
+		Browser older = new Browser().logIn("stale-too");
+		Browser newer = new Browser().logIn("stale-too");
+		assertThat(older.get("/api/me").body()).contains("\"stale-too\"");
+		assertThat(newer.get("/api/me").body()).contains("\"stale-too\"");
 	}
 
 	private void verifyOneRefresh() {
