@@ -34,8 +34,6 @@ final class CacheHandle extends CaffeineCache {
 	 */
 	private static final int CALLER_FRAMES = 8;
 
-	private final String name;
-
 	private final LocalCache local;
 
 	private final Invalidations invalidations;
@@ -58,7 +56,6 @@ final class CacheHandle extends CaffeineCache {
 	CacheHandle(LocalCache local, NativeCacheView view, Invalidations invalidations,
 			Supplier<CacheErrorHandler> errorHandler) {
 		super(local.name(), view, local.allowsNull());
-		this.name = local.name();
 		this.local = local;
 		this.invalidations = invalidations;
 		this.errorHandler = errorHandler;
@@ -150,10 +147,10 @@ final class CacheHandle extends CaffeineCache {
 		for (CompletableFuture<ValueWrapper> other = this.local.addIfAbsent(key, own); other != null; other = this.local
 			.addIfAbsent(key, own)) {
 			if (other instanceof Load load && load.thread == Thread.currentThread()) {
-				throw new IllegalStateException("The loader of a key in cache '" + this.name + "' asks for that key");
+				throw new IllegalStateException("The loader of a key in cache '" + getName() + "' asks for that key");
 			}
 			if (!other.isDone()) {
-				NonBlockingThreads.refuse("cache", this.name);
+				NonBlockingThreads.refuse("cache", getName());
 			}
 			if (other.handle((value, failure) -> failure == null).join()) {
 				return other.join();
@@ -226,9 +223,9 @@ final class CacheHandle extends CaffeineCache {
 			else {
 				this.local.evictKey(key);
 			}
-			this.invalidations.send(this.name, key.hash(), direct);
+			this.invalidations.send(getName(), key.hash(), direct);
 		}, (ex) -> this.errorHandler.get().handleCachePutError(ex, this, key.value(), value));
-		this.invalidations.send(this.name, key.hash(), direct);
+		this.invalidations.send(getName(), key.hash(), direct);
 	}
 
 	@Override
@@ -247,7 +244,7 @@ final class CacheHandle extends CaffeineCache {
 
 	private boolean evictEverywhere(Key key) {
 		boolean present = this.local.evictKey(key);
-		this.invalidations.send(this.name, key.hash(), false);
+		this.invalidations.send(getName(), key.hash(), false);
 		return present;
 	}
 
@@ -266,7 +263,7 @@ final class CacheHandle extends CaffeineCache {
 
 	private boolean clearEverywhere() {
 		boolean hadEntries = this.local.clear();
-		this.invalidations.send(this.name, null, false);
+		this.invalidations.send(getName(), null, false);
 		return hadEntries;
 	}
 

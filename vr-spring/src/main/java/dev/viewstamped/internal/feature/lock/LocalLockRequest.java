@@ -47,7 +47,7 @@ final class LocalLockRequest {
 	private volatile @Nullable LeaseDeadline leaseDeadline;
 
 	/**
-	 * Whether another request asks this process before it takes the lock as being in use.
+	 * Whether another request must ask this process if it still uses the lock.
 	 */
 	private volatile boolean recallable;
 

@@ -61,11 +61,11 @@ public final class SessionStore implements GroupExtension {
 	/** Anonymous sessions may use one part in this many of the sessions' share. */
 	private static final int SHARE_PER_ANONYMOUS_SHARE = 3;
 
-	/** Bounds the time for which the expiry of many sessions holds up other commands. */
-	private static final int MAX_EXPIRED_SESSIONS = 64;
+	/** Bounds the time for which ending many sessions holds up other commands. */
+	private static final int MAX_BATCH_SESSIONS = 64;
 
 	/** Bounds the size of their events. */
-	private static final int MAX_EXPIRED_BYTES = 128 * 1024;
+	private static final int MAX_BATCH_BYTES = 128 * 1024;
 
 	private static final String SESSIONS = "vr.sessions";
 
@@ -315,8 +315,7 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	private void expireDue(CommandContext context) {
-		forBatch(this.expiry.due(MAX_EXPIRED_SESSIONS, context),
-				(key, session) -> storeOrExpire(key, session, context));
+		forBatch(this.expiry.due(MAX_BATCH_SESSIONS, context), (key, session) -> storeOrExpire(key, session, context));
 	}
 
 	@ReplicatedCommand("vr.session.delete-by-provider")
@@ -324,10 +323,10 @@ public final class SessionStore implements GroupExtension {
 		InternalCommandContext.of(context).exemptFromQuota();
 		return forBatch(command.tags()
 			.stream()
-			.flatMap((tag) -> this.tags.startingWith(tag).entries().limit(MAX_EXPIRED_SESSIONS))
+			.flatMap((tag) -> this.tags.startingWith(tag).entries().limit(MAX_BATCH_SESSIONS))
 			.map((entry) -> entry.getKey().session())
 			.distinct()
-			.limit(MAX_EXPIRED_SESSIONS)
+			.limit(MAX_BATCH_SESSIONS)
 			.toList(), (key, session) -> end(Kind.DELETED, key, session, context));
 	}
 
@@ -337,13 +336,13 @@ public final class SessionStore implements GroupExtension {
 	 */
 	private boolean forBatch(List<UUID> keys, BiConsumer<UUID, StoredSession> action) {
 		Iterator<UUID> left = keys.iterator();
-		for (long bytes = 0; left.hasNext() && bytes < MAX_EXPIRED_BYTES;) {
+		for (long bytes = 0; left.hasNext() && bytes < MAX_BATCH_BYTES;) {
 			UUID key = left.next();
 			StoredSession session = Objects.requireNonNull(this.sessions.get(key));
 			action.accept(key, session);
 			bytes += session.attributeBytes();
 		}
-		return left.hasNext() || keys.size() == MAX_EXPIRED_SESSIONS;
+		return left.hasNext() || keys.size() == MAX_BATCH_SESSIONS;
 	}
 
 	@ReplicatedCommand("vr.session.save-tokens")
