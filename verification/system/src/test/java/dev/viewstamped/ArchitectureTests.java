@@ -19,6 +19,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.library.GeneralCodingRules;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import dev.viewstamped.internal.thread.GroupThreads;
@@ -99,6 +100,16 @@ class ArchitectureTests {
 			.and(assignableTo(Command.class).or(assignableTo(Query.class)))
 			.should()
 			.beAnnotatedWith(UsesGlobalState.class)
+			.check(CLASSES);
+	}
+
+	@Test
+	void featuresAreGivenThePartsOfTheGroupThatTheyNeed() {
+		noClasses().that()
+			.resideInAPackage("..internal.feature..")
+			.should()
+			.dependOnClassesThat()
+			.belongToAnyOf(ReplicaGroup.class)
 			.check(CLASSES);
 	}
 

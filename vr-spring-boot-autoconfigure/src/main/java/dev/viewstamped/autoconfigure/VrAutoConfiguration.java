@@ -1,11 +1,9 @@
 package dev.viewstamped.autoconfigure;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 
 import dev.viewstamped.GroupMonitor;
-import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
@@ -14,33 +12,22 @@ import dev.viewstamped.internal.boot.config.LocalHosts;
 import dev.viewstamped.internal.boot.config.OnReplicaCondition;
 import dev.viewstamped.internal.boot.config.OwnCertificates;
 import dev.viewstamped.internal.boot.config.PropertiesVrConnectionDetails;
-import dev.viewstamped.internal.boot.config.ShutdownTimeout;
 import dev.viewstamped.internal.boot.config.TransportPort;
 import dev.viewstamped.internal.boot.config.TransportPortPostProcessor;
 import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
 import dev.viewstamped.internal.boot.config.WebStack;
 import dev.viewstamped.internal.boot.context.DrainLifecycle;
 import dev.viewstamped.internal.boot.context.EagerBeansPostProcessor;
-import dev.viewstamped.internal.boot.context.EligibilityReporter;
 import dev.viewstamped.internal.boot.context.ExecutorPhasePostProcessor;
 import dev.viewstamped.internal.boot.context.GroupEventPublisher;
+import dev.viewstamped.internal.boot.context.GroupFeatures;
 import dev.viewstamped.internal.boot.context.GroupLifecycle;
-import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
 import dev.viewstamped.internal.boot.context.HandlerDiscovery;
 import dev.viewstamped.internal.boot.context.HiddenMethods;
 import dev.viewstamped.internal.boot.context.LivenessReporter;
 import dev.viewstamped.internal.boot.web.WebFluxCheck;
-import dev.viewstamped.internal.feature.backup.BackupExtension;
-import dev.viewstamped.internal.feature.cache.InvalidationLog;
 import dev.viewstamped.internal.feature.certificate.CertificateWatch;
-import dev.viewstamped.internal.feature.event.EventExtension;
-import dev.viewstamped.internal.feature.idempotency.IdempotencyExtension;
-import dev.viewstamped.internal.feature.idempotency.IdempotencySettings;
-import dev.viewstamped.internal.feature.leader.LeaderElection;
 import dev.viewstamped.internal.feature.lock.LockExtension;
-import dev.viewstamped.internal.feature.maintenance.MaintenanceExtension;
-import dev.viewstamped.internal.feature.maintenance.UndeclaredMapsReporter;
-import dev.viewstamped.internal.feature.timer.TimerExtension;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.ReplicaGroup;
@@ -84,7 +71,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
-import org.springframework.util.unit.DataSize;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.socket.WebSocketHandler;
 
@@ -196,61 +182,13 @@ public final class VrAutoConfiguration {
 			.jsonCustomizers(this.context.getBeanProvider(VrJsonMapperCustomizer.class)
 				.orderedStream().<Consumer<JsonMapper.Builder>>map((customizer) -> customizer::customize).toList())
 			.onFatalError(liveness::report);
-		if (settings.isWitness()) {
-			// The application's beans may inject the locks
-			builder.extension(this::locks);
-		}
-		else {
-			builder.extension(TimerExtension::new)
-				.extension(this::idempotency)
-				.extension(MaintenanceExtension::new)
-				.extension(UndeclaredMapsReporter::new)
-				.extension(this::locks)
-				.extension(this::events)
-				.extension((group) -> new InvalidationLog(group.maps()))
-				.extension(this::leaderElection)
-				.extension((group) -> new EligibilityReporter(group, this.context))
-				.extension((group) -> new GroupReadyPublisher(group, this.context));
-		}
-		if (settings.replica() != null && settings.replica().options().kind().keepsState()) {
-			VrProperties.Backup backup = this.properties.backup();
-			builder.extension(
-					(group) -> new BackupExtension(group, backup.directory(), backup.interval(), backup.retain()));
-		}
+		new GroupFeatures(this.properties, this.context).addTo(builder, settings);
 		departure.ifAvailable(builder::departure);
 		this.context.getBeanProvider(OperatorCommands.class).ifAvailable(builder::operatorCommands);
 		this.context.getBeanProvider(CallValidator.Factory.class).ifAvailable(builder::validator);
 		this.context.getBeanProvider(TimeShift.class).ifAvailable(builder::timeShift);
 		extensions.orderedStream().forEach(builder::extension);
 		return builder.build();
-	}
-
-	private IdempotencyExtension idempotency(ReplicaGroup group) {
-		VrProperties.Idempotency idempotency = this.properties.idempotency();
-		DataSize maxSize = idempotency.maxSize();
-		return new IdempotencyExtension(group, new IdempotencySettings(idempotency.retention(),
-				(maxSize != null) ? maxSize.toBytes() : null, idempotency.scopeHeaders()));
-	}
-
-	private LockExtension locks(ReplicaGroup group) {
-		Environment environment = this.context.getEnvironment();
-		Duration lease = this.properties.locks().lease();
-		String host = LocalHosts.hostName();
-		return new LockExtension(group, lease, () -> host + ":" + TransportPort.of(environment).number(),
-				ShutdownTimeout.of(environment, lease));
-	}
-
-	private EventExtension events(ReplicaGroup group) {
-		// The outbox uses the group's own locks, not those of group 0 or another bean
-		return new EventExtension(group, group.extension(LockExtension.class).orElseThrow().groupLocks(),
-				ShutdownTimeout.of(this.context.getEnvironment(), Duration.ZERO));
-	}
-
-	private LeaderElection leaderElection(ReplicaGroup group) {
-		return new LeaderElection(() -> this.context.getBean(ReplicatedLocks.class),
-				() -> this.context.getBeanProvider(LeaderLifecycle.class).orderedStream().toList(),
-				this.properties.locks().lease(), ShutdownTimeout.of(this.context.getEnvironment(), Duration.ZERO),
-				group.threads().numbered("leader"), group::isKilled);
 	}
 
 	@Bean

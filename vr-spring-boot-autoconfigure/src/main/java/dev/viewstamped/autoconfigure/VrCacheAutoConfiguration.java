@@ -89,7 +89,8 @@ public final class VrCacheAutoConfiguration {
 			}
 			CacheSettings settings = new CacheSettings(checked("vr.cache.time-to-live", properties.timeToLive()),
 					properties.maxEntries(), checked("vr.cache.max-staleness", properties.maxStaleness()));
-			return (group) -> new CacheExtension(group, settings, () -> errorHandler(context));
+			return (group) -> new CacheExtension(settings, () -> errorHandler(context), group.operations(),
+					group.settings().isWitness(), group.time(), group.threads());
 		}
 
 		private static Duration checked(String property, Duration value) {

@@ -2,6 +2,7 @@ package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.internal.boot.actuate.ConsoleUrls;
 import dev.viewstamped.internal.feature.activity.Activity;
+import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -44,6 +45,11 @@ public final class VrConsoleAutoConfiguration {
 	@Bean
 	Activity vrConsoleActivity() {
 		return new Activity();
+	}
+
+	@Bean
+	GroupExtension.Factory vrConsoleActivitySampler(Activity activity) {
+		return (group) -> activity.sampler(group.node(), group.handlers(), group.time(), group.threads());
 	}
 
 	@Bean

@@ -91,7 +91,8 @@ public final class VrKubernetesAutoConfiguration {
 	@Conditional(OnStatefulSetCondition.class)
 	GroupExtension.Factory vrKubernetesExtension(KubernetesCluster cluster, BootstrapMarker marker,
 			Environment environment) {
-		return (group) -> new KubernetesExtension(group, cluster, marker, addresses(environment));
+		return (group) -> new KubernetesExtension(group.node(), group.threads(), cluster, marker,
+				addresses(environment));
 	}
 
 	@Bean
@@ -116,7 +117,7 @@ public final class VrKubernetesAutoConfiguration {
 	@Bean
 	@Conditional(OnDeploymentCondition.class)
 	GroupExtension.Factory vrDeploymentExtension(DeploymentPods pods) {
-		return (group) -> new KubernetesExtension(group, pods);
+		return (group) -> new KubernetesExtension(group.node(), group.threads(), pods);
 	}
 
 	private static StatefulSetPod pod(Environment environment) {

@@ -84,7 +84,8 @@ public final class EmbeddedReplicas
 	private void addDemo(ConfigurableApplicationContext context) {
 		if (this.demo != null) {
 			context.getBeanFactory().registerSingleton("vrDemo", this.demo);
-			context.getBeanFactory().registerSingleton("vrDemoWrites", (GroupExtension.Factory) DemoWrites::new);
+			context.getBeanFactory()
+				.registerSingleton("vrDemoWrites", (GroupExtension.Factory) (group) -> new DemoWrites(group.maps()));
 		}
 	}
 

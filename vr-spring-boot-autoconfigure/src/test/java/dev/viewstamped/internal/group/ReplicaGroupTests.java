@@ -28,6 +28,7 @@ import dev.viewstamped.internal.boot.config.GroupSettingsFactory;
 import dev.viewstamped.internal.boot.config.PropertiesVrConnectionDetails;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.lock.LockExtension;
+import dev.viewstamped.internal.feature.lock.LockSettings;
 import dev.viewstamped.internal.feature.timer.TimerExtension;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.runtime.HeapBudget;
@@ -264,9 +265,14 @@ class ReplicaGroupTests {
 	}
 
 	private static ReplicaGroupBuilder withFeatures(ReplicaGroupBuilder builder) {
-		return builder.extension(TimerExtension::new)
-			.extension((group) -> new LockExtension(group, TIMEOUT, () -> "test", TIMEOUT))
-			.extension((group) -> new EventExtension(group, locks(group), TIMEOUT));
+		return builder
+			.extension((group) -> new TimerExtension(group.service(), group.settings(), group.node(),
+					group::groupTimeNanos, group.threads()))
+			.extension((group) -> new LockExtension(new LockSettings(TIMEOUT, () -> "test", TIMEOUT), group.service(),
+					group.hasReplica() ? group.replica() : null, group.calls(), group.time(), group.timeShift(),
+					group.threads()))
+			.extension((group) -> new EventExtension(group.service(), group.settings(), group.node(), group.calls(),
+					group.threads(), group::isServing, locks(group), TIMEOUT));
 	}
 
 	private static ReplicatedLocks locks(ReplicaGroup group) {

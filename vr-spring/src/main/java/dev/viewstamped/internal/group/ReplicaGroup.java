@@ -23,7 +23,6 @@ import dev.viewstamped.internal.handler.execution.CommandWatchdog;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
-import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.runtime.ClientRuntime;
@@ -31,8 +30,6 @@ import dev.viewstamped.internal.runtime.Departure;
 import dev.viewstamped.internal.runtime.NodeRuntime;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.runtime.SystemTime;
-import dev.viewstamped.internal.runtime.VrNode;
-import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.routing.ShardLink;
 import dev.viewstamped.internal.support.StartupException;
 import dev.viewstamped.internal.template.CallRouter;
@@ -52,7 +49,7 @@ import org.springframework.util.Assert;
  * maps, handlers and extensions that belong to it. It needs no application context:
  *
  * <pre class="code">
- * try (ReplicaGroup group = ReplicaGroup.builder(settings).extension(TimerExtension::new).build()) {
+ * try (ReplicaGroup group = ReplicaGroup.builder(settings).build()) {
  *     group.register(List.of(CandidateBean.of("orders", new Orders(group.maps()))));
  *     group.start();
  *     group.operations().execute(new PlaceOrder(...));
@@ -60,8 +57,9 @@ import org.springframework.util.Assert;
  * </pre>
  *
  * {@link #start(Stage)} and {@link #stop(Stage)} define the order in which the parts
- * start and stop. One thread at a time may control the lifecycle, and a group that was
- * stopped cannot start again.
+ * start and stop. Features get the parts that they need from the code that assembles the
+ * group, and never the group itself. One thread at a time may control the lifecycle, and
+ * a group that was stopped cannot start again.
  */
 public final class ReplicaGroup implements AutoCloseable {
 
@@ -91,9 +89,7 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	private final CommandObserver observer;
 
-	private final VrTemplate template;
-
-	private final VrTemplate localTemplate;
+	private final GroupCalls calls;
 
 	private final Partitioning partitioning;
 
@@ -125,11 +121,8 @@ public final class ReplicaGroup implements AutoCloseable {
 				? createReplica(replica, bootstrapPolicy.apply(replica.options()), onFatalError) : createClient();
 		ClientLinks links = new ClientLinks(settings, localLink(), this.time, this.threads);
 		this.partitioning = new Partitioning(settings, this.service, this.runtime, links, this.threads);
-		VrClient local = links.local().calls();
-		LocalSnapshots snapshots = (replica != null) ? this.service.snapshots() : null;
-		this.template = createTemplate(new CallRouter(local, links.first().calls(), this.partitioning), snapshots);
-		this.localTemplate = (links.first() != links.local()) ? createTemplate(new CallRouter(local), snapshots)
-				: this.template;
+		this.calls = new GroupCalls(links, this.partitioning, (replica != null) ? this.service.snapshots() : null,
+				this::createTemplate);
 	}
 
 	private ReplicaRuntime createReplica(LocalReplica replica, ReplicaOptions options, Runnable onFatalError) {
@@ -326,6 +319,13 @@ public final class ReplicaGroup implements AutoCloseable {
 		return this.killed;
 	}
 
+	/**
+	 * Return whether the group has been started, and neither stopped nor killed.
+	 */
+	public boolean isServing() {
+		return isRunning(Stage.SERVICE) && !this.killed;
+	}
+
 	public boolean hasReplica() {
 		return this.settings.replica() != null;
 	}
@@ -373,35 +373,22 @@ public final class ReplicaGroup implements AutoCloseable {
 	}
 
 	public VrTemplate template() {
-		return this.template;
+		return this.calls.routed();
 	}
 
 	public VrOperations operations() {
-		return this.template;
+		return this.calls.routed();
 	}
 
-	/**
-	 * Return operations that use the locks of the local group instead of those of group
-	 * 0.
-	 * @return the operations, which in group 0 are the {@link #operations() usual ones}
-	 */
-	public VrOperations localOperations() {
-		return this.localTemplate;
-	}
-
-	/**
-	 * Return operations that send the library's calls to another group.
-	 * @return new operations, which work as long as that group is in the directory
-	 */
-	public VrOperations operationsOf(ShardEntry other) {
-		return createTemplate(new CallRouter(this.partitioning.links().to(other).calls()), null);
+	public GroupCalls calls() {
+		return this.calls;
 	}
 
 	public Partitioning partitioning() {
 		return this.partitioning;
 	}
 
-	public VrNode node() {
+	public NodeRuntime node() {
 		return this.runtime;
 	}
 

@@ -1,17 +1,20 @@
 package dev.viewstamped.internal.boot.context;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import dev.viewstamped.internal.boot.actuate.ReadinessCheck;
 import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -33,7 +36,7 @@ public final class EligibilityReporter
 
 	private static final Duration MAX_CHECK_INTERVAL = Duration.ofSeconds(2);
 
-	private final ReplicaGroup group;
+	private final @Nullable ReplicaRuntime replica;
 
 	private final ApplicationContext context;
 
@@ -47,14 +50,18 @@ public final class EligibilityReporter
 
 	private boolean hasWarned;
 
-	public EligibilityReporter(ReplicaGroup group, ApplicationContext context) {
-		this.group = group;
+	/**
+	 * Create the reporter.
+	 * @param replica the local replica, or {@code null} in a client
+	 */
+	public EligibilityReporter(@Nullable ReplicaRuntime replica, GroupThreads threads, ApplicationContext context) {
+		this.replica = replica;
 		this.context = context;
-		this.worker = new Worker(group.threads(), "eligibility");
+		this.worker = new Worker(threads, "eligibility");
 		// Only a SpringApplication publishes that it is ready
-		if (group.hasFullReplica() && context instanceof ConfigurableApplicationContext configurable
+		if (replica != null && context instanceof ConfigurableApplicationContext configurable
 				&& context.containsLocalBean("springApplicationArguments")) {
-			group.replica().awaitApplicationReadiness();
+			replica.awaitApplicationReadiness();
 			configurable.addApplicationListener(this);
 		}
 		else {
@@ -103,7 +110,7 @@ public final class EligibilityReporter
 				pauseNanos = Math.min(2 * pauseNanos, MAX_CHECK_INTERVAL.toNanos());
 			}
 		}
-		this.group.replica().onApplicationReady();
+		Objects.requireNonNull(this.replica).onApplicationReady();
 		this.eligible.countDown();
 	}
 

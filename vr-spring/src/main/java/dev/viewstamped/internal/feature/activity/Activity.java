@@ -11,13 +11,15 @@ import java.util.stream.Collectors;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.template.CommandObserver;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * for ten minutes. The throughput is derived from the replica's reports, so it costs
  * nothing per command.
  */
-public final class Activity implements CommandObserver, GroupExtension.Factory {
+public final class Activity implements CommandObserver {
 
 	static final int MAX_SAMPLES = 600;
 
@@ -53,18 +55,17 @@ public final class Activity implements CommandObserver, GroupExtension.Factory {
 		}
 	}
 
-	@Override
-	public GroupExtension create(ReplicaGroup group) {
+	/**
+	 * Return the extension that takes the samples.
+	 */
+	public GroupExtension sampler(VrNode node, HandlerRegistry handlers, Time time, GroupThreads threads) {
 		return new GroupExtension() {
 
 			@Override
 			public void start() {
 				// Ends when the group closes its threads
-				group.threads()
-					.repeat(INTERVAL,
-							() -> sample(group.node().report().replica(), totals(group.service().registry()),
-									TimeUnit.NANOSECONDS.toMillis(group.time().wallClockNanos()),
-									group.time().monotonicNanos()));
+				threads.repeat(INTERVAL, () -> sample(node.report().replica(), totals(handlers),
+						TimeUnit.NANOSECONDS.toMillis(time.wallClockNanos()), time.monotonicNanos()));
 			}
 
 		};

@@ -7,7 +7,7 @@ import dev.viewstamped.Command;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.map.ReplicatedMaps;
 
 /**
  * Handles the commands of the {@code DemoLoad}. They write to a bounded map of their own,
@@ -23,8 +23,8 @@ public final class DemoWrites implements GroupExtension {
 
 	private final ReplicatedMap<Integer, Long> entries;
 
-	public DemoWrites(ReplicaGroup group) {
-		this.entries = group.maps().map("vr.demo", Integer.class, Long.class);
+	public DemoWrites(ReplicatedMaps maps) {
+		this.entries = maps.map("vr.demo", Integer.class, Long.class);
 	}
 
 	@Override

@@ -5,12 +5,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
+import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
 import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.GroupSettings;
+import dev.viewstamped.internal.group.Partitioning;
 import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
@@ -30,7 +34,7 @@ public final class BackupExtension implements GroupExtension {
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
-	private final ReplicaGroup group;
+	private final GroupMonitor monitor;
 
 	private final Backups backups;
 
@@ -42,33 +46,28 @@ public final class BackupExtension implements GroupExtension {
 
 	/**
 	 * Create the extension.
-	 * @param group the group
-	 * @param directory the directory for scheduled backups, or {@code null} or empty for
-	 * none
-	 * @param interval the time between scheduled backups
-	 * @param retain the number of scheduled backups to keep
-	 * @throws StartupException if the directory cannot be used
+	 * @throws StartupException if the directory for scheduled backups cannot be used
 	 */
-	public BackupExtension(ReplicaGroup group, @Nullable String directory, Duration interval, int retain) {
-		this.group = group;
-		this.worker = new Worker(group.threads(), "backup");
-		this.backups = new Backups(group);
-		this.export = new PartExport(group, this.backups);
-		group.partitioning()
-			.answerFeatureQueriesWith((query, applied) -> PartQueries.answer(this.export, query, applied));
-		boolean first = group.settings().links().number() == 0;
-		this.schedule = (first && StringUtils.hasText(directory)) ? createSchedule(directory, interval, retain) : null;
+	public BackupExtension(BackupSettings settings, GroupSettings group, Backups backups, Partitioning partitioning,
+			GroupMonitor monitor, Time time, GroupThreads threads) {
+		this.monitor = monitor;
+		this.worker = new Worker(threads, "backup");
+		this.backups = backups;
+		this.export = new PartExport(backups, time, threads);
+		partitioning.answerFeatureQueriesWith((query, applied) -> PartQueries.answer(this.export, query, applied));
+		String directory = settings.directory();
+		boolean first = group.links().number() == 0;
+		this.schedule = (first && StringUtils.hasText(directory))
+				? createSchedule(directory, settings, group.transport().group(), time) : null;
 		if (!first && StringUtils.hasText(directory)) {
 			logger.info("'" + DIRECTORY + "' is ignored, because group 0 takes the scheduled backups of all groups");
 		}
 	}
 
-	private BackupSchedule createSchedule(String directory, Duration interval, int retain) {
+	private BackupSchedule createSchedule(String directory, BackupSettings settings, String group, Time time) {
 		try {
-
-			return new BackupSchedule(
-					new BackupDirectory(Path.of(directory), this.group.settings().transport().group()), interval,
-					retain, new LocalSource(), () -> Instant.ofEpochSecond(0, this.group.time().wallClockNanos()));
+			return new BackupSchedule(new BackupDirectory(Path.of(directory), group), settings.interval(),
+					settings.retain(), new LocalSource(), () -> Instant.ofEpochSecond(0, time.wallClockNanos()));
 		}
 		catch (IOException ex) {
 			throw StartupException.ofProperty(DIRECTORY, directory, "backups cannot be written there (" + ex + ")",
@@ -122,7 +121,7 @@ public final class BackupExtension implements GroupExtension {
 
 		@Override
 		public GroupStatus status() {
-			return BackupExtension.this.group.monitor().status();
+			return BackupExtension.this.monitor.status();
 		}
 
 		@Override

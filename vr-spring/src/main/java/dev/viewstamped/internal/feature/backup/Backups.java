@@ -21,16 +21,20 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.GroupSettings;
+import dev.viewstamped.internal.group.Partitioning;
 import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
+import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.status.NodeReport;
@@ -47,15 +51,28 @@ public final class Backups {
 
 	private static final long POLL_MILLIS = 20;
 
-	private final ReplicaGroup group;
+	private final GroupSettings settings;
+
+	private final ReplicaRuntime runtime;
+
+	private final Partitioning partitioning;
+
+	private final ChangeFeed changes;
+
+	private final Time time;
 
 	private final BackupSlot slot;
 
 	private volatile @Nullable CompletedBackup last;
 
-	Backups(ReplicaGroup group) {
-		this.group = group;
-		this.slot = new BackupSlot(group.time()::monotonicNanos);
+	public Backups(GroupSettings settings, ReplicaRuntime runtime, Partitioning partitioning, ChangeFeed changes,
+			Time time) {
+		this.settings = settings;
+		this.runtime = runtime;
+		this.partitioning = partitioning;
+		this.changes = changes;
+		this.time = time;
+		this.slot = new BackupSlot(time::monotonicNanos);
 	}
 
 	/**
@@ -73,22 +90,22 @@ public final class Backups {
 	public BackupHeader take(boolean stale, Target target) throws IOException {
 		try (BackupSlot.Claim claim = this.slot.claim()) {
 			claim.renew();
-			long startNanos = this.group.time().monotonicNanos();
+			long startNanos = this.time.monotonicNanos();
 			CapturedState state = capture(stale, claim::renew);
 			Directory directory = Directory.in(state.snapshot().get()::map);
 			BackupHeader header;
-			if (directory == null && this.group.settings().links().number() == 0) {
+			if (directory == null && this.settings.links().number() == 0) {
 				header = write(state, claim::renew, target);
 			}
 			else {
 				List<ShardEntry> groups = groupsOfCut(stale, directory, state.groupId());
 				// The snapshot would retain pages for as long as the backup takes
 				state = null;
-				header = new Cut(this.group.partitioning().admin(), groups, this.group.settings().requestTimeout(),
-						this.group.time(), claim::renew)
+				header = new Cut(this.partitioning.admin(), groups, this.settings.requestTimeout(), this.time,
+						claim::renew)
 					.take(target);
 			}
-			this.last = new CompletedBackup(header, Duration.ofNanos(this.group.time().monotonicNanos() - startNanos));
+			this.last = new CompletedBackup(header, Duration.ofNanos(this.time.monotonicNanos() - startNanos));
 			return header;
 		}
 	}
@@ -99,16 +116,16 @@ public final class Backups {
 					+ "groups, because it may hold half of a transaction and could not be restored. "
 					+ "Take a backup without consistency=stale, which needs a quorum in every group");
 		}
-		if (!this.group.hasFullReplica()) {
+		if (this.settings.isWitness()) {
 			throw new BackupRefusedException("This member is a witness, which has no links to the other groups. "
 					+ "Take and schedule the backups on full members");
 		}
-		if (own == null || !own.complete() || !own.lists(this.group.settings().links().number(), groupId)) {
+		if (own == null || !own.complete() || !own.lists(this.settings.links().number(), groupId)) {
 			throw new BackupBusyException("Not all groups have registered with group 0 yet");
 		}
 		try {
 			// This group's copy of the directory may lag
-			Directory latest = Cut.await(this.group.partitioning().topology().describe(own.entry(0))).directory();
+			Directory latest = Cut.await(this.partitioning.topology().describe(own.entry(0))).directory();
 			return ((latest != null && latest.complete() && latest.firstId().equals(own.firstId())) ? latest : own)
 				.groups();
 		}
@@ -123,14 +140,13 @@ public final class Backups {
 	 * @param onProgress is called regularly, and throws if the backup must end
 	 */
 	BackupHeader write(CapturedState state, Runnable onProgress, Target target) throws IOException {
-		BackupThrottle throttle = new BackupThrottle(this.group.service().changes()::appliedNumber,
-				LockSupport::parkNanos);
+		BackupThrottle throttle = new BackupThrottle(this.changes::appliedNumber, LockSupport::parkNanos);
 		IntConsumer progress = (length) -> {
 			onProgress.run();
 			throttle.processed(length);
 		};
-		BackupFile backup = state.toBackup(this.group.settings().transport().group(),
-				Instant.ofEpochSecond(0, this.group.time().wallClockNanos()), progress);
+		BackupFile backup = state.toBackup(this.settings.transport().group(),
+				Instant.ofEpochSecond(0, this.time.wallClockNanos()), progress);
 		target.accept(backup.header(), (out) -> {
 			OutputStream buffered = new BufferedOutputStream(new ProgressStream(out, progress), BUFFER_BYTES);
 			backup.write(buffered);
@@ -142,16 +158,15 @@ public final class Backups {
 	CapturedState capture(boolean stale, Runnable onProgress) {
 		ReplicaReport replica = replicaWithState();
 		ReadToken required = stale ? new ReadToken(replica.groupId(), 0, replica.commitNumber()) : readIndex();
-		long deadlineNanos = this.group.time().monotonicNanos() + this.group.settings().requestTimeout().toNanos();
+		long deadlineNanos = this.time.monotonicNanos() + this.settings.requestTimeout().toNanos();
 		try {
 			while (true) {
 				onProgress.run();
-				long remainingNanos = deadlineNanos - this.group.time().monotonicNanos();
+				long remainingNanos = deadlineNanos - this.time.monotonicNanos();
 				if (remainingNanos <= 0) {
 					throw notCaughtUp();
 				}
-				Optional<CapturedState> state = this.group.replica()
-					.captureState(required.opNumber())
+				Optional<CapturedState> state = this.runtime.captureState(required.opNumber())
 					.get(remainingNanos, TimeUnit.NANOSECONDS)
 					.filter((captured) -> captured.groupId().equals(required.groupId()));
 				if (state.isPresent()) {
@@ -174,7 +189,7 @@ public final class Backups {
 	}
 
 	private ReplicaReport replicaWithState() {
-		NodeReport report = this.group.node().report();
+		NodeReport report = this.runtime.report();
 		ReplicaReport replica = Objects.requireNonNull(report.replica());
 		if ((replica.status() != Status.STOPPED && replica.status() != Status.RECOVERING)
 				|| replica.condition() instanceof Condition.Succeeded
@@ -193,9 +208,8 @@ public final class Backups {
 	 */
 	private ReadToken readIndex() {
 		try {
-			Duration timeout = this.group.settings().requestTimeout();
-			QueryReply reply = this.group.replica()
-				.client()
+			Duration timeout = this.settings.requestTimeout();
+			QueryReply reply = this.runtime.client()
 				.query(PayloadMapper.header(LocalSnapshots.QUERY), Consistency.LINEARIZABLE, 0, timeout)
 				.get(2 * timeout.toNanos(), TimeUnit.NANOSECONDS);
 			return new ReadToken(reply.groupId(), reply.epoch(), reply.opNumber());
@@ -217,13 +231,13 @@ public final class Backups {
 	}
 
 	private boolean hasSeveralGroups() {
-		return this.group.partitioning().topology().directory() != null;
+		return this.partitioning.topology().directory() != null;
 	}
 
 	private ReplicaUnavailableException notCaughtUp() {
 		return new ReplicaUnavailableException(
 				"This replica has not caught up with the group within %s ms. Try again, or ask another replica"
-					.formatted(this.group.settings().requestTimeout().toMillis()));
+					.formatted(this.settings.requestTimeout().toMillis()));
 	}
 
 	public boolean isRunning() {

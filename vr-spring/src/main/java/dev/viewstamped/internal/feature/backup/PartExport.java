@@ -11,9 +11,10 @@ import java.util.UUID;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
-import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
+import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,9 @@ final class PartExport {
 
 	private static final Log logger = NonBlockingLog.of(PartExport.class);
 
-	private final ReplicaGroup group;
+	private final Time time;
+
+	private final GroupThreads threads;
 
 	private final Backups backups;
 
@@ -45,8 +48,9 @@ final class PartExport {
 
 	private boolean closed;
 
-	PartExport(ReplicaGroup group, Backups backups) {
-		this.group = group;
+	PartExport(Backups backups, Time time, GroupThreads threads) {
+		this.time = time;
+		this.threads = threads;
 		this.backups = backups;
 	}
 
@@ -72,7 +76,7 @@ final class PartExport {
 		if (this.current == null || !this.current.cut.equals(cut)) {
 			return null;
 		}
-		this.current.contactNanos = this.group.time().monotonicNanos();
+		this.current.contactNanos = this.time.monotonicNanos();
 		return this.current;
 	}
 
@@ -88,7 +92,7 @@ final class PartExport {
 		Reservation reservation = Objects.requireNonNull(this.current);
 		if (!reservation.started) {
 			reservation.started = true;
-			this.group.threads().newThread("backup-part", () -> export(reservation)).start();
+			this.threads.newThread("backup-part", () -> export(reservation)).start();
 		}
 		reservation.checkFailure();
 		return reservation.opNumber > 0;
@@ -206,8 +210,7 @@ final class PartExport {
 		}
 
 		boolean isAbandoned() {
-			return PartExport.this.group.time().monotonicNanos() - this.contactNanos > BackupSlot.STALL_TIMEOUT
-				.toNanos();
+			return PartExport.this.time.monotonicNanos() - this.contactNanos > BackupSlot.STALL_TIMEOUT.toNanos();
 		}
 
 		long endOfOffered() {

@@ -3,8 +3,10 @@ package dev.viewstamped.internal.feature.cache;
 import java.util.UUID;
 import java.util.function.Supplier;
 
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.Worker;
 
 import org.springframework.cache.interceptor.CacheErrorHandler;
@@ -21,11 +23,11 @@ public final class CacheExtension implements GroupExtension {
 
 	private final boolean witness;
 
-	public CacheExtension(ReplicaGroup group, CacheSettings settings, Supplier<CacheErrorHandler> errorHandler) {
-		this.caches = new ReplicatedCaches(group.operations(), settings, group.time()::monotonicNanos,
-				UUID.randomUUID(), errorHandler);
-		this.worker = new Worker(group.threads(), "cache");
-		this.witness = group.settings().isWitness();
+	public CacheExtension(CacheSettings settings, Supplier<CacheErrorHandler> errorHandler, VrOperations operations,
+			boolean witness, Time time, GroupThreads threads) {
+		this.caches = new ReplicatedCaches(operations, settings, time::monotonicNanos, UUID.randomUUID(), errorHandler);
+		this.worker = new Worker(threads, "cache");
+		this.witness = witness;
 	}
 
 	public ReplicatedCaches caches() {

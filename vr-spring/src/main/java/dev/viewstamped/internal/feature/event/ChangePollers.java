@@ -6,9 +6,11 @@ import java.util.Objects;
 import java.util.UUID;
 
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.GroupCalls;
+import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.routing.Topology;
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.Worker;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangePollers {
 
-	private final ReplicaGroup group;
+	private final GroupCalls calls;
+
+	private final ReplicatedMaps maps;
+
+	private final GroupThreads threads;
+
+	private final boolean client;
 
 	private final Topology topology;
 
@@ -29,15 +37,18 @@ final class ChangePollers {
 
 	private boolean stopped;
 
-	ChangePollers(ReplicaGroup group, RecentChanges recent) {
-		this.group = group;
-		this.topology = group.partitioning().topology();
+	ChangePollers(GroupCalls calls, ReplicatedMaps maps, RecentChanges recent, GroupThreads threads, boolean client) {
+		this.calls = calls;
+		this.maps = maps;
+		this.threads = threads;
+		this.client = client;
+		this.topology = calls.topology();
 		this.recent = recent;
 	}
 
 	synchronized void start() {
-		if (!this.group.hasReplica()) {
-			start(0, () -> changesOf(0, this.group.operations()).pollWhile(() -> true));
+		if (this.client) {
+			start(0, () -> changesOf(0, this.calls.routed()).pollWhile(() -> true));
 		}
 		this.topology.addListener((groups) -> followNewGroups());
 		followNewGroups();
@@ -59,7 +70,7 @@ final class ChangePollers {
 	private void follow(int number) throws InterruptedException {
 		for (ShardEntry entry = nextGroup(number); entry != null; entry = nextGroup(number)) {
 			UUID id = entry.id();
-			changesOf(number, this.group.operationsOf(entry))
+			changesOf(number, this.calls.to(entry))
 				.pollWhile(() -> Objects.requireNonNull(this.topology.directory()).lists(number, id));
 		}
 	}
@@ -80,15 +91,15 @@ final class ChangePollers {
 	 * groups.
 	 */
 	private RemoteChanges changesOf(int number, VrOperations operations) {
-		return new RemoteChanges(this.recent.rings().of(number), this.recent.observed(), this.group.maps(), operations,
-				this.group.partitioning()::follow, System::nanoTime);
+		return new RemoteChanges(this.recent.rings().of(number), this.recent.observed(), this.maps, operations,
+				this.calls::followGroups, System::nanoTime);
 	}
 
 	private void start(int number, Worker.Task polling) {
 		if (this.stopped) {
 			return;
 		}
-		Worker worker = new Worker(this.group.threads(), (number == 0) ? "event-poll" : "event-poll-" + number);
+		Worker worker = new Worker(this.threads, (number == 0) ? "event-poll" : "event-poll-" + number);
 		this.workers.put(number, worker);
 		worker.startResuming(polling);
 	}

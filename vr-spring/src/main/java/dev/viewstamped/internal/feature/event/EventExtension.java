@@ -5,22 +5,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.GroupEvent;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.internal.group.FeatureLayout.Maps;
+import dev.viewstamped.internal.group.GroupCalls;
 import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
+import dev.viewstamped.internal.runtime.NodeRuntime;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventExtension implements GroupExtension {
 
-	private final ReplicaGroup group;
+	private final NodeRuntime node;
+
+	private final BooleanSupplier serving;
 
 	private final List<Object> handlers = new ArrayList<>();
 
@@ -46,30 +53,35 @@ public final class EventExtension implements GroupExtension {
 
 	private boolean outboxChecked;
 
+	private boolean killed;
+
 	/**
 	 * Create the extension.
-	 * @param group the group
+	 * @param serving tells whether the group has been started, and neither stopped nor
+	 * killed
 	 * @param locks prevents two replicas from delivering to the same outbox listener
 	 * @param stopTimeout how long to wait for running outbox listeners on shutdown
 	 */
-	public EventExtension(ReplicaGroup group, ReplicatedLocks locks, Duration stopTimeout) {
-		ChangeFeed changes = group.service().changes();
-		RecentChanges recent = new RecentChanges(group.maps(), changes, group.settings().heap().changeBufferBytes(),
-				System::nanoTime);
+	public EventExtension(ServiceStateMachine service, GroupSettings settings, NodeRuntime node, GroupCalls calls,
+			GroupThreads threads, BooleanSupplier serving, ReplicatedLocks locks, Duration stopTimeout) {
+		ReplicatedMaps maps = service.maps();
+		ChangeFeed changes = service.changes();
+		RecentChanges recent = new RecentChanges(maps, changes, settings.heap().changeBufferBytes(), System::nanoTime);
 		this.handlers.add(recent);
-		this.handlers.add(new RemoteSubscriptions(group.maps(), changes, recent));
-		Outbox outbox = group.hasReplica() ? new Outbox(group.maps(), group.settings().maxParked()) : null;
-		this.listeners = new EventListeners(group.maps(), group.service(), EventPublisher.plugInto(group.service()),
-				recent, outbox, group.operations(), locks, () -> group.monitor().status().isPrimary(), group.threads());
-		this.pollers = new ChangePollers(group, recent);
-		this.group = group;
+		this.handlers.add(new RemoteSubscriptions(maps, changes, recent));
+		Outbox outbox = (settings.replica() != null) ? new Outbox(maps, settings.maxParked()) : null;
+		this.listeners = new EventListeners(maps, service, EventPublisher.plugInto(service), recent, outbox,
+				calls.routed(), locks, () -> node.monitor().status().isPrimary(), threads);
+		this.pollers = new ChangePollers(calls, maps, recent, threads, outbox == null);
+		this.node = node;
+		this.serving = serving;
 		this.stopTimeout = stopTimeout;
 		if (outbox != null) {
-			group.service().plugins().addBacklog(outbox.events().name());
-			group.service().plugins().addBacklog(outbox.parked().name());
+			service.plugins().addBacklog(outbox.events().name());
+			service.plugins().addBacklog(outbox.parked().name());
 			this.handlers.add(outbox);
 			this.handlers.add(new OutboxOperations(outbox));
-			group.monitor().addListener(this::statusChanged);
+			node.monitor().addListener(this::statusChanged);
 		}
 	}
 
@@ -84,10 +96,10 @@ public final class EventExtension implements GroupExtension {
 	}
 
 	private void statusChanged(GroupEvent event) {
-		if (!this.group.isRunning(Stage.SERVICE) || this.group.isKilled()) {
+		if (!this.serving.getAsBoolean()) {
 			return;
 		}
-		this.listeners.replicaDetached(isDetached(this.group.node().report().replica()));
+		this.listeners.replicaDetached(isDetached(this.node.report().replica()));
 		if (event instanceof GroupEvent.RoleChanged) {
 			this.listeners.wakeDeliveries();
 		}
@@ -184,13 +196,14 @@ public final class EventExtension implements GroupExtension {
 	@Override
 	public void stop() {
 		this.pollers.stop();
-		if (!this.group.isKilled()) {
+		if (!this.killed) {
 			this.listeners.stop(this.stopTimeout);
 		}
 	}
 
 	@Override
 	public void kill() {
+		this.killed = true;
 		this.pollers.stop();
 		this.listeners.kill();
 	}

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.feature.idempotency;
 
 import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 
 /**
  * Adds idempotency keys to a group.
@@ -10,8 +10,8 @@ public final class IdempotencyExtension implements GroupExtension {
 
 	private final IdempotencyStore store;
 
-	public IdempotencyExtension(ReplicaGroup group, IdempotencySettings settings) {
-		this.store = IdempotencyStore.plugInto(group.service(), settings);
+	public IdempotencyExtension(ServiceStateMachine service, IdempotencySettings settings) {
+		this.store = IdempotencyStore.plugInto(service, settings);
 	}
 
 	public IdempotencyStore store() {

@@ -4,9 +4,10 @@ import java.time.Duration;
 import java.util.List;
 
 import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.status.GroupControllers;
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.Worker;
 
 /**
@@ -27,27 +28,28 @@ public final class KubernetesExtension implements GroupExtension {
 
 	/**
 	 * Create the extension for a StatefulSet.
-	 * @param group the group, which must have a local replica
+	 * @param node the local replica
 	 * @param cluster the StatefulSet and its pods
 	 * @param marker records that the group was bootstrapped
 	 * @param addresses the addresses of the pods
 	 */
-	public KubernetesExtension(ReplicaGroup group, Cluster cluster, BootstrapMarker marker, PodAddresses addresses) {
-		ClusterReconciliation reconciliation = new ClusterReconciliation(group.node(), cluster, marker, addresses,
+	public KubernetesExtension(VrNode node, GroupThreads threads, Cluster cluster, BootstrapMarker marker,
+			PodAddresses addresses) {
+		ClusterReconciliation reconciliation = new ClusterReconciliation(node, cluster, marker, addresses,
 				GRACE_PERIOD.toNanos(), System::nanoTime);
 		this.pass = reconciliation::reconcile;
 		this.controllers = reconciliation;
-		this.worker = new Worker(group.threads(), "kubernetes");
+		this.worker = new Worker(threads, "kubernetes");
 	}
 
 	/**
 	 * Create the extension for a Deployment. Its group manages its own members, which
 	 * leaves only the marker.
 	 */
-	public KubernetesExtension(ReplicaGroup group, DeploymentPods pods) {
-		this.pass = () -> pods.marker().reconcile(group.node().report());
+	public KubernetesExtension(VrNode node, GroupThreads threads, DeploymentPods pods) {
+		this.pass = () -> pods.marker().reconcile(node.report());
 		this.controllers = () -> List.of(pods.marker().report());
-		this.worker = new Worker(group.threads(), "kubernetes");
+		this.worker = new Worker(threads, "kubernetes");
 	}
 
 	public GroupControllers controllers() {

@@ -7,13 +7,17 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.group.GroupCalls;
 import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.handler.execution.ChangeFeed;
+import dev.viewstamped.internal.group.TimeShift;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds {@link ReplicatedLocks} to a group, in every mode. On a witness, each request for
@@ -36,32 +40,27 @@ public final class LockExtension implements GroupExtension {
 
 	/**
 	 * Create the extension.
-	 * @param group the group
-	 * @param lease how long the group retains the locks of a process that does not renew
-	 * them
-	 * @param process supplies the name under which operators see this process
-	 * @param stopTimeout how long to wait on shutdown for locks that are in use
+	 * @param replica the local replica, or {@code null} in a client and in a witness
 	 */
-	public LockExtension(ReplicaGroup group, Duration lease, Supplier<String> process, Duration stopTimeout) {
-		ScheduledExecutorService scheduler = group.threads().scheduler();
-		this.table = new LockTable(group.maps(), lease, group.timeShift());
-		Executor lossCallbacks = group.threads().cachedPool("lock-lost");
+	public LockExtension(LockSettings settings, ServiceStateMachine service, @Nullable ReplicaRuntime replica,
+			GroupCalls calls, Time time, TimeShift timeShift, GroupThreads threads) {
+		ScheduledExecutorService scheduler = threads.scheduler();
+		this.table = new LockTable(service.maps(), settings.lease(), timeShift);
+		Executor lossCallbacks = threads.cachedPool("lock-lost");
 		Function<VrOperations, LeasedLocks> create = (operations) -> {
-			LocalLockRequests created = new LocalLockRequests(operations, lease, process, group.time(),
+			LocalLockRequests created = new LocalLockRequests(operations, settings.lease(), settings.process(), time,
 					UUID::randomUUID, scheduler, lossCallbacks);
 			this.requests.add(created);
-			return new LeasedLocks(created, operations, group.time());
+			return new LeasedLocks(created, operations, time);
 		};
-		this.groupLocks = create.apply(group.localOperations());
-		this.locks = (group.localOperations() != group.operations()) ? create.apply(group.operations())
-				: this.groupLocks;
-		this.stopTimeout = stopTimeout;
-		if (group.hasFullReplica()) {
-			ChangeFeed changes = group.service().changes();
-			this.requests.get(0).listen(changes, this.table);
-			new LeaseWatch(group.localOperations(), () -> group.monitor().status().isPrimary(), group.time(),
-					() -> group.replica().report().clock().lead(), scheduler)
-				.listen(changes, this.table);
+		this.groupLocks = create.apply(calls.local());
+		this.locks = (calls.local() != calls.routed()) ? create.apply(calls.routed()) : this.groupLocks;
+		this.stopTimeout = settings.stopTimeout();
+		if (replica != null) {
+			this.requests.get(0).listen(service.changes(), this.table);
+			new LeaseWatch(calls.local(), () -> replica.monitor().status().isPrimary(), time,
+					() -> replica.report().clock().lead(), scheduler)
+				.listen(service.changes(), this.table);
 		}
 	}
 

@@ -4,23 +4,29 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
+import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.GroupSettings;
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
 import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the background work on maps to a group. On the primary, a thread looks for pending
@@ -40,7 +46,15 @@ public final class MaintenanceExtension implements GroupExtension {
 	 */
 	private static final long MAX_SLEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	private final ReplicaGroup group;
+	private final ServiceStateMachine service;
+
+	private final GroupSettings.@Nullable LocalReplica replica;
+
+	private final VrOperations operations;
+
+	private final GroupMonitor monitor;
+
+	private final LongSupplier groupTimeNanos;
 
 	private final List<Object> handlers;
 
@@ -56,14 +70,18 @@ public final class MaintenanceExtension implements GroupExtension {
 	/** The earliest expiry time in {@link #jobs}. */
 	private volatile long expiryNanos = ExpiryTimes.NEVER;
 
-	public MaintenanceExtension(ReplicaGroup group) {
-		this.group = group;
-		this.worker = new Worker(group.threads(), "maintenance");
-		this.runner = new JobRunner(group.operations(), group::groupTimeNanos);
-		GroupSettings.LocalReplica replica = group.settings().replica();
+	public MaintenanceExtension(ServiceStateMachine service, GroupSettings.@Nullable LocalReplica replica,
+			VrOperations operations, GroupMonitor monitor, LongSupplier groupTimeNanos, GroupThreads threads) {
+		this.service = service;
+		this.replica = replica;
+		this.operations = operations;
+		this.monitor = monitor;
+		this.groupTimeNanos = groupTimeNanos;
+		this.worker = new Worker(threads, "maintenance");
+		this.runner = new JobRunner(operations, groupTimeNanos);
 		long timeoutNanos = (replica != null) ? replica.options().limits().commandTimeoutNanos() : Long.MAX_VALUE;
-		MaintenanceCommands commands = new MaintenanceCommands(group.maps(), timeoutNanos, System::nanoTime);
-		this.handlers = List.of(commands, new DropCommands(group.maps(), commands), new MapQueries(group.maps()));
+		MaintenanceCommands commands = new MaintenanceCommands(service.maps(), timeoutNanos, System::nanoTime);
+		this.handlers = List.of(commands, new DropCommands(service.maps(), commands), new MapQueries(service.maps()));
 	}
 
 	@Override
@@ -73,22 +91,21 @@ public final class MaintenanceExtension implements GroupExtension {
 
 	@Override
 	public void register(List<CandidateBean> beans) {
-		GroupSettings.LocalReplica replica = this.group.settings().replica();
-		if (replica == null) {
+		if (this.replica == null) {
 			return;
 		}
-		int level = replica.options().upgrades().build().newest().level();
-		this.group.maps()
+		int level = this.replica.options().upgrades().build().newest().level();
+		this.service.maps()
 			.migrations()
 			.stream()
 			.filter((migration) -> migration.level() > level)
 			.forEach((migration) -> logger.warn("The %s will not run until you raise vr.application.level from %s to %s"
 				.formatted(migration, level, migration.level())));
-		ChangeFeed changes = this.group.service().changes();
+		ChangeFeed changes = this.service.changes();
 		changes.onReplaced(this::wake);
 		changes.watch(MapStatus.MAP, (key) -> wake());
 		changes.watch(PartitionedMaps.LEVEL, (key) -> wake());
-		for (TypedMap<?, ?> map : this.group.maps().all()) {
+		for (TypedMap<?, ?> map : this.service.maps().all()) {
 			changes.watch(ExpiryTimes.treeName(map.name()), (key) -> {
 				if (ExpiryTimes.timeAt(key) < this.expiryNanos) {
 					wake();
@@ -106,10 +123,10 @@ public final class MaintenanceExtension implements GroupExtension {
 
 	@Override
 	public void start() {
-		if (this.group.hasReplica()) {
+		if (this.replica != null) {
 			this.worker.startRepeating(this::maintain);
 			// A new primary takes over at once
-			this.group.monitor().addListener((event) -> this.worker.unpark());
+			this.monitor.addListener((event) -> this.worker.unpark());
 		}
 	}
 
@@ -122,8 +139,8 @@ public final class MaintenanceExtension implements GroupExtension {
 		long startNanos = System.nanoTime();
 		try {
 			// A read in runDue may have consumed the wake-up for a later change
-			if (!runDue() && !(this.outdated && this.group.monitor().status().isPrimary())) {
-				LockSupport.parkNanos(Math.min(MAX_SLEEP_NANOS, nextAttemptNanos() - this.group.groupTimeNanos()));
+			if (!runDue() && !(this.outdated && this.monitor.status().isPrimary())) {
+				LockSupport.parkNanos(Math.min(MAX_SLEEP_NANOS, nextAttemptNanos() - this.groupTimeNanos.getAsLong()));
 				startNanos = System.nanoTime();
 			}
 		}
@@ -179,17 +196,17 @@ public final class MaintenanceExtension implements GroupExtension {
 	}
 
 	private void findJobs() {
-		if (!this.group.monitor().status().isPrimary()) {
+		if (!this.monitor.status().isPrimary()) {
 			reset();
 			return;
 		}
 		if (this.outdated) {
 			this.expiryNanos = ExpiryTimes.NEVER;
 			this.outdated = false;
-			ReplicatedMaps maps = this.group.maps();
+			ReplicatedMaps maps = this.service.maps();
 			this.jobs = List.of();
-			this.jobs = this.group.operations()
-				.read(ReadOptions.stale(), () -> PendingJob.in(maps.handlers().forReading(MapStatus.MAP), maps));
+			this.jobs = this.operations.read(ReadOptions.stale(),
+					() -> PendingJob.in(maps.handlers().forReading(MapStatus.MAP), maps));
 			this.expiryNanos = this.jobs.stream()
 				.filter((pending) -> pending.job().kind() == Job.Kind.EXPIRY)
 				.mapToLong(PendingJob::dueNanos)

@@ -1,11 +1,13 @@
 package dev.viewstamped.internal.feature.maintenance;
 
+import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
@@ -20,20 +22,25 @@ public final class UndeclaredMapsReporter implements GroupExtension {
 
 	private static final long RETRY_MILLIS = 500;
 
-	private final ReplicaGroup group;
+	private final ReplicatedMaps maps;
+
+	private final VrOperations operations;
+
+	private final GroupMonitor monitor;
 
 	private final Worker worker;
 
-	public UndeclaredMapsReporter(ReplicaGroup group) {
-		this.group = group;
-		this.worker = new Worker(group.threads(), "undeclared-maps");
+	public UndeclaredMapsReporter(ReplicatedMaps maps, VrOperations operations, GroupMonitor monitor,
+			GroupThreads threads) {
+		this.maps = maps;
+		this.operations = operations;
+		this.monitor = monitor;
+		this.worker = new Worker(threads, "undeclared-maps");
 	}
 
 	@Override
 	public void start() {
-		if (this.group.hasReplica()) {
-			this.worker.startResuming(this::reportWhenAvailable);
-		}
+		this.worker.startResuming(this::reportWhenAvailable);
 	}
 
 	@Override
@@ -42,17 +49,17 @@ public final class UndeclaredMapsReporter implements GroupExtension {
 	}
 
 	private void reportWhenAvailable() throws InterruptedException {
-		while (!this.group.monitor().status().available() || !tryReport()) {
+		while (!this.monitor.status().available() || !tryReport()) {
 			Thread.sleep(RETRY_MILLIS);
 		}
 	}
 
 	private boolean tryReport() {
-		ReplicatedMaps maps = this.group.maps();
+
 		try {
 			// Unlike a query, a read is never answered by a replica with another release
-			Inventory inventory = this.group.operations()
-				.read(ReadOptions.linearizable(), () -> Inventory.of(maps.handlers().forReading(MapStatus.MAP), maps));
+			Inventory inventory = this.operations.read(ReadOptions.linearizable(),
+					() -> Inventory.of(this.maps.handlers().forReading(MapStatus.MAP), this.maps));
 			inventory.missingMigrations().forEach(logger::error);
 			inventory.forgottenMigrations().forEach(logger::warn);
 			inventory.undeclaredMaps()

@@ -2,11 +2,14 @@ package dev.viewstamped.internal.feature.timer;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.handler.CandidateBean;
-import dev.viewstamped.internal.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.runtime.NodeRuntime;
+import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
@@ -28,18 +31,15 @@ public final class TimerExtension implements GroupExtension {
 
 	private final Worker worker;
 
-	public TimerExtension(ReplicaGroup group) {
-		this.timers = Timers.plugInto(group.service(), group.settings().maxParked());
-		this.dispatcher = group.hasReplica() ? createDispatcher(group) : null;
-		this.worker = new Worker(group.threads(), "timers");
-	}
-
-	private TimerDispatcher createDispatcher(ReplicaGroup group) {
-		ReplicaRuntime replica = group.replica();
-		TimerDispatcher dispatcher = new TimerDispatcher(replica.client(), group.settings().requestTimeout(),
-				() -> group.monitor().status().isPrimary(), group::groupTimeNanos);
-		this.timers.onChanged(dispatcher);
-		return dispatcher;
+	public TimerExtension(ServiceStateMachine service, GroupSettings settings, NodeRuntime node,
+			LongSupplier groupTimeNanos, GroupThreads threads) {
+		this.timers = Timers.plugInto(service, settings.maxParked());
+		this.dispatcher = (settings.replica() != null) ? new TimerDispatcher(node.client(), settings.requestTimeout(),
+				() -> node.monitor().status().isPrimary(), groupTimeNanos) : null;
+		if (this.dispatcher != null) {
+			this.timers.onChanged(this.dispatcher);
+		}
+		this.worker = new Worker(threads, "timers");
 	}
 
 	private Duration dispatch() throws InterruptedException {
