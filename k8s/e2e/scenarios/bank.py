@@ -148,16 +148,16 @@ class Bank(Group):
         self.edit_overlay(r"namespace: .*", f"namespace: {self.namespace}")
         self.set_image(image)
 
-    def survey(self):
+    def overview(self):
         return self.section("Add a group").json("vr 0 vr/groups")
 
     def await_groups(self, count):
         """Waits until that many groups are listed and have the slots that are due to them, and returns their IDs."""
 
         def balanced():
-            survey = self.survey()
-            groups = survey.get("groups", [])
-            return len(groups) == count and survey.get("slotsToMove") == 0 and all(each["state"] == "active" for each in groups) and groups
+            overview = self.overview()
+            groups = overview.get("groups", [])
+            return len(groups) == count and overview.get("slotsToMove") == 0 and all(each["state"] == "active" for each in groups) and groups
 
         groups = eventually(balanced, f"the slots are spread over {count} groups")
         assert sum(each["slots"] for each in groups) == 4096

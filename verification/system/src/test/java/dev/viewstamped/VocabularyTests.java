@@ -39,7 +39,9 @@ class VocabularyTests {
 			Map.entry("whoever|somebody", "the name of the actor"),
 			Map.entry("(each|every|all|other|three) cop(y|ies)(?! of)", "replica, instance"),
 			Map.entry("(new|earlier|later) li(fe|ves)", "incarnation"), Map.entry("dial(s|led|ling|er)?", "connect"),
-			Map.entry("strangers?", "unknown peer"), Map.entry("genesis", "bootstrap"));
+			Map.entry("strangers?", "unknown peer"), Map.entry("genesis", "bootstrap"),
+			Map.entry("survey(s|ed)?", "election, overview"), Map.entry("census", "inventory"),
+			Map.entry("lineage", "ancestry"));
 
 	private static final Pattern REJECTED = Pattern.compile("\\b(" + String.join("|", STANDARD_TERMS.keySet()) + ")\\b",
 			Pattern.CASE_INSENSITIVE);

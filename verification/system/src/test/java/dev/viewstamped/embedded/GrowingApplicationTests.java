@@ -100,8 +100,8 @@ class GrowingApplicationTests {
 	@Test
 	@Order(1)
 	void singleGroupOwnsEverything() {
-		JsonNode survey = survey(0);
-		assertThat(survey.get("groups")).singleElement().satisfies((group) -> {
+		JsonNode overview = overview(0);
+		assertThat(overview.get("groups")).singleElement().satisfies((group) -> {
 			assertThat(group.get("state").stringValue()).isEqualTo("active");
 			assertThat(group.get("slots").intValue()).isEqualTo(4096);
 			assertThat(group.get("entries").intValue()).isEqualTo(ITEMS);
@@ -168,19 +168,20 @@ class GrowingApplicationTests {
 			int own = asked;
 			assertThat(http.json(url(own, "")).get("groupNumber").intValue()).isEqualTo(own);
 			await(() -> {
-				JsonNode survey = survey(own);
-				assertThat(survey.get("slotsToMove").intValue()).isZero();
-				assertThat(survey.get("moves")).isEmpty();
+				JsonNode overview = overview(own);
+				assertThat(overview.get("slotsToMove").intValue()).isZero();
+				assertThat(overview.get("moves")).isEmpty();
 				for (int number = 0; number < 2; number++) {
-					JsonNode group = survey.get("groups").get(number);
+					JsonNode group = overview.get("groups").get(number);
 					JsonNode node = http.json(url(number, ""));
 					assertThat(group.get("id")).isEqualTo(node.get("groupId"));
 					assertThat(group.at("/primary/memberId")).isEqualTo(node.get("memberId"));
 					assertThat(group.get("slots").intValue()).isEqualTo(group.get("targetSlots").intValue())
-						.isEqualTo(StringUtils.countOccurrencesOf(survey.get("slotOwners").stringValue(), "" + number))
+						.isEqualTo(
+								StringUtils.countOccurrencesOf(overview.get("slotOwners").stringValue(), "" + number))
 						.isEqualTo((int) meters(number).get("vr.slots.owned").gauge().value());
 				}
-				assertThat(survey.at("/groups/0/entries").intValue() + survey.at("/groups/1/entries").intValue())
+				assertThat(overview.at("/groups/0/entries").intValue() + overview.at("/groups/1/entries").intValue())
 					.isEqualTo(state(vr(0)).size());
 				assertThat(meters(own).get("vr.groups.reachable").gauge().value()).isEqualTo(2);
 			});
@@ -193,7 +194,7 @@ class GrowingApplicationTests {
 	void lockIsShownWithItsCommandAndCoordinator() {
 		CompletableFuture<?> swap = vr(0).submit(new Swap(itemIn(0, "swap"), itemIn(1, "swap")));
 		try {
-			await(() -> assertThat(survey(1).get("oldestLocks")).singleElement().satisfies((lock) -> {
+			await(() -> assertThat(overview(1).get("oldestLocks")).singleElement().satisfies((lock) -> {
 				assertThat(lock.get("command").stringValue()).isEqualTo("store.swap");
 				assertThat(lock.get("group").intValue()).isEqualTo(1);
 				assertThat(lock.get("coordinator").intValue()).isZero();
@@ -222,16 +223,16 @@ class GrowingApplicationTests {
 		assertRefused("2", 404, "There is no group 2");
 		underLoad(() -> {
 			assertThat(http.status("DELETE", url(1, "/groups/1"))).isEqualTo(202);
-			await(() -> assertThat(survey(0).at("/groups/1/waitingFor").asString(""))
+			await(() -> assertThat(overview(0).at("/groups/1/waitingFor").asString(""))
 				.startsWith("the delivery of 1 pending or parked events"));
 		});
 		assertThat(http.status("DELETE", url(0, "/groups/1"))).isEqualTo(202);
-		assertThat(survey(0).at("/groups/1/state").stringValue()).isEqualTo("draining");
+		assertThat(overview(0).at("/groups/1/state").stringValue()).isEqualTo("draining");
 		String key = http.json(url(1, "/events/parked")).at("/events/0/key").stringValue();
 		assertThat(http.status("DELETE", url(1, "/events/" + key))).isEqualTo(200);
 		await(() -> {
-			assertThat(survey(0).get("groups")).hasSize(1);
-			assertThat(survey(1).at("/groups/1/state").stringValue()).isEqualTo("retired");
+			assertThat(overview(0).get("groups")).hasSize(1);
+			assertThat(overview(1).at("/groups/1/state").stringValue()).isEqualTo("retired");
 		});
 		assertCachesEqualTheState(member(0), member(1), client);
 		await(() -> assertThat(Thread.getAllStackTraces().keySet()).extracting(Thread::getName)
@@ -248,14 +249,14 @@ class GrowingApplicationTests {
 
 	@Test
 	@Order(7)
-	void unreachableGroupAffectsNeitherTheSurveyNorReadiness() {
+	void unreachableGroupAffectsNeitherTheOverviewNorReadiness() {
 		cluster.kill(0);
-		JsonNode survey = survey(1);
-		assertThat(survey.at("/groups/0/reachable").booleanValue()).isFalse();
-		assertThat(survey.at("/groups/0/problem").stringValue()).isNotEmpty();
-		assertThat(survey.at("/groups/0/slots").intValue()).isEqualTo(4096);
-		assertThat(survey.at("/groups/0").has("primary")).isFalse();
-		assertThat(survey.at("/groups/1/reachable").booleanValue()).isTrue();
+		JsonNode overview = overview(1);
+		assertThat(overview.at("/groups/0/reachable").booleanValue()).isFalse();
+		assertThat(overview.at("/groups/0/problem").stringValue()).isNotEmpty();
+		assertThat(overview.at("/groups/0/slots").intValue()).isEqualTo(4096);
+		assertThat(overview.at("/groups/0").has("primary")).isFalse();
+		assertThat(overview.at("/groups/1/reachable").booleanValue()).isTrue();
 		assertThat(http.status("GET", cluster.group(1).baseUrl(0) + "/actuator/health/readiness")).isEqualTo(200);
 	}
 
@@ -328,7 +329,7 @@ class GrowingApplicationTests {
 	}
 
 	private static String itemIn(int group, String prefix) {
-		String owners = survey(0).get("slotOwners").stringValue();
+		String owners = overview(0).get("slotOwners").stringValue();
 		return IntStream.range(0, 100)
 			.mapToObj((number) -> prefix + number)
 			.filter((item) -> owners.charAt(Partition.of(item).slot()) == '0' + group)
@@ -336,7 +337,7 @@ class GrowingApplicationTests {
 			.orElseThrow();
 	}
 
-	private static JsonNode survey(int group) {
+	private static JsonNode overview(int group) {
 		return http.json(url(group, "/groups"));
 	}
 

@@ -83,7 +83,8 @@ public final class PeerMessageCodec {
 
 	private static final EnumFormat<Obstacle> OBSTACLES = EnumFormat.of(Obstacle.class);
 
-	private static final EnumFormat<SuccessorVote.Standing> STANDINGS = EnumFormat.of(SuccessorVote.Standing.class);
+	private static final EnumFormat<SuccessorVote.VoterState> VOTER_STATES = EnumFormat
+		.of(SuccessorVote.VoterState.class);
 
 	private PeerMessageCodec() {
 	}
@@ -265,10 +266,10 @@ public final class PeerMessageCodec {
 		}, (in) -> new ProposeSuccessor(readHeader(in), in.readUuid(), readViewstamp(in), in.readBoolean()));
 		WireFormat<SuccessorVote> votes = type(35, SuccessorVote.class, (out, vote) -> {
 			out.writeUuid(vote.successor());
-			STANDINGS.write(out, vote.standing());
+			VOTER_STATES.write(out, vote.voterState());
 			ModelCodec.write(out, vote.position());
 			out.writeNumber(vote.knownEpoch());
-		}, (in) -> new SuccessorVote(readHeader(in), in.readUuid(), STANDINGS.read(in), readViewstamp(in),
+		}, (in) -> new SuccessorVote(readHeader(in), in.readUuid(), VOTER_STATES.read(in), readViewstamp(in),
 				in.readNumber()));
 		return List.of(proposals, votes, type(36, Rejoin.class, (out, rejoin) -> {
 			out.writeUuid(rejoin.processId());

@@ -12,7 +12,7 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -127,7 +127,7 @@ class NodeStorageTests {
 	 */
 	private static GroupLocation location(UUID group, long incarnation) {
 		return new GroupLocation(group, new Membership(configuration(1, 0, 1, 2), List.of(0L, incarnation, 0L), FIRST,
-				new Viewstamp(0, 0, 4), List.of(), 3, 0, Versions.FIRST, Lineage.NONE), 0);
+				new Viewstamp(0, 0, 4), List.of(), 3, 0, Versions.FIRST, GroupAncestry.NONE), 0);
 	}
 
 	private static Configuration configuration(long epoch, int... ids) {

@@ -24,7 +24,7 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.MemberProgress;
 import dev.viewstamped.internal.protocol.model.History;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
@@ -176,7 +176,7 @@ public class RandomMessages {
 		return new Membership(configuration, incarnations, this.random.nextBoolean() ? configuration() : null,
 				(Viewstamp) record(Viewstamp.class), standbys, this.random.nextInt(1 << 16), number("checkedEpoch"),
 				(Versions) value(Versions.class, "versions"),
-				new Lineage(
+				new GroupAncestry(
 						this.random.nextBoolean() ? List.of()
 								: List.of((UUID) value(UUID.class, "group"), (UUID) value(UUID.class, "predecessor")),
 						configuration().members()));

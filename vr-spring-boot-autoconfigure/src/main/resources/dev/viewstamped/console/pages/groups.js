@@ -18,16 +18,16 @@ export default function groups(page) {
 	const feed = page.poll('groups');
 	return (node) => [
 		pageHeader('Groups', 'How the partitioned maps are spread over the groups of this application.'),
-		loaded(feed, (survey) => [
-			survey.groups.filter((group) => group.waitingFor).map((group) => el('div', { key: 'drain' },
+		loaded(feed, (overview) => [
+			overview.groups.filter((group) => group.waitingFor).map((group) => el('div', { key: 'drain' },
 				banner('info', el('strong', `Group ${group.number} is draining. `), `It waits for ${group.waitingFor}.`))),
-			survey.groups.length > 1 && readOnlyNote(),
-			figures(survey),
-			card({ key: 'groups' }, groupTable(survey.groups, node)),
+			overview.groups.length > 1 && readOnlyNote(),
+			figures(overview),
+			card({ key: 'groups' }, groupTable(overview.groups, node)),
 			card({ title: 'Slots', description: 'Each square is one slot, in the color of its group. A hash assigns partitions to slots, and slots to groups.' },
-				el('.card-body', slotPicture(survey)), survey.moves.length > 0 && moveTable(survey.moves)),
+				el('.card-body', slotPicture(overview)), overview.moves.length > 0 && moveTable(overview.moves)),
 			card({ title: 'Oldest partition locks', description: 'A transaction holds its locks for a few milliseconds. They remain while its coordinator has no quorum.' },
-				lockTable(survey.oldestLocks)),
+				lockTable(overview.oldestLocks)),
 		]),
 	];
 }

@@ -23,7 +23,7 @@ import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.protocol.replica.port.Census;
+import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.status.NodeReport;
@@ -195,20 +195,19 @@ final class Discovery {
 	}
 
 	/**
-	 * Add a census to the options, if there is a platform whose proof is accepted.
+	 * Add an inventory to the options, if there is a platform whose proof is accepted.
 	 */
-	ReplicaOptions withCensus(ReplicaOptions options) {
+	ReplicaOptions withInventory(ReplicaOptions options) {
 		Platform platform = this.settings.platform();
-		return (platform != null && this.settings.acceptsProof())
-				? options.withAutopilot(Objects.requireNonNull(options.autopilot()).withCensus(() -> census(platform)))
-				: options;
+		return (platform != null && this.settings.acceptsProof()) ? options.withAutopilot(
+				Objects.requireNonNull(options.autopilot()).withInventory(() -> inventory(platform))) : options;
 	}
 
-	private Set<Census.Instance> census(Platform platform) {
-		Set<Census.Instance> instances = new HashSet<>();
+	private Set<InstanceInventory.Instance> inventory(Platform platform) {
+		Set<InstanceInventory.Instance> instances = new HashSet<>();
 		try {
 			probe(Set.copyOf(platform.instances(this.ownAddress))).forEach((address,
-					result) -> instances.add(new Census.Instance(address,
+					result) -> instances.add(new InstanceInventory.Instance(address,
 							(result instanceof ProbeResult.NoGroup it && !it.hasMemberId() && !it.moved())
 									? it.processId() : null)));
 			return instances;

@@ -162,7 +162,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		MemberAddresses seeds = (join != null) ? join.seeds() : addresses;
 		Discovery found = this.discovery;
 		ReplicaLoop handler = new ReplicaLoop(context,
-				(host) -> new Node((found != null) ? found.withCensus(options) : options, memberId, mayJoin,
+				(host) -> new Node((found != null) ? found.withInventory(options) : options, memberId, mayJoin,
 						(found != null) ? found.discoverer() : null, this.storage, host, loopTime, random),
 				clientOptions, stateMachine, completions, (found != null) ? found::ownAddress : address,
 				(discovered) -> joinTransport(transportSettings, seeds.plus(discovered), events, random, time, threads),

@@ -38,7 +38,7 @@ public final class VoterWarnings {
 	}
 
 	public static @Nullable String recovery(ReplicaReport replica) {
-		List<UUID> predecessors = replica.membership().recovery().lineage().predecessors();
+		List<UUID> predecessors = replica.membership().recovery().ancestry().predecessors();
 		return predecessors.isEmpty() ? null : "The group has replaced group " + Header.format(predecessors.get(0))
 				+ " in a recovery after a lost majority. If there were commands that no survivor held, they are lost";
 	}

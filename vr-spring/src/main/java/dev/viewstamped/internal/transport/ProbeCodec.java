@@ -6,7 +6,7 @@ import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Placement;
 
@@ -71,7 +71,7 @@ final class ProbeCodec {
 					in.readString(Placement.MAX_LOCATION_BYTES));
 		}
 		return new ProbeResult.InGroup(ModelCodec.readAddress(in), new GroupSummary(in.readUuid(),
-				in.readList(Lineage.MAX_GROUPS, ByteReader::readUuid), in.readNumber(), in.readBoolean(),
+				in.readList(GroupAncestry.MAX_GROUPS, ByteReader::readUuid), in.readNumber(), in.readBoolean(),
 				in.readList(MAX_REPLICAS,
 						(reader) -> new Member(reader.readNumber(Member.MAX_ID), ModelCodec.readAddress(reader))),
 				in.readBoolean(), in.readBoolean()));

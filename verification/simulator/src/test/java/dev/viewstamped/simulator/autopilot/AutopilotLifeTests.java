@@ -213,7 +213,7 @@ class AutopilotLifeTests extends FleetStories {
 			backups.forEach((it) -> fleet.startAt(it.host()));
 			fleet.until("the survivor has exited", () -> fleet.instances().size() == 2);
 			fleet.settle();
-			expect(!membership().lineage().predecessors().isEmpty(), "its state goes on");
+			expect(!membership().ancestry().predecessors().isEmpty(), "its state goes on");
 		});
 	}
 

@@ -68,7 +68,7 @@ final class FleetOperator {
 
 	/**
 	 * Return whether the group has gone on with members that the survivor has never heard
-	 * of. No survey could show that.
+	 * of. No election could show that.
 	 */
 	private boolean hasMovedOn(Instance survivor) {
 		if (survivor.group() == null) {

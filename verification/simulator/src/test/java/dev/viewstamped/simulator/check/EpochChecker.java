@@ -100,7 +100,7 @@ public final class EpochChecker {
 			state.entries().forEach(epochs::checkEntry);
 		}
 		else if (message instanceof StartEpoch start
-				&& !start.membership().lineage().predecessors().contains(message.header().groupId())) {
+				&& !start.membership().ancestry().predecessors().contains(message.header().groupId())) {
 			// A replica also passes on the announcement of its successor
 			epochs.checkStart(start);
 		}

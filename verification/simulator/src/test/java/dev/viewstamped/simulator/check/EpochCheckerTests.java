@@ -14,7 +14,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.History;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -206,7 +206,7 @@ class EpochCheckerTests {
 
 	private static StartEpoch start(Configuration members, long op) {
 		Membership membership = new Membership(members, List.of(1L, 1L, 1L), FabricatedReplica.MEMBERS,
-				new Viewstamp(0, 0, op), List.of(), 4, 0, Versions.FIRST, Lineage.NONE);
+				new Viewstamp(0, 0, op), List.of(), 4, 0, Versions.FIRST, GroupAncestry.NONE);
 		return new StartEpoch(FabricatedReplica.header(members.epoch(), 1, 0, 1), membership,
 				new History(List.of(new History.Run(0, 0, op))));
 	}

@@ -171,7 +171,7 @@ class MutationTests {
 					NaiveRule.replace("if (!isCertainlyNotLogged()) {", "if (false) {"), "DID-NOT-HAPPEN"),
 			Mutation
 				.of("upgrades without waiting for an unreachable member",
-						NaiveRule.replace("survey.silent() == null &&", ""), "ALL-CAN")
+						NaiveRule.replace("support.silent() == null &&", ""), "ALL-CAN")
 				.from(63),
 			Mutation
 				.of("upgrades without checking the standbys",

@@ -347,7 +347,7 @@ class ForcedRecoveryStoryTests {
 	}
 
 	@Test
-	void survivorHelpsNoMemberToRecoverDuringItsSurvey() {
+	void survivorHelpsNoMemberToRecoverDuringItsElection() {
 		tell(RecoveryOptions.of(2), (world) -> {
 			world.hold(B, A, SuccessorVote.class);
 			world.wipe(B);

@@ -51,14 +51,14 @@ class RecoveryMutationTests {
 			new Mutation("ignores a quorum", NaiveRule.replace("canContinue() ? new Refused", "false ? new Refused"),
 					"refusesWhileThereIsAQuorum", "STORY"),
 			new Mutation("ignores the quorum of another member",
-					NaiveRule.replace("!with((vote) -> vote.standing() == Standing.SERVING).isEmpty()", "false"),
+					NaiveRule.replace("!with((vote) -> vote.voterState() == VoterState.SERVING).isEmpty()", "false"),
 					"refusesIfAnotherMemberHasAQuorum", "STORY"),
 			new Mutation("ignores a more recent log",
 					NaiveRule.replace("vote.position().compareTo(this.proposal.position()) > 0", "false"),
 					"refusesIfAnotherMemberHasAMoreRecentLog", "S30-MOST-RECENT"),
 			new Mutation("pursues its proposal after a consent",
-					NaiveRule.replace("this.voter.on(proposal, hasEndedSurvey()) && this.attempt != null",
-							"this.voter.on(proposal, hasEndedSurvey()) && false"),
+					NaiveRule.replace("this.voter.on(proposal, hasEndedElection()) && this.attempt != null",
+							"this.voter.on(proposal, hasEndedElection()) && false"),
 					"survivorsWithEqualLogsDoNotBothContinue", "S30-ONE-SUCCESSOR"),
 			new Mutation("serves on beside its successor",
 					NaiveRule.replace("if (hasState() && !hasConsentedTo(location.groupId())) {",
@@ -80,9 +80,9 @@ class RecoveryMutationTests {
 			new Mutation("recovers with responses from before its vote",
 					NaiveRule.replace("this.recovery.startAttempt();", ""), "memberThatHasVotedForgetsEarlierResponses",
 					"STORY"),
-			new Mutation("helps a member to recover during its survey",
+			new Mutation("helps a member to recover during its election",
 					NaiveRule.replace("!protocols.forcedRecovery.isInProgress()", "true"),
-					"survivorHelpsNoMemberToRecoverDuringItsSurvey", "STORY"),
+					"survivorHelpsNoMemberToRecoverDuringItsElection", "STORY"),
 			new Mutation("admits any process that asks to rejoin",
 					NaiveRule.replace("listed.processId().equals(request.replaced())", "true"),
 					"delayedRequestToRejoinReplacesNoLaterProcess", "STORY"),
@@ -103,7 +103,7 @@ class RecoveryMutationTests {
 					NaiveRule.replace("learn(successor.followedNanos(),", "learn(0,"),
 					"wrongClockOfTheSurvivorCountsAsAStep", "STORY"),
 			new Mutation("does not ask absent members",
-					NaiveRule.replace("this.lineage = last.lineage();", "this.lineage = Lineage.NONE;"),
+					NaiveRule.replace("this.ancestry = last.ancestry();", "this.ancestry = GroupAncestry.NONE;"),
 					"absentMemberMustConsentToTheNextRecovery", "S30-MOST-RECENT"),
 			new Mutation("counts a quorum in an epoch that has not started",
 					NaiveRule.replace("vote.knownEpoch() >= configuration.epoch()", "true"),
@@ -118,7 +118,7 @@ class RecoveryMutationTests {
 							"!this.voter.isLeaving()"),
 					"longestIntactPrefixIsRecoveredOnlyOnRequest", "S30-DAMAGE-IS-EXPLICIT"));
 
-	static final List<Mutation> CENSUS_MUTATIONS = List.of(
+	static final List<Mutation> INVENTORY_MUTATIONS = List.of(
 			new Mutation("waits for replicas that no longer exist",
 					NaiveRule.replace("this.occupied.contains(voter.address())", "true"),
 					"continuesOnceTheOthersAreGoneAndNewPodsConsent", "STORY"),
@@ -134,7 +134,7 @@ class RecoveryMutationTests {
 			new Mutation("waits between epochs for members that are gone",
 					NaiveRule.replace("(missing > 0) ? new Condition.NoQuorum", "false ? new Condition.NoQuorum"),
 					"survivorThatLacksTheStartOfAnEpochNamesTheMembersToConfirm", "STORY"),
-			new Mutation("takes only one census",
+			new Mutation("takes only one inventory",
 					NaiveRule.replace("!Objects.equals(instances, current.instances)", "false"),
 					"consentOfAnEarlierProcessDoesNotCount", "STORY"),
 			new Mutation("remembers only its latest consent",
@@ -142,9 +142,9 @@ class RecoveryMutationTests {
 					"oneOfManyEqualSurvivorsContinuesAndTheOthersFollow", "L12-LIVENESS"));
 
 	@ParameterizedTest
-	@FieldSource("CENSUS_MUTATIONS")
-	void mutationOfTheCensusIsCaughtByItsStory(Mutation mutation) {
-		mutation.rule().isCaughtBy(CensusStoryTests.class, mutation.story(), mutation.checks());
+	@FieldSource("INVENTORY_MUTATIONS")
+	void mutationOfTheInventoryIsCaughtByItsStory(Mutation mutation) {
+		mutation.rule().isCaughtBy(InventoryStoryTests.class, mutation.story(), mutation.checks());
 	}
 
 	@ParameterizedTest

@@ -4,18 +4,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import dev.viewstamped.internal.protocol.replica.port.Census;
+import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 
 /**
  * What an orchestrator knows: the machines that are up, and pods that a story adds.
  */
-final class SimulatedPlatform implements Census {
+final class SimulatedPlatform implements InstanceInventory {
 
 	private final World world;
 
 	private final Map<String, Instance> pods = new TreeMap<>();
 
-	private Runnable afterCensus = () -> {
+	private Runnable afterInventory = () -> {
 	};
 
 	SimulatedPlatform(World world) {
@@ -40,8 +40,8 @@ final class SimulatedPlatform implements Census {
 		this.pods.remove(RecoveryOptions.address(id));
 	}
 
-	void afterEachCensus(Runnable action) {
-		this.afterCensus = action;
+	void afterEachInventory(Runnable action) {
+		this.afterInventory = action;
 	}
 
 	@Override
@@ -51,7 +51,7 @@ final class SimulatedPlatform implements Census {
 			.stream()
 			.map((machine) -> RecoveryOptions.address(machine.memberId()))
 			.forEach((address) -> all.put(address, new Instance(address, null)));
-		this.afterCensus.run();
+		this.afterInventory.run();
 		return Set.copyOf(all.values());
 	}
 

@@ -54,7 +54,7 @@ class UpgradeTests {
 
 	@Test
 	void upgradingWithoutSilentMemberIsCaught() {
-		NaiveRule.replace("survey.silent() == null &&", "")
+		NaiveRule.replace("support.silent() == null &&", "")
 			.isCaughtBy(getClass(), "upgradeWaitsForSilentMember", "ALL-CAN");
 	}
 

@@ -153,7 +153,7 @@ public final class Joiner {
 			this.nextRequestNanos = now;
 		}
 		else if (!found.groupId().equals(known.groupId())) {
-			boolean successor = found.membership().lineage().predecessors().contains(known.groupId());
+			boolean successor = found.membership().ancestry().predecessors().contains(known.groupId());
 			if (!successor && now - this.foundNanos < FORGET_AFTER_NANOS) {
 				return;
 			}

@@ -14,7 +14,7 @@ import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.MemberProgress;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.History;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
@@ -169,8 +169,8 @@ public final class ModelCodec {
 		out.writeNumber(membership.nextMemberId());
 		out.writeNumber(membership.checkedEpoch());
 		write(out, membership.versions());
-		out.writeList(membership.lineage().groupIds(), ByteWriter::writeUuid);
-		out.writeList(membership.lineage().absent(), ModelCodec::write);
+		out.writeList(membership.ancestry().groupIds(), ByteWriter::writeUuid);
+		out.writeList(membership.ancestry().absent(), ModelCodec::write);
 	}
 
 	public static Membership readMembership(ByteReader in) throws MalformedDataException {
@@ -180,7 +180,8 @@ public final class ModelCodec {
 		Viewstamp epochStart = readViewstamp(in);
 		List<Standby> standbys = in.readList(MAX_LISTED_MEMBERS, ModelCodec::readStandby);
 		return new Membership(configuration, incarnations, old, epochStart, standbys, in.readNumber(Member.MAX_ID + 1),
-				in.readNumber(), readVersions(in), new Lineage(in.readList(Lineage.MAX_GROUPS, ByteReader::readUuid),
+				in.readNumber(), readVersions(in),
+				new GroupAncestry(in.readList(GroupAncestry.MAX_GROUPS, ByteReader::readUuid),
 						in.readList(MAX_LISTED_MEMBERS, ModelCodec::readMember)));
 	}
 

@@ -44,7 +44,7 @@ public record GroupSummary(UUID id, List<UUID> predecessors, long epoch, boolean
 		MembershipReport membership = report.membership();
 		List<Member> replicas = new ArrayList<>(report.configuration().members());
 		membership.standbys().forEach((standby) -> replicas.add(new Member(standby.memberId(), standby.address())));
-		return new GroupSummary(report.groupId(), membership.recovery().lineage().predecessors(),
+		return new GroupSummary(report.groupId(), membership.recovery().ancestry().predecessors(),
 				report.configuration().epoch(),
 				report.configuration().epoch() == 0 || membership.change().phase() == GroupChange.Phase.COMPLETE,
 				replicas, report.status().hasLog() && report.quorum().hasQuorum(), report.status() == Status.STOPPED);

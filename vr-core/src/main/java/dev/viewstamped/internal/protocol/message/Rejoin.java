@@ -4,8 +4,8 @@ import java.util.UUID;
 
 /**
  * Asks the primary of a recovered group to admit a process of an
- * {@linkplain dev.viewstamped.internal.protocol.model.Lineage#absent() absent} member as
- * a standby. Not in the paper.
+ * {@linkplain dev.viewstamped.internal.protocol.model.GroupAncestry#absent() absent}
+ * member as a standby. Not in the paper.
  *
  * @param header the sender, with the ID that it had in the predecessor
  * @param processId the ID of its process

@@ -10,12 +10,12 @@ import dev.viewstamped.Viewstamp;
  *
  * @param header the sender
  * @param successor the proposal
- * @param standing what the sender has
+ * @param voterState what the sender has
  * @param position the epoch and the view whose log the sender has, and the op-number at
  * which it ends. Logs are ordered by this, as in a view change (§4.2)
  * @param knownEpoch the latest epoch that the sender has heard of
  */
-public record SuccessorVote(Header header, UUID successor, Standing standing, Viewstamp position,
+public record SuccessorVote(Header header, UUID successor, VoterState voterState, Viewstamp position,
 		long knownEpoch) implements PeerMessage {
 
 	@Override
@@ -26,7 +26,7 @@ public record SuccessorVote(Header header, UUID successor, Standing standing, Vi
 	/**
 	 * What a replica can contribute to its group.
 	 */
-	public enum Standing {
+	public enum VoterState {
 
 		/** It has no state. */
 		NO_STATE,

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param checkedEpoch the latest epoch in which CHECKEPOCH (§7.3) was applied, which
  * shows that a quorum of its members had normal status
  * @param versions the versions that the group has agreed to use
- * @param lineage the groups that this one has replaced in forced recoveries
+ * @param ancestry the groups that this one has replaced in forced recoveries
  */
 public record Membership(Configuration configuration, List<Long> incarnations, @Nullable Configuration oldConfiguration,
 		Viewstamp epochStart, List<Standby> standbys, int nextMemberId, long checkedEpoch, Versions versions,
-		Lineage lineage) {
+		GroupAncestry ancestry) {
 
 	/** The number of standbys at which a group admits no more. */
 	public static final int MAX_STANDBYS = 16;
@@ -47,7 +47,7 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	 */
 	public static Membership first(Configuration first) {
 		return new Membership(first, first.members().stream().map((member) -> 0L).toList(), null, Viewstamp.ZERO,
-				List.of(), first.maxMemberId() + 1, 0, Versions.FIRST, Lineage.NONE);
+				List.of(), first.maxMemberId() + 1, 0, Versions.FIRST, GroupAncestry.NONE);
 	}
 
 	/**
@@ -56,7 +56,7 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	 */
 	public Membership withVersions(Versions agreed) {
 		return new Membership(this.configuration, this.incarnations, this.oldConfiguration, this.epochStart,
-				this.standbys, this.nextMemberId, this.checkedEpoch, agreed, this.lineage);
+				this.standbys, this.nextMemberId, this.checkedEpoch, agreed, this.ancestry);
 	}
 
 	/**
@@ -64,7 +64,7 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	 */
 	public Membership withConfiguration(Configuration other) {
 		return new Membership(other, this.incarnations, this.oldConfiguration, this.epochStart, this.standbys,
-				this.nextMemberId, this.checkedEpoch, this.versions, this.lineage);
+				this.nextMemberId, this.checkedEpoch, this.versions, this.ancestry);
 	}
 
 	/**

@@ -131,7 +131,7 @@ final class Dispatch {
 		Header header = message.header();
 		if (!header.groupId().equals(this.state.groupId())) {
 			ignore(message, "it is from another group");
-			if (this.state.participants().membership().lineage().predecessors().contains(header.groupId())) {
+			if (this.state.participants().membership().ancestry().predecessors().contains(header.groupId())) {
 				this.protocols.epochs.announceTo(header.from());
 			}
 			else if (this.state.isMember(header.from())) {

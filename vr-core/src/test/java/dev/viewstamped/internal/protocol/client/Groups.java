@@ -12,7 +12,7 @@ import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
@@ -35,7 +35,7 @@ final class Groups {
 		List<Member> members = Arrays.stream(memberIds).mapToObj(Groups::member).toList();
 		Membership membership = new Membership(new Configuration(epoch, members),
 				members.stream().map((member) -> 0L).toList(), null, Viewstamp.ZERO, standbys, 50, epoch,
-				Versions.FIRST, Lineage.NONE);
+				Versions.FIRST, GroupAncestry.NONE);
 		return new GroupLocation(groupId, membership, view);
 	}
 

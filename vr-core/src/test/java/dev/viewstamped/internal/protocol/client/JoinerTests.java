@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
@@ -203,9 +203,9 @@ class JoinerTests {
 		advance(1);
 		found(0, Groups.location(GROUP, 0, 0, 0, 1, 2));
 		Configuration alone = new Configuration(1, List.of(new Member(0, "survivor:8080")));
-		Lineage lineage = Lineage.NONE.succeededBy(ClientFixture.OTHER_GROUP, GROUP, List.of());
+		GroupAncestry ancestry = GroupAncestry.NONE.succeededBy(ClientFixture.OTHER_GROUP, GROUP, List.of());
 		found(0, new GroupLocation(ClientFixture.OTHER_GROUP, new Membership(alone, List.of(0L), null,
-				new Viewstamp(0, 0, 9), List.of(), 3, 0, Versions.FIRST, lineage), 0));
+				new Viewstamp(0, 0, 9), List.of(), 3, 0, Versions.FIRST, ancestry), 0));
 		assertThat(this.network.followed()).last().isEqualTo(List.of(0));
 	}
 

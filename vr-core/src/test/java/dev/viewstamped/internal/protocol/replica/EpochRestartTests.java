@@ -17,7 +17,7 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.History.Run;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
@@ -48,7 +48,7 @@ class EpochRestartTests {
 	private static final Viewstamp START = new Viewstamp(0, 0, 2);
 
 	private static final Membership MEMBERSHIP = new Membership(NEXT, List.of(0L, 0L, 0L), OLD, START, List.of(), 4, 0,
-			Versions.FIRST, Lineage.NONE);
+			Versions.FIRST, GroupAncestry.NONE);
 
 	@Test
 	void backupDoesNotSendEpochStartedUntilEpochIsDurable() {

@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.History;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
@@ -138,7 +138,7 @@ class StandbyTests {
 		Membership known = this.group.locate(0).location().membership();
 		Viewstamp end = new Viewstamp(0, 0, 50);
 		Membership later = new Membership(new Configuration(1, known.configuration().members()), known.incarnations(),
-				known.configuration(), end, standbys, known.nextMemberId(), 0, known.versions(), Lineage.NONE);
+				known.configuration(), end, standbys, known.nextMemberId(), 0, known.versions(), GroupAncestry.NONE);
 		this.group.replica(3)
 			.onMessage(new StartEpoch(new Header(this.group.report(0).groupId(), 1, 0, 0, 0), later,
 					new History(end, List.of())));

@@ -107,11 +107,11 @@ final class RecoveryOperation {
 	 * @return the description, or {@code null} if there is neither
 	 */
 	static @Nullable JsonObject describe(RecoveryReport report) {
-		List<UUID> predecessors = report.lineage().predecessors();
+		List<UUID> predecessors = report.ancestry().predecessors();
 		return report.equals(RecoveryReport.NONE) ? null
 				: new JsonObject()
 					.with("predecessor", predecessors.isEmpty() ? null : Header.format(predecessors.get(0)))
-					.with("absent", predecessors.isEmpty() ? null : members(report.lineage().absent()))
+					.with("absent", predecessors.isEmpty() ? null : members(report.ancestry().absent()))
 					.with("latest", report.latest(), RecoveryOperation::describe);
 	}
 

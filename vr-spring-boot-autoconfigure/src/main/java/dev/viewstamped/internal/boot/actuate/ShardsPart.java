@@ -52,7 +52,7 @@ final class ShardsPart implements EndpointPart {
 
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
-		return new WebEndpointResponse<>(new ShardSurvey(this.group, this.clock).describe());
+		return new WebEndpointResponse<>(new ShardOverview(this.group, this.clock).describe());
 	}
 
 	/**
@@ -83,7 +83,7 @@ final class ShardsPart implements EndpointPart {
 					"'%s' is not a %s that can be a partition key".formatted(GroupOperations.truncate(mapAndKey[1]),
 							type.getSimpleName()));
 		}
-		return new WebEndpointResponse<>(new ShardSurvey(this.group, this.clock).describeSlot(slot));
+		return new WebEndpointResponse<>(new ShardOverview(this.group, this.clock).describeSlot(slot));
 	}
 
 	@Override

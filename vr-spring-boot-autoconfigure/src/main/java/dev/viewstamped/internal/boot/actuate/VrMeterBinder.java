@@ -82,11 +82,11 @@ public class VrMeterBinder implements MeterBinder {
 		gauge(meters, "vr.standbys", "Replicas that follow without a vote",
 				(replica) -> replica.membership().standbys().size());
 		gauge(meters, "vr.members.absent", "Members that have not returned since a forced recovery",
-				(replica) -> replica.membership().recovery().lineage().absent().size());
+				(replica) -> replica.membership().recovery().ancestry().absent().size());
 		gauge(meters, "vr.members.missing", "Members that a group with discovery lacks for vr.discovery.members",
 				(replica) -> inGroup(replica, missingMembers(replica)));
 		gauge(meters, "vr.recoveries", "Recoveries after a lost majority that have led to this group, up to 15",
-				(replica) -> inGroup(replica, replica.membership().recovery().lineage().predecessors().size()));
+				(replica) -> inGroup(replica, replica.membership().recovery().ancestry().predecessors().size()));
 		gauge(meters, "vr.quorum.needed", "Members required for a view change",
 				(replica) -> replica.quorum().viewChange());
 		gauge(meters, "vr.quorum.replication", "Members required for a commit",

@@ -136,7 +136,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 		}
 		boolean succeeded = report.membership()
 			.recovery()
-			.lineage()
+			.ancestry()
 			.predecessors()
 			.stream()
 			.map(Header::format)

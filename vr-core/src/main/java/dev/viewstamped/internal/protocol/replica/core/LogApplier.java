@@ -319,7 +319,7 @@ public final class LogApplier {
 		return (entry.operation() != Operation.CHECK_EPOCH) ? before
 				: new Membership(before.configuration(), before.incarnations(), before.oldConfiguration(),
 						before.epochStart(), before.standbys(), before.nextMemberId(),
-						Math.max(before.checkedEpoch(), entry.epoch()), before.versions(), before.lineage());
+						Math.max(before.checkedEpoch(), entry.epoch()), before.versions(), before.ancestry());
 	}
 
 	private boolean sendsReplyTo(Entry entry) {

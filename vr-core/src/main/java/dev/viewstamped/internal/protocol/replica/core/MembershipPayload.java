@@ -14,7 +14,6 @@ import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.codec.VersionedBytes;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Configuration;
-import dev.viewstamped.internal.protocol.model.Lineage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.MembershipDecision;
@@ -45,8 +44,8 @@ public final class MembershipPayload {
 	 * @param processId the process ID
 	 * @param displaced the ID of the standby to remove, or -1 for none
 	 * @param absent the ID under which the process is
-	 * {@linkplain dev.viewstamped.internal.protocol.model.Lineage#absent() absent}, or -1
-	 * if it is not
+	 * {@linkplain dev.viewstamped.internal.protocol.model.GroupAncestry#absent() absent},
+	 * or -1 if it is not
 	 */
 	public record NewStandby(String address, UUID processId, int displaced, int absent) {
 
@@ -77,7 +76,7 @@ public final class MembershipPayload {
 			}
 			return new Membership(before.configuration(), before.incarnations(), before.oldConfiguration(),
 					before.epochStart(), standbys, nextMemberId, before.checkedEpoch(), before.versions(),
-					before.lineage());
+					before.ancestry());
 		}
 
 		/**
@@ -144,7 +143,7 @@ public final class MembershipPayload {
 			standbys.sort(Comparator.comparingInt(Standby::memberId));
 			return new Membership(this.next, this.incarnations, this.replaced, viewstamp, standbys,
 					before.nextMemberId(), before.checkedEpoch(), before.versions(),
-					before.lineage().after(before.configuration(), this.next));
+					before.ancestry().after(before.configuration(), this.next));
 		}
 
 		/**
@@ -184,7 +183,7 @@ public final class MembershipPayload {
 
 			return new Membership(before.configuration(), before.incarnations(), before.oldConfiguration(),
 					before.epochStart(), standbys, before.nextMemberId(), before.checkedEpoch(), before.versions(),
-					before.lineage());
+					before.ancestry());
 		}
 
 		public MembershipDecision decision() {

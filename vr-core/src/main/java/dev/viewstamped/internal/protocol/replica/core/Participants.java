@@ -173,7 +173,7 @@ public final class Participants {
 			this.sources = (this.moving != null) ? List.copyOf(byId.values()) : List.of();
 			addStandbys(current, byId);
 			addStandbys(this.moving, byId);
-			current.lineage().absent().forEach((member) -> byId.putIfAbsent(member.memberId(), member));
+			current.ancestry().absent().forEach((member) -> byId.putIfAbsent(member.memberId(), member));
 			byId.remove(this.state.self());
 			this.others = List.copyOf(byId.values());
 		}

@@ -79,7 +79,7 @@ final class EpochAnnouncements {
 	 */
 	private boolean isUnconfirmedSuccessor() {
 		return this.state.epoch() > 0 && this.state.participants().membership().oldConfiguration() == null
-				&& !this.state.participants().membership().lineage().groupIds().isEmpty()
+				&& !this.state.participants().membership().ancestry().groupIds().isEmpty()
 				&& !this.state.participants().isChecked();
 	}
 

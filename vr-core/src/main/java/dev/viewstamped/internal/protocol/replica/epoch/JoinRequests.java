@@ -144,7 +144,7 @@ public final class JoinRequests {
 
 	private int absentAt(String address) {
 		return this.applier.lastMembership()
-			.lineage()
+			.ancestry()
 			.absent()
 			.stream()
 			.filter((member) -> member.address().equals(address))

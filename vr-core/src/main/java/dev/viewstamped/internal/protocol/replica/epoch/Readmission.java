@@ -17,8 +17,8 @@ import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 
 /**
  * Brings back the members that are
- * {@linkplain dev.viewstamped.internal.protocol.model.Lineage#absent() absent} since a
- * forced recovery. The primary admits each as a standby under its old ID, and
+ * {@linkplain dev.viewstamped.internal.protocol.model.GroupAncestry#absent() absent}
+ * since a forced recovery. The primary admits each as a standby under its old ID, and
  * reconfigures the group once those that have returned have caught up. Not in the paper.
  */
 public final class Readmission {
@@ -49,7 +49,7 @@ public final class Readmission {
 	public void on(Rejoin request) {
 		int memberId = request.header().from();
 		Membership membership = this.state.participants().membership();
-		if (!this.state.isPrimary() || !membership.lineage().isAbsent(memberId)) {
+		if (!this.state.isPrimary() || !membership.ancestry().isAbsent(memberId)) {
 			this.state.network()
 				.ignored(request, "this replica is not the primary of a group that waits for the sender");
 		}
@@ -70,7 +70,7 @@ public final class Readmission {
 	}
 
 	private static Member absent(Membership membership, int memberId) {
-		return membership.lineage()
+		return membership.ancestry()
 			.absent()
 			.stream()
 			.filter((member) -> member.memberId() == memberId)
@@ -84,12 +84,12 @@ public final class Readmission {
 	 */
 	void proceed() {
 		Membership membership = this.state.participants().membership();
-		if (membership.lineage().absent().isEmpty() || !this.state.isPrimary()) {
+		if (membership.ancestry().absent().isEmpty() || !this.state.isPrimary()) {
 			return;
 		}
 		List<Standby> returned = membership.standbys()
 			.stream()
-			.filter((standby) -> membership.lineage().isAbsent(standby.memberId())
+			.filter((standby) -> membership.ancestry().isAbsent(standby.memberId())
 					&& !this.failureDetector.isSilent(standby.memberId()))
 			.toList();
 		if (!returned.isEmpty()

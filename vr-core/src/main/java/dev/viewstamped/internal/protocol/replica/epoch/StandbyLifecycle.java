@@ -73,7 +73,7 @@ public final class StandbyLifecycle {
 	 * settings with which to join again, and its ID is older than its admission.
 	 */
 	private boolean isAbsent() {
-		return this.state.participants().membership().lineage().isAbsent(this.state.self());
+		return this.state.participants().membership().ancestry().isAbsent(this.state.self());
 	}
 
 	public void tick() {

@@ -87,9 +87,9 @@ public final class Upgrade {
 			this.epoch = -1;
 			return;
 		}
-		VersionSurvey survey = new VersionSurvey(this.state, this.failureDetector);
-		Versions common = survey.common();
-		boolean allStable = survey.silent() == null && survey.stopping() == null;
+		VersionSupport support = new VersionSupport(this.state, this.failureDetector);
+		Versions common = support.common();
+		boolean allStable = support.silent() == null && support.stopping() == null;
 		boolean same = this.epoch == this.state.epoch() && this.view == this.state.view();
 		if (!same || !allStable || !common.equals(this.possible)) {
 			this.epoch = this.state.epoch();
@@ -176,13 +176,13 @@ public final class Upgrade {
 	}
 
 	private @Nullable String whyImpossible() {
-		VersionSurvey survey = new VersionSurvey(this.state, this.failureDetector);
-		String behind = survey.behind();
-		if (agreed().cover(survey.common())) {
+		VersionSupport support = new VersionSupport(this.state, this.failureDetector);
+		String behind = support.behind();
+		if (agreed().cover(support.common())) {
 			return (behind != null) ? "The group remains on " + agreed() + ": " + behind
 					+ ". Upgrade the outdated replicas and retry the request." : null;
 		}
-		String silent = survey.silent();
+		String silent = support.silent();
 		return (silent != null)
 				? "There is no contact with " + silent + ". After the upgrade, a replica with an "
 						+ "older release cannot rejoin. Check that all replicas are running and retry the request."
@@ -194,7 +194,7 @@ public final class Upgrade {
 			replyToWaiting(Outcome.NO_PRIMARY,
 					"Member " + this.state.self() + " is no longer the primary. Retry the request.");
 		}
-		else if (agreed().cover(new VersionSurvey(this.state, this.failureDetector).common())) {
+		else if (agreed().cover(new VersionSupport(this.state, this.failureDetector).common())) {
 			replyToWaiting(Outcome.ACCEPTED, "The group has agreed on " + agreed() + ".");
 		}
 		else if (!this.sequencer.awaitsUpgrade()) {
@@ -237,18 +237,18 @@ public final class Upgrade {
 	}
 
 	public UpgradeReport report() {
-		VersionSurvey survey = new VersionSurvey(this.state, this.failureDetector);
-		Versions common = survey.common();
+		VersionSupport support = new VersionSupport(this.state, this.failureDetector);
+		Versions common = support.common();
 		return new UpgradeReport(this.state.options().upgrades().build(), common,
-				agreed().cover(common) ? survey.behind() : waitingFor(common, survey));
+				agreed().cover(common) ? support.behind() : waitingFor(common, support));
 	}
 
-	private String waitingFor(Versions next, VersionSurvey survey) {
-		String silent = survey.silent();
+	private String waitingFor(Versions next, VersionSupport support) {
+		String silent = support.silent();
 		if (silent != null) {
 			return "all members and standbys to be reachable: no contact with " + silent;
 		}
-		String stopping = survey.stopping();
+		String stopping = support.stopping();
 		if (stopping != null) {
 			return "all members and standbys to keep running; about to stop: " + stopping;
 		}

@@ -13,14 +13,15 @@ import org.jspecify.annotations.Nullable;
  * empty string
  * @param formsSmallGroups whether fewer instances than {@code members} form a group if
  * there seem to be no others
- * @param census proves which instances are gone, or {@code null} if the platform cannot
+ * @param inventory proves which instances are gone, or {@code null} if the platform
+ * cannot
  */
 public record AutopilotOptions(int members, long replaceAfterNanos, long drainTimeoutNanos, String location,
-		boolean formsSmallGroups, @Nullable Census census) {
+		boolean formsSmallGroups, @Nullable InstanceInventory inventory) {
 
-	public AutopilotOptions withCensus(Census newCensus) {
+	public AutopilotOptions withInventory(InstanceInventory newInventory) {
 		return new AutopilotOptions(this.members, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
-				this.formsSmallGroups, newCensus);
+				this.formsSmallGroups, newInventory);
 	}
 
 }

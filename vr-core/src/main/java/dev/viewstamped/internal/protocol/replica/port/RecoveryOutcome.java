@@ -92,7 +92,7 @@ public sealed interface RecoveryOutcome {
 		/** Instances exist that are not known as replicas, and have not consented. */
 		UNKNOWN_INSTANCE,
 
-		/** The {@link Census} has failed. */
+		/** The {@link InstanceInventory} has failed. */
 		NO_PROOF,
 
 		/** The state could not be read or built. */

@@ -1,17 +1,18 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a replica's status report that covers forced recoveries.
  *
- * @param lineage the predecessors of the group, and their members that have yet to return
+ * @param ancestry the predecessors of the group, and their members that have yet to
+ * return
  * @param latest the recovery with which this incarnation started its group, or else why
  * it does not recover automatically now, if it is trying to
  */
-public record RecoveryReport(Lineage lineage, @Nullable RecoveryOutcome latest) {
+public record RecoveryReport(GroupAncestry ancestry, @Nullable RecoveryOutcome latest) {
 
-	public static final RecoveryReport NONE = new RecoveryReport(Lineage.NONE, null);
+	public static final RecoveryReport NONE = new RecoveryReport(GroupAncestry.NONE, null);
 
 }

@@ -16,7 +16,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.SuccessorVote;
-import dev.viewstamped.internal.protocol.message.SuccessorVote.Standing;
+import dev.viewstamped.internal.protocol.message.SuccessorVote.VoterState;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
@@ -32,7 +32,7 @@ import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.epoch.Readmission;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
-import dev.viewstamped.internal.protocol.replica.port.Census;
+import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Recovered;
@@ -48,22 +48,23 @@ import org.jspecify.annotations.Nullable;
  * Continues a group that has lost its majority, from the state and the whole log of one
  * survivor. Not in the paper, whose recovery (§4.3) waits forever in that case.
  * <p>
- * The survivor first asks the other replicas what they have ({@link Survey}). It then
- * leaves its group, and builds a {@link Successor}: a group with a new ID, of which it is
- * the only member. The others return to that group by ordinary reconfigurations
- * ({@link Readmission}), so no decision has to be reached without a quorum.
+ * The survivor first asks the other replicas what they have ({@link SuccessorElection}).
+ * It then leaves its group, and builds a {@link Successor}: a group with a new ID, of
+ * which it is the only member. The others return to that group by ordinary
+ * reconfigurations ({@link Readmission}), so no decision has to be reached without a
+ * quorum.
  * <p>
  * A replica that consents to another's proposal abandons its own. Two survivors that
  * reach each other therefore never both continue.
  * <p>
- * If there is a {@link Census}, an automatic recovery takes one before the survey and one
- * after it. They must be equal, or else the state could have moved to an instance that
- * was not asked.
+ * If there is an {@link InstanceInventory}, an automatic recovery takes one before the
+ * election and one after it. They must be equal, or else the state could have moved to an
+ * instance that was not asked.
  */
 public final class ForcedRecovery {
 
 	/** For how many timeouts the survivor waits for votes. */
-	private static final int SURVEY_TIMEOUTS = 2;
+	private static final int ELECTION_TIMEOUTS = 2;
 
 	/** For how many timeouts the quorum must be missing. No lease lasts that long. */
 	private static final int AUTOMATIC_AFTER_TIMEOUTS = 3;
@@ -115,7 +116,7 @@ public final class ForcedRecovery {
 	 * may just have voted that it has no state.
 	 */
 	public boolean isInProgress() {
-		return this.attempt != null && this.attempt.survey != null;
+		return this.attempt != null && this.attempt.election != null;
 	}
 
 	/**
@@ -129,14 +130,14 @@ public final class ForcedRecovery {
 		return this.attempt != null && this.attempt.founding;
 	}
 
-	private boolean hasEndedSurvey() {
-		return this.attempt != null && this.attempt.surveyed;
+	private boolean hasEndedElection() {
+		return this.attempt != null && this.attempt.electionEnded;
 	}
 
 	public RecoveryReport report() {
 		// A stopped replica no longer waits to continue by itself
 		boolean obsolete = this.latest instanceof Refused && this.state.status() == Status.STOPPED;
-		return new RecoveryReport(this.state.participants().membership().lineage(), obsolete ? null : this.latest);
+		return new RecoveryReport(this.state.participants().membership().ancestry(), obsolete ? null : this.latest);
 	}
 
 	/**
@@ -174,8 +175,8 @@ public final class ForcedRecovery {
 		if (current == null) {
 			tickAutomatic();
 		}
-		else if (current.survey != null && !current.surveyed) {
-			proceed(current, current.survey);
+		else if (current.election != null && !current.electionEnded) {
+			proceed(current, current.election);
 		}
 	}
 
@@ -202,9 +203,9 @@ public final class ForcedRecovery {
 			refuse(new Refused(Reason.LOG_ONLY));
 		}
 		else if (this.voter.hasState()) {
-			takeCensus(started, (instances) -> {
+			takeInventory(started, (instances) -> {
 				started.instances = instances;
-				survey(started, this.checkpoints.captureWithLog());
+				startElection(started, this.checkpoints.captureWithLog());
 			});
 		}
 		else if (this.state.durability().whyStateLost() == null) {
@@ -214,41 +215,42 @@ public final class ForcedRecovery {
 			inBackground(started, Reason.FAILED, this.voter::salvage, (found) -> {
 				this.voter.salvaged(found);
 				started.salvaged = found.orElse(null);
-				found.ifPresentOrElse((salvaged) -> survey(started, salvaged),
+				found.ifPresentOrElse((salvaged) -> startElection(started, salvaged),
 						() -> refuse(new Refused(Reason.NO_STATE)));
 			});
 		}
 	}
 
 	/**
-	 * Continue with the result of a census, or at once with {@code null} if the attempt
-	 * uses none.
+	 * Continue with the result of an inventory, or at once with {@code null} if the
+	 * attempt uses none.
 	 */
-	private void takeCensus(Attempt current, Consumer<@Nullable Set<Census.Instance>> next) {
+	private void takeInventory(Attempt current, Consumer<@Nullable Set<InstanceInventory.Instance>> next) {
 		AutopilotOptions autopilot = this.state.options().autopilot();
-		Census census = (current.automatic && autopilot != null) ? autopilot.census() : null;
-		if (census != null) {
-			inBackground(current, Reason.NO_PROOF, census::take, next::accept);
+		InstanceInventory inventory = (current.automatic && autopilot != null) ? autopilot.inventory() : null;
+		if (inventory != null) {
+			inBackground(current, Reason.NO_PROOF, inventory::take, next::accept);
 		}
 		else {
 			next.accept(null);
 		}
 	}
 
-	private void survey(Attempt current, SurvivingState surviving) {
+	private void startElection(Attempt current, SurvivingState surviving) {
 		if (!this.layout.isSelfContained(surviving.state())) {
 			refuse(new Refused(Reason.SEVERAL_GROUPS));
 			return;
 		}
-		Survey survey = new Survey(
+		SuccessorElection election = new SuccessorElection(
 				this.voter.ownVote(this.state.newGroupId(GroupAge.formedMillis(surviving.groupId()),
 						GroupAge.isProvisional(surviving.groupId()))),
 				current.automatic, surviving.groupId(), configurations(current, surviving), surviving.lastMembership(),
 				current.gone, current.instances);
-		current.survey = survey;
-		current.deadlineNanos = this.state.nowNanos() + SURVEY_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
+		current.election = election;
+		current.deadlineNanos = this.state.nowNanos()
+				+ ELECTION_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
 		current.nextSendNanos = this.state.nowNanos();
-		proceed(current, survey);
+		proceed(current, election);
 	}
 
 	/**
@@ -265,24 +267,24 @@ public final class ForcedRecovery {
 		return List.copyOf(byEpoch.values());
 	}
 
-	private void proceed(Attempt current, Survey survey) {
-		if (survey.isComplete() || this.state.nowNanos() - current.deadlineNanos >= 0) {
-			endSurvey(current, survey);
+	private void proceed(Attempt current, SuccessorElection election) {
+		if (election.isComplete() || this.state.nowNanos() - current.deadlineNanos >= 0) {
+			endElection(current, election);
 		}
 		else if (this.state.nowNanos() - current.nextSendNanos >= 0) {
 			current.nextSendNanos = this.state.nowNanos() + this.state.timing().heartbeatIntervalNanos();
-			survey.voters()
+			election.voters()
 				.stream()
 				.filter((other) -> other.memberId() != this.state.self())
-				.forEach((other) -> this.state.send(other.memberId(), survey.proposal()));
+				.forEach((other) -> this.state.send(other.memberId(), election.proposal()));
 		}
 	}
 
 	public void on(ProposeSuccessor proposal) {
-		if (proposal.automatic() && !hasEndedSurvey() && takesPrecedenceOver(proposal)) {
+		if (proposal.automatic() && !hasEndedElection() && takesPrecedenceOver(proposal)) {
 			this.voter.putOff(proposal);
 		}
-		else if (this.voter.on(proposal, hasEndedSurvey()) && this.attempt != null) {
+		else if (this.voter.on(proposal, hasEndedElection()) && this.attempt != null) {
 			refuse(new Refused(Reason.IN_PROGRESS, List.of(new Member(proposal.header().from(), ""))));
 		}
 	}
@@ -308,9 +310,9 @@ public final class ForcedRecovery {
 	}
 
 	public void on(SuccessorVote vote) {
-		Survey survey = (this.attempt != null && !isFounding()) ? this.attempt.survey : null;
-		if (survey != null && vote.successor().equals(survey.proposal().successor())) {
-			survey.add(vote);
+		SuccessorElection election = (this.attempt != null && !isFounding()) ? this.attempt.election : null;
+		if (election != null && vote.successor().equals(election.proposal().successor())) {
+			election.add(vote);
 		}
 		else {
 			this.state.network().ignored(vote, "it responds to an earlier proposal");
@@ -323,24 +325,24 @@ public final class ForcedRecovery {
 	 */
 	public void on(Join join) {
 		Standby standby = this.state.participants().membership().standbyAt(join.address());
-		Survey survey = (this.attempt != null) ? this.attempt.survey : null;
-		if (survey != null && standby != null && standby.processId().equals(join.replaced())) {
+		SuccessorElection election = (this.attempt != null) ? this.attempt.election : null;
+		if (election != null && standby != null && standby.processId().equals(join.replaced())) {
 			on(new SuccessorVote(new Header(Header.NO_GROUP, 0, 0, standby.memberId(), 0),
-					survey.proposal().successor(), Standing.NO_STATE, Viewstamp.ZERO, 0));
+					election.proposal().successor(), VoterState.NO_STATE, Viewstamp.ZERO, 0));
 		}
 	}
 
-	private void endSurvey(Attempt current, Survey survey) {
-		current.surveyed = true;
-		if (refuses(survey)) {
+	private void endElection(Attempt current, SuccessorElection election) {
+		current.electionEnded = true;
+		if (refuses(election)) {
 			return;
 		}
-		takeCensus(current, (instances) -> {
+		takeInventory(current, (instances) -> {
 			if (!Objects.equals(instances, current.instances)) {
 				refuse(new Refused(Reason.BUSY));
 			}
-			else if (!refuses(survey)) {
-				decide(current, survey);
+			else if (!refuses(election)) {
+				decide(current, election);
 			}
 		});
 	}
@@ -348,39 +350,39 @@ public final class ForcedRecovery {
 	/**
 	 * Renew this replica's own vote, and end the attempt if the votes forbid it.
 	 */
-	private boolean refuses(Survey survey) {
-		survey.add(this.voter.ownVote(survey.proposal().successor()));
-		Refused refusal = survey.refusal();
+	private boolean refuses(SuccessorElection election) {
+		election.add(this.voter.ownVote(election.proposal().successor()));
+		Refused refusal = election.refusal();
 		if (refusal != null) {
 			refuse(refusal);
 		}
 		return refusal != null;
 	}
 
-	private void decide(Attempt current, Survey survey) {
+	private void decide(Attempt current, SuccessorElection election) {
 		SurvivingState surviving = this.voter.hasState() ? this.checkpoints.captureWithLog() : current.salvaged;
 		if (surviving == null
-				|| !survey.covers(configurations(current, surviving), surviving.lastMembership().standbys())) {
-			// The group has made progress during the survey
+				|| !election.covers(configurations(current, surviving), surviving.lastMembership().standbys())) {
+			// The group has made progress during the election
 			refuse(new Refused(Reason.BUSY));
 		}
 		else if (!this.state.options().upgrades().build().newest().cover(surviving.lastMembership().versions())) {
 			refuse(new Refused(Reason.OUTDATED));
 		}
 		else {
-			found(current, survey, surviving);
+			found(current, election, surviving);
 		}
 	}
 
-	private void found(Attempt current, Survey survey, SurvivingState surviving) {
+	private void found(Attempt current, SuccessorElection election, SurvivingState surviving) {
 		current.founding = true;
-		UUID groupId = survey.proposal().successor();
+		UUID groupId = election.proposal().successor();
 		long opNumber = surviving
 			.foundingOpNumber(Math.max(this.state.time().wallClockNanos(), this.state.clocks().followedNanos()));
-		Membership founders = founders(survey, surviving, opNumber);
+		Membership founders = founders(election, surviving, opNumber);
 		Recovered outcome = new Recovered(surviving.groupId(), groupId, surviving.last().opNumber(),
 				surviving.timestampNanos(), surviving.last().opNumber() - surviving.commitNumber(), opNumber,
-				survey.lost(), survey.isLogComplete(), current.automatic);
+				election.lost(), election.isLogComplete(), current.automatic);
 		inBackground(current, Reason.FAILED,
 				() -> Optional.of(surviving.applyLog())
 					.filter(this.layout::isSelfContained)
@@ -396,11 +398,11 @@ public final class ForcedRecovery {
 	 * Return the first membership of the successor. Its epoch is a later one, so that it
 	 * takes precedence over the members in any replica's settings.
 	 */
-	private Membership founders(Survey survey, SurvivingState surviving, long opNumber) {
+	private Membership founders(SuccessorElection election, SurvivingState surviving, long opNumber) {
 		Membership last = surviving.lastMembership();
-		Configuration latest = survey.latestConfiguration();
+		Configuration latest = election.latestConfiguration();
 		SortedMap<Integer, Member> absent = new TreeMap<>();
-		Stream.concat(last.lineage().absent().stream(), latest.members().stream())
+		Stream.concat(last.ancestry().absent().stream(), latest.members().stream())
 			.forEach((member) -> absent.put(member.memberId(), member));
 		absent.remove(this.state.self());
 		if (this.state.options().autopilot() != null) {
@@ -412,8 +414,8 @@ public final class ForcedRecovery {
 				List.of(new Member(this.state.self(), ownAddress())));
 		return new Membership(alone, List.of(0L), null, new Viewstamp(latest.epoch(), 0, opNumber), List.of(),
 				Math.max(last.nextMemberId(), Math.max(latest.maxMemberId(), this.state.self()) + 1), latest.epoch(),
-				last.versions(), last.lineage()
-					.succeededBy(survey.proposal().successor(), surviving.groupId(), List.copyOf(absent.values())));
+				last.versions(), last.ancestry()
+					.succeededBy(election.proposal().successor(), surviving.groupId(), List.copyOf(absent.values())));
 	}
 
 	private String ownAddress() {
@@ -457,20 +459,20 @@ public final class ForcedRecovery {
 		/** What a damaged disk still has, at a replica without state. */
 		private @Nullable SurvivingState salvaged;
 
-		private @Nullable Survey survey;
+		private @Nullable SuccessorElection election;
 
 		private long deadlineNanos;
 
 		private long nextSendNanos;
 
-		private @Nullable Set<Census.Instance> instances;
+		private @Nullable Set<InstanceInventory.Instance> instances;
 
 		/**
-		 * Whether the survey has ended, after which this replica consents to no other.
+		 * Whether the election has ended, after which this replica consents to no other.
 		 */
-		private boolean surveyed;
+		private boolean electionEnded;
 
-		/** Whether the survey has succeeded. */
+		/** Whether the election has succeeded. */
 		private boolean founding;
 
 		Attempt(boolean automatic, Set<Integer> gone, Consumer<RecoveryOutcome> requester) {

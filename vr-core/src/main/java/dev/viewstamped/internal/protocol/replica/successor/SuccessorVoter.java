@@ -12,9 +12,9 @@ import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.Rejoin;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.SuccessorVote;
-import dev.viewstamped.internal.protocol.message.SuccessorVote.Standing;
+import dev.viewstamped.internal.protocol.message.SuccessorVote.VoterState;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
@@ -120,9 +120,9 @@ public final class SuccessorVoter {
 	 * @return whether this replica has consented
 	 */
 	boolean on(ProposeSuccessor proposal, boolean founding) {
-		Standing standing = founding ? Standing.SERVING : standing(proposal.automatic());
-		SuccessorVote vote = vote(proposal.successor(), standing);
-		boolean consents = standing != Standing.SERVING && standing != Standing.BUSY
+		VoterState voterState = founding ? VoterState.SERVING : voterState(proposal.automatic());
+		SuccessorVote vote = vote(proposal.successor(), voterState);
+		boolean consents = voterState != VoterState.SERVING && voterState != VoterState.BUSY
 				&& vote.position().compareTo(proposal.position()) <= 0;
 		if (consents && !this.consented.containsValue(proposal)) {
 			this.consented.keySet().removeIf((survivor) -> !this.state.participants().isKnown(survivor));
@@ -139,21 +139,21 @@ public final class SuccessorVoter {
 	 * Answer a proposal without consenting to it.
 	 */
 	void putOff(ProposeSuccessor proposal) {
-		this.state.send(proposal.header().from(), vote(proposal.successor(), Standing.BUSY));
+		this.state.send(proposal.header().from(), vote(proposal.successor(), VoterState.BUSY));
 	}
 
 	/**
 	 * Return what this replica has to say about its own proposal.
 	 */
 	SuccessorVote ownVote(UUID successor) {
-		return vote(successor, standing(false));
+		return vote(successor, voterState(false));
 	}
 
-	private SuccessorVote vote(UUID successor, Standing standing) {
+	private SuccessorVote vote(UUID successor, VoterState voterState) {
 		GroupLocation moved = this.epochs.relocation();
 		long knownEpoch = Math.max(Math.max(this.state.epoch(), this.epochs.nextEpoch()),
 				(moved != null) ? moved.membership().epoch() : 0);
-		return new SuccessorVote(this.state.header(), successor, standing, position(), knownEpoch);
+		return new SuccessorVote(this.state.header(), successor, voterState, position(), knownEpoch);
 	}
 
 	/**
@@ -169,24 +169,25 @@ public final class SuccessorVoter {
 				: this.state.log().lastViewstamp();
 	}
 
-	private Standing standing(boolean automatic) {
+	private VoterState voterState(boolean automatic) {
 		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos();
 		if (this.state.status().hasLog() && hasState()) {
-			return (this.failureDetector.quorum().hasQuorum() && !this.leaving) ? Standing.SERVING : Standing.ACTIVE;
+			return (this.failureDetector.quorum().hasQuorum() && !this.leaving) ? VoterState.SERVING
+					: VoterState.ACTIVE;
 		}
 		if (this.stateTransfer.isActive()
 				&& this.state.nowNanos() - this.stateTransfer.lastProgressNanos() < timeoutNanos) {
-			return Standing.BUSY;
+			return VoterState.BUSY;
 		}
 		if (hasState()) {
-			return Standing.INACTIVE;
+			return VoterState.INACTIVE;
 		}
 		boolean hasListened = this.state.nowNanos() - this.startedNanos >= RECOVERY_TIMEOUTS * timeoutNanos
 				&& (this.state.options().located() != null || this.state.bootstrapConsent().hasListened());
 		if (this.bootstrap.isBound() || (automatic && !hasListened) || !hasReadDisk()) {
-			return Standing.BUSY;
+			return VoterState.BUSY;
 		}
-		return position().equals(Viewstamp.ZERO) ? Standing.NO_STATE : Standing.DAMAGED;
+		return position().equals(Viewstamp.ZERO) ? VoterState.NO_STATE : VoterState.DAMAGED;
 	}
 
 	/**
@@ -220,16 +221,16 @@ public final class SuccessorVoter {
 	 * without state may not know that group, but finds itself among the absent members.
 	 */
 	public boolean isFromSuccessor(StartEpoch message) {
-		Lineage lineage = message.membership().lineage();
+		GroupAncestry ancestry = message.membership().ancestry();
 		GroupLocation located = this.state.options().located();
 		UUID own = (this.state.hasGroup() || located == null) ? this.state.groupId() : located.groupId();
-		return lineage.predecessors().contains(own)
-				|| (this.state.status() == Status.RECOVERING && lineage.isAbsent(this.state.self()));
+		return ancestry.predecessors().contains(own)
+				|| (this.state.status() == Status.RECOVERING && ancestry.isAbsent(this.state.self()));
 	}
 
 	public void on(StartEpoch message) {
-		Lineage lineage = message.membership().lineage();
-		GroupLocation location = new GroupLocation(lineage.groupIds().get(0), message.membership(),
+		GroupAncestry ancestry = message.membership().ancestry();
+		GroupLocation location = new GroupLocation(ancestry.groupIds().get(0), message.membership(),
 				message.header().view());
 		if (hasState() && !hasConsentedTo(location.groupId())) {
 			// The others may be out of the successor's reach
@@ -244,7 +245,7 @@ public final class SuccessorVoter {
 		this.leaving = hasState();
 		Standby listed = message.membership().standby(this.state.self());
 		UUID processId = this.state.options().processId();
-		if (!lineage.isAbsent(this.state.self())) {
+		if (!ancestry.isAbsent(this.state.self())) {
 			this.relocation = location;
 		}
 		else if (listed != null && listed.processId().equals(processId)) {

@@ -11,7 +11,7 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.History.Run;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
@@ -32,7 +32,7 @@ class ClientTableSnapshotTests {
 	private static final Membership MEMBERSHIP = new Membership(
 			new Configuration(2, List.of(new Member(1, "b:1"), new Member(4, "e:1"))), List.of(0L, 3L),
 			new Configuration(1, List.of(new Member(0, "a:1"), new Member(1, "b:1"))), new Viewstamp(1, 2, 9),
-			List.of(new Standby(5, "f:1", new UUID(3, 4), 2)), 6, 1, Versions.FIRST, Lineage.NONE);
+			List.of(new Standby(5, "f:1", new UUID(3, 4), 2)), 6, 1, Versions.FIRST, GroupAncestry.NONE);
 
 	private static final String RECORDED = "010000000000000011d20900010502000109000480a094a58d1d02020103623a310403653a310000030101020003613a"
 			+ "310103623a3100010209010503663a3100000000000000030000000000000004020601010000000100000000000000000000"

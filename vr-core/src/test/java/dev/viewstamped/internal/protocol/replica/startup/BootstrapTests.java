@@ -8,7 +8,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.History;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -72,7 +72,7 @@ class BootstrapTests {
 		Configuration next = new Configuration(1, List.of(new Member(4, "member4")));
 		Viewstamp start = new Viewstamp(0, 0, 2);
 		this.member.receive(new StartEpoch(new Header(DurableReplica.GROUP, 1, 0, 4, 0),
-				new Membership(next, List.of(0L), null, start, List.of(), 5, 0, Versions.FIRST, Lineage.NONE),
+				new Membership(next, List.of(0L), null, start, List.of(), 5, 0, Versions.FIRST, GroupAncestry.NONE),
 				new History(start, List.of())));
 		assertThat(this.member.replica.ending()).isNotNull();
 		run(10 * HEARTBEATS);

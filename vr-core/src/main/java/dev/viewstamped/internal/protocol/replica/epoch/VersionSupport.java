@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
@@ -14,10 +14,10 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Survey of the versions that all members and standbys support. Shows how far the group
- * can upgrade and which replicas are holding it back.
+ * The versions that all members and standbys support. Shows how far the group can upgrade
+ * and which replicas are holding it back.
  */
-final class VersionSurvey {
+final class VersionSupport {
 
 	private final ReplicaState state;
 
@@ -29,7 +29,7 @@ final class VersionSurvey {
 
 	private Versions newest;
 
-	VersionSurvey(ReplicaState state, FailureDetector failureDetector) {
+	VersionSupport(ReplicaState state, FailureDetector failureDetector) {
 		this.state = state;
 		this.failureDetector = failureDetector;
 		this.common = state.options().upgrades().build().newest();
@@ -38,12 +38,12 @@ final class VersionSurvey {
 		for (Member member : membership.configuration().members()) {
 			add(member, false);
 		}
-		Lineage lineage = membership.lineage();
-		lineage.absent().forEach((member) -> add(member, false));
+		GroupAncestry ancestry = membership.ancestry();
+		ancestry.absent().forEach((member) -> add(member, false));
 		// A standby that has had no contact for this long has resigned
 		long resignNanos = StandbyLifecycle.SILENT_TIMEOUTS * state.timing().viewChangeTimeoutNanos();
 		for (Standby standby : membership.standbys()) {
-			if (!lineage.isAbsent(standby.memberId()) && (standby.memberId() == state.self()
+			if (!ancestry.isAbsent(standby.memberId()) && (standby.memberId() == state.self()
 					|| failureDetector.silentNanos(standby.memberId()) <= resignNanos)) {
 				add(new Member(standby.memberId(), standby.address()), true);
 			}
@@ -126,7 +126,7 @@ final class VersionSurvey {
 			Versions newest) {
 
 		/**
-		 * Return a name for operators. It is built on demand because surveys are
+		 * Return a name for operators. It is built on demand because these checks are
 		 * frequent.
 		 */
 		String name() {

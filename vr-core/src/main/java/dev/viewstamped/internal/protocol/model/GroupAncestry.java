@@ -12,24 +12,25 @@ import java.util.stream.Stream;
  * @param absent the members of the predecessor that have yet to return, in ascending
  * order of ID. They keep their IDs, and become members again without an operator
  */
-public record Lineage(List<UUID> groupIds, List<Member> absent) {
+public record GroupAncestry(List<UUID> groupIds, List<Member> absent) {
 
-	/** The lineage of a group that was bootstrapped or restored. */
-	public static final Lineage NONE = new Lineage(List.of(), List.of());
+	/** The ancestry of a group that was bootstrapped or restored. */
+	public static final GroupAncestry NONE = new GroupAncestry(List.of(), List.of());
 
 	/** The maximum number of group IDs. Earlier predecessors are forgotten. */
 	public static final int MAX_GROUPS = 16;
 
-	public Lineage {
+	public GroupAncestry {
 		groupIds = List.copyOf(groupIds);
 		absent = List.copyOf(absent);
 	}
 
 	/**
-	 * Return the lineage of a group that succeeds this one.
+	 * Return the ancestry of a group that succeeds this one.
 	 */
-	public Lineage succeededBy(UUID successor, UUID own, List<Member> absentMembers) {
-		return new Lineage(Stream.concat(Stream.of(successor, own), predecessors().stream()).limit(MAX_GROUPS).toList(),
+	public GroupAncestry succeededBy(UUID successor, UUID own, List<Member> absentMembers) {
+		return new GroupAncestry(
+				Stream.concat(Stream.of(successor, own), predecessors().stream()).limit(MAX_GROUPS).toList(),
 				absentMembers);
 	}
 
@@ -45,15 +46,15 @@ public record Lineage(List<UUID> groupIds, List<Member> absent) {
 	}
 
 	/**
-	 * Return the lineage after a reconfiguration. Any change but the return of absent
+	 * Return the ancestry after a reconfiguration. Any change but the return of absent
 	 * members is an operator's choice of members, so the group stops waiting for the
 	 * rest.
 	 */
-	public Lineage after(Configuration before, Configuration next) {
+	public GroupAncestry after(Configuration before, Configuration next) {
 		List<Member> remaining = this.absent.stream().filter((member) -> !next.contains(member.memberId())).toList();
 		boolean onlyReturns = next.size() == before.size() + this.absent.size() - remaining.size()
 				&& before.members().stream().allMatch((member) -> next.contains(member.memberId()));
-		return new Lineage(this.groupIds, onlyReturns ? remaining : List.of());
+		return new GroupAncestry(this.groupIds, onlyReturns ? remaining : List.of());
 	}
 
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * answer from DNS, the list proves that any other instance is gone.
  */
 @FunctionalInterface
-public interface Census {
+public interface InstanceInventory {
 
 	/**
 	 * Ask the platform, and then each instance, without any cache. This blocks.

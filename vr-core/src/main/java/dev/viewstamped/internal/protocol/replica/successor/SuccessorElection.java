@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.SuccessorVote;
-import dev.viewstamped.internal.protocol.message.SuccessorVote.Standing;
+import dev.viewstamped.internal.protocol.message.SuccessorVote.VoterState;
 import dev.viewstamped.internal.protocol.model.Configuration;
-import dev.viewstamped.internal.protocol.model.Lineage;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
-import dev.viewstamped.internal.protocol.replica.port.Census;
+import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +38,11 @@ import org.jspecify.annotations.Nullable;
  * survivor gives no new ones. The others that have a log must be too few to commit, and
  * too few to let a member recover.
  * <p>
- * With a {@link Census}, a replica that no longer exists need not consent. In return,
- * every instance that does exist must, because the survivor may have been replaced
- * without knowing it.
+ * With an {@link InstanceInventory}, a replica that no longer exists need not consent. In
+ * return, every instance that does exist must, because the survivor may have been
+ * replaced without knowing it.
  */
-final class Survey {
+final class SuccessorElection {
 
 	private final ProposeSuccessor proposal;
 
@@ -54,11 +54,11 @@ final class Survey {
 	private final SortedMap<Integer, Member> voters = new TreeMap<>();
 
 	/** Absent members, which may have returned without the survivor's knowledge. */
-	private final Lineage lineage;
+	private final GroupAncestry ancestry;
 
 	private final Set<Integer> gone;
 
-	/** The addresses at which a replica may run, or {@code null} without a census. */
+	/** The addresses at which a replica may run, or {@code null} without an inventory. */
 	private final @Nullable List<String> occupied;
 
 	private final Map<Integer, SuccessorVote> votes = new HashMap<>();
@@ -70,21 +70,21 @@ final class Survey {
 	 * @param configurations the configurations in which that group may be
 	 * @param last the membership with which the survivor's log ends
 	 * @param gone the members that an operator has confirmed to be gone
-	 * @param instances the result of a census that preceded the round, if any
+	 * @param instances the result of an inventory that preceded the round, if any
 	 */
-	Survey(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations, Membership last,
-			Set<Integer> gone, @Nullable Set<Census.Instance> instances) {
+	SuccessorElection(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations,
+			Membership last, Set<Integer> gone, @Nullable Set<InstanceInventory.Instance> instances) {
 		this.proposal = new ProposeSuccessor(own.header(), own.successor(), own.position(), automatic);
 		this.groupId = groupId;
 		this.configurations = configurations;
 		this.gone = gone;
 		this.occupied = (instances != null) ? instances.stream()
 			.filter((instance) -> instance.waitingProcess() == null)
-			.map(Census.Instance::address)
+			.map(InstanceInventory.Instance::address)
 			.sorted()
 			.toList() : null;
-		this.lineage = last.lineage();
-		this.lineage.absent().forEach((member) -> this.voters.put(member.memberId(), member));
+		this.ancestry = last.ancestry();
+		this.ancestry.absent().forEach((member) -> this.voters.put(member.memberId(), member));
 		last.standbys()
 			.forEach((standby) -> this.voters.put(standby.memberId(),
 					new Member(standby.memberId(), standby.address())));
@@ -134,9 +134,9 @@ final class Survey {
 	 * counts as no state, because it has already been given up.
 	 */
 	void add(SuccessorVote vote) {
-		boolean replaced = this.lineage.predecessors().contains(vote.header().groupId());
+		boolean replaced = this.ancestry.predecessors().contains(vote.header().groupId());
 		this.votes.put(vote.header().from(), replaced
-				? new SuccessorVote(vote.header(), vote.successor(), Standing.NO_STATE, Viewstamp.ZERO, 0) : vote);
+				? new SuccessorVote(vote.header(), vote.successor(), VoterState.NO_STATE, Viewstamp.ZERO, 0) : vote);
 	}
 
 	/**
@@ -187,7 +187,7 @@ final class Survey {
 	}
 
 	private boolean mayBeMember(int memberId) {
-		return this.lineage.isAbsent(memberId)
+		return this.ancestry.isAbsent(memberId)
 				|| this.configurations.stream().anyMatch((each) -> each.contains(memberId));
 	}
 
@@ -196,8 +196,8 @@ final class Survey {
 		return Stream
 			.of(refusal(Reason.OTHER_GROUP,
 					with((vote) -> hasLog(vote) && !vote.header().groupId().equals(this.groupId))),
-					canContinue() ? new Refused(Reason.HAS_QUORUM, with(Survey::hasLog)) : null,
-					refusal(Reason.BUSY, with((vote) -> vote.standing() == Standing.BUSY)),
+					canContinue() ? new Refused(Reason.HAS_QUORUM, with(SuccessorElection::hasLog)) : null,
+					refusal(Reason.BUSY, with((vote) -> vote.voterState() == VoterState.BUSY)),
 					refusal(Reason.MORE_RECENT_LOG,
 							with((vote) -> vote.header().from() != self()
 									&& vote.position().compareTo(this.proposal.position()) > 0)),
@@ -217,7 +217,7 @@ final class Survey {
 	}
 
 	private boolean canContinue() {
-		if (!with((vote) -> vote.standing() == Standing.SERVING).isEmpty()) {
+		if (!with((vote) -> vote.voterState() == VoterState.SERVING).isEmpty()) {
 			return true;
 		}
 		for (Configuration configuration : this.configurations) {
@@ -227,7 +227,8 @@ final class Survey {
 					&& others >= Math.min(quorums.replication(), quorums.neededOthersToRecover());
 			// Only the members of the epoch before can commit a reconfiguration
 			boolean started = !with((vote) -> vote.knownEpoch() >= configuration.epoch()).isEmpty();
-			if ((started && count(configuration, (vote) -> vote.standing() == Standing.ACTIVE) >= quorums.viewChange())
+			if ((started
+					&& count(configuration, (vote) -> vote.voterState() == VoterState.ACTIVE) >= quorums.viewChange())
 					|| (this.proposal.automatic() && othersSuffice)) {
 				return true;
 			}
@@ -253,12 +254,13 @@ final class Survey {
 	boolean isLogComplete() {
 		Configuration only = this.configurations.get(0);
 		return this.configurations.size() == 1 && with((vote) -> vote.knownEpoch() > only.epoch()).isEmpty()
-				&& only.size() - count(only, (vote) -> vote.standing() == Standing.ACTIVE) < only.replicationQuorum();
+				&& only.size() - count(only, (vote) -> vote.voterState() == VoterState.ACTIVE) < only
+					.replicationQuorum();
 	}
 
 	private static boolean hasLog(SuccessorVote vote) {
-		return vote.standing() == Standing.INACTIVE || vote.standing() == Standing.ACTIVE
-				|| vote.standing() == Standing.SERVING;
+		return vote.voterState() == VoterState.INACTIVE || vote.voterState() == VoterState.ACTIVE
+				|| vote.voterState() == VoterState.SERVING;
 	}
 
 	private long count(Configuration configuration, Predicate<SuccessorVote> filter) {

@@ -35,7 +35,7 @@ import org.springframework.util.StringUtils;
  * What the groups of an application say about themselves. They are asked at the same
  * time, and each answers from the state of any one replica, so it needs no quorum.
  */
-final class ShardSurvey {
+final class ShardOverview {
 
 	/**
 	 * The limit for an answer that a stalled event loop would otherwise never time out.
@@ -61,7 +61,7 @@ final class ShardSurvey {
 	/**
 	 * Ask the groups, and wait for their answers.
 	 */
-	ShardSurvey(ReplicaGroup group, Clock clock) {
+	ShardOverview(ReplicaGroup group, Clock clock) {
 		this.partitioning = group.partitioning();
 		this.ownNumber = group.settings().links().number();
 		Answer own = ask(null).join();

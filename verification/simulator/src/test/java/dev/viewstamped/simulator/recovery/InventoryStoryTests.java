@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Forced recoveries of a group whose instances never return to their addresses.
  */
-class CensusStoryTests {
+class InventoryStoryTests {
 
 	private static final int A = 0;
 
@@ -48,7 +48,7 @@ class CensusStoryTests {
 			assertWaits(world, B, Reason.UNKNOWN_INSTANCE);
 			platform.addWaiting(D);
 			world.converge(B);
-			assertThat(world.membership(B).lineage().absent()).as("STORY").isEmpty();
+			assertThat(world.membership(B).ancestry().absent()).as("STORY").isEmpty();
 			world.addStandby(B);
 			world.addStandby(B);
 			assertThat(world.converge(B, D, E)).contains(token);
@@ -92,16 +92,16 @@ class CensusStoryTests {
 	@Test
 	void consentOfAnEarlierProcessDoesNotCount() {
 		tell((world, platform) -> {
-			platform.afterEachCensus(() -> platform.addWaiting(D));
+			platform.afterEachInventory(() -> platform.addWaiting(D));
 			world.lose(A, C);
 			assertWaits(world, B, Reason.BUSY);
 		});
 	}
 
 	@Test
-	void failedCensusBlocksAllButAnOperator() {
+	void failedInventoryBlocksAllButAnOperator() {
 		tell((world, platform) -> {
-			platform.afterEachCensus(() -> {
+			platform.afterEachInventory(() -> {
 				throw new IllegalStateException("Forbidden");
 			});
 			world.lose(A, C);
