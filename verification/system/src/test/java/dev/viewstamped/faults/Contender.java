@@ -7,8 +7,8 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import dev.viewstamped.HeldLock;
@@ -22,15 +22,15 @@ import org.apache.commons.logging.LogFactory;
  *
  * @param locks the locks
  * @param number the number of distinct lock names
+ * @param longestUse the longest time for which it holds a lock
  * @param port the port of the resource
  * @param process the index of this process
  * @param thread the index of this thread
  */
-record Contender(ReplicatedLocks locks, int number, int port, int process, int thread) implements Runnable {
+record Contender(ReplicatedLocks locks, int number, Duration longestUse, int port, int process,
+		int thread) implements Runnable {
 
 	private static final Log logger = LogFactory.getLog(Contender.class);
-
-	private static final long LONGEST_USE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
 	@Override
 	public void run() {
@@ -65,7 +65,7 @@ record Contender(ReplicatedLocks locks, int number, int port, int process, int t
 		out.printf("read %s %d %d %d %d %d%n", lock.name(), lock.fencingToken(), this.process, this.thread, requestedAt,
 				from);
 		String counter = in.readLine();
-		LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(LONGEST_USE_NANOS));
+		LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(this.longestUse.toNanos()));
 		long until = System.nanoTime();
 		if (lock.isHeld() && !counter.equals(GuardedResource.REFUSED)) {
 			out.printf("write %s %d %d %d%n", lock.name(), lock.fencingToken(), Long.parseLong(counter) + 1, until);

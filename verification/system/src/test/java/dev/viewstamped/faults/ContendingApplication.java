@@ -37,7 +37,9 @@ class ContendingApplication {
 			@Value("${locks}") int lockCount, @Value("${resource}") int resource, @Value("${name}") int process) {
 		return (args) -> {
 			for (int i = 0; i < threads; i++) {
-				new Thread(new Contender(locks, lockCount, resource, process, i), "contender-" + i).start();
+				new Thread(new Contender(locks, lockCount, Duration.ofMillis(5), resource, process, i),
+						"contender-" + i)
+					.start();
 			}
 		};
 	}
