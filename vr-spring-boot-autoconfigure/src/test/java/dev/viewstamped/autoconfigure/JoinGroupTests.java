@@ -82,7 +82,7 @@ class JoinGroupTests {
 		startJoiningReplica(3);
 		Awaitility.await()
 			.atMost(TIMEOUT)
-			.untilAsserted(() -> assertThat(replica(3).memberId()).isEqualTo(3).as(report(3)));
+			.untilAsserted(() -> assertThat(replica(3).memberId()).as(report(3)).isEqualTo(3));
 		assertThat(replica(3).role()).isEqualTo(Role.NONE);
 		assertThat(node(3).report().condition()).isNotNull();
 		assertThat(vr(3).execute(new Append("b"))).isEqualTo("ab");

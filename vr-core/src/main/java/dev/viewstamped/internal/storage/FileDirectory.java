@@ -157,6 +157,7 @@ public final class FileDirectory implements StorageDirectory {
 	}
 
 	@Override
+	@SuppressWarnings("StreamResourceLeak") // The stream is closed here
 	public List<String> list() throws IOException {
 		List<String> names = new ArrayList<>();
 		try (Stream<Path> files = this.shortage.retry(() -> Files.list(this.path))) {

@@ -75,7 +75,7 @@ final class StorageQueue {
 
 		@Override
 		public long bytes() {
-			return RECORD_BYTES + this.entry.payload().length;
+			return (long) RECORD_BYTES + this.entry.payload().length;
 		}
 
 	}

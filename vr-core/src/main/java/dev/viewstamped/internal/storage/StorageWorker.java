@@ -405,6 +405,7 @@ final class StorageWorker {
 		}
 	}
 
+	@SuppressWarnings("NonAtomicVolatileUpdate") // Only the worker thread writes
 	private void lose(String problem) {
 		this.loss = describe(problem);
 		this.losses++;

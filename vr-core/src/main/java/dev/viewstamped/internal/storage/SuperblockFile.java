@@ -128,6 +128,7 @@ final class SuperblockFile {
 		return out.written();
 	}
 
+	@SuppressWarnings("ByteBufferBackingArray") // The buffer is allocated on the heap
 	private @Nullable ByteReader body(ByteBuffer block) {
 		block.clear();
 		long magic = block.getLong();

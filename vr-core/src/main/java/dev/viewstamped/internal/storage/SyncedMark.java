@@ -61,6 +61,7 @@ record SyncedMark(long generation, long segment, long position) {
 		return (this.segment != other.segment) ? this.segment > other.segment : this.position > other.position;
 	}
 
+	@SuppressWarnings("ByteBufferBackingArray") // The buffer is allocated on the heap
 	private static int checksum(ByteBuffer bytes) {
 		CRC32C crc = new CRC32C();
 		crc.update(bytes.array(), 0, CHECKED_BYTES);

@@ -81,6 +81,8 @@ public final class GroupThreads implements AutoCloseable {
 		return thread;
 	}
 
+	@SuppressWarnings("ThreadPriorityCheck") // A thread would inherit the priority of its
+												// creator
 	private Thread newReplaceableThread(String name, Runnable task) {
 		Thread thread = new Thread(null, task, PREFIX + name, 0, false);
 		thread.setDaemon(true);
@@ -145,6 +147,7 @@ public final class GroupThreads implements AutoCloseable {
 	 * @param priority the thread's priority
 	 * @return the executor, whose queue is unbounded
 	 */
+	@SuppressWarnings("ThreadPriorityCheck")
 	public ThreadPoolExecutor singleThread(String name, int priority) {
 		return queuing(1, (task) -> {
 			Thread thread = newReplaceableThread(name, task);

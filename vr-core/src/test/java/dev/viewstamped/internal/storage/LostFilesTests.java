@@ -126,6 +126,7 @@ class LostFilesTests implements StorageListener {
 	}
 
 	@Test
+	@SuppressWarnings("CheckReturnValue") // The run may end before the crash
 	void memberThatCrashesDuringTheRewriteIsNotTakenForNew() throws IOException {
 		for (int operation = 1; operation < 40; operation++) {
 			ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);

@@ -140,7 +140,7 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	static boolean isSibling(ConfigurableEnvironment environment) {
 		return environment.getPropertySources().get(BEAN_NAME) instanceof MapPropertySource properties
 				&& (!Integer.valueOf(0).equals(properties.getProperty(MEMBER_ID))
-						|| properties.getProperty(GROUP_NUMBER) instanceof Integer number && number > 0);
+						|| (properties.getProperty(GROUP_NUMBER) instanceof Integer number && number > 0));
 	}
 
 	/**

@@ -61,6 +61,7 @@ final class ClientLinks implements ShardLinks {
 	 * Create the links, without connecting.
 	 * @param local the link to the group of this process
 	 */
+	@SuppressWarnings("UnnecessaryMethodReference") // Restores the default methods
 	ClientLinks(GroupSettings settings, ShardLink local, Time time, GroupThreads threads) {
 		this.settings = settings;
 		this.time = time;

@@ -14,6 +14,7 @@ public final class CurrentHandler {
 	private static final String HOW_TO_CALL = "If the method is a handler, call it from another bean, because "
 			+ "a call on 'this' bypasses the proxy. If it takes a record, send the record with VrOperations";
 
+	@SuppressWarnings("ThreadLocalUsage") // One JVM may run several replicas
 	private final ThreadLocal<@Nullable StateView> current = new ThreadLocal<>();
 
 	/**

@@ -42,7 +42,7 @@ public final class ProxyTypePostProcessor implements MergedBeanDefinitionPostPro
 		Method blocked = methods.stream().filter((method) -> obstacle(method, type) != null).findFirst().orElse(null);
 		if (blocked == null) {
 			if (!inInterfaces) {
-				definition.setAttribute(AutoProxyUtils.PRESERVE_TARGET_CLASS_ATTRIBUTE, Boolean.TRUE);
+				definition.setAttribute(AutoProxyUtils.PRESERVE_TARGET_CLASS_ATTRIBUTE, true);
 			}
 		}
 		else if (inInterfaces) {

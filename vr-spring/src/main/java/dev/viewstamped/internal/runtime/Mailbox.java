@@ -49,6 +49,7 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 
 	private final SocketSelector selector = new SocketSelector(this);
 
+	@SuppressWarnings("UnnecessaryLambda") // Allocated once, for the event loop
 	private final BooleanSupplier hasEvents = () -> !isEmpty();
 
 	/** The number of events that the loop has taken or dropped. */

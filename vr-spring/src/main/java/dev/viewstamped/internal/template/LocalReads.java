@@ -35,6 +35,7 @@ final class LocalReads {
 	private final Duration timeout;
 
 	/** The snapshot of the application's read that is running on this thread. */
+	@SuppressWarnings("ThreadLocalUsage") // One JVM may run several replicas
 	private final ThreadLocal<@Nullable LocalSnapshot> open = new ThreadLocal<>();
 
 	LocalReads(LocalSnapshots snapshots, Queries queries, Duration timeout) {

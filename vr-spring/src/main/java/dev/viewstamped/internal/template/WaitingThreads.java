@@ -38,6 +38,7 @@ final class WaitingThreads {
 	 * @throws TimeoutException if the timeout elapsed, which is detected within a
 	 * fraction of a second
 	 */
+	@SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity
 	<T> T await(CompletableFuture<T> future, Duration timeout)
 			throws InterruptedException, ExecutionException, TimeoutException {
 		if (future.isDone()) {

@@ -27,6 +27,7 @@ public final class SocketSelector {
 
 	private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
+	@SuppressWarnings("UnnecessaryLambda") // Allocated once, for the event loop
 	private final Consumer<SelectionKey> onReady = (key) -> {
 		this.sleeping = false;
 		this.served = true;

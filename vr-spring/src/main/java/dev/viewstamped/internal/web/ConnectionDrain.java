@@ -92,6 +92,7 @@ public final class ConnectionDrain {
 
 		private final AtomicInteger inFlight = new AtomicInteger();
 
+		@SuppressWarnings("UnnecessaryLambda") // Allocated once, for all requests
 		private final Runnable end = () -> {
 			recordActivity();
 			this.inFlight.decrementAndGet();

@@ -24,6 +24,7 @@ public enum PropertyFormat {
 
 	JSON(MediaType.APPLICATION_JSON);
 
+	@SuppressWarnings("ImmutableEnumChecker") // MediaType is immutable
 	private final MediaType mediaType;
 
 	PropertyFormat(MediaType mediaType) {

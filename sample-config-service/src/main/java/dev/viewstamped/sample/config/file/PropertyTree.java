@@ -30,7 +30,7 @@ final class PropertyTree {
 	private final Map<String, Object> root = new LinkedHashMap<>();
 
 	/** The name that was last added to each map. */
-	private final Map<Object, String> lastNames = new IdentityHashMap<>();
+	private final IdentityHashMap<Object, String> lastNames = new IdentityHashMap<>();
 
 	private PropertyTree(Set<String> keys, boolean gather) {
 		this.keys = keys;

@@ -24,7 +24,7 @@ public record Version(long revision, long version, @Nullable Content content, @N
 	}
 
 	long textLength() {
-		return ((this.content != null) ? this.content.text().length() : 0)
+		return ((this.content != null) ? this.content.text().length() : 0L)
 				+ ((this.comment != null) ? this.comment.length() : 0)
 				+ ((this.author != null) ? this.author.length() : 0);
 	}

@@ -132,6 +132,7 @@ class EventStream implements WriteListener, AsyncListener {
 		}
 	}
 
+	@SuppressWarnings("ByteBufferBackingArray") // The buffers wrap whole arrays
 	private boolean writePending() throws IOException {
 		while (this.output.isReady()) {
 			ByteBuffer next = this.pending.peek();

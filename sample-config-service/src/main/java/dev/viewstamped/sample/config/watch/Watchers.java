@@ -162,6 +162,7 @@ class Watchers {
 	 * Run one round. Only one thread at a time may call this method.
 	 * @return whether there is more to do immediately
 	 */
+	@SuppressWarnings("ShortCircuitBoolean") // Both steps must run
 	boolean advance() {
 		long nowNanos = this.nanoTime.getAsLong();
 		this.watchers.forEach((watcher) -> watcher.tick(nowNanos, this.properties));

@@ -63,8 +63,6 @@ final class GroupsStory {
 
 	private static final long MILLI = 1_000_000;
 
-	private static final PayloadMapper MAPPER = new PayloadMapper();
-
 	private final Deployment deployment;
 
 	private final GroupsOperator operator;

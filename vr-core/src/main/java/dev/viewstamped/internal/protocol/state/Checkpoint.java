@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -75,7 +76,7 @@ public final class Checkpoint {
 		names[0] = new byte[0];
 		pages[0] = header(viewstamp);
 		int index = 1;
-		for (SortedMap.Entry<String, PageTree> tree : snapshot.trees().entrySet()) {
+		for (Map.Entry<String, PageTree> tree : snapshot.trees().entrySet()) {
 			names[index] = tree.getKey().getBytes(StandardCharsets.UTF_8);
 			pages[index] = tree.getValue().root();
 			index++;

@@ -50,7 +50,7 @@ final class CheckpointStream {
 	 * Return the number of bytes that {@link #write} writes for a sealed page.
 	 */
 	static long length(Page page) {
-		long length = Integer.BYTES + page.length();
+		long length = (long) Integer.BYTES + page.length();
 		if (page instanceof Branch branch) {
 			for (Page child : branch.children()) {
 				length += length(child);

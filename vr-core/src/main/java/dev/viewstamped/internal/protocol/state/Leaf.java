@@ -199,7 +199,7 @@ final class Leaf extends Page {
 
 	@Override
 	long entryBytes() {
-		return length() - PageBytes.EMPTY_LENGTH;
+		return (long) length() - PageBytes.EMPTY_LENGTH;
 	}
 
 	@Override

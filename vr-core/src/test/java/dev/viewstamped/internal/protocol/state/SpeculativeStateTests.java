@@ -106,7 +106,7 @@ class SpeculativeStateTests {
 			byte[] from = key(random);
 			byte[] to = key(random);
 			NavigableMap<byte[], byte[]> range = (Arrays.compareUnsigned(from, to) < 0)
-					? entries.subMap(from, true, to, false) : new TreeMap<>();
+					? entries.subMap(from, true, to, false) : new TreeMap<>(entries.comparator());
 			assertEntries(tree.cursor(from, to, true), range.descendingMap());
 			assertThat(tree.contains(from)).isEqualTo(entries.containsKey(from));
 		}

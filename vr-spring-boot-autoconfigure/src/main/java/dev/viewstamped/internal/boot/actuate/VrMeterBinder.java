@@ -120,7 +120,7 @@ public class VrMeterBinder implements MeterBinder {
 	private void bindReplica(Meters meters, NodeReport report) {
 		gauge(meters, "vr.view", "View of the replica", ReplicaReport::view);
 		gauge(meters, "vr.epoch", "Epoch of the replica",
-				(replica) -> inGroup(replica, replica.configuration().epoch()));
+				(replica) -> inGroup(replica, (double) replica.configuration().epoch()));
 		gauge(meters, "vr.op", "Op-number of the last log entry", ReplicaReport::opNumber);
 		gauge(meters, "vr.commit", "Op-number of the last committed entry", ReplicaReport::commitNumber);
 		gauge(meters, "vr.applied", "Op-number of the last applied entry", ReplicaReport::appliedNumber);

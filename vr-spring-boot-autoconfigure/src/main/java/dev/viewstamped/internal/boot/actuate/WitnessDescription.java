@@ -57,6 +57,7 @@ record WitnessDescription(ReplicaReport replica) {
 		return amongMembers().count();
 	}
 
+	@SuppressWarnings("JdkObsolete") // A false positive for SortedMap.keySet()
 	private Stream<MemberKind> amongMembers() {
 		SortedMap<Integer, MemberKind> witnesses = witness().witnesses();
 		return witnesses.keySet().stream().filter(this.replica.configuration()::contains).map(witnesses::get);

@@ -68,7 +68,7 @@ public final class GroupReadyPublisher implements GroupExtension {
 
 	@Override
 	public void register(List<CandidateBean> beans) {
-		Map<GroupInitializer, String> names = new IdentityHashMap<>();
+		IdentityHashMap<GroupInitializer, String> names = new IdentityHashMap<>();
 		this.context.getBeansOfType(GroupInitializer.class).forEach((name, bean) -> names.put(bean, name));
 		this.context.getBeanProvider(GroupInitializer.class)
 			.orderedStream()
@@ -81,6 +81,7 @@ public final class GroupReadyPublisher implements GroupExtension {
 		this.worker.start(this::publishWhenAvailable);
 	}
 
+	@SuppressWarnings("ModifyCollectionInEnhancedForLoop") // The queue is concurrent
 	private void publishWhenAvailable() throws InterruptedException {
 		this.available.await();
 		for (Map.Entry<String, GroupInitializer> next : this.initializers) {

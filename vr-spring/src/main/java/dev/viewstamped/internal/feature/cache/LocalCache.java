@@ -187,6 +187,7 @@ final class LocalCache {
 	/**
 	 * Evict a key, even if the application has stored it in the Caffeine cache itself.
 	 */
+	@SuppressWarnings("ShortCircuitBoolean") // Both evictions must happen
 	synchronized boolean evictKey(Key key) {
 		return evict(key.slot()) | this.values.evictIfPresent(key.value());
 	}

@@ -343,6 +343,7 @@ final class OutboxDelivery implements Runnable {
 	 * An application's exception may itself throw from {@code getMessage()}, which must
 	 * not end the delivery.
 	 */
+	@SuppressWarnings("ReturnValueIgnored") // The call only has to succeed
 	private static Throwable describable(Throwable failure) {
 		try {
 			failure.getMessage();

@@ -195,7 +195,7 @@ final class Fingerprints {
 		private final Map<Integer, Integer> labels = new TreeMap<>();
 
 		/** The depth of each enclosing object, and {@link #LEFT} for earlier objects. */
-		private final Map<Object, Integer> depths = new IdentityHashMap<>();
+		private final IdentityHashMap<Object, Integer> depths = new IdentityHashMap<>();
 
 		private int depth;
 

@@ -43,6 +43,7 @@ public final class FencingTokens {
 		return maps.withOnlyEntry(VALUE, KEY, Long.toString(raised).getBytes(StandardCharsets.US_ASCII));
 	}
 
+	@SuppressWarnings("JavaInstantGetSecondsGetNano") // The seconds are read too
 	long next(CommandContext context) {
 		long token = Math.max(TimeUnit.SECONDS.toMicros(context.time().getEpochSecond())
 				+ TimeUnit.NANOSECONDS.toMicros(context.time().getNano()), this.last.get() + 1);

@@ -57,6 +57,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 		return new Inventory(maps, indexes, migrationsOf(state, declared, statuses));
 	}
 
+	@SuppressWarnings("JdkObsolete") // A false positive for SortedMap.keySet()
 	private static SortedMap<String, MapStatus> statusesOfAllMaps(StateView state, ReplicatedMaps declared) {
 		SortedMap<String, MapStatus> statuses = new TreeMap<>();
 		state.treeNames().forEach((name) -> statuses.put(name, MapStatus.NONE));
@@ -255,7 +256,6 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * @param unique whether it is unique
 	 * @param declared whether this release declares it
 	 * @param phase the phase
-	 * @param waitingFor what keeps its build from starting
 	 * @param progress the fraction of the entries that it contains
 	 * @param bytes its size
 	 * @param failure why its build has stopped, which names keys

@@ -33,14 +33,11 @@ public final class TimerOperations {
 
 	private final TimerOwners owners;
 
-	private final PayloadMapper mapper;
-
-	TimerOperations(TypedMap<UUID, ScheduledCommand> queue, FailedTimers failed, TimerOwners owners,
-			PayloadMapper mapper) {
+	TimerOperations(TypedMap<UUID, ScheduledCommand> queue, FailedTimers failed, TimerOwners owners) {
 		this.owners = owners;
 		this.queue = queue;
 		this.failed = failed;
-		this.mapper = mapper;
+
 	}
 
 	@ReplicatedQuery("vr.timer.count")

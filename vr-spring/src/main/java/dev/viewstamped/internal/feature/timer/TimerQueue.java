@@ -109,7 +109,7 @@ final class TimerQueue implements AttachedEntries {
 	}
 
 	TimerOperations operations() {
-		return new TimerOperations(this.timers, this.failed, this.owners, this.mapper);
+		return new TimerOperations(this.timers, this.failed, this.owners);
 	}
 
 	/**

@@ -28,7 +28,7 @@ public final class ChangesSize implements ChangeObserver {
 		if (PartitionedMaps.describesMaps(tree)) {
 			return 0;
 		}
-		return StateSize.ENTRY_OVERHEAD_BYTES + tree.getBytes(StandardCharsets.UTF_8).length + key.length
+		return (long) StateSize.ENTRY_OVERHEAD_BYTES + tree.getBytes(StandardCharsets.UTF_8).length + key.length
 				+ ((after != null) ? after.length : 0);
 	}
 

@@ -36,6 +36,7 @@ public final class LocalSnapshots {
 	 * The open requests, by the identity of their payloads. A payload that came over the
 	 * network is a copy, and so matches none.
 	 */
+	@SuppressWarnings("ArrayAsKeyOfSetOrMap")
 	private final Map<byte[], Request> requests = new ConcurrentHashMap<>();
 
 	/** The applied state, or {@code null} if nobody has asked for it since it changed. */

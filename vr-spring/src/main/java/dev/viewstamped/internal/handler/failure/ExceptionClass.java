@@ -145,6 +145,7 @@ final class ExceptionClass {
 	 * value keep the default of their type, and values without a field are ignored.
 	 * @param omitted receives the reason for each value that cannot be read
 	 */
+	@SuppressWarnings("ReturnValueIgnored") // The call only has to succeed
 	Exception build(@Nullable String message, Map<String, byte[]> values, Consumer<String> omitted)
 			throws ReflectiveOperationException {
 		Exception exception = (Exception) this.constructor.obtain().newInstance(message);

@@ -148,6 +148,7 @@ final class ExceptionCodec {
 		return null;
 	}
 
+	@SuppressWarnings("ReturnValueIgnored") // The call only has to succeed
 	private @Nullable Exception build(Class<?> type, @Nullable String message, @Nullable String fallbackMessage,
 			Map<String, byte[]> fields) {
 		try {

@@ -72,7 +72,7 @@ public final class FailureTranslator {
 	}
 
 	/**
-	 * Return whether a {@code throws} clause would make an exception a refusal.
+	 * Return whether a throws clause would make an exception a refusal.
 	 */
 	public static boolean canBeDeclaredAsRefusal(Throwable thrown) {
 		return AllowedExceptions.isSpecific(thrown.getClass()) && HttpError.of(thrown).status() == 0;

@@ -74,7 +74,7 @@ public final class RoundTripCheck {
 	private static final int MAX_COMPARATOR_PARTS = 256;
 
 	/** Tracks the objects already compared, so that reference cycles terminate. */
-	private final Map<Object, Object> compared = new IdentityHashMap<>(EXPECTED_OBJECTS);
+	private final IdentityHashMap<Object, Object> compared = new IdentityHashMap<>(EXPECTED_OBJECTS);
 
 	private final Purpose purpose;
 

@@ -92,7 +92,7 @@ public final class Partition {
 	 * @param offset the position of the prefix
 	 */
 	public static Partition at(byte[] stored, int offset) {
-		int length = (stored[offset + 2] & 0xff) << Byte.SIZE | stored[offset + 3] & 0xff;
+		int length = (stored[offset + 2] & 0xff) << Byte.SIZE | (stored[offset + 3] & 0xff);
 		return new Partition(Arrays.copyOfRange(stored, offset, offset + HEADER_BYTES + length), null);
 	}
 
@@ -100,7 +100,7 @@ public final class Partition {
 	 * Return the slot at the start of a prefix or a stored key.
 	 */
 	public static int slotOf(byte[] stored) {
-		return (stored[0] & 0xff) << Byte.SIZE | stored[1] & 0xff;
+		return (stored[0] & 0xff) << Byte.SIZE | (stored[1] & 0xff);
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -115,7 +116,7 @@ public final class LockQueue {
 		for (byte[] prefix : prefixes) {
 			Holder holder = head.holderOf(prefix);
 			lockedSinceNanos = (holder != null) ? Math.min(lockedSinceNanos, holder.timeNanos()) : lockedSinceNanos;
-			for (TreeSet<Waiter> queue : overlapping(prefix)) {
+			for (SortedSet<Waiter> queue : overlapping(prefix)) {
 				overtakes |= OLDEST_FIRST.compare(queue.first(), waiter) < 0;
 			}
 		}
@@ -176,7 +177,7 @@ public final class LockQueue {
 		prefixes.forEach((prefix) -> overlapping(prefix).forEach((queue) -> queue.first().wakeup.fire()));
 	}
 
-	private Collection<TreeSet<Waiter>> overlapping(byte[] prefix) {
+	private Collection<? extends SortedSet<Waiter>> overlapping(byte[] prefix) {
 		if (this.queues.isEmpty()) {
 			return List.of();
 		}

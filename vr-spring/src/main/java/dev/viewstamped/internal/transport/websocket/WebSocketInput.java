@@ -288,7 +288,7 @@ public final class WebSocketInput {
 		long takeNumber(int length) {
 			long value = 0;
 			for (int i = 0; i < length; i++) {
-				value = value << Byte.SIZE | this.buffer[this.position++] & 0xff;
+				value = value << Byte.SIZE | (this.buffer[this.position++] & 0xff);
 			}
 			return value;
 		}

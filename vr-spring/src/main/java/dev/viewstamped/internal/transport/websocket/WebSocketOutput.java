@@ -80,6 +80,7 @@ public final class WebSocketOutput {
 	 * Send as much of the unsent bytes as possible.
 	 * @return whether none remain
 	 */
+	@SuppressWarnings("NonAtomicVolatileUpdate") // Only the event loop writes
 	public boolean flush() throws IOException {
 		for (ByteBuffer chunk = this.unsent.peek(); chunk != null; chunk = this.unsent.peek()) {
 			this.unsentBytes -= send(chunk);
@@ -111,6 +112,7 @@ public final class WebSocketOutput {
 			.withHeadroom(content.putShort((short) code).put(reasonBytes, 0, content.remaining()).flip()));
 	}
 
+	@SuppressWarnings("NonAtomicVolatileUpdate") // Only the event loop writes
 	private void write(int code, ByteBuffer message) throws IOException {
 		ByteBuffer frame = frame(code, message);
 		if (flush()) {
@@ -173,7 +175,7 @@ public final class WebSocketOutput {
 		}
 		int key = 0;
 		for (int i = 0; i < Integer.BYTES; i++) {
-			key = key << Byte.SIZE | this.keys[this.nextKey++] & 0xff;
+			key = key << Byte.SIZE | (this.keys[this.nextKey++] & 0xff);
 		}
 		return key;
 	}
@@ -183,7 +185,7 @@ public final class WebSocketOutput {
 	 * @param key the masking key, applied from its highest byte
 	 */
 	static void mask(ByteBuffer content, int key) {
-		long wide = (long) key << Integer.SIZE | key & 0xffffffffL;
+		long wide = (long) key << Integer.SIZE | (key & 0xffffffffL);
 		int at = content.position();
 		int end = content.limit();
 		for (; at + Long.BYTES <= end; at += Long.BYTES) {

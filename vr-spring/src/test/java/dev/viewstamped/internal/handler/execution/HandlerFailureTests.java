@@ -40,7 +40,7 @@ class HandlerFailureTests {
 		HandlerResult answer = this.replica.service()
 			.execute(ServiceReplica.invocation(1, true), this.replica.payload(new Fill()));
 		this.replica.service().abort();
-		Objects.requireNonNull(answer.work()).get();
+		assertThat(Objects.requireNonNull(answer.work()).get()).isNotNull();
 		assertThat(Shop.last).isNull();
 	}
 

@@ -198,7 +198,7 @@ class ServiceStateMachineTests {
 	@Test
 	void abortedCommandIsInterruptedAndLosesStateAccess(CapturedOutput output) throws Exception {
 		HandlerResult answer = answer(new Wait("a"), false);
-		Thread thread = new Thread(() -> Objects.requireNonNull(answer.work()).get());
+		Thread thread = new Thread(Objects.requireNonNull(answer.work())::get);
 		thread.start();
 		this.store.waits.await();
 		byte[] payload = this.replica.service().abort();

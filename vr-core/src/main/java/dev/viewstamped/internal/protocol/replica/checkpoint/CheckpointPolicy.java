@@ -77,7 +77,7 @@ final class CheckpointPolicy {
 	boolean pollIdle() {
 		long idleNanos = this.state.nowNanos() - this.idleSinceNanos;
 		boolean due = idleNanos >= this.options.comparisonNanos()
-				|| this.omitted && idleNanos >= IDLE_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
+				|| (this.omitted && idleNanos >= IDLE_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos());
 		if (due) {
 			this.idleSinceNanos = this.state.nowNanos();
 		}

@@ -177,7 +177,7 @@ public final class Checkpoints {
 	 */
 	public boolean isLogFull(double fraction) {
 		boolean fullyApplied = this.applier.appliedNumber() == this.state.log().opNumber();
-		return isInProgress() && logExceeds(fraction) || !fullyApplied && logExceeds(fraction * 4 / 3);
+		return (isInProgress() && logExceeds(fraction)) || (!fullyApplied && logExceeds(fraction * 4 / 3));
 	}
 
 	private boolean logExceeds(double fraction) {

@@ -47,7 +47,7 @@ final class PendingFlushes {
 	}
 
 	void appended(Entry entry) {
-		long bytes = ENTRY_BYTES + entry.payload().length;
+		long bytes = (long) ENTRY_BYTES + entry.payload().length;
 		this.next.bytes += bytes;
 		this.waitingBytes += bytes;
 	}

@@ -37,7 +37,8 @@ final class PackedEntries {
 	 * @param arrays the pool that provides the array
 	 */
 	PackedEntries(@Nullable Entry[] entries, long payloadBytes, ArrayPool arrays) {
-		ByteWriter out = new ByteWriter(arrays.take(Math.toIntExact(entries.length * HEADER_BYTES + payloadBytes)),
+		ByteWriter out = new ByteWriter(
+				arrays.take(Math.toIntExact((long) entries.length * HEADER_BYTES + payloadBytes)),
 				Versions.NEWEST_PROTOCOL);
 		this.starts = new int[entries.length];
 		this.payloadLengths = new int[entries.length];
@@ -56,7 +57,7 @@ final class PackedEntries {
 	 * @param payloadBytes their total payload size
 	 */
 	static boolean shouldPack(int count, long payloadBytes) {
-		return count * HEADER_BYTES + payloadBytes <= MAX_BYTES;
+		return (long) count * HEADER_BYTES + payloadBytes <= MAX_BYTES;
 	}
 
 	byte[] array() {

@@ -20,6 +20,8 @@ public interface Storage {
 	/**
 	 * The storage for memory mode, which persists nothing.
 	 */
+	@SuppressWarnings("ClassInitializationDeadlock") // Only this interface refers to
+														// NoStorage
 	Storage NONE = new NoStorage();
 
 	/**

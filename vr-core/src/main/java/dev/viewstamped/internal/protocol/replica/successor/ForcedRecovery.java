@@ -229,7 +229,7 @@ public final class ForcedRecovery {
 		AutopilotOptions autopilot = this.state.options().autopilot();
 		InstanceInventory inventory = (current.automatic && autopilot != null) ? autopilot.inventory() : null;
 		if (inventory != null) {
-			inBackground(current, Reason.NO_PROOF, inventory::take, next::accept);
+			inBackground(current, Reason.NO_PROOF, inventory::take, next);
 		}
 		else {
 			next.accept(null);
