@@ -27,6 +27,7 @@
 	<properties>
 		<bench.calls.skip>true</bench.calls.skip>
 		<bench.contention.skip>true</bench.contention.skip>
+		<bench.scaling.skip>true</bench.scaling.skip>
 		<bench.callers>16</bench.callers>
 		<bench.keys>100000</bench.keys>
 	</properties>
@@ -84,6 +85,18 @@
 							<skip>${bench.contention.skip}</skip>
 							<executable>${java.home}/bin/java</executable>
 							<commandlineArgs>-Xms1g -Xmx1g -classpath %classpath dev.viewstamped.benchmark.contention.ContentionCosts</commandlineArgs>
+						</configuration>
+					</execution>
+					<execution>
+						<id>scaling</id>
+						<phase>verify</phase>
+						<goals>
+							<goal>exec</goal>
+						</goals>
+						<configuration>
+							<skip>${bench.scaling.skip}</skip>
+							<executable>${java.home}/bin/java</executable>
+							<commandlineArgs>-Xms3g -Xmx3g -classpath %classpath dev.viewstamped.benchmark.scaling.ScalingCosts</commandlineArgs>
 						</configuration>
 					</execution>
 				</executions>

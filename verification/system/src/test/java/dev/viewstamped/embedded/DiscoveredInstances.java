@@ -1,24 +1,19 @@
 package dev.viewstamped.embedded;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.Command;
@@ -61,8 +56,6 @@ final class DiscoveredInstances implements AutoCloseable {
 
 	private final Map<Integer, ConfigurableApplicationContext> running = new ConcurrentSkipListMap<>();
 
-	private final Map<Integer, ThreadGroup> threads = new ConcurrentHashMap<>();
-
 	private final HttpClient http = HttpClient.newBuilder()
 		.version(HttpClient.Version.HTTP_1_1)
 		.cookieHandler(new CookieManager())
@@ -100,11 +93,7 @@ final class DiscoveredInstances implements AutoCloseable {
 			.properties(this.properties)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("discovery", discovery));
 		release.accept(application);
-		// All threads of the instance inherit the group, which attributes their CPU time
-		ThreadGroup own = new ThreadGroup("instance-" + index);
-		this.threads.put(index, own);
-		this.running.put(index,
-				CompletableFuture.supplyAsync(application::run, (task) -> new Thread(own, task).start()).join());
+		this.running.put(index, application.run());
 	}
 
 	CompletableFuture<Void> stop(int index) {
@@ -131,23 +120,6 @@ final class DiscoveredInstances implements AutoCloseable {
 	boolean votes(int index) {
 		ReplicaReport report = report(index);
 		return report.available() && report.configuration().contains(report.memberId());
-	}
-
-	/**
-	 * Return the CPU time of each of the library's threads in an instance.
-	 */
-	Map<Thread, Long> cpuNanos(int index) {
-		Thread[] all = new Thread[1000];
-		return Arrays.stream(all, 0, Objects.requireNonNull(this.threads.get(index)).enumerate(all))
-			.filter((thread) -> thread.getName().startsWith("vr-"))
-			.collect(Collectors.toMap(Function.identity(),
-					(thread) -> ManagementFactory.getThreadMXBean().getThreadCpuTime(idOf(thread))));
-	}
-
-	/** Its replacement needs Java 19. */
-	@SuppressWarnings("deprecation")
-	private static long idOf(Thread thread) {
-		return thread.getId();
 	}
 
 	ReplicaReport report(int index) {

@@ -182,9 +182,9 @@ abstract class AbstractBankVerification extends AbstractRegisterVerification {
 	/**
 	 * Let threads of a process send commands, none of which may fail.
 	 */
-	static Load load(int id, String kind, int callers, Duration time, String... accounts) {
-		Response response = send(id, "/load/%s?callers=%d&millis=%d&accounts=%s".formatted(kind, callers,
-				time.toMillis(), String.join(",", accounts)));
+	static Load load(int id, int callers, Duration time, String... accounts) {
+		Response response = send(id, "/load?callers=%d&millis=%d&accounts=%s".formatted(callers, time.toMillis(),
+				String.join(",", accounts)));
 		assertThat(response.status()).as(response.body()).isEqualTo(200);
 		Load load = JsonMapper.shared().readValue(response.body(), Load.class);
 		assertThat(load.failures()).as("failures in %s", load).isZero();

@@ -21,7 +21,6 @@ import dev.viewstamped.PartitionKey;
 import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
-import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrException;
@@ -82,15 +81,6 @@ class BankApplication {
 	}
 
 	/**
-	 * Does the same as {@link Write}, in a map that is not partitioned.
-	 */
-	record WriteGlobal(List<Long> keys, int length) implements Command<Void> {
-	}
-
-	record Sleep(@PartitionKey long key, int millis) implements Command<Void> {
-	}
-
-	/**
 	 * Stores markers. With one in each slot, their number shows how many slots a group
 	 * owns.
 	 */
@@ -117,10 +107,6 @@ class BankApplication {
 	 */
 	record Load(long calls, long failures, String firstFailure, long maxMillis, double seconds) {
 
-		double callsPerSecond() {
-			return this.calls / this.seconds;
-		}
-
 	}
 
 	static class Bank {
@@ -135,8 +121,6 @@ class BankApplication {
 
 		private final PartitionedMap<Long, Boolean> markers;
 
-		private final ReplicatedMap<Long, String> globalEntries;
-
 		private final int group;
 
 		Bank(ReplicatedState state, @Value("${vr.groups.number:0}") int group) {
@@ -144,7 +128,7 @@ class BankApplication {
 			this.bookings = state.partitionedMap("bookings", BookingKey.class, String.class);
 			this.entries = state.partitionedMap("entries", Long.class, String.class);
 			this.markers = state.partitionedMap("markers", Long.class, Boolean.class);
-			this.globalEntries = state.map("global-entries", Long.class, String.class);
+
 			this.group = group;
 		}
 
@@ -186,19 +170,8 @@ class BankApplication {
 			command.keys().forEach((key) -> this.entries.put(key, newValue(command.length())));
 		}
 
-		@ReplicatedCommand("bank.write-global")
-		void write(WriteGlobal command) {
-			command.keys().forEach((key) -> this.globalEntries.put(key, newValue(command.length())));
-		}
-
 		private static String newValue(int length) {
 			return Character.toString('a' + ThreadLocalRandom.current().nextInt(26)).repeat(length);
-		}
-
-		@ReplicatedCommand("bank.sleep")
-		void sleep(Sleep command) throws InterruptedException {
-			Thread.sleep(command.millis());
-			this.entries.put(command.key(), newValue(1));
 		}
 
 		@ReplicatedCommand("bank.mark")
@@ -215,8 +188,6 @@ class BankApplication {
 
 	@RestController
 	static class BankController {
-
-		private static final int LOAD_KEYS = 10_000;
 
 		private final VrOperations vr;
 
@@ -261,12 +232,11 @@ class BankApplication {
 		}
 
 		/**
-		 * Send commands from threads of this process, so that HTTP does not distort a
-		 * measurement.
+		 * Send transfers between two accounts from threads of this process.
 		 */
-		@PostMapping("/load/{kind}")
-		Load load(@PathVariable String kind, @RequestParam int callers, @RequestParam long millis,
-				@RequestParam(defaultValue = "") List<String> accounts) throws InterruptedException {
+		@PostMapping("/load")
+		Load load(@RequestParam int callers, @RequestParam long millis, @RequestParam List<String> accounts)
+				throws InterruptedException {
 			LongSummaryStatistics durations = new LongSummaryStatistics();
 			Queue<VrException> failures = new ConcurrentLinkedQueue<>();
 			long start = System.nanoTime();
@@ -275,7 +245,7 @@ class BankApplication {
 				for (long begin = System.nanoTime(); begin - start < TimeUnit.MILLISECONDS
 					.toNanos(millis); begin = System.nanoTime()) {
 					try {
-						this.vr.execute(command(kind, accounts));
+						this.vr.execute(transferBetween(accounts));
 						own.accept(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
 					}
 					catch (VrException ex) {
@@ -300,16 +270,9 @@ class BankApplication {
 					(System.nanoTime() - start) / 1e9);
 		}
 
-		private static Command<Void> command(String kind, List<String> accounts) {
-			long key = ThreadLocalRandom.current().nextInt(LOAD_KEYS);
-			int direction = (int) (key % 2);
-			return switch (kind) {
-				case "transfer" -> new Transfer(accounts.get(direction), accounts.get(1 - direction), 1, "");
-				case "write" -> new Write(List.of(key), 100);
-				case "write-global" -> new WriteGlobal(List.of(key), 100);
-				case "sleep" -> new Sleep(key, 2);
-				default -> throw new IllegalArgumentException("There is no load named " + kind);
-			};
+		private static Transfer transferBetween(List<String> accounts) {
+			int direction = ThreadLocalRandom.current().nextInt(2);
+			return new Transfer(accounts.get(direction), accounts.get(1 - direction), 1, "");
 		}
 
 	}

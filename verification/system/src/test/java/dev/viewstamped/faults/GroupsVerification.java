@@ -150,8 +150,8 @@ class GroupsVerification extends AbstractBankVerification {
 		String one = accountsOf(0).get(0);
 		String other = accountsOf(1).get(0);
 		Duration time = Duration.ofSeconds(Integer.getInteger("groups.seconds", 10));
-		Future<Load> second = this.threads.submit(() -> load(first(1), "transfer", 32, time, one, other));
-		System.out.println(List.of(load(first(0), "transfer", 32, time, one, other), second.get()));
+		Future<Load> second = this.threads.submit(() -> load(first(1), 32, time, one, other));
+		System.out.println(List.of(load(first(0), 32, time, one, other), second.get()));
 		assertThat(RetryingClient.get(0, BankCallers.TOTAL, Long.class)).isZero();
 	}
 
@@ -239,6 +239,30 @@ class GroupsVerification extends AbstractBankVerification {
 
 	private static Response transfer(int id, String from, String to, String token) {
 		return send(id, "/transfers?from=%s&to=%s&cents=1&token=%s".formatted(from, to, token));
+	}
+
+	@Test
+	void threeGroupsHoldTwiceTheEntriesOfOne() throws Exception {
+		this.members = 1;
+		this.maxHeap = "256m";
+		startGroups(1);
+		long one = fillQuota();
+		destroy(0);
+		startGroups(3);
+		assertThat(fillQuota()).isGreaterThanOrEqualTo(2 * one);
+	}
+
+	private static long fillQuota() {
+		int entriesPerCommand = 200;
+		for (long from = 0;; from += entriesPerCommand) {
+			String path = "/entries?from=%d&to=%d&length=1000".formatted(from, from + entriesPerCommand);
+			Browser.Response response = QuotaVerification.retry(() -> send(0, path));
+			if (response.status() != 200) {
+				assertThat(response.status()).as(response.body()).isEqualTo(507);
+				assertThat(entries()).as("entries after a refused command").isEqualTo(from);
+				return from;
+			}
+		}
 	}
 
 }
