@@ -35,6 +35,7 @@
 		<module>vr-spring-boot-starter-core</module>
 		<module>vr-spring-boot-starter</module>
 		<module>vr-spring-boot-test</module>
+		<module>vr-spring-boot-bom</module>
 		<module>sample-config-service</module>
 		<module>verification</module>
 	</modules>
@@ -50,14 +51,23 @@
 		<spring-boot.version>${spring-boot.oldest}</spring-boot.version>
 		<archunit.version>1.4.1</archunit.version>
 		<kubernetes-client.version>7.8.0</kubernetes-client.version>
-		<null.checks>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</null.checks>
+		<!-- The profile "thorough" turns on Error Prone, the check of the format, and the verification of bytecode. -->
+		<checks.main>-parameters</checks.main>
+		<checks.test>-parameters</checks.test>
+		<checks.format.phase>none</checks.format.phase>
+		<checks.bytecode>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</checks.bytecode>
+		<coverage.agent/>
+		<!-- Each test JVM has to warm up, and to start its own shared contexts. A third one pays off only with the long tests, which often wait. -->
+		<test.forks>2</test.forks>
 		<error-prone.version>2.42.0</error-prone.version>
 		<nullaway.version>0.14.3</nullaway.version>
 		<shedlock.version>7.2.1</shedlock.version>
 		<uplot.version>1.6.30</uplot.version>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
+		<!-- Each published jar sets its own. -->
+		<module.name>dev.viewstamped.unpublished</module.name>
 		<!-- Test JVMs are short-lived and load many classes. Reserve enough space for classes, symbols and compiled code to avoid recompilation and extra garbage collections, and use large pages if available. -->
-		<test.jvm.options>-XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
+		<test.jvm.options>@{coverage.agent} ${checks.bytecode} -XX:+UseSerialGC -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
 		<!-- Long tests of whole applications and pages. They run with -Dthorough, and if -Dtest selects them. -->
 		<excludedGroups>thorough</excludedGroups>
 	</properties>
@@ -155,11 +165,9 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- Quick feedback: the tests of vr-core and vr-spring that are not tagged "slow". Skips the null and format checks, which are slow. -->
+			<!-- Quick feedback: the tests of vr-core and vr-spring that are not tagged "slow". -->
 			<id>quick</id>
 			<properties>
-				<null.checks>-parameters</null.checks>
-				<spring-javaformat.skip>true</spring-javaformat.skip>
 				<excludedGroups>slow,thorough</excludedGroups>
 				<maven.test.skip>true</maven.test.skip>
 			</properties>
@@ -172,6 +180,15 @@
 				</property>
 			</activation>
 			<properties>
+				<checks.nullness>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</checks.nullness>
+				<!-- Error Prone's default checks, except for those that conflict with Spring's style (the first four) or with an idiom of this code:
+					records of encoded bytes, callbacks on futures, identity of immutable values, ordinals in wire formats, and results typed by the caller. -->
+				<checks.main>-Xplugin:ErrorProne ${checks.nullness} -Xep:BadImport:OFF -Xep:SameNameButDifferent:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryParentheses:OFF -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ReferenceEquality:OFF -Xep:EnumOrdinal:OFF -Xep:TypeParameterUnusedInFormals:OFF</checks.main>
+				<!-- Tests contain deliberately odd application code, so only the checks for errors apply. -->
+				<checks.test>-Xplugin:ErrorProne ${checks.nullness} -XepDisableAllWarnings</checks.test>
+				<checks.format.phase>validate</checks.format.phase>
+				<checks.bytecode/>
+				<test.forks>3</test.forks>
 				<excludedGroups/>
 			</properties>
 		</profile>
@@ -184,9 +201,42 @@
 			</activation>
 			<properties>
 				<excludedGroups/>
-				<!-- A class is in only one module -->
+				<!-- A class is in only one module. The build of vr-core checks that each selected test exists. -->
 				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 			</properties>
+		</profile>
+		<profile>
+			<!-- Writes a report of the lines that the tests run to verification/coverage/target/site/jacoco-aggregate. -->
+			<id>coverage</id>
+			<modules>
+				<module>verification/coverage</module>
+			</modules>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.jacoco</groupId>
+						<artifactId>jacoco-maven-plugin</artifactId>
+						<version>0.8.14</version>
+						<executions>
+							<execution>
+								<goals>
+									<goal>prepare-agent</goal>
+								</goals>
+								<configuration>
+									<propertyName>coverage.agent</propertyName>
+									<includes>
+										<include>dev.viewstamped.*</include>
+									</includes>
+									<!-- Tests of value types inspect the fields of their fixtures. -->
+									<excludes>
+										<exclude>*Tests*</exclude>
+									</excludes>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
 		</profile>
 		<profile>
 			<!-- The artifacts that Maven Central requires in addition to the jars. See CONTRIBUTING.md. -->
@@ -225,7 +275,6 @@
 						<!-- Publishes POMs with resolved properties and without build-only sections. -->
 						<groupId>org.codehaus.mojo</groupId>
 						<artifactId>flatten-maven-plugin</artifactId>
-						<version>1.7.3</version>
 						<configuration>
 							<flattenMode>ossrh</flattenMode>
 							<updatePomFile>true</updatePomFile>
@@ -448,6 +497,21 @@
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-jar-plugin</artifactId>
 					<version>3.4.2</version>
+					<configuration>
+						<archive>
+							<manifest>
+								<addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+							</manifest>
+							<manifestEntries>
+								<Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+							</manifestEntries>
+						</archive>
+					</configuration>
+				</plugin>
+				<plugin>
+					<groupId>org.codehaus.mojo</groupId>
+					<artifactId>flatten-maven-plugin</artifactId>
+					<version>1.7.3</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -477,6 +541,30 @@
 			</plugins>
 		</pluginManagement>
 		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-resources-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>licence</id>
+						<phase>process-resources</phase>
+						<goals>
+							<goal>copy-resources</goal>
+						</goals>
+						<configuration>
+							<outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+							<resources>
+								<resource>
+									<directory>${maven.multiModuleProjectDirectory}</directory>
+									<includes>
+										<include>LICENSE</include>
+									</includes>
+								</resource>
+							</resources>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-enforcer-plugin</artifactId>
@@ -509,7 +597,7 @@
 				<version>0.0.47</version>
 				<executions>
 					<execution>
-						<phase>validate</phase>
+						<phase>${checks.format.phase}</phase>
 						<goals>
 							<goal>validate</goal>
 						</goals>
@@ -529,7 +617,6 @@
 						<arg>-Werror</arg>
 						<arg>-XDcompilePolicy=simple</arg>
 						<arg>--should-stop=ifError=FLOW</arg>
-						<arg>${null.checks}</arg>
 					</compilerArgs>
 					<annotationProcessorPaths>
 						<path>
@@ -546,10 +633,21 @@
 				</configuration>
 				<executions>
 					<execution>
+						<id>default-compile</id>
+						<configuration>
+							<compilerArgs combine.children="append">
+								<arg>${checks.main}</arg>
+							</compilerArgs>
+						</configuration>
+					</execution>
+					<execution>
 						<!-- Tests declare no configuration properties or auto-configurations -->
 						<id>default-testCompile</id>
 						<configuration>
 							<proc>none</proc>
+							<compilerArgs combine.children="append">
+								<arg>${checks.test}</arg>
+							</compilerArgs>
 						</configuration>
 					</execution>
 				</executions>
@@ -562,10 +660,10 @@
 						<include>**/*Tests.java</include>
 					</includes>
 					<trimStackTrace>false</trimStackTrace>
-					<!-- Tuned for two processors, given that many tests spend time waiting. The short test classes, which are in the first packages, run last. -->
-					<forkCount>3</forkCount>
+					<!-- The short test classes, which are in the first packages, run last. -->
+					<forkCount>${test.forks}</forkCount>
 					<runOrder>reversealphabetical</runOrder>
-					<!-- Most test code is too short-lived to benefit from the C2 compiler or a concurrent garbage collector, and freshly compiled classes need no bytecode verification. -->
+					<!-- Most test code is too short-lived to benefit from the C2 compiler or a concurrent garbage collector. -->
 					<argLine>${test.jvm.options} -XX:TieredStopAtLevel=1</argLine>
 				</configuration>
 			</plugin>

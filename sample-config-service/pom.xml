@@ -17,6 +17,8 @@
 		<!-- Not published, so also while a release is built. -->
 		<spring-boot.version>${spring-boot.latest}</spring-boot.version>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
+		<!-- Most tests share one context. -->
+		<test.forks>1</test.forks>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<japicmp.skip>true</japicmp.skip>
 	</properties>
@@ -119,10 +121,6 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
-				<configuration>
-					<!-- The browser tests often wait, but each further process pays for a first start -->
-					<forkCount>2</forkCount>
-				</configuration>
 				<executions>
 					<execution>
 						<id>verify-jar</id>
@@ -165,6 +163,7 @@
 									</includes>
 									<systemPropertyVariables>
 										<release.directory>${release.directory}</release.directory>
+										<release.group>${project.groupId}</release.group>
 										<release.version>${project.version}</release.version>
 										<gpg.keyname>${gpg.keyname}</gpg.keyname>
 									</systemPropertyVariables>

@@ -13,6 +13,10 @@
 	<name>Viewstamped Replication for Spring Boot: core</name>
 	<description>The API, the replication protocol, its messages and its storage. It needs only the JDK and a logging facade.</description>
 
+	<properties>
+		<module.name>dev.viewstamped.core</module.name>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>org.jspecify</groupId>
@@ -57,6 +61,41 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<!-- Every build includes this module, so the check runs once, and before any test. -->
+			<id>selected-tests</id>
+			<activation>
+				<property>
+					<name>test</name>
+				</property>
+			</activation>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<version>3.6.2</version>
+						<executions>
+							<execution>
+								<id>selected-tests-exist</id>
+								<phase>validate</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>${java.home}/bin/java</executable>
+									<arguments>
+										<argument>${project.basedir}/../.ci/SelectedTests.java</argument>
+										<argument>${test}</argument>
+										<argument>Modules: ${session.projects}</argument>
+									</arguments>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 		<profile>
 			<id>quick</id>
 			<properties>

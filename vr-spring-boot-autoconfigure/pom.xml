@@ -13,6 +13,10 @@
 	<name>Viewstamped Replication for Spring Boot: auto-configuration</name>
 	<description>Binds the vr.* properties and turns the parts of vr-spring into beans. It adds what needs Spring Boot: Actuator, the console and embedded mode.</description>
 
+	<properties>
+		<module.name>dev.viewstamped.autoconfigure</module.name>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>

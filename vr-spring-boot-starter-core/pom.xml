@@ -13,6 +13,10 @@
 	<name>Viewstamped Replication for Spring Boot: starter without a web server</name>
 	<description>The dependency of a WebFlux application, a gateway or a worker. It brings the auto-configuration and Actuator, and leaves the choice of a web server to the application.</description>
 
+	<properties>
+		<module.name>dev.viewstamped.starter.core</module.name>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>

@@ -13,6 +13,10 @@
 	<name>Viewstamped Replication for Spring Boot: starter</name>
 	<description>The one dependency that a replicated application adds. It brings the auto-configuration, a web server with WebSocket support, and Actuator.</description>
 
+	<properties>
+		<module.name>dev.viewstamped.starter</module.name>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>

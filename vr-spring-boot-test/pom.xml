@@ -13,6 +13,10 @@
 	<name>Viewstamped Replication for Spring Boot: test support</name>
 	<description>Support for the tests of an application: a slice for handlers, a movable clock, a group in one JVM, and a check of backups. Add it with the scope test.</description>
 
+	<properties>
+		<module.name>dev.viewstamped.test</module.name>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>

@@ -13,6 +13,12 @@
 	<name>Viewstamped Replication for Spring Boot: Spring</name>
 	<description>Runs the protocol of vr-core on real connections and threads, and executes the handlers of Spring beans on it. It holds the maps, the transactions across groups and every feature, and does not depend on Spring Boot.</description>
 
+	<properties>
+		<module.name>dev.viewstamped.spring</module.name>
+		<!-- The tests of the transport often wait. -->
+		<test.forks>3</test.forks>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>

@@ -1,9 +1,11 @@
 package dev.viewstamped.sample.release;
 
 import java.io.IOException;
+import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -12,8 +14,11 @@ import javax.xml.xpath.XPathFactory;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
+
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,15 +28,17 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ReleaseVerification {
 
-	private static final Path DIRECTORY = Path.of(System.getProperty("release.directory"), "dev/viewstamped");
+	private static final Path DIRECTORY = Path.of(System.getProperty("release.directory"),
+			System.getProperty("release.group").split("\\."));
 
 	private static final String VERSION = System.getProperty("release.version");
 
 	private static final boolean SIGNED = !System.getProperty("gpg.keyname", "").isEmpty();
 
 	@ParameterizedTest
-	@ValueSource(strings = { "vr-spring-boot-parent", "vr-core", "vr-spring", "vr-spring-boot-autoconfigure",
-			"vr-spring-boot-starter", "vr-spring-boot-starter-core", "vr-spring-boot-test" })
+	@ValueSource(strings = { "vr-spring-boot-parent", "vr-spring-boot-bom", "vr-core", "vr-spring",
+			"vr-spring-boot-autoconfigure", "vr-spring-boot-starter", "vr-spring-boot-starter-core",
+			"vr-spring-boot-test" })
 	void pomHasRequiredMetadata(String artifact) throws Exception {
 		Document pom = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file(artifact, ".pom").toFile());
 		XPath path = XPathFactory.newInstance().newXPath();
@@ -50,6 +57,27 @@ class ReleaseVerification {
 		for (String suffix : List.of(".jar", "-sources.jar", "-javadoc.jar", "-cyclonedx.json")) {
 			assertThat(file(artifact, suffix)).isNotEmptyFile();
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "vr-core, core", "vr-spring, spring", "vr-spring-boot-autoconfigure, autoconfigure",
+			"vr-spring-boot-starter, starter", "vr-spring-boot-starter-core, starter.core",
+			"vr-spring-boot-test, test" })
+	void jarHasLicenceVersionAndModuleName(String artifact, String module) throws IOException {
+		Path file = file(artifact, ".jar");
+		try (JarFile jar = new JarFile(file.toFile())) {
+			assertThat(jar.getEntry("META-INF/LICENSE")).isNotNull();
+			assertThat(jar.getManifest().getMainAttributes().getValue("Implementation-Version")).isEqualTo(VERSION);
+		}
+		assertThat(ModuleFinder.of(file).findAll()).map((found) -> found.descriptor().name())
+			.containsExactly("dev.viewstamped." + module);
+	}
+
+	@Test
+	void bomManagesOnlyTheModules() throws IOException {
+		String bom = Files.readString(file("vr-spring-boot-bom", ".pom"));
+		assertThat(bom).doesNotContain("<parent>", "org.springframework", "${");
+		assertThat(StringUtils.countOccurrencesOf(bom, "<dependency>")).isEqualTo(6);
 	}
 
 	@Test
