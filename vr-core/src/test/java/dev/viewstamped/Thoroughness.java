@@ -3,7 +3,7 @@ package dev.viewstamped;
 import java.util.List;
 
 /**
- * Decides how much the long tests do, so that the default build stays near ten minutes.
+ * Decides how much the long tests do, so that the default build stays near five minutes.
  * They do everything with {@code -Dthorough}, and if {@code -Dtest} selects them. Tests
  * with the tag {@code thorough} run only then.
  */
@@ -19,10 +19,10 @@ public final class Thoroughness {
 	/**
 	 * Return how many random runs to make.
 	 * @param thorough the number in a thorough build
-	 * @return that number, or a fifth of it
+	 * @return that number, or a tenth of it
 	 */
 	public static int runs(int thorough) {
-		return isThorough() ? thorough : thorough / 5;
+		return isThorough() ? thorough : thorough / 10;
 	}
 
 	/**

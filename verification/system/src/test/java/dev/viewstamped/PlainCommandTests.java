@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.BeanUtils;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A method is on its path if many calls enter it at least once each. The background
  * threads of features run far too rarely to reach that count.
  */
+@Tag("thorough")
 class PlainCommandTests {
 
 	private static final int CALLS = 500;

@@ -11,6 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.SourceTree.ROOT;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Rejects words that have a standard term. See {@code docs/glossary.md}.
  */
+@Tag("thorough")
 class VocabularyTests {
 
 	private static final Pattern TEXT_FILE = Pattern.compile(".*\\.(java|md|xml|yaml|properties|sh)");

@@ -121,6 +121,7 @@ class ThreeApplicationsTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void memberWithoutTheOthersSaysWhatItWaitsFor() {
 		start(0, "--vr.timing.request-timeout=1s");
 		Awaitility.await()

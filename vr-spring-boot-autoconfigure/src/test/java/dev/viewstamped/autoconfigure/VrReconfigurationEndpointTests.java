@@ -192,6 +192,7 @@ class VrReconfigurationEndpointTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void operationsRequireWriteAccess() throws Exception {
 		for (String access : List.of("read-only", "")) {
 			this.context.close();
@@ -206,6 +207,7 @@ class VrReconfigurationEndpointTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void reconfigurationAcceptsAddressListOnManagementPort() throws Exception {
 		this.context.close();
 		this.context = start("unrestricted", "--management.server.port=0");

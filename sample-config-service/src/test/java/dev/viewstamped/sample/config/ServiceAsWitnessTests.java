@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 				"vr.members=localhost:1,localhost:2,localhost:3", "vr.storage.mode=memory",
 				"spring.main.lazy-initialization=true" })
 @DirtiesContext
+@Tag("thorough")
 class ServiceAsWitnessTests {
 
 	@Test

@@ -109,6 +109,7 @@ class ReadsTests {
 	 */
 	@Test
 	@Tag("slow")
+	@Tag("thorough")
 	void standbyReadsItsOwnState() {
 		int port = TestSocketUtils.findAvailableTcpPort();
 		try (ConfigurableApplicationContext member = run(port, "--vr.members=localhost:" + port);

@@ -30,6 +30,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * Tests for the clock of an {@link EmbeddedVrCluster}, and for a kill with busy beans.
  */
 @Tag("slow")
+@Tag("thorough")
 class ClusterTests {
 
 	@Test
@@ -102,6 +103,7 @@ class ClusterTests {
 			count(this.each);
 		}
 
+		@SuppressWarnings("CheckReturnValue") // Waits until it is interrupted
 		private void count(AtomicInteger calls) {
 			calls.incrementAndGet();
 			if (this.stuck) {

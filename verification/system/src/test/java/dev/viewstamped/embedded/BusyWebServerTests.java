@@ -33,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * threads, as happens while they wait for a new primary.
  */
 @Tag("slow")
+@Tag("thorough")
 class BusyWebServerTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -65,7 +66,6 @@ class BusyWebServerTests {
 	 * The attempts to connect outlast their timeout in the web servers' queues.
 	 */
 	@Test
-	@Tag("thorough")
 	void restartedMemberWaitsForItsTurnAtBusyMembers() {
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(BusyApplication.class)
 			.property("server.tomcat.threads.max", THREADS)

@@ -57,6 +57,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("thorough")
 class EmbeddedGroupsTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -47,6 +47,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 @Tag("slow")
 @Timeout(180)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("thorough")
 class EmbeddedRestoreTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

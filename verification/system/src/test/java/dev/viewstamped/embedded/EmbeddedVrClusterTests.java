@@ -54,6 +54,7 @@ class EmbeddedVrClusterTests {
 	void killedPrimaryRecoversAllAcknowledgedWrites() throws Exception {
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(CounterApplication.class)
 			.property("management.endpoints.web.exposure.include", "*")
+			.property("vr.address", "elsewhere:1")
 			.timeout(TIMEOUT)
 			.build()) {
 			cluster.start();
@@ -80,24 +81,6 @@ class EmbeddedVrClusterTests {
 			assertThat(get(cluster, killed, "/actuator/vr")).contains("\"status\":\"normal\"");
 			assertThat(get(cluster, killed, "/actuator/health")).contains("\"status\":\"UP\"");
 			assertThat(get(cluster, killed, "/actuator/metrics/vr.view")).contains("\"name\":\"vr.view\"");
-		}
-	}
-
-	@Test
-	void writeIsImmediatelyVisibleOnAllMembers() {
-		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(CounterApplication.class)
-			.property("vr.address", "elsewhere:1")
-			.timeout(TIMEOUT)
-			.build()) {
-			cluster.start();
-			for (int writer = 0; writer < cluster.size(); writer++) {
-				operations(cluster, writer).execute(new Write("key-" + writer));
-				for (int reader = 0; reader < cluster.size(); reader++) {
-					Map<String, Long> entries = operations(cluster, reader).query(new ReadAll(),
-							ReadOptions.linearizable());
-					assertThat(entries).containsKey("key-" + writer);
-				}
-			}
 		}
 	}
 

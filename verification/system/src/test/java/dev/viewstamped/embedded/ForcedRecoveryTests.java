@@ -34,7 +34,6 @@ import static org.assertj.core.api.Assertions.assertThatException;
  */
 @Tag("slow")
 @Timeout(180)
-@Tag("thorough")
 class ForcedRecoveryTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -83,6 +82,7 @@ class ForcedRecoveryTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void oneOfSeveralGroupsIsToldToRestore() throws Exception {
 		try (EmbeddedVrCluster cluster = builder().size(1).groups(2).build()) {
 			cluster.start();
@@ -91,6 +91,7 @@ class ForcedRecoveryTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void severalGroupsCannotContinueOnStateLoss() {
 		SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class)
 			.properties("server.port=0", "vr.groups.number=1", "vr.groups.first=localhost:1");

@@ -40,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("slow")
 @Timeout(180)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("thorough")
 class HarmfulCommandTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
  * Tests for {@link EmbeddedVrCluster#kill}, with lazily initialized beans.
  */
 @Tag("slow")
+@Tag("thorough")
 class KillTests {
 
 	@Test

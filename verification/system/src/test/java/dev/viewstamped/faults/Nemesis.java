@@ -16,8 +16,8 @@ final class Nemesis {
 
 	private static final int OVERLOADING_CLIENTS = 150;
 
-	/** Limits the group to 50 of these writes a second. */
-	private static final int OVERLOAD_WORK_MILLIS = 20;
+	/** Limits the group to 20 of these writes a second. */
+	private static final int OVERLOAD_WORK_MILLIS = 50;
 
 	private final LocalGroup group;
 

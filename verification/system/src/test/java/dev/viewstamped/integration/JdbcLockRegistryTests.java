@@ -22,6 +22,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
  * JDBC registry.
  */
 @Tag("slow")
+@Tag("thorough")
 class JdbcLockRegistryTests extends LockRegistryContract<JdbcLockRegistry> {
 
 	private static final JdbcDataSource DATABASE = new JdbcDataSource();

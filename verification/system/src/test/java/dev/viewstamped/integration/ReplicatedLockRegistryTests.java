@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.internal.feature.lock.TwoProcesses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -26,6 +27,7 @@ import static org.mockito.Mockito.verify;
  * Tests for {@link ReplicatedLockRegistry}.
  */
 @TwoProcesses
+@Tag("thorough")
 class ReplicatedLockRegistryTests extends LockRegistryContract<ReplicatedLockRegistry> {
 
 	@Autowired

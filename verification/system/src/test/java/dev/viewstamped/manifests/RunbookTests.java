@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.internal.feature.kubernetes.ObservedStatefulSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.SourceTree.ROOT;
@@ -78,6 +79,7 @@ class RunbookTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void certificateCoversAllServiceNames() throws IOException, InterruptedException {
 		assumeThat(Path.of("/bin/bash")).isExecutable();
 		String loop = this.runbook.lines().filter((line) -> line.startsWith("for host in ")).findFirst().orElseThrow();

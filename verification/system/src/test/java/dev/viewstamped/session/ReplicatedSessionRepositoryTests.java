@@ -50,6 +50,7 @@ import static org.springframework.session.FindByIndexNameSessionRepository.PRINC
 @SpringBootTest(classes = ReplicatedSessionRepositoryTests.Application.class, properties = "spring.session.timeout=20m")
 @EmbeddedVr
 @Tag("slow")
+@Tag("thorough")
 class ReplicatedSessionRepositoryTests {
 
 	private static final AtomicInteger COMMANDS = new AtomicInteger();

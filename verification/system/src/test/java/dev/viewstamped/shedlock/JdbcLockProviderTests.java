@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Validates our provider contract by running it against ShedLock's own JDBC provider.
  */
 @Tag("slow")
+@Tag("thorough")
 class JdbcLockProviderTests extends LockProviderContract {
 
 	private final JdbcTemplate jdbc;

@@ -37,6 +37,7 @@ class CrashTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void loadAfterPowerLossAtAnyOperationRecoversStoredState() {
 		forEachCrashPoint((run) -> {
 			for (PowerLoss loss : PowerLoss.values()) {
@@ -46,6 +47,7 @@ class CrashTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void loadAfterPowerLossDuringPreviousLoadRecoversStoredState() {
 		forEachCrashPoint((run) -> {
 			int operation = 1 + run.directory.operations() % 3;

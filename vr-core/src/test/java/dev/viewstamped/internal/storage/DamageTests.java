@@ -20,6 +20,7 @@ class DamageTests {
 	private final ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
 
 	@Test
+	@Tag("thorough")
 	void loadWhenAnyJournalBitIsFlippedNeverReturnsWrongState() {
 		writeJournal();
 		int lost = 0;

@@ -25,6 +25,7 @@ class FailureTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void failureOfAnySyncStopsStorageWithoutLosingStoredState() {
 		int operations = operations();
 		for (int operation = 1; operation < operations - 1; operation++) {

@@ -26,6 +26,7 @@ class PartialDamageTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 12, 16 })
+	@Tag("thorough")
 	void damageToAnyRecordThatACheckpointCoversCostsNothing(int checkpoint) throws IOException {
 		writeTwoViews();
 		this.run.append(2, checkpoint - 10);
@@ -66,6 +67,7 @@ class PartialDamageTests {
 	 * shows.
 	 */
 	@Test
+	@Tag("thorough")
 	void damageAnywhereYieldsTheExactStateOrAPrefixOfAnEarlierLog() {
 		this.run.runFullScript();
 		int intact = 0;

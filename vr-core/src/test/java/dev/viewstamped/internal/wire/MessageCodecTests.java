@@ -219,6 +219,7 @@ class MessageCodecTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void readThrowsOnlyMalformedFrameException() {
 		SplittableRandom random = new SplittableRandom(42);
 		RandomMessages messages = new RandomMessages(43);

@@ -59,6 +59,7 @@ class ChangingPeersTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void unknownPeerReceivesMessagesWithoutOutboundConnection() {
 		TransportNode first = member(0, new Ports(2));
 		TransportNode unknownPeer = newcomer(TransportSettings.NO_MEMBER);
@@ -118,6 +119,7 @@ class ChangingPeersTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void removedMemberBecomesUnknownPeer() {
 		Ports ports = new Ports(3);
 		TransportNode first = member(0, ports);

@@ -47,6 +47,7 @@ import org.springframework.web.socket.handler.BinaryWebSocketHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag("slow")
+@Tag("thorough")
 class HostileConnectionTests {
 
 	private static final int MEGABYTE = 1 << 20;

@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag("slow")
 @Timeout(60)
+@Tag("thorough")
 class PortClosingTests {
 
 	@Test

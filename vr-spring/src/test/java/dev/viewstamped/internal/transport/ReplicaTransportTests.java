@@ -183,6 +183,7 @@ class ReplicaTransportTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void unexpectedMemberIdIsRefused() {
 		Ports ports = new Ports(3);
 		TransportNode first = start(0, ports);
@@ -292,6 +293,7 @@ class ReplicaTransportTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("thorough")
 	void silentConnectionIsReestablished() {
 		Ports ports = new Ports(2);
 		TransportNode first = start(0, ports);

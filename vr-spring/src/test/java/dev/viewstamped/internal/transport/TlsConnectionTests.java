@@ -80,6 +80,7 @@ class TlsConnectionTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void certificateForAnotherHostIsRefused() throws Exception {
 		node(0, "127.0.0.1", context("server"));
 		TransportNode second = node(1, "127.0.0.1", context("server"));

@@ -43,6 +43,7 @@ import static org.mockito.Mockito.verify;
  * server.
  */
 @Tag("slow")
+@Tag("thorough")
 class UnfinishedFramesTests {
 
 	private static final int MEGABYTE = 1 << 20;

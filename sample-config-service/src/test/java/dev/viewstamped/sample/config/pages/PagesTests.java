@@ -17,6 +17,7 @@ import dev.viewstamped.sample.browser.Browser;
 import dev.viewstamped.sample.browser.BrowserTest;
 import dev.viewstamped.sample.config.Http;
 import dev.viewstamped.sample.config.ServiceTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -43,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 				"config.security.users.operator.password={noop}" + PagesTests.PASSWORD,
 				"config.security.users.operator.roles=operator:*" })
 @EmbeddedVr
+@Tag("thorough")
 class PagesTests {
 
 	static final String PASSWORD = "password-of-the-tests";

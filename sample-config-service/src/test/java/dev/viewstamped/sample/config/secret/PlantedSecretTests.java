@@ -38,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * planted too, to prove that the search would find it.
  */
 @Tag("slow")
+@Tag("thorough")
 class PlantedSecretTests {
 
 	private static final String SECRET = "planted7f3a9c1esecret";

@@ -28,6 +28,7 @@ import dev.viewstamped.sample.config.Http;
 import org.assertj.core.api.SoftAssertions;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the application {@code shop}, and those with {@code other-} for another one.
  */
 @SecuredServiceTest
+@Tag("thorough")
 class AccessTableTests {
 
 	private static final String ANONYMOUS = "anonymous";

@@ -3,6 +3,7 @@ package dev.viewstamped.sample.config.security;
 import java.util.Objects;
 
 import dev.viewstamped.sample.config.Http;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that a person's read of a secret is recorded on every path of the Config Server.
  */
 @SecuredServiceTest
+@Tag("thorough")
 class SecretReadTests {
 
 	private final Http http;

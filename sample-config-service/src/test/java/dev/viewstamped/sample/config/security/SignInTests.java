@@ -48,6 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init")
+@Tag("thorough")
 class SignInTests {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 				"spring.main.lazy-initialization=true" })
 @EmbeddedVr
 @DirtiesContext
+@Tag("thorough")
 class SharesTests {
 
 	private static final String VALUE = "x".repeat(4000);

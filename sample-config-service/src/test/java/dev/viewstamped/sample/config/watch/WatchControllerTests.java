@@ -39,6 +39,7 @@ import static org.mockito.Mockito.mock;
  * Tests for {@link WatchController} with one replica.
  */
 @ServiceTest
+@Tag("thorough")
 class WatchControllerTests {
 
 	private final String application = "app-" + UUID.randomUUID();
@@ -152,7 +153,6 @@ class WatchControllerTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void stalledWatcherDelaysNoOtherAndCatchesUp() throws IOException {
 		WatchClient client = watch("", null);
 		try (StalledWatcher stalled = new StalledWatcher("http://localhost:" + this.port)) {

@@ -31,6 +31,7 @@ import static org.mockito.Mockito.mock;
  * Tests for {@link HttpOperations}.
  */
 @Tag("slow")
+@Tag("thorough")
 class HttpOperationsTests {
 
 	private final VrOperations vr = mock(VrOperations.class);

@@ -11,6 +11,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.simulator.SimulationFailure;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Random runs of a group that manages its own members. They take the same options as
  * those of a single group.
  */
+@Tag("thorough")
 class AutopilotSimulatorTests {
 
 	private static final int SEEDS = 10;

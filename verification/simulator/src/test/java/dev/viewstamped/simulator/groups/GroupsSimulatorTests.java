@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * sets the number of runs, {@code -DfirstSeed=S} sets the first seed, and
  * {@code -Dseed=S} performs a single run and prints its events.
  */
+@Tag("thorough")
 class GroupsSimulatorTests {
 
 	private static final int SEEDS = 2;

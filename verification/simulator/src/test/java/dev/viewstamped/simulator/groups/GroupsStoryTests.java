@@ -23,6 +23,7 @@ import dev.viewstamped.simulator.groups.Ledger.Access;
 import dev.viewstamped.simulator.groups.Ledger.Ending;
 import dev.viewstamped.simulator.groups.Ledger.Plan;
 import dev.viewstamped.simulator.groups.Ledger.Update;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -238,6 +239,7 @@ class GroupsStoryTests {
 	 * the leftovers before the next move gets to them.
 	 */
 	@Test
+	@Tag("thorough")
 	void abortedMoveDoesNotReviveADeletedEntry() {
 		tell(List.of(1, 3), 1, (story) -> {
 			IntStream.range(0, 4).forEach((token) -> story.await(story.write(Y)));
@@ -330,6 +332,7 @@ class GroupsStoryTests {
 	 * longer than a move.
 	 */
 	@Test
+	@Tag("thorough")
 	void slowCallWithManyPartitionsGetsItsTurnBetweenMoves() {
 		List<String> moving = GroupsStory.keysThatMove(300);
 		GroupsStory.tellSlowly(List.of(1, 1, 1), 2, moving, (story) -> {
@@ -429,6 +432,7 @@ class GroupsStoryTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void timerWhoseFetchFailsIsNotOvertakenWithinItsPartition() {
 		tell(SINGLE, 2, (story) -> {
 			story.await(story.write(LARGE));

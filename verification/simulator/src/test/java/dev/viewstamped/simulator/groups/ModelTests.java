@@ -59,6 +59,7 @@ class ModelTests {
 
 	@Test
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
+	@Tag("thorough")
 	void depotAgreesWithItsModel() {
 		long first = Long.getLong("firstSeed", 1);
 		List<String> failures = LongStream.range(first, first + Long.getLong("seeds", Thoroughness.runs(15)))

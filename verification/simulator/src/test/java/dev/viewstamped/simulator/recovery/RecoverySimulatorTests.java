@@ -1,7 +1,6 @@
 package dev.viewstamped.simulator.recovery;
 
 import java.util.Map;
-import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -12,17 +11,18 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.recovery.RecoveryRun.Situation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-import static dev.viewstamped.simulator.check.InvariantViolation.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Random runs with a lost majority. They take the same options as those of a single
  * group.
  */
+@Tag("thorough")
 class RecoverySimulatorTests {
 
 	private static final int SEEDS = 10;

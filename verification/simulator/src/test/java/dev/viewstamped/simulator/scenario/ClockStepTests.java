@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +80,7 @@ class ClockStepTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void stepThatLastsIsFollowedDespiteAFailover() {
 		Story story = step(running(3), YEAR, A, B, C).later(3 * MINUTE)
 			.crash(A)

@@ -152,6 +152,7 @@ class FaultyClockTests {
 	 */
 	@Test
 	@Tag("slow")
+	@Tag("thorough")
 	void lockIsSafeWhenOneMachineRunsAtAWrongRate() {
 		for (int wrong = A; wrong <= C; wrong++) {
 			for (int i = 0; i < PERCENTS.length; i++) {

@@ -11,6 +11,7 @@ import dev.viewstamped.simulator.history.Invocation;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Our rule: a request carries its remaining time, and is refused early if it cannot
  * finish in it. Each kind of command gets a fair share of the primary's time.
  */
+@Tag("thorough")
 class OverloadTests {
 
 	private static final int A = 0;

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @Tag("slow")
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("thorough")
 class SearchTests {
 
 	private static final Bounds VIEW_CHANGE = Bounds.of(3_000).requests(1, 1).clocks(1, 2).restarts(1).lastView(1);
@@ -44,7 +45,6 @@ class SearchTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void replayMatchesSearchDuringViewChange() {
 		Search search = new Search("view change", VIEW_CHANGE);
 		search.fromBootstrapped();
@@ -52,7 +52,6 @@ class SearchTests {
 	}
 
 	@Test
-	@Tag("thorough")
 	void replayMatchesSearchDuringBootstrap() {
 		Search search = new Search("bootstrap", BOOTSTRAP);
 		search.fromStart();

@@ -33,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * evicts sessions. The outcome that the client reports for each command must match what
  * actually happened.
  */
+@Tag("thorough")
 class ClientOutcomeModelTests {
 
 	private static final int WINDOW = 4;

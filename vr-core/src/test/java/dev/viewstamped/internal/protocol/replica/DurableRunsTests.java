@@ -36,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * write and its completion.
  */
 @Tag("slow")
+@Tag("thorough")
 class DurableRunsTests {
 
 	private static final long TIMEOUT_NANOS = 1000;

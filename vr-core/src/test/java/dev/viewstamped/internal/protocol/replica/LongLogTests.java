@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.port.Role;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that failover time does not depend on the length of the log, because a view
  * change transfers only a history (§5.3).
  */
+@Tag("thorough")
 class LongLogTests {
 
 	private static final UUID CLIENT = new UUID(0, 9);

@@ -49,6 +49,7 @@ class CheckpointStreamTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void corruptionIsDetectedAtEveryOffset() {
 		for (int i = 0; i < this.written.length; i++) {
 			byte[] damaged = this.written.clone();

@@ -31,6 +31,7 @@ class QueueMapTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void rangeInsertsAndRemovalsMatchModel() {
 		for (long seed = 1; seed <= 5; seed++) {
 			Random random = new Random(seed);

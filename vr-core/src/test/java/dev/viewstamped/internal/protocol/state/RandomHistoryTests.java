@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * pages.
  */
 @Tag("slow")
+@Tag("thorough")
 class RandomHistoryTests {
 
 	private static final int CHANGES = 4000;
@@ -96,7 +97,7 @@ class RandomHistoryTests {
 		assertEntries(entries.cursor(from, null), this.model.tailMap(from));
 		assertEntries(entries.cursor(null, to), this.model.headMap(to));
 		boolean empty = Arrays.compareUnsigned(from, to) >= 0;
-		assertEntries(entries.cursor(from, to), empty ? new TreeMap<>() : this.model.subMap(from, to));
+		assertEntries(entries.cursor(from, to), empty ? Map.of() : this.model.subMap(from, to));
 		byte[] value = this.model.get(from);
 		assertThat(entries.get(from)).isEqualTo(value);
 		assertThat(entries.contains(from)).isEqualTo(value != null);

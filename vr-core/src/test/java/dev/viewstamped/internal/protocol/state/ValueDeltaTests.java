@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ class ValueDeltaTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4 })
+	@Tag("thorough")
 	void deltasGiveTheSamePagesAsWholeValuesAndLeaveSnapshotsUnchanged(int seed) {
 		Random random = new Random(seed);
 		PageTree snapshot = PageTree.EMPTY;

@@ -45,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("thorough")
 class WriteAuthorizationTests {
 
 	private static final String WARNING = "Anyone who can reach the Actuator's port can download a backup";

@@ -7,6 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.viewstamped.HeldLock;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +22,7 @@ class LockCacheTests {
 	private final LockWorld.Process process = this.world.new Process(1);
 
 	@Test
+	@Tag("thorough")
 	void fullCacheEvictsOldestUnusedLocks() throws Exception {
 		acquireAndRelease("a", 1);
 		HeldLock used = this.process.locks.lock("a0");

@@ -26,6 +26,7 @@ import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +94,8 @@ class SessionQuotaTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "ann" })
+	@SuppressWarnings("CheckReturnValue") // Fills the share until it is refused
+	@Tag("thorough")
 	void sessionsLeaveRoomForTheApplicationAndItsTimers(String user) {
 		catchThrowable(() -> createMany(5000, user, 10));
 		assertThat(usedBytes(ServiceReplica.areaOf("vr.timers"))).isLessThan(KB);

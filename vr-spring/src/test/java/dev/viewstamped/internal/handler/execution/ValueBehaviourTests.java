@@ -28,6 +28,7 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.json.mapper.ExactJson;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,6 +52,7 @@ class ValueBehaviourTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "STORE", "READ" })
+	@Tag("thorough")
 	void generatedValueIsRefusedOrIndistinguishable(Purpose purpose) {
 		GeneratedValues.verify(Integer.getInteger("values.seeds", 700), purpose,
 				List.of(Box.class, Bean.class, Immutable.class));

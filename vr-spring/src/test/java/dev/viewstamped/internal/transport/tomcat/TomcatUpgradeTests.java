@@ -13,6 +13,7 @@ import jakarta.servlet.http.WebConnection;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,6 +28,7 @@ import static org.mockito.Mockito.mock;
 class TomcatUpgradeTests {
 
 	@Test
+	@Tag("thorough")
 	void channelStaysOpenUntilTomcatHasFinishedTheUpgrade() throws IOException {
 		try (SocketChannel channel = SocketChannel.open()) {
 			NioChannel nio = mock();

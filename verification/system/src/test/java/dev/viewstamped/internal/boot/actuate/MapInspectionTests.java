@@ -79,6 +79,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Timeout(180)
 @ExtendWith(OutputCaptureExtension.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("thorough")
 class MapInspectionTests {
 
 	private static final String SECRET = "0123456789abcdef0123456789abcdef";

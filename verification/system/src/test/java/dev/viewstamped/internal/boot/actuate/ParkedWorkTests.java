@@ -57,6 +57,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 @Timeout(180)
 @SuppressWarnings("NullAway")
+@Tag("thorough")
 class ParkedWorkTests {
 
 	private static final String SECRET = "0123456789abcdef0123456789abcdef";

@@ -118,6 +118,7 @@ class CacheClusterTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void raceOfLoadsAndEvictionsLeavesNoOldValueBeforeOrAfterAFailover() throws Exception {
 		ExecutorService threads = Executors.newCachedThreadPool();
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class)

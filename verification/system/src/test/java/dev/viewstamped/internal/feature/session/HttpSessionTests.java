@@ -166,6 +166,7 @@ class HttpSessionTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void loginAndLogoutReadTheSessionOnceEach() {
 		try (EmbeddedVrCluster single = EmbeddedVrCluster.of(ShopApplication.class, CallCounter.class)
 			.size(1)
@@ -252,6 +253,7 @@ class HttpSessionTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void withoutAQuorumARequestWaitsOnce() {
 		try (EmbeddedVrCluster small = EmbeddedVrCluster.of(ShopApplication.class, CallCounter.class)
 			.size(2)

@@ -22,6 +22,7 @@ import io.micrometer.tracing.exporter.FinishedSpan;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.Banner.Mode;
@@ -45,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the auto-configured propagation between processes.
  */
 @SuppressWarnings("NullAway")
+@Tag("thorough")
 class ContextPropagationClusterTests {
 
 	private static final List<FinishedSpan> spans = new CopyOnWriteArrayList<>();

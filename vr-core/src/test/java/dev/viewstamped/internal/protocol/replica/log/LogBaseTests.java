@@ -28,6 +28,7 @@ class LogBaseTests {
 	private final Log log = new Log();
 
 	@Test
+	@Tag("thorough")
 	void logBehavesLikeListWithoutItsPrefix() {
 		for (int seed = 0; seed < 100; seed++) {
 			new Model(seed).run();
