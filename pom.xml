@@ -429,7 +429,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- Compares this library with other systems. Runs no tests. See docs/benchmark.md. -->
+			<!-- Compares this library with other systems. Runs no tests. See docs/internals/benchmark.md. -->
 			<id>benchmark</id>
 			<properties>
 				<maven.test.skip>true</maven.test.skip>
@@ -457,7 +457,7 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- Builds one application for each web stack, and runs only their tests. See docs/compatibility.md. -->
+			<!-- Builds one application for each web stack, and runs only their tests. See docs/reference/compatibility.md. -->
 			<id>stacks</id>
 			<properties>
 				<skipTests>true</skipTests>

@@ -1,4 +1,4 @@
-# Unit tests of the alerts, for "promtool test rules". See ../../../docs/monitoring.md.
+# Unit tests of the alerts, for "promtool test rules". See ../../../docs/operations/monitoring.md.
 # In the test of each alert, no alert fires after 19 minutes, and exactly one fires after 45.
 rule_files:
 - rules.yaml

@@ -1,4 +1,4 @@
-"""Runs the commands of the runbook, k8s/README.md, and no others."""
+"""Runs the commands of the runbook, docs/operations/kubernetes*.md, and no others."""
 
 import json
 import logging
@@ -7,6 +7,7 @@ import subprocess
 from pathlib import Path
 
 K8S = Path(__file__).resolve().parents[2]
+PAGES = sorted((K8S.parent / "docs" / "operations").glob("kubernetes*.md"))
 
 
 class Section:
@@ -41,7 +42,8 @@ class Section:
 
 
 def text_of(title):
-    return re.search(rf"(?ms)^#+ {title}\n(.*?)(?=^##|\Z)", (K8S / "README.md").read_text())[1]
+    sections = (re.search(rf"(?ms)^#+ {title}\n(.*?)(?=^##|\Z)", page.read_text()) for page in PAGES)
+    return next(section[1] for section in sections if section)
 
 
 def blocks_of(title):

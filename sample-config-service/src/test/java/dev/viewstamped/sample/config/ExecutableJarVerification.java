@@ -18,13 +18,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Runs the commands from {@code docs/operations.md} that speed up the start of the
+ * Runs the commands from {@code docs/operations/lifecycle.md} that speed up the start of the
  * executable jar. Runs in {@code mvn verify}, after the jar is packaged.
  */
 @Tag("thorough")
 class ExecutableJarVerification {
 
-	private static final Path MANUAL = Path.of("../docs/operations.md");
+	private static final Path MANUAL = Path.of("../docs/operations/lifecycle.md");
 
 	private static final Path JAR = Path.of("target/sample-config-service.jar");
 

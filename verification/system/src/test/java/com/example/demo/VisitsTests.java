@@ -18,7 +18,7 @@ import org.springframework.web.context.WebApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the example in {@code docs/sessions.md}.
+ * Runs the example in {@code docs/guide/sessions.md}.
  */
 @SpringBootTest
 @EmbeddedVr

@@ -7,7 +7,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * The application that the examples of {@code docs/locks.md} run in.
+ * The application that the examples of {@code docs/guide/locks.md} run in.
  */
 @SpringBootApplication
 class LocksApplication {

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Runs the examples in {@code docs/locks.md}.
+ * Runs the examples in {@code docs/guide/locks.md}.
  */
 @SpringBootTest
 @EmbeddedVr

@@ -12,7 +12,7 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the example in {@code docs/values.md}.
+ * Runs the example in {@code docs/guide/values.md}.
  */
 class ValuesTests {
 

@@ -81,7 +81,7 @@ class DocumentationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "CONTRIBUTING.md", "docs/architecture.md", "docs/protocol.md", "docs/simulator.md" })
+	@ValueSource(strings = { "CONTRIBUTING.md", "docs/internals/architecture.md", "docs/internals/protocol.md", "docs/internals/simulator.md" })
 	void classesExist(String document) {
 		List<String> sources = Stream
 			.concat(SourceTree.LIBRARY.stream(), Stream.of("verification/simulator", "verification/system"))

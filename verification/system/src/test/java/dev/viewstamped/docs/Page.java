@@ -39,7 +39,7 @@ record Page(String name, String text) {
 		Stream<String> reference = files(ROOT.resolve("docs"), ".md").stream()
 			.map((file) -> ROOT.relativize(file).toString().replace('\\', '/'));
 		return Stream
-			.concat(Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "k8s/README.md",
+			.concat(Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "docs/operations/kubernetes.md",
 					"k8s/e2e/README.md"), reference)
 			.map(Page::of)
 			.toList();

@@ -20,7 +20,7 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Generates {@code docs/properties.md} from the configuration metadata, and fails if the
+ * Generates {@code docs/reference/properties.md} from the configuration metadata, and fails if the
  * file differs. With {@code -Ddocs.update}, it writes the file instead.
  */
 class PropertyReferenceTests {
@@ -43,7 +43,7 @@ class PropertyReferenceTests {
 
 	@Test
 	void referenceMatchesTheMetadata() throws IOException {
-		Path file = SourceTree.ROOT.resolve("docs/properties.md");
+		Path file = SourceTree.ROOT.resolve("docs/reference/properties.md");
 		String reference = generate(new JsonMapper().readTree(Page.read(SourceTree.ROOT
 			.resolve("vr-spring-boot-autoconfigure/target/classes/META-INF/spring-configuration-metadata.json"))));
 		if (Boolean.getBoolean("docs.update")) {

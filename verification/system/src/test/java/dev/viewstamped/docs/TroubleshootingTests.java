@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Verifies that {@code docs/troubleshooting.md} quotes messages that exist.
+ * Verifies that {@code docs/reference/troubleshooting.md} quotes messages that exist.
  */
 class TroubleshootingTests {
 
@@ -19,7 +19,7 @@ class TroubleshootingTests {
 
 	private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(/?\\*|//).*$");
 
-	private final Page page = Page.of("docs/troubleshooting.md");
+	private final Page page = Page.of("docs/reference/troubleshooting.md");
 
 	@Test
 	void everyMessageOccursInTheSources() {

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Follows the recipe in {@code docs/partitions.md} that migrates a map, under load. See
+ * Follows the recipe in {@code docs/guide/partitions.md} that migrates a map, under load. See
  * {@code CONTRIBUTING.md}.
  */
 class MapMigrationVerification extends AbstractRegisterVerification {

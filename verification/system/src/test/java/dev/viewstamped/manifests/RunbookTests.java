@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Verifies that the runbook, {@code k8s/README.md}, uses the same names as the code and
+ * Verifies that the runbook, {@code docs/operations/kubernetes.md}, uses the same names as the code and
  * the manifests.
  */
 class RunbookTests {
@@ -37,14 +37,16 @@ class RunbookTests {
 
 	private static final Pattern SCENARIO_COMMAND = Pattern.compile("(?<=\\.(run|json)\\(\")[^\"]+");
 
-	private final String runbook = read(MANIFESTS.resolve("README.md"));
+	private final String runbook = Stream.of("kubernetes.md", "kubernetes-runbook.md", "kubernetes-topologies.md")
+		.map((page) -> read(ROOT.resolve("docs/operations").resolve(page)))
+		.collect(Collectors.joining("\n"));
 
 	@Test
 	void annotationsAndLabelsMatchCodeAndManifests() {
 		Set<String> names = find(OWN_NAME, this.runbook);
 		assertThat(names).contains(ObservedStatefulSet.TARGET_ANNOTATION)
 			.isEqualTo(find(OWN_NAME, text(MANIFESTS, ".yaml")));
-		assertThat(names).containsAll(find(OWN_NAME, read(ROOT.resolve("docs/operations.md"))));
+		assertThat(names).containsAll(find(OWN_NAME, text(ROOT.resolve("docs/operations"), ".md")));
 	}
 
 	/**

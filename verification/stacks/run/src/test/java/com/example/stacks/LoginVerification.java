@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Logs in at three processes, with a real OpenID provider. Needs Node.js and npm. See
- * {@code docs/logins.md}.
+ * {@code docs/guide/logins.md}.
  */
 class LoginVerification {
 

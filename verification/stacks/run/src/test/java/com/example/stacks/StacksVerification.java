@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs the application as three processes on each web stack. See
- * {@code docs/compatibility.md}.
+ * {@code docs/reference/compatibility.md}.
  */
 class StacksVerification {
 

@@ -266,7 +266,7 @@ class MapInspectionTests {
 	void guideListsTheMeters() throws IOException {
 		MeterRegistry registry = new SimpleMeterRegistry();
 		backup().getBean(MapMeters.class).bindTo(registry);
-		assertThat(Files.readString(SourceTree.ROOT.resolve("docs/guide/inspecting.md")))
+		assertThat(Files.readString(SourceTree.ROOT.resolve("docs/operations/inspecting.md")))
 			.contains(registry.getMeters().stream().map((meter) -> "| `" + meter.getId().getName() + "` |").toList());
 	}
 

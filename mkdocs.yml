@@ -1,0 +1,123 @@
+# The documentation site. CONTRIBUTING.md says how to build it.
+site_name: Viewstamped Replication for Spring Boot
+site_description: Replicated state, locks, jobs and sessions inside a Spring Boot application
+repo_url: !ENV [PROJECT_HOME, '']
+edit_uri: edit/main/docs/
+site_dir: target/site
+strict: true
+hooks:
+  - .ci/repository_links.py
+
+validation:
+  omitted_files: warn
+  absolute_links: warn
+  unrecognized_links: warn
+  anchors: warn
+
+theme:
+  name: material
+  font: false
+  icon:
+    logo: material/lan
+  features:
+    - content.code.copy
+    - navigation.footer
+    - navigation.tabs
+    - navigation.sections
+    - search.highlight
+  palette:
+    - media: '(prefers-color-scheme: light)'
+      scheme: default
+      primary: teal
+    - media: '(prefers-color-scheme: dark)'
+      scheme: slate
+      primary: teal
+extra_css:
+  - site.css
+
+plugins:
+  - search:
+      # Also finds the parts of vr.storage.mode and of @ReplicatedCommand
+      separator: '[\s\-,:!=\[\]()"`/@]+|\.(?!\d)'
+
+markdown_extensions:
+  - pymdownx.highlight
+  - pymdownx.superfences:
+      custom_fences:
+        - { name: mermaid, class: mermaid, format: !!python/name:pymdownx.superfences.fence_code_format '' }
+  - toc:
+      permalink: true
+      # The anchors that GitHub derives
+      slugify: !!python/object/apply:pymdownx.slugs.slugify { kwds: { case: lower } }
+
+nav:
+  - Start:
+      - Overview: README.md
+      - getting-started.md
+      - guide/moving-from-redis.md
+  - Guides:
+      - Your own state:
+          - guide/handlers.md
+          - guide/maps.md
+          - guide/indexes.md
+          - guide/values.md
+          - guide/reads.md
+          - guide/errors.md
+          - guide/idempotency.md
+          - guide/context.md
+          - guide/releases.md
+          - guide/partitions.md
+          - guide/testing.md
+      - Ready-made features:
+          - guide/sessions.md
+          - guide/logins.md
+          - guide/locks.md
+          - guide/jobs.md
+          - guide/timers.md
+          - guide/events.md
+          - guide/cache.md
+          - guide/rate-limit.md
+          - guide/status.md
+      - Your application:
+          - guide/database.md
+          - guide/web-stacks.md
+  - Operations:
+      - Deploy:
+          - operations/checklist.md
+          - operations/platforms.md
+          - operations/discovery.md
+          - operations/kubernetes.md
+          - operations/storage.md
+          - operations/security.md
+          - operations/lifecycle.md
+      - Run:
+          - operations/monitoring.md
+          - operations/console.md
+          - operations/inspecting.md
+          - operations/members.md
+          - operations/upgrades.md
+          - operations/backups.md
+          - operations/kubernetes-runbook.md
+      - Handle trouble:
+          - operations/quota.md
+          - operations/load.md
+          - operations/clocks.md
+          - operations/lost-majority.md
+      - Experimental:
+          - operations/witnesses.md
+          - operations/groups.md
+          - operations/kubernetes-topologies.md
+  - Reference:
+      - reference/guarantees.md
+      - reference/properties.md
+      - reference/actuator.md
+      - reference/troubleshooting.md
+      - reference/conditions.md
+      - reference/compatibility.md
+      - reference/glossary.md
+  - Internals:
+      - internals/architecture.md
+      - internals/protocol.md
+      - internals/simulator.md
+      - internals/fault-injection.md
+      - internals/benchmark.md
