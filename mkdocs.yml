@@ -2,7 +2,6 @@
 site_name: Viewstamped Replication for Spring Boot
 site_description: Replicated state, locks, jobs and sessions inside a Spring Boot application
 repo_url: !ENV [PROJECT_HOME, '']
-edit_uri: edit/main/docs/
 site_dir: target/site
 strict: true
 hooks:

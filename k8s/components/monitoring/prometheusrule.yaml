@@ -180,7 +180,7 @@ spec:
         severity: warning
       annotations:
         summary: Less than 10 % of the disk of a durable replica is free.
-        runbook: docs/operations/checklist.md#sizing
+        runbook: docs/operations/storage.md#disk-space
     - alert: VrRequestsFail
       expr: >-
         sum by (namespace, job) (rate(vr_request_seconds_count{outcome=~"rejected|unavailable|unknown"}[5m]))
@@ -329,4 +329,4 @@ spec:
         severity: warning
       annotations:
         summary: A controller on the primary is blocked. See the primary's vr endpoint for the reason.
-        runbook: docs/operations/load.md#controllers
+        runbook: docs/reference/actuator.md#a-blocked-controller
