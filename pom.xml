@@ -450,7 +450,7 @@
 			</modules>
 		</profile>
 		<profile>
-			<!-- Runs only the tests with real processes, or those of them that -Dtest selects. See CONTRIBUTING.md. -->
+			<!-- Runs only the tests with real processes, or those of them that -Dtest selects. See verification/README.md. -->
 			<id>processes</id>
 			<properties>
 				<skipTests>true</skipTests>
@@ -467,7 +467,7 @@
 			</modules>
 		</profile>
 		<profile>
-			<!-- Runs only the simulator's random runs, searches and mutations. See CONTRIBUTING.md. -->
+			<!-- Runs only the simulator's random runs, searches and mutations. See verification/README.md. -->
 			<id>simulate</id>
 			<properties>
 				<skipTests>true</skipTests>

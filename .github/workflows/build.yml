@@ -16,7 +16,7 @@ jobs:
   test:
     name: JDK ${{ matrix.java }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -31,9 +31,23 @@ jobs:
       - name: Test the start from an AOT cache too
         if: matrix.java == 25
         run: echo "JAVA_HOME_25=$JAVA_HOME" >> "$GITHUB_ENV"
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
           name: reports-jdk-${{ matrix.java }}
           path: '**/target/surefire-reports'
+
+  boot-versions:
+    name: Each supported Spring Boot
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp -pl vr-spring-boot-test -am -DskipTests -Pboot-versions verify

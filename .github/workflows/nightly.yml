@@ -75,7 +75,7 @@ jobs:
           - { name: overload, tests: OverloadVerification }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }
-          - { name: discovery, tests: DiscoveryVerification, root: true }
+          - { name: discovery, tests: 'DiscoveryVerification,SharedFateVerification', root: true }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -93,3 +93,65 @@ jobs:
           path: |
             **/target/surefire-reports
             **/target/**/*.log
+
+  chaos:
+    name: Random faults (${{ matrix.storage }})
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        storage: [memory, durable]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: verification/chaos 30 ${{ matrix.storage }}
+      - name: Check that a build that loses writes is caught
+        run: |
+          if verification/chaos --broken 4 ${{ matrix.storage }}; then exit 1; fi
+          grep -q '^Lost:' target/broken/verification/system/target/chaos/*/violations.txt
+      - if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: chaos-${{ matrix.storage }}
+          path: verification/system/target/chaos/*/*.*
+
+  kubernetes:
+    name: Kubernetes (${{ matrix.scenarios }})
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        scenarios: [deployment, not deployment]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - run: sudo -E env "PATH=$PATH" k8s/e2e/run -k '${{ matrix.scenarios }}'
+
+  coverage:
+    name: Coverage
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp -Pcoverage -DexcludedGroups= verify
+      - uses: actions/upload-artifact@v4
+        with:
+          name: coverage
+          path: verification/coverage/target/site/jacoco-aggregate
+          if-no-files-found: error

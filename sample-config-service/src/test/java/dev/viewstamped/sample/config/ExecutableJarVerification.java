@@ -18,8 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Runs the commands from {@code docs/operations/lifecycle.md} that speed up the start of the
- * executable jar. Runs in {@code mvn verify}, after the jar is packaged.
+ * Runs the commands from {@code docs/operations/lifecycle.md} that speed up the start of
+ * the executable jar. Runs in {@code mvn verify}, after the jar is packaged.
  */
 @Tag("thorough")
 class ExecutableJarVerification {

@@ -47,8 +47,8 @@ class MonitoringTests {
 			String runbook = rule.requiredAt("/annotations/runbook").stringValue();
 			assertThat(TESTS).content().contains("{alertname=\"" + alert + "\"}");
 			assertThat(runbook).startsWith("docs/");
-			assertThat(Path.of("..", "docs", "monitoring.md")).content()
-				.contains("[`" + alert + "`](" + runbook.substring("docs/".length()) + ")");
+			assertThat(Path.of("../docs/operations/monitoring.md")).content()
+				.contains("[`" + alert + "`](../" + runbook.substring("docs/".length()) + ")");
 		});
 	}
 

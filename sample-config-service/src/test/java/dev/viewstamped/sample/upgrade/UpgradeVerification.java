@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Upgrades a group from the current sources to an {@linkplain NextRelease invented next
  * release}, rolls it back, and upgrades it again, while clients write and read. The group
  * in memory then gains a witness and a smaller replication quorum. See
- * {@code CONTRIBUTING.md}.
+ * {@code verification/README.md}.
  */
 class UpgradeVerification {
 

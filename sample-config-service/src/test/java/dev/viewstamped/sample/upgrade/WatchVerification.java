@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Streams changes to many watchers while replicas are killed and stopped. See
- * {@code CONTRIBUTING.md}.
+ * {@code verification/README.md}.
  */
 class WatchVerification {
 

@@ -13,7 +13,8 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The ordinary life of a group with discovery, under load. See {@code CONTRIBUTING.md}.
+ * The ordinary life of a group with discovery, under load. See
+ * {@code verification/README.md}.
  */
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "Network namespaces need root")

@@ -41,7 +41,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Runs the examples of {@code docs/guide/events.md} and {@code docs/operations/groups.md} with two groups.
+ * Runs the examples of {@code docs/guide/events.md} and {@code docs/operations/groups.md}
+ * with two groups.
  */
 @Tag("slow")
 class SeveralGroupsTests {

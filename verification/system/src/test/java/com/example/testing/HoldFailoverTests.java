@@ -1,12 +1,10 @@
 package com.example.testing;
 
 import dev.viewstamped.embedded.EmbeddedVrCluster;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@Tag("thorough")
 class HoldFailoverTests {
 
 	@Test

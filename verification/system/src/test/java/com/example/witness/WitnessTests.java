@@ -57,9 +57,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests a group of two full members and the empty witness of {@code docs/operations/witnesses.md}.
- * The members' own application also runs as a witness that keeps only the log, and joins
- * the group as a standby.
+ * Tests a group of two full members and the empty witness of
+ * {@code docs/operations/witnesses.md}. The members' own application also runs as a
+ * witness that keeps only the log, and joins the group as a standby.
  */
 @Tag("slow")
 @Timeout(180)

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ApiCoverageTests {
 
 	private static final Pattern NOT_FOR_USERS = Pattern
-		.compile("(CHANGELOG|CONTRIBUTING|docs/(architecture|benchmark|protocol|simulator))\\.md");
+		.compile("(CHANGELOG|CONTRIBUTING|verification/README|docs/internals/.*)\\.md");
 
 	/**
 	 * Types whose members only Spring Boot uses: bean methods, and the accessors and

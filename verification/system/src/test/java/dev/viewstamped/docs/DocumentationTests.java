@@ -29,7 +29,18 @@ class DocumentationTests {
 
 	@Test
 	void readmeIsShort() {
-		assertThat(Page.of("README.md").text().lines().count()).isLessThanOrEqualTo(200);
+		assertThat(Page.of("README.md").text().lines().count()).isLessThanOrEqualTo(130);
+	}
+
+	@Test
+	void pagesForUsersAreShort() {
+		List<Page> forUsers = this.pages.stream()
+			.filter((page) -> page.name().matches("docs/(?!internals/|reference/properties).*"))
+			.toList();
+		assertThat(forUsers)
+			.allSatisfy((page) -> assertThat(page.words()).as("words of %s", page).isLessThanOrEqualTo(2500));
+		assertThat(forUsers.stream().mapToInt(Page::words).sum()).as("words of all pages").isLessThanOrEqualTo(45_000);
+		assertThat(Page.of("CONTRIBUTING.md").words()).isLessThanOrEqualTo(1000);
 	}
 
 	@Test
@@ -63,12 +74,13 @@ class DocumentationTests {
 
 	@Test
 	void brokenLinksAreDetected() {
-		Page page = new Page("docs/new.md", """
-				# The `vr.read` method
-				[a](#the-vrread-method) [b](#other) [c](operations.md#sizing) [d](operations.md#none) [e](none.md)
-				""");
+		Page page = new Page("docs/new.md",
+				"""
+						# The `vr.read` method
+						[a](#the-vrread-method) [b](#other) [c](operations/checklist.md#sizing-the-heap) [d](README.md#none) [e](none.md)
+						""");
 		assertThat(page.relativeLinks()).filteredOn((link) -> !resolves(page, link))
-			.containsExactly("#other", "operations.md#none", "none.md");
+			.containsExactly("#other", "README.md#none", "none.md");
 	}
 
 	@Test
@@ -81,7 +93,8 @@ class DocumentationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "CONTRIBUTING.md", "docs/internals/architecture.md", "docs/internals/protocol.md", "docs/internals/simulator.md" })
+	@ValueSource(strings = { "CONTRIBUTING.md", "docs/internals/architecture.md", "docs/internals/protocol.md",
+			"docs/internals/simulator.md" })
 	void classesExist(String document) {
 		List<String> sources = Stream
 			.concat(SourceTree.LIBRARY.stream(), Stream.of("verification/simulator", "verification/system"))

@@ -38,9 +38,8 @@ record Page(String name, String text) {
 	static List<Page> all() {
 		Stream<String> reference = files(ROOT.resolve("docs"), ".md").stream()
 			.map((file) -> ROOT.relativize(file).toString().replace('\\', '/'));
-		return Stream
-			.concat(Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "docs/operations/kubernetes.md",
-					"k8s/e2e/README.md"), reference)
+		return Stream.concat(Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "k8s/README.md",
+				"verification/README.md", "k8s/e2e/README.md"), reference)
 			.map(Page::of)
 			.toList();
 	}
@@ -56,6 +55,10 @@ record Page(String name, String text) {
 
 	Path file() {
 		return ROOT.resolve(this.name);
+	}
+
+	int words() {
+		return this.text.split("\\s+").length;
 	}
 
 	List<String> javaBlocks() {

@@ -20,8 +20,8 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Generates {@code docs/reference/properties.md} from the configuration metadata, and fails if the
- * file differs. With {@code -Ddocs.update}, it writes the file instead.
+ * Generates {@code docs/reference/properties.md} from the configuration metadata, and
+ * fails if the file differs. With {@code -Ddocs.update}, it writes the file instead.
  */
 class PropertyReferenceTests {
 
@@ -32,8 +32,8 @@ class PropertyReferenceTests {
 
 			# Properties
 
-			This page lists all properties of the library. [Getting started](getting-started.md#important-settings) picks out the important ones, and
-			[sizing](operations.md#sizing) says which ones need care in a running group. The classes that they are bound to are in
+			This page lists all properties of the library. [The production checklist](../operations/checklist.md) picks out the important ones, and
+			says which ones need care in a running group. The classes that they are bound to are in
 			`dev.viewstamped.autoconfigure`.
 			"""
 		.formatted(UPDATE);

@@ -2,6 +2,7 @@ package dev.viewstamped.docs;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.SourceTree;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Verifies that {@code docs/reference/troubleshooting.md} quotes messages that exist.
+ * Verifies that the reference of messages and conditions quotes messages that exist.
  */
 class TroubleshootingTests {
 
@@ -19,7 +20,9 @@ class TroubleshootingTests {
 
 	private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(/?\\*|//).*$");
 
-	private final Page page = Page.of("docs/reference/troubleshooting.md");
+	private final Page messages = Page.of("docs/reference/troubleshooting.md");
+
+	private final Page conditions = Page.of("docs/reference/conditions.md");
 
 	@Test
 	void everyMessageOccursInTheSources() {
@@ -28,12 +31,12 @@ class TroubleshootingTests {
 			.map((file) -> COMMENT.matcher(Page.read(file)).replaceAll(""))
 			.map((code) -> CONCATENATION.matcher(code).replaceAll(""))
 			.toList();
-		List<String> messages = this.page.text()
-			.lines()
+		List<String> quotations = Stream.of(this.messages, this.conditions)
+			.flatMap((page) -> page.text().lines())
 			.filter((line) -> line.startsWith("| `"))
 			.flatMap((row) -> Page.inlineCode(row.split("\\|")[1]).stream())
 			.toList();
-		assertThat(messages).isNotEmpty()
+		assertThat(quotations).isNotEmpty()
 			.filteredOn((message) -> sources.stream().noneMatch((source) -> containsInOrder(source, message)))
 			.as("Messages that no class contains")
 			.isEmpty();
@@ -42,7 +45,7 @@ class TroubleshootingTests {
 	@Test
 	void everyConditionIsExplained() {
 		assertThat(GroupCondition.Code.values())
-			.allSatisfy((code) -> assertThat(this.page.text()).contains("| `" + code.label() + "` |"));
+			.allSatisfy((code) -> assertThat(this.conditions.text()).contains("| `" + code.label() + "` |"));
 	}
 
 	private static boolean containsInOrder(String source, String message) {

@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Backs up groups of processes, destroys them, and restores them. See
- * {@code CONTRIBUTING.md}.
+ * {@code verification/README.md}.
  */
 class BackupVerification extends AbstractRegisterVerification {
 

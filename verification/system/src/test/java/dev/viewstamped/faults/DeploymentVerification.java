@@ -29,7 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Deploys a release that adds an index and a migration under load, rolls it back, deploys
- * it again, and kills the primary during the migration. See {@code CONTRIBUTING.md}.
+ * it again, and kills the primary during the migration. See
+ * {@code verification/README.md}.
  */
 class DeploymentVerification {
 

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Takes the majority from a group of three processes, and continues with a survivor. See
- * {@code CONTRIBUTING.md}.
+ * {@code verification/README.md}.
  */
 class ForcedRecoveryVerification extends AbstractRegisterVerification {
 

@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Sends the same random calls to an application with one group and to one that grows to
  * three, and expects the same results. The calls use every feature of partitioned maps,
  * on partitions that travel with their lock and on larger ones. See
- * {@code CONTRIBUTING.md}.
+ * {@code verification/README.md}.
  */
 class GroupEquivalenceVerification {
 

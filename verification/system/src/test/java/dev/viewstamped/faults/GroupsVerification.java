@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests transactions and slot moves between groups of processes. See
- * {@code CONTRIBUTING.md}.
+ * {@code verification/README.md}.
  */
 class GroupsVerification extends AbstractBankVerification {
 

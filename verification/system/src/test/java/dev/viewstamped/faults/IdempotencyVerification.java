@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Retries HTTP requests with their idempotency keys while replicas are killed, and checks
- * that each request has happened exactly once. See {@code CONTRIBUTING.md}.
+ * that each request has happened exactly once. See {@code verification/README.md}.
  */
 class IdempotencyVerification {
 

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Verifies locks under contention between the threads of three replicas and a client,
  * while one process at a time is killed, paused or partitioned. See
- * {@code CONTRIBUTING.md}.
+ * {@code verification/README.md}.
  */
 class LockVerification {
 

@@ -20,8 +20,8 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Follows the recipe in {@code docs/guide/partitions.md} that migrates a map, under load. See
- * {@code CONTRIBUTING.md}.
+ * Follows the recipe in {@code docs/guide/partitions.md} that migrates a map, under load.
+ * See {@code verification/README.md}.
  */
 class MapMigrationVerification extends AbstractRegisterVerification {
 

@@ -22,7 +22,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The three releases of the recipe in {@code docs/guide/partitions.md} that migrates a map.
+ * The three releases of the recipe in {@code docs/guide/partitions.md} that migrates a
+ * map.
  */
 final class PointsReleases {
 

@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Floods three replicas that have small heaps and the default quota with new visitors,
- * and then with large commands as well. See {@code CONTRIBUTING.md}.
+ * and then with large commands as well. See {@code verification/README.md}.
  */
 class QuotaVerification {
 

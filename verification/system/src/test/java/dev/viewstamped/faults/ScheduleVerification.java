@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Verifies scheduled jobs and commands in a group whose processes are killed. See
- * {@code CONTRIBUTING.md}.
+ * {@code verification/README.md}.
  */
 class ScheduleVerification {
 

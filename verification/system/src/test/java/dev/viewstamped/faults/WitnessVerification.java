@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests groups of processes that have a witness or a smaller replication quorum. See
- * {@code CONTRIBUTING.md}.
+ * {@code verification/README.md}.
  */
 class WitnessVerification extends AbstractRegisterVerification {
 

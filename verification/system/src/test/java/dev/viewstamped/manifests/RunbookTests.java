@@ -24,8 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Verifies that the runbook, {@code docs/operations/kubernetes.md}, uses the same names as the code and
- * the manifests.
+ * Verifies that the runbook, {@code docs/operations/kubernetes.md}, uses the same names
+ * as the code and the manifests.
  */
 class RunbookTests {
 

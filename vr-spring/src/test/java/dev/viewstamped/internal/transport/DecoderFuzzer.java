@@ -20,7 +20,7 @@ import dev.viewstamped.internal.wire.PeerMessageCodec;
 /**
  * Jazzer's target for everything that reads bytes from a connection. A decoder may refuse
  * its input with an {@link IOException}, and must not fail in any other way. See
- * {@code CONTRIBUTING.md}.
+ * {@code verification/README.md}.
  */
 public final class DecoderFuzzer {
 

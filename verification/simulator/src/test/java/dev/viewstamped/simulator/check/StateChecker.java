@@ -23,7 +23,8 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**
  * Checks the invariants that span all replicas, after every step of any replica. The name
- * of each check starts with the number of its invariant, as listed in docs/internals/simulator.md.
+ * of each check starts with the number of its invariant, as listed in
+ * docs/internals/simulator.md.
  */
 public final class StateChecker {
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Verifies that each of the scenarios CE1 to CE7 and D1 to D43 in docs/internals/protocol.md has a
- * test class in this package.
+ * Verifies that each of the scenarios CE1 to CE7 and D1 to D43 in
+ * docs/internals/protocol.md has a test class in this package.
  */
 class ScenarioListTests {
 
