@@ -60,9 +60,10 @@ final class LocalProcess {
 		}
 	}
 
-	/** Stop the process with SIGTERM. */
+/** Stop the process with SIGTERM. */
 	void stop() throws InterruptedException {
-		this.process.destroy();
+		// Process.destroy() would also close the input, at which the program halts
+		this.process.toHandle().destroy();
 		if (!this.process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
 			throw new IllegalStateException(this + " did not stop");
 		}
