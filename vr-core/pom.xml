@@ -62,7 +62,7 @@
 
 	<profiles>
 		<profile>
-			<!-- Every build includes this module, so the check runs once, and before any test. -->
+			<!-- Every build with -am includes this module, so the check runs once, and before any test. -->
 			<id>selected-tests</id>
 			<activation>
 				<property>

@@ -112,7 +112,7 @@ jobs:
       - run: verification/chaos 30 ${{ matrix.storage }}
       - name: Check that a build that loses writes is caught
         run: |
-          if verification/chaos --broken 4 ${{ matrix.storage }}; then exit 1; fi
+          if verification/chaos --broken 1 ${{ matrix.storage }}; then exit 1; fi
           grep -q '^Lost:' target/broken/verification/system/target/chaos/*/violations.txt
       - if: always()
         uses: actions/upload-artifact@v4

@@ -137,8 +137,8 @@ public final class VrCacheAutoConfiguration {
 			}
 
 			/** Parse a specification, and record the statistics that the meters need. */
-			@SuppressWarnings("CheckReturnValue") // Building a cache validates the
-													// specification
+			// Building a cache validates the specification
+			@SuppressWarnings("CheckReturnValue")
 			private static Caffeine<Object, Object> builder(String spec) {
 				try {
 					Caffeine<Object, Object> builder = Caffeine

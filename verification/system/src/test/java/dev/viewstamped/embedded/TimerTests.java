@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @Timeout(180)
-@Tag("thorough")
+
 class TimerTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);

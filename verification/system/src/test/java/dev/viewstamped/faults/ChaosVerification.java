@@ -72,13 +72,11 @@ class ChaosVerification {
 			attempt("Did not serve again", () -> injectFaults(group, driver, resource, startNanos));
 			attempt("A client failed", driver::finishLoad);
 			LedgerHistory history = this.clients.history();
-			Path chart = group.folder().resolve("latency.png");
-			new LatencyChart("Three replicas in %s mode under %d faults".formatted(this.storage, this.faults.size()),
-					startNanos, history.writes(), this.faults)
-				.write(chart);
+
 			attempt("The final state cannot be read", () -> checkLedger(history));
 			checkLocks(resource);
-			System.out.printf("Chart: %s%nLogs:  %s%n", chart, group.folder());
+			draw(group.folder().resolve("latency.png"), startNanos, history);
+			System.out.printf("Logs:   %s%n", group.folder());
 			report(group.folder().resolve("violations.txt"));
 		}
 	}
@@ -149,6 +147,17 @@ class ChaosVerification {
 			.forEach((violation) -> this.violations.add("Lock: " + violation));
 		System.out.printf("Locks:  %d holds, and %d requests with a stale fencing token%n", holds.size(),
 				resource.refused());
+	}
+
+	/**
+	 * A machine without fonts cannot draw the chart, which must not cost the verdict.
+	 */
+	private void draw(Path file, long startNanos, LedgerHistory history) {
+		String title = "Three replicas in %s mode under %d faults".formatted(this.storage, this.faults.size());
+		Throwable failure = catchThrowable(
+				() -> new LatencyChart(title, startNanos, history.writes(), this.faults).write(file));
+		System.out.printf("Chart:  %s%n",
+				(failure != null) ? "cannot be drawn. Are fontconfig and a font installed? " + failure : file);
 	}
 
 	private void report(Path file) throws IOException {

@@ -60,7 +60,7 @@ final class LocalProcess {
 		}
 	}
 
-/** Stop the process with SIGTERM. */
+	/** Stop the process with SIGTERM. */
 	void stop() throws InterruptedException {
 		// Process.destroy() would also close the input, at which the program halts
 		this.process.toHandle().destroy();

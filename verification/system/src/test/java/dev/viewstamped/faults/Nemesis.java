@@ -14,6 +14,9 @@ import java.util.Random;
  */
 final class Nemesis {
 
+	/** Ample time for the backups to choose a new primary. */
+	private static final int FAILOVER_MILLIS = 3000;
+
 	private static final int OVERLOADING_CLIENTS = 150;
 
 	/** Limits the group to 20 of these writes a second. */
@@ -36,12 +39,18 @@ final class Nemesis {
 		this.driver = driver;
 		this.clients = clients;
 		this.random = new Random(seed);
+		add(Kind.PARTITION, "isolate the primary", (primary, backup) -> isolate(primary, () -> {
+			Thread.sleep(FAILOVER_MILLIS);
+			hold();
+		}));
+		// Even the shortest run tries the classic way to lose a write
+		this.deck.add(this.cards.get(0));
 		add(Kind.KILL, "kill the primary", (primary, backup) -> kill(primary));
 		add(Kind.KILL, "kill a backup", (primary, backup) -> kill(backup));
 		add(Kind.PAUSE, "pause the primary", (primary, backup) -> pause(primary));
 		add(Kind.PAUSE, "pause a backup", (primary, backup) -> pause(backup));
 		add(Kind.PAUSE, "pause the primary and a backup", (primary, backup) -> pause(primary, backup));
-		add(Kind.PARTITION, "isolate the primary", (primary, backup) -> isolate(primary, this::hold));
+
 		add(Kind.PARTITION, "isolate a backup", (primary, backup) -> isolate(backup, this::hold));
 		add(Kind.PARTITION, "isolate a backup, and kill the primary", (primary, backup) -> isolate(backup, () -> {
 			hold();

@@ -81,8 +81,8 @@ public final class GroupThreads implements AutoCloseable {
 		return thread;
 	}
 
-	@SuppressWarnings("ThreadPriorityCheck") // A thread would inherit the priority of its
-												// creator
+	// A thread would inherit the priority of its creator
+	@SuppressWarnings("ThreadPriorityCheck")
 	private Thread newReplaceableThread(String name, Runnable task) {
 		Thread thread = new Thread(null, task, PREFIX + name, 0, false);
 		thread.setDaemon(true);

@@ -107,8 +107,8 @@ public final class DnsLookup {
 		return names;
 	}
 
-	@SuppressWarnings("JdkObsolete") // The DNS provider returns only text, and takes a
-										// Hashtable
+	// The DNS provider takes a Hashtable
+	@SuppressWarnings("JdkObsolete")
 	private Answer query(List<String> names) throws NamingException, UnknownHostException {
 		DirContext context = new InitialDirContext(new Hashtable<>(Map.of(Context.INITIAL_CONTEXT_FACTORY,
 				"com.sun.jndi.dns.DnsContextFactory", "com.sun.jndi.dns.timeout.retries", "2")));
@@ -134,8 +134,8 @@ public final class DnsLookup {
 		}
 	}
 
-	@SuppressWarnings("BanJNDI") // The DNS provider returns only text, and takes a
-									// Hashtable
+	// The DNS provider returns only text
+	@SuppressWarnings("BanJNDI")
 	private static List<InetAddress> records(DirContext context, String name, String type)
 			throws NamingException, UnknownHostException {
 		Attribute records = context.getAttributes(name, new String[] { type }).get(type);

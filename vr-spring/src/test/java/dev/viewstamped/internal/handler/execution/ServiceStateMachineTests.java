@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.handler.execution;
 
 import java.io.IOException;
+import java.util.concurrent.FutureTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -198,7 +199,7 @@ class ServiceStateMachineTests {
 	@Test
 	void abortedCommandIsInterruptedAndLosesStateAccess(CapturedOutput output) throws Exception {
 		HandlerResult answer = answer(new Wait("a"), false);
-		Thread thread = new Thread(Objects.requireNonNull(answer.work())::get);
+		Thread thread = new Thread(new FutureTask<>(Objects.requireNonNull(answer.work())::get));
 		thread.start();
 		this.store.waits.await();
 		byte[] payload = this.replica.service().abort();

@@ -86,6 +86,7 @@ class ValueLossTests {
 	}
 
 	@Test
+	@SuppressWarnings("DoubleBraceInitialization") // Applications write this
 	void collectionsAndSharedObjectsAreAccepted() {
 		assertAccepted(Jobs.class, new Jobs(new PriorityQueue<>(List.of(3, 1, 2)), new ArrayList<>() {
 			{

@@ -121,8 +121,8 @@ public final class Releases {
 	 * Return whether a replica is eligible, and no other eligible one in contact runs a
 	 * newer release.
 	 */
-	@SuppressWarnings("ArgumentSelectionDefectChecker") // The candidate is compared with
-														// each other member
+	// The candidate is compared with each other member
+	@SuppressWarnings("ArgumentSelectionDefectChecker")
 	public boolean isNewest(int memberId) {
 		if (!this.failureDetector.isEligible(memberId)) {
 			return false;

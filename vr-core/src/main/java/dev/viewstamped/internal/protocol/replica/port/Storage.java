@@ -20,8 +20,8 @@ public interface Storage {
 	/**
 	 * The storage for memory mode, which persists nothing.
 	 */
-	@SuppressWarnings("ClassInitializationDeadlock") // Only this interface refers to
-														// NoStorage
+	// Only this interface refers to NoStorage
+	@SuppressWarnings("ClassInitializationDeadlock")
 	Storage NONE = new NoStorage();
 
 	/**
