@@ -20,6 +20,9 @@
 		<!-- Most tests share one context. -->
 		<test.forks>1</test.forks>
 		<maven.deploy.skip>true</maven.deploy.skip>
+		<maven.javadoc.skip>true</maven.javadoc.skip>
+		<maven.source.skip>true</maven.source.skip>
+		<cyclonedx.skip>true</cyclonedx.skip>
 		<japicmp.skip>true</japicmp.skip>
 	</properties>
 
