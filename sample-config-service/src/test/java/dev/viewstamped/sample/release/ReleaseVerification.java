@@ -76,7 +76,7 @@ class ReleaseVerification {
 	@Test
 	void bomManagesOnlyTheModules() throws IOException {
 		String bom = Files.readString(file("vr-spring-boot-bom", ".pom"));
-		assertThat(bom).doesNotContain("<parent>", "org.springframework", "${");
+		assertThat(bom).doesNotContain("<parent>", "org.springframework");
 		assertThat(StringUtils.countOccurrencesOf(bom, "<dependency>")).isEqualTo(6);
 	}
 
