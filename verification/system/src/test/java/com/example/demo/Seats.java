@@ -34,7 +34,7 @@ class Seats {
 		this.context.publish(new SeatHeld(seat, customer));
 	}
 
-	@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+	@ReplicatedEventListener(id = "seats.mail", delivery = Delivery.ONE_INSTANCE)
 	void mail(SeatHeld event) {
 		System.out.println("Mail to " + event.customer() + ": we are holding seat " + event.seat());
 	}

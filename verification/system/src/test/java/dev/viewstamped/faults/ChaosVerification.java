@@ -134,7 +134,10 @@ class ChaosVerification {
 					.collect(Collectors.groupingBy(Write::outcome, TreeMap::new, Collectors.counting())),
 				ledger.size(), history.reads().size(), firings.size());
 		for (int id = 0; id < LocalGroup.MEMBERS; id++) {
-			if (!ledger.equals(LedgerClients.readAll(id, "/writes", Long[].class))
+			if (!GroupDriver.describe(id, "").path("status").asString("").equals("normal")) {
+				this.violations.add("Not normal in the end: replica " + id);
+			}
+			else if (!ledger.equals(LedgerClients.readAll(id, "/writes", Long[].class))
 					|| !firings.equals(LedgerClients.readAll(id, "/firings", Firing[].class))) {
 				this.violations.add("Diverged: replica %d differs from replica %d".formatted(id, primary));
 			}
