@@ -84,7 +84,7 @@ nav:
       - Deploy:
           - operations/checklist.md
           - operations/platforms.md
-          - operations/discovery.md
+          - Discovery: operations/discovery.md
           - operations/kubernetes.md
           - operations/storage.md
           - operations/security.md
@@ -96,7 +96,7 @@ nav:
           - operations/members.md
           - operations/upgrades.md
           - operations/backups.md
-          - operations/kubernetes-runbook.md
+          - Kubernetes runbook: operations/kubernetes-runbook.md
       - Handle trouble:
           - operations/quota.md
           - operations/load.md
