@@ -346,6 +346,31 @@ class ForcedRecoveryStoryTests {
 		});
 	}
 
+	/**
+	 * B has state, but cannot start over without D. Seed 8501701 of the runs with
+	 * discovery found that A took B for a backup, reported no problem and refused the
+	 * recovery.
+	 */
+	@Test
+	void incarnationThatAnEpochDoesNotListCountsForNoQuorum() {
+		tell(RecoveryOptions.of(3), (world) -> {
+			world.addStandby(A);
+			world.later(1);
+			world.drop(-1, A, PrepareOk.class);
+			world.askToReconfigure(A, A, B, D);
+			world.later(0.1);
+			world.wipe(B);
+			world.until("B has recovered", () -> world.machine(B).report().status() != Status.RECOVERING);
+			world.lose(D);
+			world.heal();
+			world.later(5);
+			assertThat(world.machine(B).report().status()).as("STORY").isEqualTo(Status.TRANSITIONING);
+			assertThat(world.machine(A).report().available()).as("STORY").isFalse();
+			assertRecovered(world.recover(A, D));
+			world.converge(A, B);
+		});
+	}
+
 	@Test
 	void survivorHelpsNoMemberToRecoverDuringItsElection() {
 		tell(RecoveryOptions.of(2), (world) -> {

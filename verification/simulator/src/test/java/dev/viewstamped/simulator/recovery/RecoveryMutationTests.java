@@ -39,6 +39,9 @@ class RecoveryMutationTests {
 					NaiveRule.replace("RELOCATED (Disk.DISCARD", "RELOCATED (Disk.KEEP")
 						.and("&& state.persistentState().isOfIncarnationIn(location, memberId)", ""),
 					"incarnationThatAnEpochDoesNotListStartsOver", "L12-LIVENESS"),
+			new Mutation("answers pings although it has to start over",
+					NaiveRule.replace("return this.state.isOut() && this.state.isMember();", "return false;"),
+					"incarnationThatAnEpochDoesNotListCountsForNoQuorum", "STORY"),
 			new Mutation("skips no op-numbers",
 					NaiveRule.replace(
 							"this.last.opNumber() + RestorableState.skippedOps(nowNanos - this.timestampNanos)",

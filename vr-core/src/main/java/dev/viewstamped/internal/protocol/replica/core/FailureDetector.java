@@ -288,6 +288,9 @@ public final class FailureDetector {
 	}
 
 	public void on(Ping ping) {
+		if (mustRecover()) {
+			return;
+		}
 		this.state.send(ping.header().from(),
 				new Pong(this.state.header(), ping.sentAtNanos(), this.state.time().wallClockNanos(),
 						this.state.time().monotonicNanos(), this.state.clocks().followedNanos()));
@@ -304,7 +307,7 @@ public final class FailureDetector {
 
 	public void tick() {
 		boolean hasState = this.state.status() != Status.RECOVERING;
-		if (hasState && (this.lastPingNanos == NEVER
+		if (hasState && !mustRecover() && (this.lastPingNanos == NEVER
 				|| this.state.nowNanos() - this.lastPingNanos >= this.state.timing().heartbeatIntervalNanos())) {
 			this.lastPingNanos = this.state.nowNanos();
 			long quotaBytes = this.state.kind().keepsState() ? this.state.limits().stateQuotaBytes() : Long.MAX_VALUE;
@@ -313,6 +316,15 @@ public final class FailureDetector {
 					this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
 					this.state.witnesses().own()));
 		}
+	}
+
+	/**
+	 * Return whether this replica is a member whose incarnation the epoch does not list.
+	 * It keeps silent like a recovering member, or the others would count it for their
+	 * quorum.
+	 */
+	private boolean mustRecover() {
+		return this.state.isOut() && this.state.isMember();
 	}
 
 	/**
