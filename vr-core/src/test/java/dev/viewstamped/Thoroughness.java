@@ -3,7 +3,7 @@ package dev.viewstamped;
 import java.util.List;
 
 /**
- * Decides how much the long tests do, so that the default build stays near five minutes.
+ * Decides how much the long tests do, so that the default build stays near six minutes.
  * They do everything with {@code -Dthorough}, and if {@code -Dtest} selects them. Tests
  * with the tag {@code thorough} run only then.
  */

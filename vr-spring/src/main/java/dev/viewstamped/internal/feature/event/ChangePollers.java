@@ -9,7 +9,6 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.group.GroupCalls;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.shard.model.ShardEntry;
-import dev.viewstamped.internal.shard.routing.Topology;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.thread.Worker;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +27,6 @@ final class ChangePollers {
 
 	private final boolean client;
 
-	private final Topology topology;
-
 	private final RecentChanges recent;
 
 	/** The running threads, by the number of their group. */
@@ -42,7 +39,6 @@ final class ChangePollers {
 		this.maps = maps;
 		this.threads = threads;
 		this.client = client;
-		this.topology = calls.topology();
 		this.recent = recent;
 	}
 
@@ -50,12 +46,12 @@ final class ChangePollers {
 		if (this.client) {
 			start(0, () -> changesOf(0, this.calls.routed()).pollWhile(() -> true));
 		}
-		this.topology.addListener((groups) -> followNewGroups());
+		this.calls.topology().addListener((groups) -> followNewGroups());
 		followNewGroups();
 	}
 
 	private synchronized void followNewGroups() {
-		for (ShardEntry entry : this.topology.groups()) {
+		for (ShardEntry entry : this.calls.topology().groups()) {
 			int number = entry.number();
 			if (number != this.recent.rings().own().group() && !this.workers.containsKey(number)) {
 				start(number, () -> follow(number));
@@ -71,7 +67,7 @@ final class ChangePollers {
 		for (ShardEntry entry = nextGroup(number); entry != null; entry = nextGroup(number)) {
 			UUID id = entry.id();
 			changesOf(number, this.calls.to(entry))
-				.pollWhile(() -> Objects.requireNonNull(this.topology.directory()).lists(number, id));
+				.pollWhile(() -> Objects.requireNonNull(this.calls.topology().directory()).lists(number, id));
 		}
 	}
 
@@ -79,7 +75,7 @@ final class ChangePollers {
 	 * Return the group that now has a number, or else give up the thread for it.
 	 */
 	private synchronized @Nullable ShardEntry nextGroup(int number) {
-		ShardEntry entry = Objects.requireNonNull(this.topology.directory()).entry(number);
+		ShardEntry entry = Objects.requireNonNull(this.calls.topology().directory()).entry(number);
 		if (entry == null) {
 			this.workers.remove(number);
 		}

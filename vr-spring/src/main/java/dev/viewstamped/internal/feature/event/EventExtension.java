@@ -72,7 +72,7 @@ public final class EventExtension implements GroupExtension {
 		Outbox outbox = (settings.replica() != null) ? new Outbox(maps, settings.maxParked()) : null;
 		this.listeners = new EventListeners(maps, service, EventPublisher.plugInto(service), recent, outbox,
 				calls.routed(), locks, () -> node.monitor().status().isPrimary(), threads);
-		this.pollers = new ChangePollers(calls, maps, recent, threads, outbox == null);
+		this.pollers = new ChangePollers(calls, maps, recent, threads, settings.replica() == null);
 		this.node = node;
 		this.serving = serving;
 		this.stopTimeout = stopTimeout;
