@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.internal.protocol.message.CheckpointTaken;
 import dev.viewstamped.internal.protocol.message.NewCheckpoint;
+import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
@@ -50,13 +51,13 @@ class CheckpointOnDemandTests {
 
 	@Test
 	void neverTakingACheckpointForAMemberIsCaught() {
-		NaiveRule.replace("last == null || last.opNumber() < this.state.log().base().opNumber()", "false")
+		NaiveRule.replace("this.fetching.onDemand(null); take();", "")
 			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "C has caught up");
 	}
 
 	@Test
 	void releasingTheCheckpointBeforeTheMemberAsksAgainIsCaught() {
-		NaiveRule.replace("return this.demandedNanos != null || !this.pages.isEmpty();", "return false;")
+		NaiveRule.replace("return this.progressNanos != null;", "return false;")
 			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "checkpoints of A");
 	}
 
@@ -64,6 +65,44 @@ class CheckpointOnDemandTests {
 	void askingABackupForThePrimarysCheckpointIsCaught() {
 		NaiveRule.replace("message.scheduled()", "true")
 			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "checkpoints of B");
+	}
+
+	@Test
+	void memberThatReceivesNoOfferDoesNotPinTheLog() {
+		logIsTruncatedAlthoughALaggingMemberLoses(NewCheckpoint.class);
+	}
+
+	@Test
+	void memberThatReceivesNoPagesDoesNotPinTheLog() {
+		logIsTruncatedAlthoughALaggingMemberLoses(NewPages.class);
+	}
+
+	private static void logIsTruncatedAlthoughALaggingMemberLoses(Class<?> response) {
+		Story.withLargeState(3, false, NEVER)
+			.writes(10)
+			.isolate(C)
+			.writes(60)
+			.drop(-1, C, response)
+			.heal()
+			.later(1)
+			.writes(30)
+			.later(4)
+			.writes(30)
+			.now("A has truncated its log", (cluster) -> cluster.replica(A).report().statistics().firstOpNumber() > 90)
+			.pass()
+			.converges();
+	}
+
+	@Test
+	void takingARepeatedOfferForProgressIsCaught() {
+		NaiveRule.replace("offer == null || !offer.equals(this.lastOffer)", "true")
+			.isCaughtBy(getClass(), "memberThatReceivesNoOfferDoesNotPinTheLog", "A has truncated its log");
+	}
+
+	@Test
+	void takingARepeatedRequestForProgressIsCaught() {
+		NaiveRule.replace("previous != null && !previous.repeats(request)", "true")
+			.isCaughtBy(getClass(), "memberThatReceivesNoPagesDoesNotPinTheLog", "A has truncated its log");
 	}
 
 	/**

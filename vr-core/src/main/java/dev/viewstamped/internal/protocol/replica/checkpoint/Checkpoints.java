@@ -197,10 +197,13 @@ public final class Checkpoints {
 	 * @return the checkpoint, or {@code null} if the member must ask again
 	 */
 	@Nullable Checkpoint demand() {
-		this.fetching.onDemand();
 		Checkpoint last = this.latest;
 		if (last == null || last.opNumber() < this.state.log().base().opNumber()) {
+			this.fetching.onDemand(null);
 			take();
+		}
+		else {
+			this.fetching.onDemand(idOf(last));
 		}
 		return last;
 	}

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
@@ -14,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * (§5.1) and log entries (§5.2) that they still need. Without this, a member that fetches
  * more slowly than checkpoints are taken would never complete one, or would find the
  * subsequent log already truncated. At most one checkpoint is pinned per member, and only
- * a few in total. A pin expires soon after the member stops sending requests.
+ * a few in total. A pin expires soon after the member stops sending requests. A member
+ * that only repeats a request does not receive the responses, so only a limited part of
+ * the log is retained for it.
  */
 public final class FetchingMembers {
 
@@ -30,8 +33,10 @@ public final class FetchingMembers {
 	/** The members that are fetching entries. */
 	private final Map<Integer, Pin> entries = new HashMap<>();
 
-	/** When a member last needed a checkpoint, unless that is long ago. */
-	private @Nullable Long demandedNanos;
+	/** When a member last came closer to having a checkpoint, unless that is long ago. */
+	private @Nullable Long progressNanos;
+
+	private @Nullable CheckpointId lastOffer;
 
 	public FetchingMembers(ReplicaState state) {
 		this.state = state;
@@ -39,25 +44,34 @@ public final class FetchingMembers {
 
 	/**
 	 * Record that a member needs a checkpoint, whichever it is.
+	 * @param offer the checkpoint that it can have, or {@code null} if one is being taken
 	 */
-	void onDemand() {
-		this.demandedNanos = this.state.nowNanos();
+	void onDemand(@Nullable CheckpointId offer) {
+		if (offer == null || !offer.equals(this.lastOffer)) {
+			this.progressNanos = this.state.nowNanos();
+		}
+		this.lastOffer = offer;
 	}
 
 	/**
 	 * Return whether a member is fetching a checkpoint, or is about to.
 	 */
 	boolean wantsCheckpoint() {
-		return this.demandedNanos != null || !this.pages.isEmpty();
+		return this.progressNanos != null;
 	}
 
 	/**
 	 * Record a member's request for pages of a checkpoint.
 	 */
-	void onRequest(int memberId, Checkpoint checkpoint) {
+	void onRequest(GetPages request, Checkpoint checkpoint) {
+		int memberId = request.header().from();
+		Pin previous = this.pages.get(memberId);
+		if (previous != null && !previous.repeats(request)) {
+			this.progressNanos = this.state.nowNanos();
+		}
 		long pinned = this.pages.values().stream().map(Pin::pinned).distinct().count();
-		if (pinned < MAX_PINNED || this.pages.containsKey(memberId) || find(Checkpoints.idOf(checkpoint)) != null) {
-			this.pages.put(memberId, new Pin(checkpoint, checkpoint.opNumber() + 1, this.state.nowNanos()));
+		if (pinned < MAX_PINNED || previous != null || find(Checkpoints.idOf(checkpoint)) != null) {
+			this.pages.put(memberId, new Pin(checkpoint, request, checkpoint.opNumber() + 1, this.state.nowNanos()));
 		}
 	}
 
@@ -65,7 +79,7 @@ public final class FetchingMembers {
 	 * Record a member's request for entries.
 	 */
 	void onRequest(int memberId, long fromOpNumber) {
-		this.entries.put(memberId, new Pin(null, fromOpNumber, this.state.nowNanos()));
+		this.entries.put(memberId, new Pin(null, null, fromOpNumber, this.state.nowNanos()));
 	}
 
 	/**
@@ -102,8 +116,8 @@ public final class FetchingMembers {
 	void tick() {
 		this.pages.values().removeIf((pin) -> isExpired(pin.requestedNanos()));
 		this.entries.values().removeIf((pin) -> isExpired(pin.requestedNanos()));
-		if (this.demandedNanos != null && isExpired(this.demandedNanos)) {
-			this.demandedNanos = null;
+		if (this.progressNanos != null && isExpired(this.progressNanos)) {
+			this.progressNanos = null;
 		}
 	}
 
@@ -116,10 +130,17 @@ public final class FetchingMembers {
 	 *
 	 * @param pinned the checkpoint that it is fetching, or {@code null} if it is fetching
 	 * entries
+	 * @param request its latest request for pages of that checkpoint
 	 * @param fromOpNumber the first op-number that it needs
 	 * @param requestedNanos the time of its latest request
 	 */
-	private record Pin(@Nullable Checkpoint pinned, long fromOpNumber, long requestedNanos) {
+	private record Pin(@Nullable Checkpoint pinned, @Nullable GetPages request, long fromOpNumber,
+			long requestedNanos) {
+
+		boolean repeats(GetPages next) {
+			return this.request != null && this.request.offset() == next.offset()
+					&& this.request.pages().equals(next.pages());
+		}
 
 	}
 

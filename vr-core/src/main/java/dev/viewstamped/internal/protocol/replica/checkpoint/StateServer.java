@@ -109,7 +109,7 @@ public final class StateServer {
 			offerLatest(from);
 			return;
 		}
-		this.fetching.onRequest(from, checkpoint);
+		this.fetching.onRequest(message, checkpoint);
 		NewPages response = response(checkpoint, message);
 		if (response.pages().isEmpty()) {
 			this.state.network().ignored(message, "the checkpoint does not contain the requested pages");
