@@ -139,9 +139,8 @@ public final class ConditionText {
 				"Restoring the group from vr.restore.from: " + count + " members have verified the backup";
 			case AWAITING_RESPONSES -> "Recovering the state: " + count + " required members responded";
 			case APPLYING_LOG -> "Applying the recovered log: op " + count;
-			case AWAITING_EPOCH ->
-				"The current epoch started with an earlier process of this member. This replica will "
-						+ "recover from the other members once they have the state (" + count + " confirmed)";
+			case AWAITING_EPOCH -> "A reconfiguration has listed an earlier process of this member. This replica will "
+					+ "recover from the new members once they have started the epoch (" + count + " confirmed)";
 			case CONNECTING -> "Connecting to the group at one of " + condition.total() + " addresses";
 			case LOCATING ->
 				"Looking for the group: " + count + " addresses are connected, but no replica there has the state";

@@ -1,7 +1,11 @@
 package dev.viewstamped.simulator.process;
 
+import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
+import dev.viewstamped.internal.protocol.replica.ReplicaInternals.NextEpoch;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.simulator.check.GroupEpochs;
 import dev.viewstamped.simulator.disk.SimulatedMachine;
@@ -85,14 +89,33 @@ public final class MemberState {
 
 	/**
 	 * Return whether the latest epoch started with a different incarnation of this
-	 * member, so that this one has to start over.
+	 * member, so that this one has to start over. A pending reconfiguration counts too,
+	 * but only if the member reports that it is not available, because an operator could
+	 * not know otherwise.
 	 */
 	private boolean isUnlisted() {
 		int memberId = this.replica.memberId();
 		GroupEpochs epochs = this.cluster.epochs();
 		Long listed = epochs.listedIncarnation(epochs.latest(), memberId);
 		ReplicaInternals inside = this.cluster.checker().inside(memberId);
-		return listed != null && this.normalEpoch < epochs.latest() && inside != null && inside.incarnation() != listed;
+		return inside != null
+				&& ((listed != null && this.normalEpoch < epochs.latest() && inside.incarnation() != listed)
+						|| (isUnlistedByLastEntry(inside) && !this.replica.cachedReport().available()));
+	}
+
+	private boolean isUnlistedByLastEntry(ReplicaInternals inside) {
+		Entry last = (inside.opNumber() > inside.baseOpNumber()) ? inside.entry(inside.opNumber()) : null;
+		if (last == null || last.operation() != Operation.RECONFIGURE || last.epoch() != inside.epoch()) {
+			return false;
+		}
+		NextEpoch next = ReplicaInternals.nextEpoch(last);
+		int index = next.configuration()
+			.members()
+			.stream()
+			.map(Member::memberId)
+			.toList()
+			.indexOf(this.replica.memberId());
+		return index >= 0 && next.incarnations().get(index) != inside.incarnation();
 	}
 
 	/**

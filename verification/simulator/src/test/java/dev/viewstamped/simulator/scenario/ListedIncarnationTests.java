@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * view 0 again, it would assign z's viewstamp to a different entry.
  * <p>
  * Our rule: an epoch starts with the incarnations that its reconfiguration lists. Any
- * other incarnation has to recover.
+ * other incarnation has to recover in that epoch, and is not available until then.
  */
 class ListedIncarnationTests {
 
@@ -47,6 +47,40 @@ class ListedIncarnationTests {
 			.write()
 			.succeeds()
 			.converges();
+	}
+
+	/**
+	 * Member 4 restarts after the reconfiguration has listed it, and recovers in the old
+	 * epoch. The rollout restarts member 2 as soon as 4 is available. Before the commit,
+	 * that would leave the new epoch with member 3 alone.
+	 */
+	@Test
+	void rolloutDuringReconfigurationLeavesAQuorum() {
+		Story.bootstrapped(5)
+			.write()
+			.succeeds()
+			.drop(-1, 0, PrepareOk.class)
+			.reconfigure(2, 3, 4)
+			.eventually("it is in the log",
+					(cluster) -> cluster.replica(4).report().opNumber() > cluster.replica(4).report().commitNumber())
+			.crash(4)
+			.restart(4)
+			.recovers(4)
+			.later(0.2)
+			.pass()
+			.eventually("4 is available", (cluster) -> cluster.replica(4).report().available())
+			.crash(2)
+			.restart(2)
+			.eventuallyInEpoch(1, 2, 3, 4)
+			.write()
+			.succeeds()
+			.converges();
+	}
+
+	@Test
+	void reportingAnUnlistedIncarnationAsAvailableIsCaught() {
+		NaiveRule.replace("if (isUnlistedInNextEpoch()) {", "if (false) {")
+			.isCaughtBy(getClass(), "rolloutDuringReconfigurationLeavesAQuorum", "LIVENESS");
 	}
 
 	/**

@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.message.BootstrapStatus;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -74,6 +75,10 @@ final class Conditions {
 		if (this.state.isStandby() && !this.protocols.applier.hasCaughtUp()) {
 			return progress(Code.RECOVERING);
 		}
+		if (isUnlistedInNextEpoch()) {
+			return new Condition.Recovering(Phase.AWAITING_EPOCH, 0,
+					new Quorums(this.protocols.applier.lastMembership().configuration()).neededOthersToRecover());
+		}
 		if (disk != null) {
 			return disk;
 		}
@@ -81,6 +86,20 @@ final class Conditions {
 		Condition condition = fetching ? progress(Code.STATE_TRANSFER) : this.state.witnesses().warning();
 		return (condition == null && this.state.stalls().isSlow(this.state.nowNanos()))
 				? new Condition.SlowProcess(this.state.isPrimary()) : condition;
+	}
+
+	/**
+	 * Return whether the pending reconfiguration lists an earlier incarnation of this
+	 * member. This one helps to commit it, but is down in the next epoch until it has
+	 * recovered again. A rollout must wait for that before it restarts another member.
+	 */
+	private boolean isUnlistedInNextEpoch() {
+		if (!this.state.participants().endsEpoch()) {
+			return false;
+		}
+		Membership next = this.protocols.applier.lastMembership();
+		return next.configuration().contains(this.state.self())
+				&& next.incarnation(this.state.self()) != this.state.incarnation();
 	}
 
 	/**

@@ -125,8 +125,9 @@ public sealed interface Condition {
 			APPLYING_LOG,
 
 			/**
-			 * The replica retains its state until other members have started the epoch.
-			 * Progress is measured in members.
+			 * A reconfiguration lists an earlier incarnation. The replica retains its
+			 * state until other members have started that epoch. Progress is measured in
+			 * members.
 			 */
 			AWAITING_EPOCH,
 
