@@ -249,6 +249,13 @@ public final class SimulatedMachine {
 	}
 
 	/**
+	 * Return how many sectors hold data in the files whose names have the given prefix.
+	 */
+	public long writtenSectors(String prefix) {
+		return this.disk.writtenSectors(prefix);
+	}
+
+	/**
 	 * Corrupt all sectors of a file. No process may be running.
 	 */
 	public void corrupt(String file) {

@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -227,6 +228,20 @@ public final class SimulatedStorage {
 		}
 		corrupt(name, sector);
 		return "sector " + sector + " of " + name;
+	}
+
+	/**
+	 * Return how many durable sectors are not blank in the files whose names have the
+	 * given prefix.
+	 */
+	long writtenSectors(String prefix) {
+		return this.files.keySet()
+			.stream()
+			.filter((name) -> name.startsWith(prefix))
+			.mapToLong((name) -> IntStream.range(0, durableSectors(name))
+				.filter((sector) -> !isBlank(name, sector))
+				.count())
+			.sum();
 	}
 
 	private boolean isBlank(String name, int sector) {

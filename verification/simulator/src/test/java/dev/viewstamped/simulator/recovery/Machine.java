@@ -179,6 +179,13 @@ final class Machine implements SimulatedNode.Environment {
 		this.disk.corruptEnd("journal-");
 	}
 
+	/**
+	 * Return whether the whole journal is in one sector, so that any damage destroys it.
+	 */
+	boolean hasJournalInOneSector() {
+		return this.disk.writtenSectors("journal-") <= 1;
+	}
+
 	private void kill() {
 		this.world.log().note(name() + " crashes");
 		this.running = null;

@@ -153,7 +153,7 @@ public final class RecoveryRun {
 
 	/**
 	 * Take the state of a majority. At least one replica with state is spared, although
-	 * its disk may be damaged.
+	 * its journal may lose its end.
 	 */
 	private void disaster() {
 		List<Integer> members = new ArrayList<>(IntStream.range(0, this.options.size()).boxed().toList());
@@ -179,7 +179,11 @@ public final class RecoveryRun {
 		}
 		heal();
 		if (kind == 1 && this.options.durable() && this.random.nextBoolean()) {
-			members.subList(0, spared).forEach((memberId) -> damage(this.world.machine(memberId)));
+			members.subList(0, spared)
+				.stream()
+				.map(this.world::machine)
+				.filter((survivor) -> !survivor.hasJournalInOneSector())
+				.forEach(this::damage);
 		}
 	}
 
