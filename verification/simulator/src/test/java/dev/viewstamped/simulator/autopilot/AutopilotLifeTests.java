@@ -66,7 +66,7 @@ class AutopilotLifeTests extends FleetStories {
 			Instance survivor = fleet.member(0);
 			fleet.member(1).kill();
 			fleet.member(2).kill();
-			fleet.hideInDns(survivor);
+			fleet.dns().hide(survivor);
 			fleet.isolate(survivor);
 			Instance alone = fleet.start();
 			fleet.until("it forms a group", alone::isReady);
@@ -119,11 +119,11 @@ class AutopilotLifeTests extends FleetStories {
 			fleet.later(20);
 			fleet.heal();
 			expect(neighbor.isReady(), "it forms its own group");
-			fleet.setDnsDown(true);
+			fleet.dns().setDown(true);
 			fleet.isolate(fleet.member(1));
 			fleet.later(20);
 			fleet.heal();
-			fleet.setDnsDown(false);
+			fleet.dns().setDown(false);
 			fleet.start();
 			fleet.settle();
 			expect(neighbor.isReady() && fleet.groups().size() == 2, "both groups go on");
@@ -221,12 +221,12 @@ class AutopilotLifeTests extends FleetStories {
 	void failedLookupDoesNotEndTheWaitForAStartingInstance() {
 		this.fleet.template().formsSmallGroups = true;
 		this.fleet.run(1, (fleet) -> {
-			fleet.setDnsDown(true);
+			fleet.dns().setDown(true);
 			fleet.start();
 			Instance stopping = fleet.member(0);
 			stopping.stop();
 			fleet.later(3);
-			fleet.setDnsDown(false);
+			fleet.dns().setDown(false);
 			fleet.until("it has exited", () -> !stopping.isUp());
 			fleet.settle();
 			expect(fleet.groups().size() == 1, "the group goes on");

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import dev.viewstamped.simulator.SimulationFailure;
@@ -20,8 +21,7 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  * instances in three zones start, stop and are rolled out, some with a release that never
  * becomes ready. In most runs there are faults as well, in some from the very start:
  * crashes, partitions, slow probes, damaged disks, and addresses that another process or
- * installation takes over. Once they end, the group must return to its size. An operator
- * helps only after a lost majority that the faults have excused, or a second group.
+ * installation takes over. The run ends with any number of instances, all of which must serve. An operator helps only in the exceptions of the {@link ServiceRule}.
  */
 public final class AutopilotRun {
 
@@ -66,8 +66,12 @@ public final class AutopilotRun {
 	Set<String> run() {
 		boolean faulty = this.random.nextInt(5) > 0;
 		boolean inMemory = !this.fleet.options().durable();
-		this.template.formsSmallGroups = inMemory && this.random.nextInt(4) > 0;
-		this.template.continuesOnStateLoss = inMemory && this.random.nextInt(4) > 0;
+		this.template.formsSmallGroups = inMemory && this.random.nextBoolean();
+this.template.continuesOnStateLoss = inMemory && this.random.nextBoolean();
+if (inMemory && this.random.nextInt(4) > 0) {
+this.template.useDefaults();
+this.template.usesFeatures = true;
+}
 		this.fleet.run(0, (empty) -> {
 			form(faulty);
 			for (int steps = this.random.nextInt(6, 20); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
@@ -98,7 +102,7 @@ public final class AutopilotRun {
 		if (faulty && this.random.nextInt(3) == 0) {
 			this.fleet.note("FAULTS_DURING_FORMATION");
 			disturbPackets();
-			this.fleet.staleAnswers(this.random.nextLong(3 * SECOND));
+			this.fleet.dns().staleAnswers(this.random.nextLong(3 * SECOND));
 			double seconds = this.random.nextDouble(0.1);
 			this.fleet.until("an instance is a founder",
 					() -> this.fleet.instances().stream().anyMatch((it) -> it.memberId() >= 0));
@@ -117,7 +121,7 @@ public final class AutopilotRun {
 			this.fleet.slowProbes(0, SECOND / 100);
 		}
 		this.fleet.load(this.random.nextDouble(1, 8));
-		this.fleet.staleAnswers(this.random.nextLong(10 * SECOND));
+		this.fleet.dns().staleAnswers(this.random.nextLong(10 * SECOND));
 	}
 
 	private void disturbPackets() {
@@ -147,8 +151,10 @@ public final class AutopilotRun {
 
 	private void fault(int dice) {
 		Instance instance = this.fleet.any();
-		if (dice < 30) {
-			if (this.fleet.groups().isEmpty() || this.fleet.checker().isWithinTolerance(instance)) {
+		if (dice < 8) {
+restartInPlace(instance);
+}
+else if (dice < 30) { if (this.fleet.groups().isEmpty() || this.fleet.checker().isWithinTolerance(instance)) {
 				crash(instance);
 			}
 		}
@@ -157,12 +163,19 @@ public final class AutopilotRun {
 					: PacketSimulator.Direction.values()[this.random.nextInt(3)];
 			this.fleet.isolate(direction, instance, this.random.nextBoolean() ? instance : this.fleet.any());
 		}
-		else if (dice < 80) {
+		else if (dice < 76) {
 			this.fleet.heal();
-			this.fleet.setDnsDown(false);
+			this.fleet.dns().setDown(false);
 		}
-		else if (dice < 83) {
-			this.fleet.setDnsDown(true);
+		else if (dice < 78) {
+this.fleet.note("POD_WITHOUT_PROCESS");
+this.fleet.createPod();
+}
+else if (dice < 80) {
+formSecondGroup();
+}
+else if (dice < 83) {
+			this.fleet.dns().setDown(true);
 		}
 		else if (dice < 86) {
 			crashMany(this.random.nextInt(3));
@@ -195,7 +208,34 @@ public final class AutopilotRun {
 		}
 	}
 
-	private void restart(Instance earlier) {
+	/**
+ * Crash a process, whether or not the group tolerates that, and start another at its address.
+ */
+private void restartInPlace(Instance instance) {
+instance.crash();
+this.fleet.later(this.random.nextDouble(2));
+this.fleet.resumeAt(instance.host());
+}
+
+/**
+ * Let an instance that sees no others form a group, and let either side die soon after the two have met.
+ */
+private void formSecondGroup() {
+if (!this.template.hasDefaults()) {
+return;
+}
+List<Instance> first = this.fleet.instances();
+first.forEach(this.fleet.dns()::hide);
+Instance alone = this.fleet.start();
+this.fleet.isolate(alone);
+this.fleet.later(25);
+this.fleet.dns().repair();
+this.fleet.heal();
+this.fleet.later(this.random.nextDouble(8));
+(this.random.nextBoolean() ? first : List.of(alone)).stream().filter(Instance::isUp).forEach(this::crash);
+}
+
+private void restart(Instance earlier) {
 		this.fleet.note("ADDRESS_REUSED");
 		if (this.random.nextInt(4) > 0) {
 			this.fleet.resumeAt(earlier.host());
@@ -294,24 +334,21 @@ public final class AutopilotRun {
 
 	private void settle(boolean faulty) {
 		this.fleet.heal();
-		this.fleet.setDnsDown(false);
-		this.fleet.slowProbes(0, SECOND / 100);
+this.fleet.dns().repair();
+this.fleet.slowProbes(0, SECOND / 100);
 		this.fleet.packets().setOptions(PacketOptions.reliable());
 		this.fleet.instances().stream().filter((it) -> it.hangs() && !it.isStopping()).forEach(Instance::stop);
 		this.template.readyAfterNanos = 0;
-		while (this.fleet.instances().stream().filter((it) -> !it.isStopping()).count() < this.template.members) {
-			this.fleet.start();
-		}
+		int count = this.random.nextInt(1, this.template.members + 2);
+List<Instance> staying = this.fleet.instances().stream().filter((it) -> !it.isStopping()).toList();
+staying.stream().limit(Math.max(0, staying.size() - count)).forEach(this::stop);
+IntStream.range(staying.size(), count).forEach((index) -> this.fleet.start());
 		// Delayed messages still arrive, and a durable standby needs time to resume
-		this.fleet.later(2);
-		for (int attempt = 0; attempt < 8 && !settlesWithin(30); attempt++) {
-			if (this.fleet.groups().size() > 1
-					|| this.fleet.groups().stream().anyMatch(GroupChecker::mayNeedOperator)) {
-				this.fleet.note("OPERATOR_NEEDED");
-				this.operator.intervene(attempt);
-			}
-		}
-		this.fleet.settle();
+this.fleet.later(2);
+this.fleet.until("the drains have ended", () -> this.fleet.instances().stream().noneMatch(Instance::isStopping));
+new ServiceRule(this.fleet).awaitService();
+this.fleet.note((this.fleet.instances().size() < 3) ? "ENDS_WITH_FEW" : "ENDS_WITH_MANY");
+this.fleet.settle();
 		if (!faulty) {
 			this.fleet.checkSeamless();
 		}
@@ -320,12 +357,7 @@ public final class AutopilotRun {
 		}
 	}
 
-	private boolean settlesWithin(int seconds) {
-		for (int i = 0; i < 10 * seconds && !this.fleet.isSettled(); i++) {
-			this.fleet.later(0.1);
-		}
-		return this.fleet.isSettled();
-	}
+	
 
 	/**
 	 * Check that the votes end up where no move can even out the zones, and stay there.

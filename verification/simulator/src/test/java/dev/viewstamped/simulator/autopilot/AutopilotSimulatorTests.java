@@ -35,7 +35,7 @@ class AutopilotSimulatorTests {
 	private static final List<String> SITUATIONS = List.of("TOO_FEW", "STOPPING", "NEWER_RELEASE", "SILENT_MEMBER",
 			"SILENT_STANDBY", "STOPPED_STANDBY", "ONE_VOTER", "TWO_VOTERS", "ADDRESS_REUSED", "REJOINED", "NOT_READY",
 			"SPREAD", "BROKEN_RELEASE", "SLOW_PROBES", "FAULTS_DURING_FORMATION", "OTHER_INSTALLATION", "ALL_STOPPED",
-			"DAMAGED_DISK", "CONTINUED", "RECOVERED_BY_OPERATOR");
+			"DAMAGED_DISK", "CONTINUED", "RECOVERED_BY_OPERATOR", "POD_WITHOUT_PROCESS", "YIELDED", "ENDS_WITH_FEW");
 
 	@Test
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
@@ -52,11 +52,10 @@ class AutopilotSimulatorTests {
 				return Stream.empty();
 			}
 		}).collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
-		System.out.printf("Autopilot, seeds %d to %d: %d failed, %d excused for a lost majority%n%s%n", first,
-				first + seeds - 1, failures.size(), counts.getOrDefault("MAJORITY_LOST", 0L), counts);
+		System.out.printf("Autopilot, seeds %d to %d: %d failed. Waits for an operator: %s%n%s%n", first, first + seeds - 1, failures.size(), ServiceRule.Wait.summary(counts), counts);
 		assertThat(String.join("\n", failures.values())).as("failing seeds").isEmpty();
 		if (seeds >= COVERING_SEEDS) {
-			assertThat(counts.get("MAJORITY_LOST")).isLessThan(seeds / 4);
+			assertThat(counts.get("OPERATOR_NEEDED")).isLessThan(seeds / 4);
 			for (String situation : SITUATIONS) {
 				assertThat(counts.getOrDefault(situation, 0L)).as("%s", situation)
 					.isGreaterThanOrEqualTo(seeds / RUNS_PER_SITUATION);

@@ -46,8 +46,10 @@ final class Callers {
 		at.replica()
 			.client()
 			.submit(text.getBytes(StandardCharsets.UTF_8), TIMEOUT_NANOS,
-					completion(call, (reply) -> this.history.acknowledged(call, reply.groupId(), reply.viewstamp(),
-							new String(reply.result(), StandardCharsets.UTF_8))));
+					completion(call, (reply) -> {
+this.history.acknowledged(call, reply.groupId(), reply.viewstamp(), new String(reply.result(), StandardCharsets.UTF_8));
+this.fleet.continuity().onWrite(this.fleet.group(reply.groupId()), reply.viewstamp().opNumber(), text, at);
+}));
 	}
 
 	void read(Instance at, Consistency consistency) {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -90,16 +89,13 @@ final class Fleet {
 
 	private final Set<Member> endedWithoutGroup = new HashSet<>();
 
-	private boolean dnsDown;
+	private final Dns dns = new Dns(this);
 
-	private final Set<Instance> hidden = new HashSet<>();
+private final ContinuityChecker continuity = new ContinuityChecker(this);
 
 	private final Map<Integer, Volume> volumes = new HashMap<>();
 
-	/** The instances in DNS, by the time since which it has had them. */
-	private final TreeMap<Long, List<Instance>> records = new TreeMap<>(Map.of(Long.MIN_VALUE, List.of()));
-
-	private long maxRecordAgeNanos;
+	
 
 	private double callsPerSecond;
 
@@ -153,12 +149,27 @@ final class Fleet {
 	 * Start an instance at the next free address.
 	 */
 	Instance start() {
-		do {
+return startAt(nextHost());
+}
+
+/**
+ * List the next free address in DNS before its process starts, so that it refuses connections.
+ * @return its host
+ */
+int createPod() {
+int host = nextHost();
+this.refusing.add(host);
+this.dns.pin(host);
+return host;
+}
+
+private int nextHost() {
+do {
 			this.lastHost = (this.lastHost + 1) % HOSTS;
 		}
-		while (!isFree(this.lastHost));
-		return startAt(this.lastHost);
-	}
+		while (!isFree(this.lastHost) || this.dns.isPinned(this.lastHost));
+return this.lastHost;
+}
 
 	/**
 	 * Start an instance with an empty volume.
@@ -219,28 +230,12 @@ final class Fleet {
 		this.instances = this.everyone.stream()
 			.filter((it) -> it.installation().equals(Template.INSTALLATION))
 			.toList();
-		this.records.put(nowNanos(), this.everyone);
-	}
+		this.dns.update();
+}
 
-	/**
-	 * Return the addresses of an installation, or none while DNS is down.
-	 */
-	List<String> lookUp(String installation) {
-		return this.dnsDown ? List.of() : Objects
-			.requireNonNull(this.records.floorEntry(nowNanos() - this.random.nextLong(this.maxRecordAgeNanos + 1)))
-			.getValue()
-			.stream()
-			.filter((it) -> it.installation().equals(installation) && !this.hidden.contains(it))
-			.map(Instance::address)
-			.toList();
-	}
-
-	/**
-	 * Let each DNS answer be outdated by a random time up to the given one.
-	 */
-	void staleAnswers(long maxAgeNanos) {
-		this.maxRecordAgeNanos = maxAgeNanos;
-	}
+Dns dns() {
+return this.dns;
+}
 
 	/**
 	 * Let each probe take a random time within a range.
@@ -267,13 +262,7 @@ final class Fleet {
 		return this;
 	}
 
-	void setDnsDown(boolean down) {
-		this.dnsDown = down;
-	}
-
-	void hideInDns(Instance instance) {
-		this.hidden.add(instance);
-	}
+	
 
 	/**
 	 * Let a host whose process has ended refuse connections, which its peers notice.
@@ -288,9 +277,17 @@ final class Fleet {
 		}
 	}
 
-	boolean refuses(String address) {
-		return this.refusing.contains(this.addresses.indexOf(address));
-	}
+	/**
+ * Take the address of a process that has ended off the network.
+ */
+void silence(int host) {
+this.refusing.remove(host);
+}
+
+boolean refuses(Instance from, String address) {
+int host = this.addresses.indexOf(address);
+return this.refusing.contains(host) && !this.packets.isBlocked(from.host(), host) && !this.packets.isBlocked(host, from.host());
+}
 
 	List<Instance> everyone() {
 		return this.everyone;
@@ -575,7 +572,11 @@ final class Fleet {
 		return this.events.nowNanos();
 	}
 
-	FleetOptions options() {
+	long wallClockNanos() {
+return this.time.wallClockNanos();
+}
+
+FleetOptions options() {
 		return this.options;
 	}
 
@@ -598,6 +599,10 @@ final class Fleet {
 	Callers callers() {
 		return this.callers;
 	}
+
+ContinuityChecker continuity() {
+return this.continuity;
+}
 
 	/**
 	 * Return the checker of the latest group in which an instance serves, or has last

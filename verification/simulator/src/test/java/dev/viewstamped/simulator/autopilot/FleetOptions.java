@@ -34,6 +34,8 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 
 	static final int MAX_SESSIONS = 24;
 
+static final int MAX_COMMAND_BYTES = 1000;
+
 	static FleetOptions fromSeed(long seed) {
 		SplittableRandom random = new SplittableRandom(seed);
 		int dice = random.nextInt(40);
@@ -54,7 +56,7 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 		int release = template.release;
 		return new ReplicaOptions(0, Join.NO_PROCESS, new Configuration(0, List.of(new Member(0, ""))), false,
 				new ReplicaTiming(SECOND / 10, SECOND, this.leases),
-				new ReplicaLimits(MAX_REQUESTS, 16, 1 << 14, 8, MAX_SESSIONS, 1 << 20, 0, 100, SECOND,
+				new ReplicaLimits(MAX_REQUESTS, 16, 1 << 14, 8, MAX_SESSIONS, 1 << 20, 0, MAX_COMMAND_BYTES, SECOND,
 						template.quotaBytes),
 				new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 5, 1 << 20, 1 << 20, 2000,
 						(this.seed % 2 == 0) ? 0 : Long.MAX_VALUE, Long.MAX_VALUE))

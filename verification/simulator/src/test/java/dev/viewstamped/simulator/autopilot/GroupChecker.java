@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.diagnostics.DecisionText;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Entry;
@@ -35,6 +36,7 @@ import dev.viewstamped.simulator.check.Applied;
 import dev.viewstamped.simulator.check.CanonicalLog;
 import dev.viewstamped.simulator.check.StateChecker;
 import dev.viewstamped.simulator.workload.Ballast;
+import dev.viewstamped.simulator.workload.MixedStateMachine;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
@@ -86,6 +88,17 @@ final class GroupChecker {
 	/** Whether the group has yielded, or has been replaced in a forced recovery. */
 	private boolean ended;
 
+/** The log of the survivor from which a recovery has built this group, if any. */
+private @Nullable Inheritance inheritance;
+
+/** When the group applied its first entry. */
+private long firstNanos = Long.MAX_VALUE;
+
+
+
+/** When the group last lost its majority. */
+private long lostNanos;
+
 	GroupChecker(Fleet fleet, UUID id) {
 		this.fleet = fleet;
 		this.id = id;
@@ -114,6 +127,8 @@ final class GroupChecker {
 						|| !other.replica().hasState()
 						|| !instance.prober().hasAsked(other.address(), other.replica().sinceNanos()), "S12-ONE-GROUP",
 						"%s forms a group although it has asked %s", instance, other);
+check(!this.fleet.template().hasDefaults() || !other.hearsay().hasHadState() || !instance.prober().hasAsked(other.address(), 0), "S35-STATE-KEPT",
+"%s forms an empty group although %s has had state", instance, other);
 			}
 		}
 	}
@@ -130,7 +145,10 @@ final class GroupChecker {
 		if (report.condition() instanceof Condition.Yielded yielded) {
 			onYield(yielded);
 		}
-		for (Instance instance : this.fleet.everyone()) {
+		if (report.membership().formedGroup()) {
+this.fleet.continuity().onFormed(this);
+}
+for (Instance instance : this.fleet.everyone()) {
 			if (instance.isStopping() && instance.group() == this) {
 				this.stopped.add(instance.memberId());
 			}
@@ -178,6 +196,7 @@ final class GroupChecker {
 		}
 		this.appliedNumber = report.appliedNumber();
 		this.membership = next;
+this.firstNanos = Math.min(this.firstNanos, this.fleet.nowNanos());
 		Objects.requireNonNull(report.membership().autopilot()).decisions().forEach((opNumber, decision) -> {
 			if (this.decisions.put(opNumber, decision) == null) {
 				this.fleet.log().note(DecisionText.of(decision));
@@ -197,7 +216,8 @@ final class GroupChecker {
 	private void checkMajority() {
 		boolean had = this.hasMajority;
 		this.hasMajority = this.membership == null || isWithinTolerance(null);
-		if (!had || this.hasMajority || this.ended) {
+		this.lostNanos = (had && !this.hasMajority) ? this.fleet.nowNanos() : this.lostNanos;
+if (!had || this.hasMajority || this.ended) {
 			return;
 		}
 		neededConfigurations().forEach((members) -> {
@@ -269,6 +289,8 @@ final class GroupChecker {
 		this.fleet.note(outcome.automatic() ? "CONTINUED" : "RECOVERED_BY_OPERATOR");
 		this.ended = true;
 		HostedReplica own = survivor.replica();
+this.fleet.continuity().onRecovered(outcome);
+this.fleet.group(outcome.groupId()).inheritance = new Inheritance(this, own.position());
 		List<Entry> unapplied = (own.inside().status() != Status.RECOVERING) ? own.inside().unappliedCommands()
 				: this.fleet.volume(survivor.host()).unappliedCommands();
 		CanonicalLog canon = this.safety.canon(this.id);
@@ -282,8 +304,7 @@ final class GroupChecker {
 		}
 
 		List<Applied> kept = new ArrayList<>(canon.upTo(Math.min(lastCommitted, outcome.lastOpNumber())));
-		unapplied.stream()
-			.filter((entry) -> entry.opNumber() <= outcome.lastOpNumber())
+		MixedStateMachine.recorded(unapplied).stream().filter((entry) -> entry.opNumber() <= outcome.lastOpNumber())
 			.map(GroupChecker::asApplied)
 			.forEach(kept::add);
 		List<Applied> lost = new ArrayList<>(canon.upTo(Long.MAX_VALUE));
@@ -335,7 +356,35 @@ final class GroupChecker {
 			.count() >= configuration.majority());
 	}
 
-	boolean isMissingAMember() {
+	/**
+ * Return whether a majority has the state.
+ */
+boolean canServe() {
+return this.membership != null && isWithinTolerance(null);
+}
+
+/**
+ * Return when the group could last commit anything.
+ */
+long endNanos() {
+return this.hasMajority ? this.fleet.nowNanos() : this.lostNanos;
+}
+
+/**
+ * Return whether both groups could commit entries in the same period.
+ */
+boolean hasServedBeside(GroupChecker other) {
+return this.firstNanos < other.endNanos() && other.firstNanos < endNanos();
+}
+
+/**
+ * Return whether this group has begun with a log that is as recent as that of a replica of its predecessor.
+ */
+boolean hasInherited(HostedReplica replica) {
+return this.inheritance != null && this.inheritance.from() == replica.group() && replica.position().compareTo(this.inheritance.position()) <= 0;
+}
+
+boolean isMissingAMember() {
 		return neededConfigurations().flatMap((it) -> it.members().stream()).anyMatch((it) -> !hasState(it.memberId()));
 	}
 
@@ -368,5 +417,8 @@ final class GroupChecker {
 	boolean mayNeedOperator() {
 		return this.ended || this.hasLostMajority || (this.membership == null && this.fleet.hasHadExits());
 	}
+
+private record Inheritance(GroupChecker from, Viewstamp position) {
+}
 
 }

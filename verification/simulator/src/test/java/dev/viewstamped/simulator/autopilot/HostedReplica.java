@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Consumer;
 
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.ClientSession;
@@ -23,8 +24,11 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.simulator.process.SimulatedNode;
 import dev.viewstamped.simulator.workload.Ballast;
+import dev.viewstamped.simulator.workload.MixedStateMachine;
 import dev.viewstamped.simulator.workload.RecordingStateMachine;
 import org.jspecify.annotations.Nullable;
 
@@ -74,14 +78,19 @@ final class HostedReplica implements Network, ClientNetwork {
 		this.memberId = options.memberId();
 		this.number = fleet.nextNumber();
 		this.service = new RecordingStateMachine(Ballast.NONE, false, true, random.split());
-		this.replica = new Replica(options, this, this.process.clock(), random.split(), this.service,
+		Features features = instance.features();
+StateMachine stateMachine = (features != null) ? new MixedStateMachine(this.service, features) : this.service;
+if (features != null) {
+features.service().restore(0, Snapshot.EMPTY);
+}
+this.replica = new Replica(options, this, this.process.clock(), random.split(), stateMachine,
 				this.process.background(SECOND / 500), storage);
 		this.inside = ReplicaInternals.of(this.replica);
 		this.changes = new ReplicaChangeDetector(this.replica);
-		this.client = new ClientSession(new ClientOptions(8, 100, 100, SECOND / 8, 10 * SECOND, SECOND), this,
+		this.client = new ClientSession(new ClientOptions(8, 100, FleetOptions.MAX_COMMAND_BYTES, SECOND / 8, 10 * SECOND, SECOND), this,
 				this.process.clock(), random.split(), random.split());
 		this.service.afterEachEntry(this.inside::onApplied);
-		this.service.checkSpeculativeStateWith(this.inside::unappliedCommands);
+		this.service.checkSpeculativeStateWith(() -> MixedStateMachine.recorded(this.inside.unappliedCommands()));
 	}
 
 	/**
@@ -175,7 +184,14 @@ final class HostedReplica implements Network, ClientNetwork {
 						&& it.phase() == Condition.Recovering.Phase.AWAITING_EPOCH);
 	}
 
-	int memberId() {
+	/**
+ * Return how recent the log is.
+ */
+Viewstamp position() {
+return new Viewstamp(this.inside.epoch(), this.inside.lastNormalView(), this.inside.opNumber());
+}
+
+int memberId() {
 		return this.memberId;
 	}
 
@@ -208,11 +224,12 @@ final class HostedReplica implements Network, ClientNetwork {
 		Instance other = this.fleet.receiver(this.instance, to);
 		if (other != null) {
 			HostedReplica receiver = other.replica();
-			this.fleet.send(this.instance, other, message, () -> receiver.input((it) -> receiver.deliver(message)));
+			this.fleet.send(this.instance, other, message, () -> receiver.input((it) -> receiver.deliver(this.instance, message)));
 		}
 	}
 
-	private void deliver(PeerMessage message) {
+	private void deliver(Instance from, PeerMessage message) {
+this.instance.hearsay().onMessage(from, message);
 		if (this.group != null && this.group.id().equals(message.header().groupId())) {
 			this.group.heard(message.header().from());
 			this.group.safety().deliver(this.memberId, message, () -> this.replica.onMessage(message));

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.replica.port.AutopilotReport.Drain;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.disk.SimulatedMachine;
@@ -50,7 +51,11 @@ final class Instance implements SimulatedNode.Environment {
 
 	private final long readyAfterNanos;
 
-	private boolean eligible;
+	private final Hearsay hearsay = new Hearsay();
+
+private @Nullable Features features;
+
+private boolean eligible;
 
 	private @Nullable HostedReplica replica;
 
@@ -73,7 +78,10 @@ final class Instance implements SimulatedNode.Environment {
 	}
 
 	void start(ReplicaOptions settings) {
-		this.process.loop().tickEvery(TICK_NANOS);
+		if (this.fleet.template().usesFeatures && this.installation.equals(Template.INSTALLATION)) {
+this.features = new Features(this.fleet, this);
+}
+this.process.loop().tickEvery(TICK_NANOS);
 		this.process.startWithoutId(settings, this.prober.discoverer());
 		if (!hangs()) {
 			this.fleet.events().after(this.readyAfterNanos, () -> {
@@ -115,7 +123,10 @@ final class Instance implements SimulatedNode.Environment {
 
 	@Override
 	public void onLeaving(Transition transition) {
-		replica().leave();
+		if (hasState() && transition != Transition.REPAIRED) {
+this.hearsay.onLeaving(replica());
+}
+replica().leave();
 		this.replica = null;
 	}
 
@@ -258,7 +269,22 @@ final class Instance implements SimulatedNode.Environment {
 		return this.eligible && this.replica != null && report().available();
 	}
 
-	int host() {
+	/**
+ * Return whether the process runs a replica with a log.
+ */
+boolean hasState() {
+return this.replica != null && this.replica.inside().status() != Status.RECOVERING && this.replica.inside().opNumber() > 0;
+}
+
+Hearsay hearsay() {
+return this.hearsay;
+}
+
+@Nullable Features features() {
+return this.features;
+}
+
+int host() {
 		return this.host;
 	}
 

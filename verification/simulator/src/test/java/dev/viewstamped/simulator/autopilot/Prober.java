@@ -71,7 +71,7 @@ final class Prober {
 
 	private void startRound() {
 		long startNanos = this.fleet.nowNanos();
-		List<String> addresses = this.fleet.lookUp(this.instance.installation());
+		List<String> addresses = this.fleet.dns().lookUp(this.instance.installation());
 		this.discoverer.onResolved(addresses.isEmpty() ? "" : this.instance.installation());
 		Probe probe = this.discoverer.probe(this.instance.address(), report());
 		Map<String, ProbeResult> results = new HashMap<>();
@@ -86,7 +86,8 @@ final class Prober {
 			this.nextRoundNanos = this.fleet.nowNanos() + this.discoverer.interval(report()).toNanos();
 			Round round = new Round(addresses, addresses.isEmpty() ? "the name does not resolve" : null,
 					this.instance.address(), results);
-			this.instance.process().command((node) -> node.onRound(round, true));
+			this.instance.hearsay().onRound(round);
+this.instance.process().command((node) -> node.onRound(round, true));
 		});
 	}
 
@@ -97,7 +98,7 @@ final class Prober {
 	private long ask(String target, Probe probe, Map<String, ProbeResult> results) {
 		if (this.fleet.reach(this.instance, target) == null) {
 			results.put(target, new ProbeResult.Unknown("no connection"));
-			return this.fleet.refuses(target) ? 0 : CONNECT_TIMEOUT_NANOS;
+			return this.fleet.refuses(this.instance, target) ? 0 : CONNECT_TIMEOUT_NANOS;
 		}
 		long timeoutNanos = this.discoverer.probeTimeout().toNanos();
 		long nanos = this.fleet.probeNanos();
@@ -106,7 +107,8 @@ final class Prober {
 			this.fleet.events().after(this.fleet.random().nextLong(nanos + 1), () -> {
 				Instance other = this.fleet.reach(this.instance, target);
 				if (other != null) {
-					results.put(target,
+this.instance.hearsay().onAnswer(target, other.isStopping() && other.hasState());
+results.put(target,
 							(other.isBehindProxy() != this.instance.isBehindProxy()) ? new ProbeResult.Unmarked(403)
 									: other.prober().discoverer.answer(probe, target, other.prober().report()));
 				}

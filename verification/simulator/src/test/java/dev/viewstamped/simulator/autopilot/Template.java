@@ -28,11 +28,26 @@ final class Template {
 
 	boolean firstRollout;
 
+/** Whether the application uses locks and HTTP sessions. */
+boolean usesFeatures;
+
 	/** Whether a proxy answers 403 between this instance and those without one. */
 	boolean behindProxy;
 
 	Template(int members) {
 		this.members = members;
 	}
+
+/**
+ * Use the defaults of discovery in memory mode.
+ */
+void useDefaults() {
+this.formsSmallGroups = true;
+this.continuesOnStateLoss = true;
+}
+
+boolean hasDefaults() {
+return this.formsSmallGroups && this.continuesOnStateLoss;
+}
 
 }

@@ -95,7 +95,10 @@ public final class ProcessClient implements VrClient {
 		return outcome;
 	}
 
-	private static final class Outcome<T> extends CompletableFuture<T> implements Completion<T> {
+	/**
+ * The outcome of a call as a future.
+ */
+public static final class Outcome<T> extends CompletableFuture<T> implements Completion<T> {
 
 		@Override
 		public void succeeded(T reply) {

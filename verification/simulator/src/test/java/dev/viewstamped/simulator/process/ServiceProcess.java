@@ -76,7 +76,7 @@ public final class ServiceProcess implements HostedService, ChangeListener<Long,
 		this.service.timers().onChanged(this.dispatcher);
 		this.service.service().changes().listen(Objects.requireNonNull(this.alarms).map(), this);
 		new LeaseWatch(this.operations, client::isPrimary, process.clock(), client::clockLead,
-				new SimulatedExecutor(process, cluster.events()))
+				new SimulatedExecutor(client::isAlive, process::isPaused, cluster.events()))
 			.listen(this.service.service().changes(), Objects.requireNonNull(this.locks));
 		this.holder = new LockChecker.Holder(process, incarnation,
 				new LockUser(this.operations, process.clock(), this.random, this::granted));

@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.process;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 import dev.viewstamped.simulator.EventQueue;
 import org.jspecify.annotations.Nullable;
@@ -12,20 +13,20 @@ import org.jspecify.annotations.Nullable;
  * that the process is still alive. If the process is paused, the task waits until it
  * resumes.
  */
-final class SimulatedExecutor extends ScheduledThreadPoolExecutor {
+public final class SimulatedExecutor extends ScheduledThreadPoolExecutor {
 
 	private static final long PAUSE_NANOS = 1_000_000;
 
-	private final SimulatedReplica process;
+	private final BooleanSupplier alive;
 
-	private final int incarnation;
+private final BooleanSupplier paused;
 
 	private final EventQueue events;
 
-	SimulatedExecutor(SimulatedReplica process, EventQueue events) {
-		super(0);
-		this.process = process;
-		this.incarnation = process.incarnation();
+	public SimulatedExecutor(BooleanSupplier alive, BooleanSupplier paused, EventQueue events) {
+super(0);
+this.alive = alive;
+this.paused = paused;
 		this.events = events;
 	}
 
@@ -42,10 +43,10 @@ final class SimulatedExecutor extends ScheduledThreadPoolExecutor {
 
 	private void run(Runnable action, long delayNanos) {
 		this.events.after(delayNanos, () -> {
-			if (this.process.isPaused()) {
+			if (this.paused.getAsBoolean()) {
 				run(action, PAUSE_NANOS);
 			}
-			else if (this.process.isUp() && this.process.incarnation() == this.incarnation) {
+			else if (this.alive.getAsBoolean()) {
 				action.run();
 			}
 		});

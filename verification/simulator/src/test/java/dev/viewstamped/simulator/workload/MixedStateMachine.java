@@ -40,7 +40,7 @@ public final class MixedStateMachine implements StateMachine {
 	/** The service whose command is running off the event loop. */
 	private @Nullable StateMachine running;
 
-	private MixedStateMachine(RecordingStateMachine recorder, HostedService process) {
+	public MixedStateMachine(RecordingStateMachine recorder, HostedService process) {
 		this.recorder = recorder;
 		this.process = process;
 		this.service = process.service();

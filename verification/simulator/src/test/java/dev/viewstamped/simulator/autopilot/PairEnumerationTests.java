@@ -1,0 +1,81 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Every pair of events on a platform, for one to five instances. This takes minutes, so it
+ * runs only by name: {@code -Psimulate -Dtest=PairEnumerationTests}. To run a part, add
+ * {@code -Dpairs=} with a regular expression for the start of its names, such as
+ * {@code 3,EVICTION}. To see the events of one run, give its whole name in {@code -Dpair}.
+ */
+@Tag("thorough")
+@EnabledIfSystemProperty(named = "test", matches = ".*PairEnumeration.*")
+class PairEnumerationTests {
+
+	private static final int MAX_INSTANCES = 5;
+
+	@Test
+	@DisabledIfSystemProperty(named = "pair", matches = ".+")
+	void everyPairEndsInServiceOrInAListedException() {
+		Pattern selected = Pattern.compile(System.getProperty("pairs", ""));
+		List<PairRun> pairs = pairs().filter((pair) -> selected.matcher(pair.toString()).lookingAt())
+			.collect(Collectors.toCollection(ArrayList::new));
+		// The pairs of many instances take longest, and should be spread over the threads
+		Collections.shuffle(pairs, new Random(0));
+		List<PairRun.Result> results = pairs.parallelStream()
+			.flatMap((pair) -> PairRun.atAllOffsets(pair.instances(), pair.first(), pair.second()).stream())
+			.toList();
+		List<String> failures = results.stream()
+			.filter((result) -> result.failure() != null)
+			.map((result) -> "-Dpair=%s %s".formatted(result.run(),
+					String.valueOf(result.failure()).lines().findFirst().orElseThrow().replaceFirst(".*? s: ", "")))
+			.sorted()
+			.toList();
+		System.out.printf("%d pairs in %d runs: %d failed. Outcomes: %s. Waits for an operator: %s%n", pairs.size(),
+				results.size(), failures.size(), count(results.stream().map((result) -> result.outcome().name())),
+				ServiceRule.Wait.summary(count(results.stream().flatMap((result) -> result.situations().stream()))));
+		assertThat(String.join("\n", failures)).as("failing runs").isEmpty();
+	}
+
+	@Test
+	@EnabledIfSystemProperty(named = "pair", matches = ".+")
+	void oneRun() {
+		PairRun.Result result = pairs()
+			.flatMap((pair) -> PairRun.OFFSETS.stream()
+				.map((offset) -> new PairRun(pair.instances(), pair.first(), pair.second(), offset)))
+			.filter((run) -> run.toString().equals(System.getProperty("pair")))
+			.findFirst()
+			.orElseThrow()
+			.run(true);
+		System.out.println(result.outcome() + " " + result.situations());
+		assertThat(result.failure()).isNull();
+	}
+
+	private static Stream<PairRun> pairs() {
+		return IntStream.rangeClosed(1, MAX_INSTANCES)
+			.boxed()
+			.flatMap((instances) -> PlatformEvent.all(instances, false).stream().flatMap((first) -> PlatformEvent.all(instances, true).stream().map((second) -> new PairRun(instances, first, second, 0))));
+	}
+
+	private static Map<String, Long> count(Stream<String> names) {
+		return names.collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
+	}
+
+}

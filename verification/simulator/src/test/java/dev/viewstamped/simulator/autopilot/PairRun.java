@@ -1,0 +1,132 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import dev.viewstamped.simulator.SimulationFailure;
+import org.jspecify.annotations.Nullable;
+
+import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.check.InvariantViolation.check;
+
+/**
+ * A run in which two events happen to a settled {@link Deployment} with the default
+ * settings, under load.
+ *
+ * @param instances the number of instances at the start
+ * @param offsetSeconds the time between the events
+ */
+record PairRun(int instances, PlatformEvent first, PlatformEvent second, double offsetSeconds) {
+
+	/**
+	 * An offset on each side of every timer: the heartbeat (0.1 s), the notice of a stop
+	 * (0.3), the view change (1), a restart and the replacement of a process that has
+	 * exited (2), an automatic recovery and a stable answer (3), discovery's patience (5),
+	 * the replacement of a silent member (10), a small group (15), the drain (20), the end
+	 * of a fault (22), refusing addresses and stopped replicas (30), and a group's
+	 * resumption (60).
+	 */
+	static final List<Double> OFFSETS = List.of(0.0, 0.2, 0.6, 1.5, 2.3, 4.0, 7.0, 12.0, 17.0, 21.0, 24.5, 35.0, 65.0);
+
+	/**
+	 * Perform the runs of two events. Once the group has settled before the second, a
+	 * later one would show nothing new.
+	 */
+	static List<Result> atAllOffsets(int instances, PlatformEvent first, PlatformEvent second) {
+		List<Result> results = new ArrayList<>();
+		for (double offset : OFFSETS) {
+			Result result = new PairRun(instances, first, second, offset).run(false);
+			results.add(result);
+			if (result.apart()) {
+				break;
+			}
+		}
+		return results;
+	}
+
+	Result run(boolean printing) {
+		Fleet fleet = new Fleet(new FleetOptions(toString().hashCode(), 3, 10 * SECOND, false, false, 1000), printing);
+		fleet.template().useDefaults();
+		fleet.template().usesFeatures = true;
+		AtomicBoolean apart = new AtomicBoolean();
+		try {
+			fleet.run(this.instances, (settled) -> perform(fleet, apart));
+			return new Result(this, Outcome.of(fleet), apart.get(), fleet.seen(), null);
+		}
+		catch (SimulationFailure ex) {
+			return new Result(this, Outcome.OPERATOR, apart.get(), fleet.seen(), ex);
+		}
+	}
+
+	private void perform(Fleet fleet, AtomicBoolean apart) {
+		fleet.settle();
+		fleet.load(4);
+		fleet.later(1.5);
+		fleet.template().readyAfterNanos = SECOND;
+		Deployment deployment = new Deployment(fleet);
+		Instance victim = this.first.happen(fleet, deployment, null);
+		fleet.later(this.offsetSeconds);
+		apart.set(this.offsetSeconds > 0 && deployment.isDone());
+		this.second.happen(fleet, deployment, victim);
+		ServiceRule rule = new ServiceRule(fleet);
+		while (!deployment.isDone()) {
+			fleet.later(0.1);
+			if (deployment.quietNanos() >= ServiceRule.SECONDS * SECOND) {
+				check(!rule.waiting().isEmpty(), "L13-LIVENESS-SIZE", "the group serves, but does not settle");
+				deployment.act(rule::intervene);
+			}
+		}
+		fleet.settle();
+	}
+
+	@Override
+	public String toString() {
+		return "%s,%s,%s,%s".formatted(this.instances, this.first, this.second, this.offsetSeconds);
+	}
+
+	/**
+	 * What users and operators have noticed, from the best to the worst.
+	 */
+	enum Outcome {
+
+		SURVIVES("Survives"), WRITES_LOST("Writes lost"), STATE_LOST("State lost"), OPERATOR("Operator");
+
+		private final String label;
+
+		Outcome(String label) {
+			this.label = label;
+		}
+
+		/**
+		 * Return the words of the documentation.
+		 */
+		String label() {
+			return this.label;
+		}
+
+		private static Outcome of(Fleet fleet) {
+			if (fleet.seen().contains("OPERATOR_NEEDED")) {
+				return OPERATOR;
+			}
+			if (fleet.continuity().hasLostState()) {
+				return STATE_LOST;
+			}
+			return fleet.continuity().hasLostWrites() ? WRITES_LOST : SURVIVES;
+		}
+
+	}
+
+	/**
+	 * The result of a run.
+	 *
+	 * @param apart whether the group had settled between the events
+	 * @param situations the situations that it has reached
+	 * @param failure the check that has failed, if any
+	 */
+	record Result(PairRun run, Outcome outcome, boolean apart, Set<String> situations,
+			@Nullable SimulationFailure failure) {
+	}
+
+}

@@ -1,0 +1,165 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import static dev.viewstamped.simulator.check.InvariantViolation.check;
+
+/**
+ * Checks that a group waits only for something that may still serve or still holds state.
+ * Two minutes after the faults have ended, every healthy instance must serve, unless one
+ * of the {@link Wait exceptions} applies. Those follow from the processes that run, their
+ * logs and the messages that they have received, and from no decision of theirs.
+ */
+final class ServiceRule {
+
+	static final int SECONDS = 120;
+
+	private static final int MAX_INTERVENTIONS = 8;
+
+	private final Fleet fleet;
+
+	private final FleetOperator operator;
+
+	private int interventions;
+
+	ServiceRule(Fleet fleet) {
+		this.fleet = fleet;
+		this.operator = new FleetOperator(fleet);
+	}
+
+	/**
+	 * Wait until every instance serves. The operator acts only in an exception.
+	 */
+	void awaitService() {
+		while (!settlesInTime() && !waiting().isEmpty()) {
+			intervene();
+		}
+	}
+
+	private boolean settlesInTime() {
+		for (int i = 0; i < 10 * SECONDS && !this.fleet.isSettled(); i++) {
+			this.fleet.later(0.1);
+		}
+		return this.fleet.isSettled();
+	}
+
+	/**
+	 * Check that each instance that does not serve has a reason, and let the operator act.
+	 */
+	void intervene() {
+		for (Instance instance : waiting()) {
+			Wait reason = reason(instance);
+			check(reason != null, "L14-SERVES", "%s waits for nothing: %s", instance, describe());
+			this.fleet.note(Objects.requireNonNull(reason).name());
+		}
+		check(this.interventions < MAX_INTERVENTIONS, "L12-LIVENESS-RECOVERED", "the operator cannot help: %s",
+				describe());
+		this.fleet.note("OPERATOR_NEEDED");
+		this.operator.intervene(this.interventions++);
+	}
+
+	List<Instance> waiting() {
+		return this.fleet.instances().stream().filter((it) -> !it.hangs() && !it.isReady()).toList();
+	}
+
+	private @Nullable Wait reason(Instance instance) {
+		if (!this.fleet.template().hasDefaults()) {
+			return waitsBySettings() ? Wait.SETTINGS : null;
+		}
+		if (waiting().size() < this.fleet.instances().size()) {
+			return holdsWhatOthersLack(instance) ? Wait.TWO_GROUPS : null;
+		}
+		if (this.fleet.instances().stream().anyMatch(this::isReplaced)) {
+			return Wait.REPLACED_GROUP;
+		}
+		return awaitsSilentReplica() ? Wait.SILENT_REPLICA : null;
+	}
+
+	private boolean waitsBySettings() {
+		return this.fleet.groups().size() > 1 || this.fleet.groups().stream().anyMatch(GroupChecker::mayNeedOperator)
+				|| (this.fleet.groups().isEmpty() && this.fleet.instances().size() < this.fleet.template().members);
+	}
+
+	/**
+	 * Return whether an instance has the state of another group than the one that serves,
+	 * and that state is not simply part of the other.
+	 */
+	private boolean holdsWhatOthersLack(Instance instance) {
+		return instance.hasState() && this.fleet.instances()
+			.stream()
+			.anyMatch((other) -> other.isReady() && other.group() != instance.group()
+					&& !Objects.requireNonNull(other.group()).hasInherited(instance.replica()));
+	}
+
+	/**
+	 * Return whether a recovery has replaced the group of an instance without its log.
+	 */
+	private boolean isReplaced(Instance instance) {
+		return instance.hasState() && this.fleet.groups()
+			.stream()
+			.anyMatch((group) -> group != instance.group() && !group.hasInherited(instance.replica())
+					&& this.fleet.continuity().lineage(group).contains(instance.group()));
+	}
+
+	/**
+	 * Return whether the instances that matter know of a replica whose address no longer
+	 * answers. For all they know, it still serves or has the latest state.
+	 */
+	private boolean awaitsSilentReplica() {
+		List<Instance> running = this.fleet.instances();
+		List<Instance> holders = running.stream().filter(Instance::hasState).toList();
+		if (holders.stream().map(Instance::group).distinct().count() == 1
+				&& Objects.requireNonNull(holders.get(0).group()).canServe()) {
+			return false;
+		}
+		if (holders.isEmpty() && running.stream().noneMatch((it) -> it.hearsay().hasHadState())
+				&& running.size() >= this.fleet.template().members) {
+			return false;
+		}
+		return (holders.isEmpty() ? running : holders).stream()
+			.flatMap((it) -> it.hearsay().expected(it.hasState() ? it.replica() : null).stream())
+			.anyMatch((address) -> this.fleet.everyone().stream().noneMatch((it) -> it.address().equals(address)));
+	}
+
+	private List<String> describe() {
+		return this.fleet.instances()
+			.stream()
+			.map((it) -> it + " " + it.condition() + " " + it.report().membership().recovery().latest())
+			.toList();
+	}
+
+	/**
+	 * The exceptions. {@code docs/operations/discovery.md} lists the same ones.
+	 */
+	enum Wait {
+
+		/**
+		 * The majority is lost, and a replica has vanished without announcing its stop.
+		 */
+		SILENT_REPLICA,
+
+		/** One of two groups serves, and the other keeps its state. */
+		TWO_GROUPS,
+
+		/** A recovery has replaced the group, and its successor does not serve. */
+		REPLACED_GROUP,
+
+		/** The settings are not the defaults of memory mode. */
+SETTINGS;
+
+/**
+ * Return how many runs have had each exception.
+ * @param situations the number of runs that have reached each situation
+ */
+static List<String> summary(Map<String, Long> situations) {
+return Stream.of(values()).map((it) -> it + "=" + situations.getOrDefault(it.name(), 0L)).toList();
+}
+
+	}
+
+}
