@@ -1,5 +1,6 @@
 package dev.viewstamped;
 
+import java.time.Duration;
 import java.util.UUID;
 
 /**
@@ -85,8 +86,8 @@ public sealed interface GroupEvent {
 	 * This instance has replaced a group that had lost its majority, and now serves its
 	 * own state and log as a new group. Only the survivor that did so publishes the
 	 * event, once the new group is durable. Calls that were in flight have an unknown
-	 * outcome, read tokens of the old group are refused, and no lock is granted for one
-	 * {@code vr.locks.lease}.
+	 * outcome, and read tokens of the old group are refused. If commands may have been
+	 * lost, no lock is granted for one {@code vr.locks.lease}.
 	 *
 	 * @param previous the status before the change
 	 * @param current the status after the change
@@ -94,11 +95,16 @@ public sealed interface GroupEvent {
 	 * @param lastOpNumber the last op-number of the old group that the new one has
 	 * @param mayHaveLostCommands whether the old group can have acknowledged later
 	 * commands
+	 * @param outOfContact for how long the old group may have gone on without this
+	 * instance, or zero if no command is lost
+	 * @param sessionsEnded whether all HTTP sessions and login tokens were removed,
+	 * because a logout in that time would have been undone
 	 * @param automatic whether {@code vr.on-state-loss=continue} caused the recovery, and
 	 * not an operator
 	 */
 	record Recovered(GroupStatus previous, GroupStatus current, UUID predecessor, long lastOpNumber,
-			boolean mayHaveLostCommands, boolean automatic) implements GroupEvent {
+			boolean mayHaveLostCommands, Duration outOfContact, boolean sessionsEnded,
+			boolean automatic) implements GroupEvent {
 	}
 
 }

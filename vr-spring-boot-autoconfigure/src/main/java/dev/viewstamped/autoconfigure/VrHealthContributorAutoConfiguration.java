@@ -11,6 +11,7 @@ import dev.viewstamped.internal.boot.actuate.ReadinessGroupMember;
 import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
 import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.VrNode;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ public final class VrHealthContributorAutoConfiguration {
 		ReplicaGroup group = groups.getIfAvailable();
 		GroupReadyPublisher ready = (group != null) ? group.extension(GroupReadyPublisher.class).orElse(null) : null;
 		MapWarnings maps = (group != null && group.hasFullReplica()) ? new MapWarnings(group) : null;
-		return new VrHealthIndicator(node, guards.orderedStream().toList(), () -> obstacle(maps, ready),
+		return new VrHealthIndicator(node, guards.orderedStream().toList(), () -> obstacle(node, maps, ready),
 				(group != null && maps != null) ? List.of(new Backlog(group)::warnings, maps) : List.of());
 	}
 
@@ -83,13 +84,18 @@ public final class VrHealthContributorAutoConfiguration {
 				MapWarnings maps = new MapWarnings(group);
 				return new CatchUpReadiness(availability.getObject(), group,
 						() -> (group.monitor().status().available() || ready.wasAvailable())
-								&& obstacle(maps, ready) == null);
+								&& obstacle(group.node(), maps, ready) == null);
 			}
 
 		};
 	}
 
-	private static @Nullable String obstacle(@Nullable MapWarnings maps, @Nullable GroupReadyPublisher ready) {
+	private static @Nullable String obstacle(VrNode node, @Nullable MapWarnings maps,
+			@Nullable GroupReadyPublisher ready) {
+		ReplicaReport replica = node.report().replica();
+		if (replica != null && replica.awaitsVote()) {
+			return "The group lacks a voter. Once its application is ready, this standby waits up to 10 s for its vote";
+		}
 		String missing = (maps != null) ? maps.missingMigration() : null;
 		String initializer = (ready != null) ? ready.pendingInitializer() : null;
 		return (missing != null || initializer == null) ? missing

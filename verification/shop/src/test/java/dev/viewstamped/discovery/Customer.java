@@ -38,6 +38,10 @@ final class Customer {
 		this.token = get(host, "/me").get("csrf").asString();
 	}
 
+	void logOut(int host) throws IOException, InterruptedException {
+		assertThat(send(host, "POST", "/logout").statusCode()).isEqualTo(302);
+	}
+
 	private HttpResponse<String> keepCookie(HttpResponse<String> response) {
 		this.cookie = response.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
 		return response;

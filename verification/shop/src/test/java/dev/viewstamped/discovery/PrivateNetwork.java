@@ -71,16 +71,31 @@ final class PrivateNetwork {
 	 * Start a process on a host.
 	 */
 	Process start(int host, List<String> command) throws IOException, InterruptedException {
-		if (!this.hosts.contains(host)) {
-			addNamespace(host);
-			connect(host);
-		}
+		attach(host);
 		// The mount is visible only to this process
 		List<String> all = new ArrayList<>(
 				List.of("ip", "netns", "exec", name(host), "sh", "-c", "mount --bind %s /etc/resolv.conf && exec \"$@\""
 					.formatted(this.staging.contains(host) ? "staging.conf" : "resolv.conf"), "sh"));
 		all.addAll(command);
 		return launch("host-" + host, all);
+	}
+
+	/**
+	 * Give a host its address, which refuses connections until a process starts there.
+	 */
+	void attach(int host) throws IOException, InterruptedException {
+		if (!this.hosts.contains(host)) {
+			addNamespace(host);
+			connect(host);
+		}
+	}
+
+	/**
+	 * Leave new connections to a host unanswered. Its open ones still work, and can be
+	 * closed.
+	 */
+	void ignoreConnections(int host) throws IOException, InterruptedException {
+		run(host, "iptables -A INPUT -p tcp --syn -j DROP");
 	}
 
 	/**

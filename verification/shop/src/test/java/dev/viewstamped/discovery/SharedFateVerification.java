@@ -1,8 +1,6 @@
 package dev.viewstamped.discovery;
 
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +32,7 @@ class SharedFateVerification extends ShopProcesses {
 		start(20, NAME, "shop", BROKEN);
 		start(21, NAME, "shop", BROKEN);
 		publishAll();
-		awaitStandbys(20, 21);
+		awaitNormal(20, 21);
 		this.load.endPhase("Beside two broken instances");
 		assertThat(members(20)).containsExactlyInAnyOrder(10, 11, 12);
 		kill(20);
@@ -50,7 +48,7 @@ class SharedFateVerification extends ShopProcesses {
 		assertThat(log(10)).contains("The group has one voter").doesNotContain("Member -1", "state-lost");
 		start(20, NAME, "shop", BROKEN);
 		publishAll();
-		awaitStandbys(20);
+		awaitNormal(20);
 		this.load.endPhase("Beside the broken instance");
 		kill(20);
 		publishAll();
@@ -185,42 +183,6 @@ class SharedFateVerification extends ShopProcesses {
 			awaitReady(host);
 		}
 		this.load.verify();
-	}
-
-	/**
-	 * Start the given instances, wait for all to be ready, and start the load.
-	 */
-	private void open(int... hosts) throws Exception {
-		for (int host : hosts) {
-			start(host, NAME, "shop");
-		}
-		publishAll();
-		this.processes.keySet().forEach(this::serve);
-		for (int host : this.serving) {
-			await(() -> this.operator.get(host, "/actuator/health/readiness"));
-		}
-		this.customer.logIn(this.serving.get(0));
-		this.load.start();
-		this.load.endPhase("First start");
-	}
-
-	private void awaitStandbys(int... hosts) {
-		for (int host : hosts) {
-			await(() -> assertThat(status(host).path("status").asString()).isEqualTo("normal"));
-		}
-	}
-
-	private List<Integer> backups() throws Exception {
-		int primary = primary();
-		return members(primary).stream().filter((host) -> host != primary).toList();
-	}
-
-	private JsonNode health(int host) throws Exception {
-		return this.operator.get(host, "/actuator/health").path("components").path("vr").path("details");
-	}
-
-	private String log(int host) throws IOException {
-		return Files.readString(this.network.log("host-" + host));
 	}
 
 	private static int zone(int host) {

@@ -141,6 +141,42 @@ abstract class ShopProcesses {
 		return status(host).path("configuration").valueStream().map(ShopProcesses::hostOf).toList();
 	}
 
+	/**
+	 * Start the given instances, wait for all to be ready, and start the load.
+	 */
+	void open(int... hosts) throws Exception {
+		for (int host : hosts) {
+			start(host, NAME, "shop");
+		}
+		publishAll();
+		this.processes.keySet().forEach(this::serve);
+		for (int host : this.serving) {
+			await(() -> this.operator.get(host, "/actuator/health/readiness"));
+		}
+		this.customer.logIn(this.serving.get(0));
+		this.load.start();
+		this.load.endPhase("First start");
+	}
+
+	void awaitNormal(int... hosts) {
+		for (int host : hosts) {
+			await(() -> assertThat(status(host).path("status").asString()).isEqualTo("normal"));
+		}
+	}
+
+	List<Integer> backups() throws Exception {
+		int primary = primary();
+		return members(primary).stream().filter((host) -> host != primary).toList();
+	}
+
+	JsonNode health(int host) throws Exception {
+		return this.operator.get(host, "/actuator/health").path("components").path("vr").path("details");
+	}
+
+	String log(int host) throws IOException {
+		return Files.readString(this.network.log("host-" + host));
+	}
+
 	static int hostOf(JsonNode member) {
 		return Integer.parseInt(member.get("address").asString().replaceAll(".*\\.|:.*", ""));
 	}

@@ -79,7 +79,7 @@ public final class ConditionText {
 		return progress((Condition.Fetching) condition);
 	}
 
-	private static String discovering(Condition.Discovering condition) {
+	private String discovering(Condition.Discovering condition) {
 		String subjects = String.join(", ", condition.subjects());
 		return switch (condition.reason()) {
 			case STARTED -> "Looking for the other instances";
@@ -88,8 +88,9 @@ public final class ConditionText {
 			case NOT_LISTED -> "This instance is not among the discovered addresses [" + subjects
 					+ "]. They must include instances that are not ready (on Kubernetes, use a headless Service with "
 					+ "publishNotReadyAddresses). If its address is translated, set vr.address";
-			case BLOCKED ->
-				"No group forms until every discovered address has said that it has none. Waiting for " + subjects;
+			case BLOCKED -> "No group forms until every discovered address has said that it has none. Waiting for "
+					+ subjects
+					+ ". By default in memory mode, addresses that refuse connections block for only 30 s if two thirds of all take part";
 			case UNMARKED -> "No group forms, because something other than this library answers at " + subjects
 					+ ". That may be a proxy, or a release with another context path, vr.transport.path or port. Fix the proxy, undo the rollout, or remove the address from the name. "
 					+ "Only if it is a release without the starter, set vr.bootstrap=first-rollout for this one rollout. That setting loses the state of an existing group that cannot be reached";
@@ -100,10 +101,14 @@ public final class ConditionText {
 					+ "To form a new group, restart them with "
 					+ "vr.bootstrap=auto and an empty vr.storage.directory. It is empty unless vr.restore.from is set";
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
-					+ ". Start more, or lower vr.discovery.min-instances. Without that property, fewer instances form a group only in memory mode, if no address runs another release, and if none of them has seen a group since it started";
+					+ ". Start more, or lower vr.discovery.min-instances. Without that property, fewer instances form a group only in memory mode, and if no address runs another release";
+			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
+					+ " do not answer, and may still serve or have the state. If they are gone for good, follow the condition of an instance that has kept a copy, or else restart this one";
+			case RETAINED -> "This instance has kept a copy of the state. The group's replicas at " + subjects
+					+ " do not answer, and may still serve or have a later one. " + ifMajorityIsGone(List.of());
 			case UNSETTLED -> "The first group forms once all instances have seen the same addresses for some seconds, "
 					+ "and have the same vr.discovery.members. Waiting for " + subjects;
-			case OTHERS_FORM -> "Waiting for " + subjects + " to form the first group";
+			case OTHERS_FORM -> "Waiting for " + subjects + " to form the group";
 			case MOVED -> "vr.storage.directory holds the state of the member at " + subjects
 					+ ", which is no longer the address of this instance. It joins as a new replica once that group "
 					+ "has a quorum. Otherwise, restart it with vr.address=" + subjects
@@ -119,10 +124,12 @@ public final class ConditionText {
 		};
 		return ("This replica stopped because two groups have the same name. Its group %s yields to group %s at %s, because %s. "
 				+ "It may have commands that the other group lacks. To save its state, run %s. To discard it and join "
-				+ "the other group, run %s, or POST /actuator/vr/repair")
+				+ "the other group, run %s, or POST /actuator/vr/repair%s")
 			.formatted(Header.format(condition.ownGroupId()), Header.format(condition.otherGroupId()),
 					String.join(", ", condition.addresses()), reason, staleBackup(),
-					this.commands.of("repair", "-X POST"));
+					this.commands.of("repair", "-X POST"),
+					(this.durable || condition.reason() == Condition.Yielded.Reason.PREDECESSOR) ? ""
+							: ". It resumes once the other group has not answered for 60 s");
 	}
 
 	private static String phase(Condition.Recovering condition) {

@@ -42,6 +42,7 @@ public final class DecisionText {
 			case SILENT_STANDBY ->
 				"Removed standby " + subject + ", because it had exited, or was silent for vr.discovery.replace-after";
 			case STOPPED_STANDBY -> "Removed standby " + subject + ", because it has stopped";
+			case LEAVING_STANDBY -> "Released standby " + subject + ", because it is stopping";
 		};
 	}
 

@@ -1,10 +1,13 @@
 package dev.viewstamped.internal.diagnostics;
 
 import java.time.Instant;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 
 /**
@@ -27,12 +30,36 @@ public final class RecoveryText {
 			.formatted(it.automatic() ? "An automatic recovery (vr.on-state-loss)" : "A forced recovery",
 					Header.format(it.predecessor()), Header.format(it.groupId()), it.lastOpNumber(),
 					it.foundingOpNumber());
-		String lost = it.complete() ? "No acknowledged command is lost"
-				: "Commands that members %s acknowledged after op %s (%s) may be lost".formatted(it.lost(),
-						it.lastOpNumber(), Instant.EPOCH.plusNanos(it.lastTimestampNanos()));
+		String lost = it
+			.complete()
+					? "No acknowledged command is lost"
+					: "Commands that members %s acknowledged after op %s (%s) may be lost. ".formatted(it.lost(),
+							it.lastOpNumber(), Instant.EPOCH.plusNanos(it.lastTimestampNanos()))
+							+ contact(it.succession());
 		return kept + lost + ((it.uncommitted() > 0)
 				? ". Entries that were not known to be committed have now taken effect: " + it.uncommitted() : "")
+				+ tokens(it.tokensAheadNanos())
 				+ ". The new group starts with this member alone, and takes the others back once they run without state";
+	}
+
+	/**
+	 * Say for how long a survivor was out of contact, and what that has meant for
+	 * sessions.
+	 */
+	public static String contact(Succession succession) {
+		return String.format(Locale.ROOT, "The survivor was out of contact for %.1f s%s",
+				succession.outOfContactNanos() / 1e9,
+				succession.sessionsEnded() ? ", so all HTTP sessions and login tokens have been removed" : "");
+	}
+
+	/**
+	 * Return a further sentence about fencing tokens that have jumped, or else an empty
+	 * string.
+	 */
+	public static String tokens(long aheadNanos) {
+		return (aheadNanos <= 0) ? ""
+				: ". Fencing tokens have jumped ahead, so an empty group that forms within the next %s s would issue lower ones"
+					.formatted(TimeUnit.NANOSECONDS.toSeconds(aheadNanos) + 1);
 	}
 
 	private static String refused(RecoveryOutcome.Refused it) {

@@ -66,7 +66,7 @@ public final class DrainRule {
 	 */
 	private static Step leave(AutopilotReport autopilot) {
 		return switch (autopilot.drain()) {
-			case UNANNOUNCED -> new Step(Kind.WAIT, "until the primary knows that it is stopping");
+			case UNANNOUNCED -> new Step(Kind.WAIT, "until the group has committed that it is leaving");
 			case VOTING ->
 				new Step(Kind.WAIT, "until it has given up its vote, or no starting instance is left to take it");
 			case TRANSITIONING -> new Step(Kind.WAIT, "until the new members have the state");

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.node;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -22,11 +23,14 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import dev.viewstamped.internal.protocol.replica.port.Ending;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.replica.successor.RetainedState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +79,9 @@ public final class Node {
 
 	/** Whether the current incarnation has ever served as a member. */
 	private boolean hasServed;
+
+	/** The state of an earlier incarnation, until a later one has fetched another. */
+	private @Nullable RetainedState retained;
 
 	/** What has made a repair impossible. */
 	private @Nullable Condition failure;
@@ -230,8 +237,12 @@ public final class Node {
 			}
 		}
 		else if (this.state != State.STOPPED) {
+			decider.onVoters((this.replica != null) ? this.replica.recoveryVoters() : List.of());
 			follow(decider.decide(round, (this.replica != null) ? report() : null, mayBootstrap,
 					this.time.monotonicNanos()));
+			if (this.replica != null) {
+				this.replica.onVanished(decider.vanished());
+			}
 		}
 	}
 
@@ -240,7 +251,16 @@ public final class Node {
 	 */
 	public void follow(@Nullable Decision decision) {
 		if (decision instanceof Decision.Yield it) {
-			stop(it.condition());
+			yieldTo(it.condition());
+		}
+		else if (decision instanceof Decision.Resume && isSuspended()) {
+			Objects.requireNonNull(this.replica).resume();
+			this.host.resetConnections();
+			enter(State.RUNNING);
+		}
+		else if (decision instanceof Decision.Continue) {
+			continueGroup(true, (outcome) -> {
+			});
 		}
 		else if (decision instanceof Decision.Wait it) {
 			this.discovering = it.condition();
@@ -256,8 +276,62 @@ public final class Node {
 		else if (decision instanceof Decision.Form it) {
 			leave(Transition.REDIRECTED);
 			this.storage.openEmpty(it.memberId());
+			this.options = this.options
+				.withAutopilot(Objects.requireNonNull(this.options.autopilot()).withProvisional(it.provisional()));
 			runAmong(it.founders(), it.memberId(), newProcessId(), true);
 		}
+	}
+
+	/**
+	 * Give way to another group. A replica in memory mode is only suspended, because it
+	 * may resume if that group disappears.
+	 */
+	private void yieldTo(Condition.Yielded condition) {
+		if (this.storage.current() == Storage.NONE) {
+			Objects.requireNonNull(this.replica).suspend(condition);
+		}
+		else {
+			stop(condition);
+		}
+	}
+
+	private boolean isSuspended() {
+		return this.replica != null && this.replica.isSuspended();
+	}
+
+	/**
+	 * Continue as a new group with the state of the replica, or else with one that this
+	 * process has retained.
+	 * @see Replica#forceRecovery
+	 */
+	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
+		if (this.replica != null) {
+			this.replica.forceRecovery(gone, requester);
+		}
+		else if (this.discoverer == null || this.state != State.DISCOVERING
+				|| this.discovering.reason() != Condition.Discovering.Reason.RETAINED) {
+			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
+		}
+		else if (this.discoverer.awaited().stream().allMatch((it) -> gone.contains(it.memberId()))) {
+			continueGroup(false, requester);
+		}
+		else {
+			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.SILENT, this.discoverer.awaited()));
+		}
+	}
+
+	private void continueGroup(boolean automatic, Consumer<RecoveryOutcome> requester) {
+		leave(Transition.REDIRECTED);
+		RetainedState copy = Objects.requireNonNull(this.retained);
+		UUID processId = newProcessId();
+		assumeIdentity(0, processId);
+		run(this.options.among(new Configuration(0, List.of(new Member(0, this.host.address()))), 0, processId, false),
+				(founder) -> founder.start(copy, automatic, requester));
+	}
+
+	private void retain(@Nullable RetainedState copy) {
+		this.retained = copy;
+		Objects.requireNonNull(this.discoverer).onRetained((copy != null) ? copy.position() : null);
 	}
 
 	/**
@@ -272,6 +346,9 @@ public final class Node {
 	 * follow at once.
 	 */
 	public void onStopping() {
+		if (isSuspended()) {
+			stop(Objects.requireNonNull(report().condition()));
+		}
 		if (this.discoverer != null) {
 			this.discoverer.onStopping();
 		}
@@ -295,8 +372,11 @@ public final class Node {
 	 * still {@link #repair()} it.
 	 */
 	public void stop(Condition condition) {
-		if (this.state == State.RUNNING) {
+		if (this.state == State.RUNNING || isSuspended()) {
 			Objects.requireNonNull(this.replica).stop(condition);
+			if (this.state == State.AWAITING_REPAIR) {
+				onStopped();
+			}
 		}
 		else if (this.state == State.AWAITING_REPAIR) {
 			this.failure = condition;
@@ -314,6 +394,7 @@ public final class Node {
 		leave(Transition.REPAIRED);
 		if (this.discoverer != null) {
 			// Its group may have yielded to another
+			this.discoverer.onRepaired();
 			dropIdentity();
 			locate(newProcessId());
 		}
@@ -342,6 +423,9 @@ public final class Node {
 	private void proceed(Replica current) {
 
 		this.hasServed |= current.status() == Status.NORMAL && current.isMember();
+		if (this.retained != null && current.status() == Status.NORMAL) {
+			retain(null);
+		}
 		Ending ending = current.ending();
 		if (ending instanceof Ending.Recovered it) {
 			leave(Transition.RECOVERED);
@@ -400,7 +484,9 @@ public final class Node {
 
 	private void onStopped() {
 		if (ReplicaReports.isRepairable(report())) {
-			this.host.closeReplica();
+			if (!isSuspended()) {
+				this.host.closeReplica();
+			}
 			this.host.resetConnections();
 			enter(State.AWAITING_REPAIR);
 		}
@@ -418,7 +504,12 @@ public final class Node {
 			return;
 		}
 		this.host.onLeaving(transition);
-		if (this.state == State.RUNNING) {
+		RetainedState copy = (transition.retainsState() && this.discoverer != null && this.discoverer.retainsState())
+				? this.replica.retain() : null;
+		if (copy != null) {
+			retain(copy);
+		}
+		if (this.state == State.RUNNING || isSuspended()) {
 			this.replica.stop(new Condition.Recovering(Phase.NEW_INCARNATION));
 			this.host.closeReplica();
 		}
@@ -536,7 +627,10 @@ public final class Node {
 		/** It runs a member or a standby. */
 		RUNNING,
 
-		/** Its replica has stopped, and keeps its state until an operator decides. */
+		/**
+		 * Its replica has stopped, and keeps its state until an operator decides or it
+		 * resumes.
+		 */
 		AWAITING_REPAIR,
 
 		/** Its replica has stopped, and only a new process can replace it. */

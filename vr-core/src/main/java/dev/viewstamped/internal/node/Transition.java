@@ -47,6 +47,13 @@ public enum Transition {
 	}
 
 	/**
+	 * Return whether the state may stay in memory until the next incarnation has another.
+	 */
+	boolean retainsState() {
+		return discardsState() && this != REPAIRED;
+	}
+
+	/**
 	 * Return whether the member ID and the peers are forgotten. The next group may use
 	 * the same IDs.
 	 */

@@ -21,14 +21,15 @@ import dev.viewstamped.internal.protocol.message.RestoreStatus;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Digest;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.MemberProgress;
 import dev.viewstamped.internal.protocol.model.History;
-import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
@@ -175,11 +176,13 @@ public class RandomMessages {
 		}
 		return new Membership(configuration, incarnations, this.random.nextBoolean() ? configuration() : null,
 				(Viewstamp) record(Viewstamp.class), standbys, this.random.nextInt(1 << 16), number("checkedEpoch"),
-				(Versions) value(Versions.class, "versions"),
-				new GroupAncestry(
-						this.random.nextBoolean() ? List.of()
-								: List.of((UUID) value(UUID.class, "group"), (UUID) value(UUID.class, "predecessor")),
-						configuration().members()));
+				(Versions) value(Versions.class, "versions"), ancestry());
+	}
+
+	private GroupAncestry ancestry() {
+		return this.random.nextBoolean() ? new GroupAncestry(List.of(), configuration().members(), null)
+				: new GroupAncestry(List.of((UUID) value(UUID.class, "group"), (UUID) value(UUID.class, "predecessor")),
+						configuration().members(), (Succession) record(Succession.class));
 	}
 
 	private Object field(long seed, Type type, String name) {

@@ -63,6 +63,16 @@ public final class FeatureLayout implements StateLayout {
 	}
 
 	@Override
+	public long countersAheadNanos(Snapshot maps, long nowNanos) {
+		return this.counters.aheadNanos(maps, nowNanos);
+	}
+
+	@Override
+	public boolean grantsAccess(String map) {
+		return declarationOf(map).grantsAccess();
+	}
+
+	@Override
 	public boolean isSelfContained(Snapshot maps) {
 		return Directory.in(maps::map) == null;
 	}
@@ -84,17 +94,25 @@ public final class FeatureLayout implements StateLayout {
 	 * @param prefix the start of their names
 	 * @param area the area in which they count, or {@code null} if the quota ignores them
 	 * @param restored whether a group that is restored from a backup has their entries
+	 * @param grantsAccess whether an outdated copy of them could undo a logout
 	 */
-	public record Maps(String prefix, @Nullable StateArea area, boolean restored) {
+	public record Maps(String prefix, @Nullable StateArea area, boolean restored, boolean grantsAccess) {
+
+		public Maps(String prefix, @Nullable StateArea area, boolean restored) {
+			this(prefix, area, restored, false);
+		}
+
 	}
 
 	/**
-	 * A feature's part of {@link StateLayout#afterSkipping}.
+	 * A feature's part of {@link StateLayout#afterSkipping} and
+	 * {@link StateLayout#countersAheadNanos}.
 	 */
-	@FunctionalInterface
 	public interface Counters {
 
 		Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped);
+
+		long aheadNanos(Snapshot maps, long nowNanos);
 
 	}
 

@@ -17,7 +17,6 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.protocol.discovery.Discoverer;
-import dev.viewstamped.internal.protocol.discovery.DiscoveryOptions;
 import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
@@ -77,6 +76,9 @@ final class Discovery {
 	/** The other groups that the latest round has found. */
 	private Set<UUID> otherGroups = Set.of();
 
+	/** The latest group whose loss has been reported. */
+	private @Nullable UUID lostGroup;
+
 	private volatile String ownAddress;
 
 	private volatile boolean started;
@@ -88,8 +90,8 @@ final class Discovery {
 			Supplier<NodeReport> reports, Mailbox mailbox, Timeline timeline, GroupThreads threads) {
 		this.settings = settings;
 		this.mayBootstrap = options.mayBootstrap();
-		this.discoverer = new Discoverer(new DiscoveryOptions(Objects.requireNonNull(options.autopilot()),
-				settings.minInstances(), settings.firstRollout()), options.processId());
+		this.discoverer = new Discoverer(settings.options(), Objects.requireNonNull(options.autopilot()),
+				options.processId());
 		this.lookup = new AddressLookup(settings.lookup());
 		this.transport = transport;
 		this.probes = transport.probes();
@@ -188,10 +190,22 @@ final class Discovery {
 		unasked.removeAll(round.results().keySet());
 		Map<String, ProbeResult> results = probe(unasked);
 		results.putAll(round.results());
-		if (this.settings.firstRollout() && platform.hasRecordedGroup()) {
-			results.replaceAll((address, result) -> (result instanceof ProbeResult.Unmarked) ? OUT_OF_REACH : result);
+		if (platform.hasRecordedGroup()) {
+			results.replaceAll((address, result) -> besideRecordedGroup(result));
 		}
 		return new Round(instances, null, this.ownAddress, results);
+	}
+
+	/**
+	 * Let every address block that may hide the group that the platform has recorded.
+	 */
+	private ProbeResult besideRecordedGroup(ProbeResult result) {
+		if (result instanceof ProbeResult.Unknown it && it.cause() == ProbeResult.Unknown.Cause.REFUSED) {
+			return new ProbeResult.Unknown(
+					it.problem() + ", but may hold the group that the marker records on another port");
+		}
+		return (result instanceof ProbeResult.Unmarked && this.settings.options().firstRollout()) ? OUT_OF_REACH
+				: result;
 	}
 
 	/**
@@ -251,13 +265,25 @@ final class Discovery {
 		}
 		checkFirstRollout(round);
 		node.onRound(round, allowed);
+		reportLoss(node);
+	}
+
+	private void reportLoss(Node node) {
+		UUID lost = this.discoverer.lostGroup();
+		if (lost != null && !lost.equals(this.lostGroup)) {
+			this.lostGroup = lost;
+			String message = "The state of group %s is lost, because no instance has it any more. A new group is forming"
+				.formatted(Header.format(lost));
+			logger.error(NodeWatch.name(this.reports.get()) + ": " + message);
+			this.timeline.add(TimelineEvent.Type.RECOVERY, node.report(), message + ".");
+		}
 	}
 
 	/**
 	 * Warn if the first answers show a group, and no release without this library.
 	 */
 	private void checkFirstRollout(Round round) {
-		if (!this.settings.firstRollout() || this.rolloutChecked) {
+		if (!this.settings.options().firstRollout() || this.rolloutChecked) {
 			return;
 		}
 		boolean unmarked = round.results().values().stream().anyMatch(ProbeResult.Unmarked.class::isInstance);

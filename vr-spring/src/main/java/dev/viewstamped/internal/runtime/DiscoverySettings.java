@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
+import dev.viewstamped.internal.protocol.discovery.DiscoveryOptions;
 import dev.viewstamped.internal.transport.DnsLookup;
 import org.jspecify.annotations.Nullable;
 
@@ -13,14 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param lookup returns the addresses of all instances as host:port, and may block
  * @param address the configured address of this instance, if any
  * @param isOwn whether an address leads to this instance's port
- * @param minInstances how many instances must take part in forming the first group
- * @param firstRollout whether the previous release runs without this library
+ * @param options when the instances form a group
  * @param acceptsProof whether the platform's word that an instance is gone counts as its
  * consent to a recovery
  * @param guards the guards that can prevent a new group
  */
 public record DiscoverySettings(Callable<DnsLookup.Answer> lookup, @Nullable String address, Predicate<String> isOwn,
-		int minInstances, boolean firstRollout, boolean acceptsProof, List<BootstrapGuard> guards) {
+		DiscoveryOptions options, boolean acceptsProof, List<BootstrapGuard> guards) {
 
 	@Nullable Platform platform() {
 		return this.guards.stream()
@@ -31,8 +31,7 @@ public record DiscoverySettings(Callable<DnsLookup.Answer> lookup, @Nullable Str
 	}
 
 	public DiscoverySettings withGuards(List<BootstrapGuard> newGuards) {
-		return new DiscoverySettings(this.lookup, this.address, this.isOwn, this.minInstances, this.firstRollout,
-				this.acceptsProof, newGuards);
+		return new DiscoverySettings(this.lookup, this.address, this.isOwn, this.options, this.acceptsProof, newGuards);
 	}
 
 }

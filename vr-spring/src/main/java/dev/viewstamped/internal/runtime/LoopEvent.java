@@ -245,11 +245,11 @@ sealed interface LoopEvent {
 	 * @param gone the members that are confirmed to be gone
 	 * @param result receives the outcome
 	 */
-	record ForceRecovery(Set<Integer> gone, CompletableFuture<RecoveryOutcome> result) implements ForReplica {
+	record ForceRecovery(Set<Integer> gone, CompletableFuture<RecoveryOutcome> result) implements ForNode {
 
 		@Override
-		public void handle(Replica replica) {
-			replica.forceRecovery(this.gone, this.result::complete);
+		public void handle(Node node) {
+			node.forceRecovery(this.gone, this.result::complete);
 		}
 
 		@Override

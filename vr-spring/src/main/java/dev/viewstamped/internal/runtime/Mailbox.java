@@ -103,6 +103,11 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	}
 
 	@Override
+	public void onPeerClosed(int memberId) {
+		put(new LoopEvent.AboutPeer((replica) -> replica.onPeerClosed(memberId)));
+	}
+
+	@Override
 	public void onUnknownPeer(Member unknownPeer) {
 		put(new LoopEvent.AboutPeer((replica) -> replica.onUnknownPeer(unknownPeer)));
 	}

@@ -150,6 +150,10 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 			running().sessions().tick();
 			this.needsTicks = this.context.tickListener().getAsBoolean();
 		}
+		else if (this.node.state() == Node.State.AWAITING_REPAIR) {
+			// The calls of a suspended replica end by their timeouts
+			running().sessions().tick();
+		}
 		proceed();
 		Replica replica = this.node.replica();
 		if (this.publisher.isDue() || (replica != null && replica.differsFrom(this.publisher.last()))) {
@@ -344,6 +348,9 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		publish();
 		if (state == Node.State.STOPPED) {
 			this.context.stopRequest().run();
+		}
+		else if (state == Node.State.AWAITING_REPAIR) {
+			this.stateMachine.stopped();
 		}
 		else if (state == Node.State.DISCOVERING && this.discovery != null) {
 			this.discovery.startRoundSoon();

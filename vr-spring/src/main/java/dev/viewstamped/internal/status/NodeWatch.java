@@ -205,10 +205,11 @@ public final class NodeWatch {
 		this.log
 			.warn(("%s: Restored the backup of op %s, taken at %s, as the new group %s, which continues after op %s. "
 					+ "Commands that group %s executed after the backup are lost. Remove 'vr.restore.from' now. Otherwise the "
-					+ "group returns to this backup whenever all members %s")
+					+ "group returns to this backup whenever all members %s%s")
 				.formatted(name(report), backup.opNumber(), backup.takenAt(), Header.format(replica.groupId()),
 						restored.founding().opNumber(), Header.format(backup.groupId()),
-						(report.storage() != null) ? "have lost their directories" : "have stopped"));
+						(report.storage() != null) ? "have lost their directories" : "have stopped",
+						RecoveryText.tokens(restored.tokensAheadNanos())));
 		if (restored.founding().timestampNanos() < backup.timestampNanos()) {
 			this.log.warn(
 					"%s: Set the time back from %s to %s. Timers and expiry times in the backup keep their dates. Remove 'vr.restore.reset-time' now"

@@ -144,7 +144,8 @@ public final class StatusPublisher implements GroupMonitor {
 		RecoveryOutcome.Recovered recovered = change.recovered();
 		if (recovered != null) {
 			events.add(new GroupEvent.Recovered(previous, current, recovered.predecessor(), recovered.lastOpNumber(),
-					!recovered.complete(), recovered.automatic()));
+					!recovered.complete(), Duration.ofNanos(recovered.succession().outOfContactNanos()),
+					recovered.succession().sessionsEnded(), recovered.automatic()));
 		}
 		return events;
 	}

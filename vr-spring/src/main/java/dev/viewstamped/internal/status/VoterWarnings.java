@@ -1,9 +1,9 @@
 package dev.viewstamped.internal.status;
 
-import java.util.List;
-import java.util.UUID;
-
+import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
+import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +38,14 @@ public final class VoterWarnings {
 	}
 
 	public static @Nullable String recovery(ReplicaReport replica) {
-		List<UUID> predecessors = replica.membership().recovery().ancestry().predecessors();
-		return predecessors.isEmpty() ? null : "The group has replaced group " + Header.format(predecessors.get(0))
-				+ " in a recovery after a lost majority. If there were commands that no survivor held, they are lost";
+		GroupAncestry ancestry = replica.membership().recovery().ancestry();
+		Succession succession = ancestry.succession();
+		return (succession == null) ? null
+				: "The group has replaced group " + Header.format(ancestry.predecessors().get(0))
+						+ " in a recovery after a lost majority. "
+						+ (succession.complete() ? "No acknowledged command was lost"
+								: "If there were commands that no survivor held, they are lost. "
+										+ RecoveryText.contact(succession));
 	}
 
 }

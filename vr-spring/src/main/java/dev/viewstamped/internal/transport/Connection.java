@@ -40,6 +40,8 @@ abstract class Connection {
 
 	private volatile boolean cut;
 
+	private volatile boolean closedRemotely;
+
 	private volatile CloseStatus status = CloseStatus.NORMAL;
 
 	private volatile @Nullable FrameSocket frameSocket;
@@ -220,6 +222,18 @@ abstract class Connection {
 		if (task != null) {
 			task.run();
 		}
+	}
+
+	/**
+	 * Close the connection because the remote end has closed or reset it.
+	 */
+	final void onRemoteClose(CloseStatus newStatus, String why) {
+		this.closedRemotely = !this.cut;
+		cut(newStatus, why);
+	}
+
+	final boolean wasClosedRemotely() {
+		return this.closedRemotely;
 	}
 
 	/**

@@ -238,6 +238,9 @@ final class Connector {
 			}
 			this.problem.set(connection.closeReason());
 			this.lost = true;
+			if (connection.wasClosedRemotely()) {
+				this.listener.onClosed(this.memberId);
+			}
 			return this.context.nanoTime() - this.upSince > MAX_BACKOFF_NANOS;
 		}
 		catch (CompletionException ex) {
@@ -332,6 +335,12 @@ final class Connector {
 		 * address any more.
 		 */
 		default void onGone(int memberId) {
+		}
+
+		/**
+		 * Called when the remote end has closed or reset an established connection.
+		 */
+		default void onClosed(int memberId) {
 		}
 
 	}

@@ -208,10 +208,10 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 			this.connection.malformed(ex.getMessage());
 		}
 		catch (EOFException ex) {
-			this.connection.cut(CloseStatus.NORMAL, ConnectionHandler.describe(CloseStatus.NO_CLOSE_FRAME));
+			this.connection.onRemoteClose(CloseStatus.NORMAL, ConnectionHandler.describe(CloseStatus.NO_CLOSE_FRAME));
 		}
 		catch (IOException | CancelledKeyException ex) {
-			this.connection.cut(CloseStatus.SERVER_ERROR, "connection lost");
+			this.connection.onRemoteClose(CloseStatus.SERVER_ERROR, "connection lost");
 		}
 		catch (RuntimeException | OutOfMemoryError ex) {
 			logger.warn("Receiving from " + this.description
@@ -256,7 +256,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	@Override
 	public void onClose(int code) {
-		this.connection.cut(CloseStatus.NORMAL, ConnectionHandler.describe(new CloseStatus(code)));
+		this.connection.onRemoteClose(CloseStatus.NORMAL, ConnectionHandler.describe(new CloseStatus(code)));
 		abandon();
 	}
 

@@ -1,12 +1,17 @@
 package dev.viewstamped.internal.transport;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 import dev.viewstamped.internal.protocol.codec.ByteReader;
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.protocol.codec.EnumFormat;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
-import dev.viewstamped.internal.protocol.model.GroupAncestry;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Placement;
 
@@ -17,6 +22,8 @@ import dev.viewstamped.internal.protocol.model.Placement;
 final class ProbeCodec {
 
 	private static final int MAX_REPLICAS = 256;
+
+	private static final EnumFormat<Lifecycle> LIFECYCLES = EnumFormat.of(Lifecycle.class);
 
 	private static final int NO_GROUP = 0;
 
@@ -36,8 +43,9 @@ final class ProbeCodec {
 			out.writeNumber(IN_GROUP);
 			GroupSummary group = it.group();
 			out.writeString(it.address());
+			out.writeNumber(it.memberId());
 			out.writeUuid(group.id());
-			out.writeList(group.predecessors(), ByteWriter::writeUuid);
+			ModelCodec.write(out, group.ancestry());
 			out.writeNumber(group.epoch());
 			out.writeBoolean(group.checked());
 			out.writeList(group.replicas(), (writer, replica) -> {
@@ -46,6 +54,11 @@ final class ProbeCodec {
 			});
 			out.writeBoolean(group.hasQuorum());
 			out.writeBoolean(group.stopped());
+			ModelCodec.write(out, group.logPosition());
+			out.writeList(List.copyOf(group.lifecycles().entrySet()), (writer, stage) -> {
+				writer.writeNumber(stage.getKey());
+				LIFECYCLES.write(writer, stage.getValue());
+			});
 		}
 		else {
 			ProbeResult.NoGroup it = (ProbeResult.NoGroup) result;
@@ -57,6 +70,7 @@ final class ProbeCodec {
 			out.writeBoolean(it.refuses());
 			out.writeOptional(it.plan(), ByteWriter::writeUuid);
 			out.writeString(it.location());
+			out.writeOptional(it.retained(), ModelCodec::write);
 		}
 	}
 
@@ -68,13 +82,21 @@ final class ProbeCodec {
 		if (kind == NO_GROUP) {
 			return new ProbeResult.NoGroup(ModelCodec.readAddress(in), in.readUuid(), in.readBoolean(),
 					in.readBoolean(), in.readBoolean(), in.readOptional(ByteReader::readUuid),
-					in.readString(Placement.MAX_LOCATION_BYTES));
+					in.readString(Placement.MAX_LOCATION_BYTES), in.readOptional(ModelCodec::readViewstamp));
 		}
-		return new ProbeResult.InGroup(ModelCodec.readAddress(in), new GroupSummary(in.readUuid(),
-				in.readList(GroupAncestry.MAX_GROUPS, ByteReader::readUuid), in.readNumber(), in.readBoolean(),
+		return new ProbeResult.InGroup(ModelCodec.readAddress(in), in.readNumber(Member.MAX_ID), new GroupSummary(
+				in.readUuid(), ModelCodec.readAncestry(in), in.readNumber(), in.readBoolean(),
 				in.readList(MAX_REPLICAS,
 						(reader) -> new Member(reader.readNumber(Member.MAX_ID), ModelCodec.readAddress(reader))),
-				in.readBoolean(), in.readBoolean()));
+				in.readBoolean(), in.readBoolean(), ModelCodec.readViewstamp(in), readLifecycles(in)));
+	}
+
+	private static Map<Integer, Lifecycle> readLifecycles(ByteReader in) throws MalformedDataException {
+		Map<Integer, Lifecycle> lifecycles = new HashMap<>();
+		for (int left = in.readNumber(MAX_REPLICAS); left > 0; left--) {
+			lifecycles.put(in.readNumber(Member.MAX_ID), LIFECYCLES.read(in));
+		}
+		return lifecycles;
 	}
 
 }

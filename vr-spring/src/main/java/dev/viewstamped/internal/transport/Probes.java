@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
+import dev.viewstamped.internal.protocol.discovery.ProbeResult.Unknown.Cause;
 import dev.viewstamped.internal.transport.http.Exchange;
 import dev.viewstamped.internal.transport.http.HttpHead;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
@@ -63,7 +64,11 @@ public final class Probes {
 		if (second.marked()) {
 			return new ProbeResult.Unknown(Response.describe(Response.OTHER_PORT));
 		}
-		return (!first.refused() || second.result() instanceof ProbeResult.Unmarked) ? second.result() : first.result();
+		if (first.refused() == second.refused() || second.result() instanceof ProbeResult.Unmarked) {
+			return second.result();
+		}
+		// One of the ports is closed, but something may run behind the other
+		return new ProbeResult.Unknown(((ProbeResult.Unknown) (first.refused() ? first : second).result()).problem());
 	}
 
 	private Attempt attempt(URI base, Probe probe, Duration timeout) {
@@ -77,12 +82,13 @@ public final class Probes {
 			catch (IOException | IllegalArgumentException ex) {
 				ConnectFailedException failure = socket.explain("the probe", ex);
 				boolean slow = socket.hasConnected() && this.context.nanoTime() - deadlineNanos >= 0;
-				return new Attempt(new ProbeResult.Unknown(String.valueOf(failure.getMessage()), slow),
-						failure.kind() == ConnectFailedException.Kind.CONNECTION_REFUSED, false);
+				boolean refused = failure.kind() == ConnectFailedException.Kind.CONNECTION_REFUSED;
+				return new Attempt(new ProbeResult.Unknown(String.valueOf(failure.getMessage()),
+						refused ? Cause.REFUSED : slow ? Cause.SLOW : Cause.OTHER), false);
 			}
 		}
 		catch (IOException ex) {
-			return new Attempt(new ProbeResult.Unknown("cannot open a socket: " + ex.getMessage()), false, false);
+			return new Attempt(new ProbeResult.Unknown("cannot open a socket: " + ex.getMessage()), false);
 		}
 	}
 
@@ -99,7 +105,7 @@ public final class Probes {
 					.encodeToString(signed(request, this.settings.secret().sign(REQUEST, request))))));
 		HttpHead head = HttpHead.readResponse(socket::read);
 		boolean marked = head.headers().containsHeader(Exchange.MARK_HEADER);
-		return new Attempt(result(socket, head, marked, request), false, marked);
+		return new Attempt(result(socket, head, marked, request), marked);
 	}
 
 	private ProbeResult result(ByteSocket socket, HttpHead head, boolean marked, byte[] request) throws IOException {
@@ -205,10 +211,17 @@ public final class Probes {
 	/**
 	 * The outcome of asking one port.
 	 *
-	 * @param refused whether nothing listens on the port
 	 * @param marked whether this library has answered
 	 */
-	private record Attempt(ProbeResult result, boolean refused, boolean marked) {
+	private record Attempt(ProbeResult result, boolean marked) {
+
+		/**
+		 * Return whether nothing listens on the port.
+		 */
+		boolean refused() {
+			return this.result instanceof ProbeResult.Unknown it && it.cause() == Cause.REFUSED;
+		}
+
 	}
 
 }

@@ -364,6 +364,11 @@ public final class ReplicaTransport implements AutoCloseable {
 			ReplicaTransport.this.listener.onPeerGone(memberId);
 		}
 
+		@Override
+		public void onClosed(int memberId) {
+			ReplicaTransport.this.listener.onPeerClosed(memberId);
+		}
+
 	}
 
 }

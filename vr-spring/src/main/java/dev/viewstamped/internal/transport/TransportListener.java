@@ -38,6 +38,13 @@ public interface TransportListener {
 	void onPeerGone(int memberId);
 
 	/**
+	 * Called when another replica has closed or reset the connection on which its
+	 * messages arrive.
+	 */
+	default void onPeerClosed(int memberId) {
+	}
+
+	/**
 	 * Called when a replica that is not a known peer connects, and every few seconds
 	 * while it stays connected. That replica is in a different epoch, and one of the two
 	 * replicas has not learned of the later epoch yet. Messages can be sent to it, but

@@ -6,15 +6,20 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.http.Exchange;
 import org.junit.jupiter.api.AfterEach;
@@ -29,8 +34,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ProbesTests {
 
-	private static final ProbeResult ANSWER = new ProbeResult.InGroup("a:1", new GroupSummary(new UUID(1, 2),
-			List.of(new UUID(3, 4)), 5, true, List.of(new Member(6, "b:1")), true, false));
+	private static final ProbeResult ANSWER = new ProbeResult.InGroup("a:1", 7,
+			new GroupSummary(new UUID(1, 2),
+					GroupAncestry.NONE.succeededBy(new UUID(1, 2), new UUID(3, 4), List.of(),
+							new Succession(new Viewstamp(1, 2, 3), false, 8, true)),
+					5, true, List.of(new Member(6, "b:1")), true, false, new Viewstamp(5, 0, 9),
+					Map.of(6, Lifecycle.STOPPING)));
 
 	private static final Probe PROBE = new Probe("c:1", "shop.production");
 
@@ -91,7 +100,7 @@ class ProbesTests {
 		this.server.createContext("/vr/probe", (exchange) -> {
 		});
 		assertThat(probes(new SharedSecret("secret")).ask(address(), PROBE, Duration.ofSeconds(1)))
-			.isEqualTo(new ProbeResult.Unknown("no answer", true));
+			.isEqualTo(new ProbeResult.Unknown("no answer", ProbeResult.Unknown.Cause.SLOW));
 	}
 
 	@ParameterizedTest
@@ -115,6 +124,27 @@ class ProbesTests {
 		assertThat(probes(new SharedSecret("secret"), addresses).ask("127.0.0.1:1", PROBE, Duration.ofMinutes(1)))
 			.asString()
 			.contains(expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, REFUSED", "false, OTHER" })
+	void addressRefusesOnlyIfBothPortsDo(boolean closed, ProbeResult.Unknown.Cause cause) {
+		serve(false, (request) -> new Probes.Response(503, new byte[] { 9 }));
+		MemberAddresses addresses = new MemberAddresses() {
+
+			@Override
+			public List<URI> peers() {
+				return List.of();
+			}
+
+			@Override
+			public URI applicationBase(String address, boolean refused) {
+				return base(closed ? "127.0.0.1:2" : address());
+			}
+
+		};
+		assertThat(probes(new SharedSecret("secret"), addresses).ask("127.0.0.1:1", PROBE, Duration.ofMinutes(1)))
+			.isInstanceOfSatisfying(ProbeResult.Unknown.class, (it) -> assertThat(it.cause()).isEqualTo(cause));
 	}
 
 	@Test

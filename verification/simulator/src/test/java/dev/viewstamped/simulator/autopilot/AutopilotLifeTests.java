@@ -55,7 +55,7 @@ class AutopilotLifeTests extends FleetStories {
 			fleet.until("it has found the group", () -> late.state() == Node.State.JOINING);
 			members.forEach(Instance::crash);
 			fleet.later(40);
-			expectCondition(late, "needs 3 instances");
+			expectCondition(late, "do not answer, and may still serve");
 		});
 	}
 

@@ -21,7 +21,8 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  * instances in three zones start, stop and are rolled out, some with a release that never
  * becomes ready. In most runs there are faults as well, in some from the very start:
  * crashes, partitions, slow probes, damaged disks, and addresses that another process or
- * installation takes over. The run ends with any number of instances, all of which must serve. An operator helps only in the exceptions of the {@link ServiceRule}.
+ * installation takes over. The run ends with any number of instances, all of which must
+ * serve. An operator helps only in the exceptions of the {@link ServiceRule}.
  */
 public final class AutopilotRun {
 
@@ -67,11 +68,11 @@ public final class AutopilotRun {
 		boolean faulty = this.random.nextInt(5) > 0;
 		boolean inMemory = !this.fleet.options().durable();
 		this.template.formsSmallGroups = inMemory && this.random.nextBoolean();
-this.template.continuesOnStateLoss = inMemory && this.random.nextBoolean();
-if (inMemory && this.random.nextInt(4) > 0) {
-this.template.useDefaults();
-this.template.usesFeatures = true;
-}
+		this.template.continuesOnStateLoss = inMemory && this.random.nextBoolean();
+		if (inMemory && this.random.nextInt(4) > 0) {
+			this.template.useDefaults();
+			this.template.usesFeatures = true;
+		}
 		this.fleet.run(0, (empty) -> {
 			form(faulty);
 			for (int steps = this.random.nextInt(6, 20); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
@@ -152,9 +153,10 @@ this.template.usesFeatures = true;
 	private void fault(int dice) {
 		Instance instance = this.fleet.any();
 		if (dice < 8) {
-restartInPlace(instance);
-}
-else if (dice < 30) { if (this.fleet.groups().isEmpty() || this.fleet.checker().isWithinTolerance(instance)) {
+			restartInPlace(instance);
+		}
+		else if (dice < 30) {
+			if (this.fleet.groups().isEmpty() || this.fleet.checker().isWithinTolerance(instance)) {
 				crash(instance);
 			}
 		}
@@ -168,13 +170,13 @@ else if (dice < 30) { if (this.fleet.groups().isEmpty() || this.fleet.checker().
 			this.fleet.dns().setDown(false);
 		}
 		else if (dice < 78) {
-this.fleet.note("POD_WITHOUT_PROCESS");
-this.fleet.createPod();
-}
-else if (dice < 80) {
-formSecondGroup();
-}
-else if (dice < 83) {
+			this.fleet.note("POD_WITHOUT_PROCESS");
+			this.fleet.createPod();
+		}
+		else if (dice < 80) {
+			formSecondGroup();
+		}
+		else if (dice < 83) {
 			this.fleet.dns().setDown(true);
 		}
 		else if (dice < 86) {
@@ -209,33 +211,35 @@ else if (dice < 83) {
 	}
 
 	/**
- * Crash a process, whether or not the group tolerates that, and start another at its address.
- */
-private void restartInPlace(Instance instance) {
-instance.crash();
-this.fleet.later(this.random.nextDouble(2));
-this.fleet.resumeAt(instance.host());
-}
+	 * Crash a process, whether or not the group tolerates that, and start another at its
+	 * address.
+	 */
+	private void restartInPlace(Instance instance) {
+		instance.crash();
+		this.fleet.later(this.random.nextDouble(2));
+		this.fleet.resumeAt(instance.host());
+	}
 
-/**
- * Let an instance that sees no others form a group, and let either side die soon after the two have met.
- */
-private void formSecondGroup() {
-if (!this.template.hasDefaults()) {
-return;
-}
-List<Instance> first = this.fleet.instances();
-first.forEach(this.fleet.dns()::hide);
-Instance alone = this.fleet.start();
-this.fleet.isolate(alone);
-this.fleet.later(25);
-this.fleet.dns().repair();
-this.fleet.heal();
-this.fleet.later(this.random.nextDouble(8));
-(this.random.nextBoolean() ? first : List.of(alone)).stream().filter(Instance::isUp).forEach(this::crash);
-}
+	/**
+	 * Let an instance that sees no others form a group, and let either side die soon
+	 * after the two have met.
+	 */
+	private void formSecondGroup() {
+		if (!this.template.hasDefaults()) {
+			return;
+		}
+		List<Instance> first = this.fleet.instances();
+		first.forEach(this.fleet.dns()::hide);
+		Instance alone = this.fleet.start();
+		this.fleet.isolate(alone);
+		this.fleet.later(25);
+		this.fleet.dns().repair();
+		this.fleet.heal();
+		this.fleet.later(this.random.nextDouble(8));
+		(this.random.nextBoolean() ? first : List.of(alone)).stream().filter(Instance::isUp).forEach(this::crash);
+	}
 
-private void restart(Instance earlier) {
+	private void restart(Instance earlier) {
 		this.fleet.note("ADDRESS_REUSED");
 		if (this.random.nextInt(4) > 0) {
 			this.fleet.resumeAt(earlier.host());
@@ -294,11 +298,10 @@ private void restart(Instance earlier) {
 	}
 
 	private void crash(Instance instance) {
-		if (this.random.nextBoolean()) {
-			instance.crash();
-		}
-		else {
-			instance.kill();
+		switch (this.random.nextInt(5)) {
+			case 0, 1 -> instance.crash();
+			case 2 -> instance.vanish();
+			default -> instance.kill();
 		}
 		this.ended.remove(instance);
 		this.ended.add(instance);
@@ -334,30 +337,30 @@ private void restart(Instance earlier) {
 
 	private void settle(boolean faulty) {
 		this.fleet.heal();
-this.fleet.dns().repair();
-this.fleet.slowProbes(0, SECOND / 100);
+		this.fleet.dns().repair();
+		this.fleet.slowProbes(0, SECOND / 100);
 		this.fleet.packets().setOptions(PacketOptions.reliable());
 		this.fleet.instances().stream().filter((it) -> it.hangs() && !it.isStopping()).forEach(Instance::stop);
 		this.template.readyAfterNanos = 0;
 		int count = this.random.nextInt(1, this.template.members + 2);
-List<Instance> staying = this.fleet.instances().stream().filter((it) -> !it.isStopping()).toList();
-staying.stream().limit(Math.max(0, staying.size() - count)).forEach(this::stop);
-IntStream.range(staying.size(), count).forEach((index) -> this.fleet.start());
+		List<Instance> staying = this.fleet.instances().stream().filter((it) -> !it.isStopping()).toList();
+		staying.stream().limit(Math.max(0, staying.size() - count)).forEach(this::stop);
+		IntStream.range(staying.size(), count).forEach((index) -> this.fleet.start());
 		// Delayed messages still arrive, and a durable standby needs time to resume
-this.fleet.later(2);
-this.fleet.until("the drains have ended", () -> this.fleet.instances().stream().noneMatch(Instance::isStopping));
-new ServiceRule(this.fleet).awaitService();
-this.fleet.note((this.fleet.instances().size() < 3) ? "ENDS_WITH_FEW" : "ENDS_WITH_MANY");
-this.fleet.settle();
+		this.fleet.later(2);
+		this.fleet.until("the drains have ended",
+				() -> this.fleet.instances().stream().noneMatch(Instance::isStopping));
+		new ServiceRule(this.fleet).awaitService();
+		this.fleet.note((this.fleet.instances().size() < 3) ? "ENDS_WITH_FEW" : "ENDS_WITH_MANY");
+		this.fleet.settle();
 		if (!faulty) {
 			this.fleet.checkSeamless();
 		}
-		if (this.zones != Zones.UNKNOWN && this.random.nextInt(5) == 0) {
+		if (this.zones != Zones.UNKNOWN && this.fleet.instances().size() >= this.template.members
+				&& this.random.nextInt(3) == 0) {
 			checkSpread();
 		}
 	}
-
-	
 
 	/**
 	 * Check that the votes end up where no move can even out the zones, and stay there.

@@ -52,7 +52,8 @@ class AutopilotSimulatorTests {
 				return Stream.empty();
 			}
 		}).collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
-		System.out.printf("Autopilot, seeds %d to %d: %d failed. Waits for an operator: %s%n%s%n", first, first + seeds - 1, failures.size(), ServiceRule.Wait.summary(counts), counts);
+		System.out.printf("Autopilot, seeds %d to %d: %d failed. Waits for an operator: %s%n%s%n", first,
+				first + seeds - 1, failures.size(), ServiceRule.Wait.summary(counts), counts);
 		assertThat(String.join("\n", failures.values())).as("failing seeds").isEmpty();
 		if (seeds >= COVERING_SEEDS) {
 			assertThat(counts.get("OPERATOR_NEEDED")).isLessThan(seeds / 4);

@@ -47,7 +47,7 @@ class AutopilotStoryTests extends FleetStories {
 						new Member(1, fleet.address((id == 1) ? 3 : 1)), new Member(2, fleet.address(2)));
 				Instance instance = fleet.start();
 				instance.prober().pause(4 * SECOND);
-				Decision form = new Decision.Form(new Configuration(0, founders), id);
+				Decision form = new Decision.Form(new Configuration(0, founders), id, false);
 				instance.process().command((node) -> node.follow(form));
 			}
 			fleet.later(4);
@@ -191,7 +191,8 @@ class AutopilotStoryTests extends FleetStories {
 		this.fleet.run(3, (fleet) -> {
 			fleet.member(2).kill();
 			fleet.later(11);
-			Instance standby = fleet.startReady();
+			Instance standby = fleet.start();
+			fleet.until("it has caught up", () -> standby.report().available());
 			fleet.later(0.5);
 			expectVoters(0, 1, 2);
 			fleet.packets()

@@ -43,13 +43,11 @@ final class Callers {
 	void write(Instance at, String prefix) {
 		String text = "put key " + prefix + this.fleet.nextNumber();
 		Invocation call = this.history.invoke(0, text, null, 0);
-		at.replica()
-			.client()
-			.submit(text.getBytes(StandardCharsets.UTF_8), TIMEOUT_NANOS,
-					completion(call, (reply) -> {
-this.history.acknowledged(call, reply.groupId(), reply.viewstamp(), new String(reply.result(), StandardCharsets.UTF_8));
-this.fleet.continuity().onWrite(this.fleet.group(reply.groupId()), reply.viewstamp().opNumber(), text, at);
-}));
+		at.replica().client().submit(text.getBytes(StandardCharsets.UTF_8), TIMEOUT_NANOS, completion(call, (reply) -> {
+			this.history.acknowledged(call, reply.groupId(), reply.viewstamp(),
+					new String(reply.result(), StandardCharsets.UTF_8));
+			this.fleet.continuity().onWrite(this.fleet.group(reply.groupId()), reply.viewstamp().opNumber(), text, at);
+		}));
 	}
 
 	void read(Instance at, Consistency consistency) {

@@ -117,8 +117,8 @@ final class ContinuityChecker {
 	}
 
 	/**
-	 * Return whether a report separates two groups. If the first has come from the second,
-	 * both have served side by side, and the report is that of the first.
+	 * Return whether a report separates two groups. If the first has come from the
+	 * second, both have served side by side, and the report is that of the first.
 	 */
 	private boolean isReported(GroupChecker from, GroupChecker to, Predicate<Origin> report) {
 		List<GroupChecker> steps = lineage(to);
@@ -158,13 +158,13 @@ final class ContinuityChecker {
 	}
 
 	/**
- * Record a logout, unless it has reached a group that never had the session.
- */
-void onLogout(GroupChecker group, Acknowledged login) {
-if (lineage(group).contains(login.group())) {
-this.logouts.add(new Acknowledged(group, login.subject(), 0, this.fleet.nowNanos()));
-}
-}
+	 * Record a logout, unless it has reached a group that never had the session.
+	 */
+	void onLogout(GroupChecker group, Acknowledged login) {
+		if (lineage(group).contains(login.group())) {
+			this.logouts.add(new Acknowledged(group, login.subject(), 0, this.fleet.nowNanos()));
+		}
+	}
 
 	/**
 	 * Return whether an instance has any of the sessions that have not been ended.
@@ -226,9 +226,9 @@ this.logouts.add(new Acknowledged(group, login.subject(), 0, this.fleet.nowNanos
 	}
 
 	/**
- * A write, a login or a logout, and the group that has acknowledged it.
- */
-record Acknowledged(GroupChecker group, String subject, long opNumber, long nanos) {
+	 * A write, a login or a logout, and the group that has acknowledged it.
+	 */
+	record Acknowledged(GroupChecker group, String subject, long opNumber, long nanos) {
 	}
 
 	private record Grant(GroupChecker group, long token, BooleanSupplier held) {

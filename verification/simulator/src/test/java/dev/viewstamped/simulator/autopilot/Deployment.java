@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
 
 /**
- * The platform that runs a {@link Fleet} as a Kubernetes Deployment would. A pod is in DNS
- * before its process starts, a process restarts in its pod, and the address vanishes with
- * the pod.
+ * The platform that runs a {@link Fleet} as a Kubernetes Deployment would. A pod is in
+ * DNS before its process starts, a process restarts in its pod, and the address vanishes
+ * with the pod.
  */
 final class Deployment {
 

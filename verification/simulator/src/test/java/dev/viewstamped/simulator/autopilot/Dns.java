@@ -58,10 +58,13 @@ final class Dns {
 	 * Publish the processes that run now.
 	 */
 	void update() {
-		this.history.put(this.fleet.nowNanos(), Stream.concat(
-				this.fleet.everyone().stream().map((it) -> new Listing(it.host(), it.installation(), it)),
-				this.pinned.stream().filter(this.fleet::isFree).map((host) -> new Listing(host, Template.INSTALLATION, null)))
-			.toList());
+		this.history.put(this.fleet.nowNanos(),
+				Stream
+					.concat(this.fleet.everyone().stream().map((it) -> new Listing(it.host(), it.installation(), it)),
+							this.pinned.stream()
+								.filter(this.fleet::isFree)
+								.map((host) -> new Listing(host, Template.INSTALLATION, null)))
+					.toList());
 	}
 
 	/**

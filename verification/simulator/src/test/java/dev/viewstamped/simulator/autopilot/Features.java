@@ -103,8 +103,7 @@ final class Features implements HostedService, VrClient {
 
 	private void logIn() {
 		UUID key = this.fleet.randomId();
-		this.operations
-			.submit(new SaveSession(key, Instant.EPOCH, key.toString(), 0, 0L, "user", Map.of(), null, null))
+		this.operations.submit(new SaveSession(key, Instant.EPOCH, key.toString(), 0, 0L, "user", Map.of(), null, null))
 			.thenRun(() -> report((checker, group) -> checker.onLogin(group, key.toString())));
 	}
 

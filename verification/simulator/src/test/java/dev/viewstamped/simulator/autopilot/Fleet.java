@@ -24,6 +24,7 @@ import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -91,11 +92,9 @@ final class Fleet {
 
 	private final Dns dns = new Dns(this);
 
-private final ContinuityChecker continuity = new ContinuityChecker(this);
+	private final ContinuityChecker continuity = new ContinuityChecker(this);
 
 	private final Map<Integer, Volume> volumes = new HashMap<>();
-
-	
 
 	private double callsPerSecond;
 
@@ -149,27 +148,28 @@ private final ContinuityChecker continuity = new ContinuityChecker(this);
 	 * Start an instance at the next free address.
 	 */
 	Instance start() {
-return startAt(nextHost());
-}
+		return startAt(nextHost());
+	}
 
-/**
- * List the next free address in DNS before its process starts, so that it refuses connections.
- * @return its host
- */
-int createPod() {
-int host = nextHost();
-this.refusing.add(host);
-this.dns.pin(host);
-return host;
-}
+	/**
+	 * List the next free address in DNS before its process starts, so that it refuses
+	 * connections.
+	 * @return its host
+	 */
+	int createPod() {
+		int host = nextHost();
+		this.refusing.add(host);
+		this.dns.pin(host);
+		return host;
+	}
 
-private int nextHost() {
-do {
+	private int nextHost() {
+		do {
 			this.lastHost = (this.lastHost + 1) % HOSTS;
 		}
 		while (!isFree(this.lastHost) || this.dns.isPinned(this.lastHost));
-return this.lastHost;
-}
+		return this.lastHost;
+	}
 
 	/**
 	 * Start an instance with an empty volume.
@@ -190,8 +190,9 @@ return this.lastHost;
 		ReplicaOptions settings = this.options.replicaOptions(this.template, this.zones.location(host));
 		Instance instance = new Instance(this, host,
 				this.time.clock(this.random.nextLong(1L << 40), this.random.nextLong(STEP_NANOS), 0),
-				new Discoverer(new DiscoveryOptions(Objects.requireNonNull(settings.autopilot()), this.template.members,
-						this.template.firstRollout), randomId()));
+				new Discoverer(new DiscoveryOptions(this.template.members, this.template.firstRollout,
+						this.template.formsSmallGroups, this.template.continuesOnStateLoss && !this.options.durable()),
+						Objects.requireNonNull(settings.autopilot()), randomId()));
 		this.refusing.remove(host);
 		this.everyone = Stream.concat(this.everyone.stream(), Stream.of(instance)).toList();
 		updateRecords();
@@ -231,11 +232,11 @@ return this.lastHost;
 			.filter((it) -> it.installation().equals(Template.INSTALLATION))
 			.toList();
 		this.dns.update();
-}
+	}
 
-Dns dns() {
-return this.dns;
-}
+	Dns dns() {
+		return this.dns;
+	}
 
 	/**
 	 * Let each probe take a random time within a range.
@@ -262,32 +263,42 @@ return this.dns;
 		return this;
 	}
 
-	
-
 	/**
 	 * Let a host whose process has ended refuse connections, which its peers notice.
 	 */
 	void refuseAt(int host, int memberId) {
 		this.refusing.add(host);
+		closeAt(host, memberId);
+		tellPeers(host, memberId, STEP_NANOS, (replica) -> replica.onPeerGone(memberId));
+	}
+
+	/**
+	 * Close the connections of a process that has ended.
+	 */
+	void closeAt(int host, int memberId) {
+		tellPeers(host, memberId, STEP_NANOS / 10, (replica) -> replica.onPeerClosed(memberId));
+	}
+
+	private void tellPeers(int host, int memberId, long nanos, Consumer<Replica> hint) {
 		for (Instance other : this.everyone) {
 			if (address(host).equals(other.process().peer(memberId)) && !this.packets.isBlocked(host, other.host())) {
-				this.events.after(this.random.nextLong(STEP_NANOS),
-						() -> other.process().input((it) -> it.onPeerGone(memberId)));
+				this.events.after(nanos / 2 + this.random.nextLong(nanos / 2), () -> other.process().input(hint));
 			}
 		}
 	}
 
 	/**
- * Take the address of a process that has ended off the network.
- */
-void silence(int host) {
-this.refusing.remove(host);
-}
+	 * Take the address of a process that has ended off the network.
+	 */
+	void silence(int host) {
+		this.refusing.remove(host);
+	}
 
-boolean refuses(Instance from, String address) {
-int host = this.addresses.indexOf(address);
-return this.refusing.contains(host) && !this.packets.isBlocked(from.host(), host) && !this.packets.isBlocked(host, from.host());
-}
+	boolean refuses(Instance from, String address) {
+		int host = this.addresses.indexOf(address);
+		return this.refusing.contains(host) && !this.packets.isBlocked(from.host(), host)
+				&& !this.packets.isBlocked(host, from.host());
+	}
 
 	List<Instance> everyone() {
 		return this.everyone;
@@ -457,7 +468,7 @@ return this.refusing.contains(host) && !this.packets.isBlocked(from.host(), host
 	 */
 	boolean isSettled() {
 		Membership membership = (this.groups.isEmpty()) ? null : checker().membership();
-		if (membership == null || membership.checkedEpoch() < membership.epoch()) {
+		if (membership == null || membership.checkedEpoch() < membership.epoch() || !checker().canServe()) {
 			return false;
 		}
 		long voters = this.instances.stream()
@@ -573,10 +584,10 @@ return this.refusing.contains(host) && !this.packets.isBlocked(from.host(), host
 	}
 
 	long wallClockNanos() {
-return this.time.wallClockNanos();
-}
+		return this.time.wallClockNanos();
+	}
 
-FleetOptions options() {
+	FleetOptions options() {
 		return this.options;
 	}
 
@@ -600,9 +611,9 @@ FleetOptions options() {
 		return this.callers;
 	}
 
-ContinuityChecker continuity() {
-return this.continuity;
-}
+	ContinuityChecker continuity() {
+		return this.continuity;
+	}
 
 	/**
 	 * Return the checker of the latest group in which an instance serves, or has last

@@ -63,9 +63,10 @@ final class FleetOperator {
 			this.fleet.note("STARTED_AGAIN");
 			instances.forEach(Instance::kill);
 			instances.forEach((it) -> this.fleet.startAt(it.host()));
-while (!this.fleet.template().formsSmallGroups && this.fleet.instances().size() < this.fleet.template().members) {
-this.fleet.start();
-}
+			while (!this.fleet.template().formsSmallGroups
+					&& this.fleet.instances().size() < this.fleet.template().members) {
+				this.fleet.start();
+			}
 		}
 	}
 

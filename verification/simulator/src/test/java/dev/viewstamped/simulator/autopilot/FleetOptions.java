@@ -34,7 +34,7 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 
 	static final int MAX_SESSIONS = 24;
 
-static final int MAX_COMMAND_BYTES = 1000;
+	static final int MAX_COMMAND_BYTES = 1000;
 
 	static FleetOptions fromSeed(long seed) {
 		SplittableRandom random = new SplittableRandom(seed);
@@ -63,7 +63,7 @@ static final int MAX_COMMAND_BYTES = 1000;
 			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, release), release + ".0"),
 					2 * SECOND, true))
 			.withAutopilot(new AutopilotOptions(template.members, this.replaceAfterNanos, DRAIN_TIMEOUT_NANOS, location,
-					template.formsSmallGroups, null))
+					false, null))
 			.withContinuationOnStateLoss(template.continuesOnStateLoss);
 	}
 

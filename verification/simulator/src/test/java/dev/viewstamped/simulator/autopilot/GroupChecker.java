@@ -65,6 +65,9 @@ final class GroupChecker {
 	/** The IDs of the replicas whose applications have been ready. */
 	private final Set<Integer> eligible = new HashSet<>();
 
+	/** Since when the latest process of each replica has been ready. */
+	private final Map<Integer, Long> readyNanos = new HashMap<>();
+
 	/** The IDs of the replicas that a fault has ended at some time. */
 	private final Set<Integer> failed = new HashSet<>();
 
@@ -88,16 +91,16 @@ final class GroupChecker {
 	/** Whether the group has yielded, or has been replaced in a forced recovery. */
 	private boolean ended;
 
-/** The log of the survivor from which a recovery has built this group, if any. */
-private @Nullable Inheritance inheritance;
+	private boolean hasYielded;
 
-/** When the group applied its first entry. */
-private long firstNanos = Long.MAX_VALUE;
+	/** The log of the survivor from which a recovery has built this group, if any. */
+	private @Nullable Inheritance inheritance;
 
+	/** When the group applied its first entry. */
+	private long firstNanos = Long.MAX_VALUE;
 
-
-/** When the group last lost its majority. */
-private long lostNanos;
+	/** When the group last lost its majority. */
+	private long lostNanos;
 
 	GroupChecker(Fleet fleet, UUID id) {
 		this.fleet = fleet;
@@ -119,6 +122,7 @@ private long lostNanos;
 		check(instance.installation().equals(this.installation), "S34-APART", "%s of %s is in a group of %s", instance,
 				instance.installation(), this.installation);
 		this.safety.started(replica.memberId(), replica.number(), replica.inside());
+		this.readyNanos.put(replica.memberId(), instance.isEligible() ? this.fleet.nowNanos() : Long.MAX_VALUE);
 		if (this.fleet.groups().size() > 1 && replica.inside().epoch() == 0 && replica.memberId() == 0
 				&& this.membership == null) {
 			for (Instance other : this.fleet.everyone()) {
@@ -127,14 +131,20 @@ private long lostNanos;
 						|| !other.replica().hasState()
 						|| !instance.prober().hasAsked(other.address(), other.replica().sinceNanos()), "S12-ONE-GROUP",
 						"%s forms a group although it has asked %s", instance, other);
-check(!this.fleet.template().hasDefaults() || !other.hearsay().hasHadState() || !instance.prober().hasAsked(other.address(), 0), "S35-STATE-KEPT",
-"%s forms an empty group although %s has had state", instance, other);
+				check(!this.fleet.template().hasDefaults() || !other.hearsay().hasHadState()
+						|| !instance.prober().hasAsked(other.address(), 0), "S35-STATE-KEPT",
+						"%s forms an empty group although %s has had state", instance, other);
 			}
 		}
 	}
 
 	void onEligible(int memberId) {
+		this.readyNanos.put(memberId, this.fleet.nowNanos());
 		this.eligible.add(memberId);
+	}
+
+	void onStopping(int memberId) {
+		this.stopped.add(memberId);
 	}
 
 	void heard(int memberId) {
@@ -142,13 +152,11 @@ check(!this.fleet.template().hasDefaults() || !other.hearsay().hasHadState() || 
 	}
 
 	void observe(ReplicaInternals.OfReplica inside, ReplicaReport report) {
-		if (report.condition() instanceof Condition.Yielded yielded) {
-			onYield(yielded);
-		}
+
 		if (report.membership().formedGroup()) {
-this.fleet.continuity().onFormed(this);
-}
-for (Instance instance : this.fleet.everyone()) {
+			this.fleet.continuity().onFormed(this);
+		}
+		for (Instance instance : this.fleet.everyone()) {
 			if (instance.isStopping() && instance.group() == this) {
 				this.stopped.add(instance.memberId());
 			}
@@ -166,8 +174,21 @@ for (Instance instance : this.fleet.everyone()) {
 		checkMajority();
 	}
 
+	/**
+	 * Check a replica that has stopped or resumed.
+	 */
+	void onEntered(ReplicaReport report) {
+		if (report.condition() instanceof Condition.Yielded yielded) {
+			onYield(yielded);
+		}
+		else if (this.hasYielded && report.status() == Status.NORMAL) {
+			this.fleet.note("RESUMED");
+		}
+	}
+
 	private void onYield(Condition.Yielded yielded) {
 		this.ended = true;
+		this.hasYielded = true;
 		this.fleet.note("YIELDED");
 		UUID other = yielded.otherGroupId();
 		check(Objects.equals(this.installation, this.fleet.group(other).installation), "S34-APART",
@@ -196,16 +217,25 @@ for (Instance instance : this.fleet.everyone()) {
 		}
 		this.appliedNumber = report.appliedNumber();
 		this.membership = next;
-this.firstNanos = Math.min(this.firstNanos, this.fleet.nowNanos());
+		this.firstNanos = Math.min(this.firstNanos, this.fleet.nowNanos());
 		Objects.requireNonNull(report.membership().autopilot()).decisions().forEach((opNumber, decision) -> {
 			if (this.decisions.put(opNumber, decision) == null) {
 				this.fleet.log().note(DecisionText.of(decision));
 				this.fleet.note(decision.reason().name());
+				Configuration voters = Objects.requireNonNullElse(old, next.configuration());
 				check(decision.reason() == MembershipDecision.Reason.STOPPING
+						|| voters.members().stream().noneMatch((it) -> hasBeenReady(it.memberId()))
 						|| decision.promoted().stream().allMatch((it) -> this.eligible.contains(it.memberId())),
 						"S32-ELIGIBLE", "%s promotes an instance that has never been ready", decision);
 			}
 		});
+	}
+
+	/**
+	 * Return whether the latest process of a replica has been ready.
+	 */
+	private boolean hasBeenReady(int memberId) {
+		return this.readyNanos.getOrDefault(memberId, 0L) < this.fleet.nowNanos() - NOTICE_NANOS;
 	}
 
 	/**
@@ -217,7 +247,7 @@ this.firstNanos = Math.min(this.firstNanos, this.fleet.nowNanos());
 		boolean had = this.hasMajority;
 		this.hasMajority = this.membership == null || isWithinTolerance(null);
 		this.lostNanos = (had && !this.hasMajority) ? this.fleet.nowNanos() : this.lostNanos;
-if (!had || this.hasMajority || this.ended) {
+		if (!had || this.hasMajority || this.ended) {
 			return;
 		}
 		neededConfigurations().forEach((members) -> {
@@ -283,28 +313,30 @@ if (!had || this.hasMajority || this.ended) {
 	 * Check a forced recovery, and prepare the checker of its result. Only the commands
 	 * that no survivor holds may be lost.
 	 */
-	void continueAs(Successor successor, Instance survivor) {
+	void continueAs(Successor successor, Instance survivor, HostedReplica own) {
 		RecoveryOutcome.Recovered outcome = successor.outcome();
 		this.fleet.log().note(survivor + " founds " + outcome);
 		this.fleet.note(outcome.automatic() ? "CONTINUED" : "RECOVERED_BY_OPERATOR");
 		this.ended = true;
-		HostedReplica own = survivor.replica();
-this.fleet.continuity().onRecovered(outcome);
-this.fleet.group(outcome.groupId()).inheritance = new Inheritance(this, own.position());
+
+		this.fleet.continuity().onRecovered(outcome);
+		this.fleet.group(outcome.groupId()).inheritance = new Inheritance(this, own.position());
 		List<Entry> unapplied = (own.inside().status() != Status.RECOVERING) ? own.inside().unappliedCommands()
 				: this.fleet.volume(survivor.host()).unappliedCommands();
 		CanonicalLog canon = this.safety.canon(this.id);
 		long lastCommitted = unapplied.isEmpty() ? outcome.lastOpNumber() : unapplied.get(0).opNumber() - 1;
 		if (own.inside().status() != Status.RECOVERING) {
 			// Later entries may differ from those that were committed
-			lastCommitted = Math.min(lastCommitted, survivor.report().appliedNumber());
+			lastCommitted = Math.min(lastCommitted, own.replica().report().appliedNumber());
 			if (this.fleet.options().durable()) {
 				this.safety.diskLost(own.memberId(), this.fleet.volume(survivor.host()).machine().model().contents());
 			}
 		}
 
 		List<Applied> kept = new ArrayList<>(canon.upTo(Math.min(lastCommitted, outcome.lastOpNumber())));
-		MixedStateMachine.recorded(unapplied).stream().filter((entry) -> entry.opNumber() <= outcome.lastOpNumber())
+		MixedStateMachine.recorded(unapplied)
+			.stream()
+			.filter((entry) -> entry.opNumber() <= outcome.lastOpNumber())
 			.map(GroupChecker::asApplied)
 			.forEach(kept::add);
 		List<Applied> lost = new ArrayList<>(canon.upTo(Long.MAX_VALUE));
@@ -313,7 +345,8 @@ this.fleet.group(outcome.groupId()).inheritance = new Inheritance(this, own.posi
 			this.fleet.note("WRITES_LOST");
 			check(!outcome.complete(), "S30-HONEST-ANSWER", "%s lacks %s", outcome, lost);
 			for (Instance other : this.fleet.everyone()) {
-				boolean asked = other.group() == this && (outcome.automatic() || other.replica().replica().isMember());
+				boolean asked = other.group() == this && !own.inside().membership().isLeaving(other.memberId())
+						&& (outcome.automatic() || other.replica().replica().isMember());
 				check(!asked || other.report().appliedNumber() < lost.get(0).opNumber(), "S30-MOST-RECENT",
 						"%s has applied %s", other, lost.get(0));
 			}
@@ -357,34 +390,36 @@ this.fleet.group(outcome.groupId()).inheritance = new Inheritance(this, own.posi
 	}
 
 	/**
- * Return whether a majority has the state.
- */
-boolean canServe() {
-return this.membership != null && isWithinTolerance(null);
-}
+	 * Return whether a majority has the state.
+	 */
+	boolean canServe() {
+		return this.membership != null && isWithinTolerance(null);
+	}
 
-/**
- * Return when the group could last commit anything.
- */
-long endNanos() {
-return this.hasMajority ? this.fleet.nowNanos() : this.lostNanos;
-}
+	/**
+	 * Return when the group could last commit anything.
+	 */
+	long endNanos() {
+		return this.hasMajority ? this.fleet.nowNanos() : this.lostNanos;
+	}
 
-/**
- * Return whether both groups could commit entries in the same period.
- */
-boolean hasServedBeside(GroupChecker other) {
-return this.firstNanos < other.endNanos() && other.firstNanos < endNanos();
-}
+	/**
+	 * Return whether both groups could commit entries in the same period.
+	 */
+	boolean hasServedBeside(GroupChecker other) {
+		return this.firstNanos < other.endNanos() && other.firstNanos < endNanos();
+	}
 
-/**
- * Return whether this group has begun with a log that is as recent as that of a replica of its predecessor.
- */
-boolean hasInherited(HostedReplica replica) {
-return this.inheritance != null && this.inheritance.from() == replica.group() && replica.position().compareTo(this.inheritance.position()) <= 0;
-}
+	/**
+	 * Return whether this group has begun with a log that is as recent as that of a
+	 * replica of its predecessor.
+	 */
+	boolean hasInherited(HostedReplica replica) {
+		return this.inheritance != null && this.inheritance.from() == replica.group()
+				&& replica.position().compareTo(this.inheritance.position()) <= 0;
+	}
 
-boolean isMissingAMember() {
+	boolean isMissingAMember() {
 		return neededConfigurations().flatMap((it) -> it.members().stream()).anyMatch((it) -> !hasState(it.memberId()));
 	}
 
@@ -418,7 +453,7 @@ boolean isMissingAMember() {
 		return this.ended || this.hasLostMajority || (this.membership == null && this.fleet.hasHadExits());
 	}
 
-private record Inheritance(GroupChecker from, Viewstamp position) {
-}
+	private record Inheritance(GroupChecker from, Viewstamp position) {
+	}
 
 }

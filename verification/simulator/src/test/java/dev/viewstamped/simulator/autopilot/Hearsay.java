@@ -20,9 +20,8 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the network has told one process about the other replicas. The
- * {@link ServiceRule} needs it, because a process can only wait for those that it has
- * heard of.
+ * What the network has told one process about the other replicas. The {@link ServiceRule}
+ * needs it, because a process can only wait for those that it has heard of.
  */
 final class Hearsay {
 

@@ -79,15 +79,16 @@ final class HostedReplica implements Network, ClientNetwork {
 		this.number = fleet.nextNumber();
 		this.service = new RecordingStateMachine(Ballast.NONE, false, true, random.split());
 		Features features = instance.features();
-StateMachine stateMachine = (features != null) ? new MixedStateMachine(this.service, features) : this.service;
-if (features != null) {
-features.service().restore(0, Snapshot.EMPTY);
-}
-this.replica = new Replica(options, this, this.process.clock(), random.split(), stateMachine,
+		StateMachine stateMachine = (features != null) ? new MixedStateMachine(this.service, features) : this.service;
+		if (features != null) {
+			features.service().restore(0, Snapshot.EMPTY);
+		}
+		this.replica = new Replica(options, this, this.process.clock(), random.split(), stateMachine,
 				this.process.background(SECOND / 500), storage);
 		this.inside = ReplicaInternals.of(this.replica);
 		this.changes = new ReplicaChangeDetector(this.replica);
-		this.client = new ClientSession(new ClientOptions(8, 100, FleetOptions.MAX_COMMAND_BYTES, SECOND / 8, 10 * SECOND, SECOND), this,
+		this.client = new ClientSession(
+				new ClientOptions(8, 100, FleetOptions.MAX_COMMAND_BYTES, SECOND / 8, 10 * SECOND, SECOND), this,
 				this.process.clock(), random.split(), random.split());
 		this.service.afterEachEntry(this.inside::onApplied);
 		this.service.checkSpeculativeStateWith(() -> MixedStateMachine.recorded(this.inside.unappliedCommands()));
@@ -114,8 +115,10 @@ this.replica = new Replica(options, this, this.process.clock(), random.split(), 
 
 	void leave() {
 		if (this.replica.ending() instanceof Ending.Recovered recovered) {
+			HostedReplica survivor = (this.group != null || this.fleet.options().durable()) ? this
+					: this.instance.lastWithState();
 			this.fleet.group(recovered.successor().outcome().predecessor())
-				.continueAs(recovered.successor(), this.instance);
+				.continueAs(recovered.successor(), this.instance, survivor);
 		}
 		else if (this.group != null) {
 			this.group.discards(this);
@@ -134,6 +137,7 @@ this.replica = new Replica(options, this, this.process.clock(), random.split(), 
 	}
 
 	private void end() {
+
 		this.up = false;
 		this.client.close();
 		if (this.group != null) {
@@ -185,13 +189,13 @@ this.replica = new Replica(options, this, this.process.clock(), random.split(), 
 	}
 
 	/**
- * Return how recent the log is.
- */
-Viewstamp position() {
-return new Viewstamp(this.inside.epoch(), this.inside.lastNormalView(), this.inside.opNumber());
-}
+	 * Return how recent the log is.
+	 */
+	Viewstamp position() {
+		return new Viewstamp(this.inside.epoch(), this.inside.lastNormalView(), this.inside.opNumber());
+	}
 
-int memberId() {
+	int memberId() {
 		return this.memberId;
 	}
 
@@ -224,12 +228,13 @@ int memberId() {
 		Instance other = this.fleet.receiver(this.instance, to);
 		if (other != null) {
 			HostedReplica receiver = other.replica();
-			this.fleet.send(this.instance, other, message, () -> receiver.input((it) -> receiver.deliver(this.instance, message)));
+			this.fleet.send(this.instance, other, message,
+					() -> receiver.input((it) -> receiver.deliver(this.instance, message)));
 		}
 	}
 
 	private void deliver(Instance from, PeerMessage message) {
-this.instance.hearsay().onMessage(from, message);
+		this.instance.hearsay().onMessage(from, message);
 		if (this.group != null && this.group.id().equals(message.header().groupId())) {
 			this.group.heard(message.header().from());
 			this.group.safety().deliver(this.memberId, message, () -> this.replica.onMessage(message));

@@ -53,11 +53,13 @@ final class Instance implements SimulatedNode.Environment {
 
 	private final Hearsay hearsay = new Hearsay();
 
-private @Nullable Features features;
+	private @Nullable Features features;
 
-private boolean eligible;
+	private boolean eligible;
 
 	private @Nullable HostedReplica replica;
+
+	private @Nullable HostedReplica lastWithState;
 
 	private @Nullable Joining joining;
 
@@ -79,9 +81,9 @@ private boolean eligible;
 
 	void start(ReplicaOptions settings) {
 		if (this.fleet.template().usesFeatures && this.installation.equals(Template.INSTALLATION)) {
-this.features = new Features(this.fleet, this);
-}
-this.process.loop().tickEvery(TICK_NANOS);
+			this.features = new Features(this.fleet, this);
+		}
+		this.process.loop().tickEvery(TICK_NANOS);
 		this.process.startWithoutId(settings, this.prober.discoverer());
 		if (!hangs()) {
 			this.fleet.events().after(this.readyAfterNanos, () -> {
@@ -124,14 +126,18 @@ this.process.loop().tickEvery(TICK_NANOS);
 	@Override
 	public void onLeaving(Transition transition) {
 		if (hasState() && transition != Transition.REPAIRED) {
-this.hearsay.onLeaving(replica());
-}
-replica().leave();
+			this.hearsay.onLeaving(replica());
+			this.lastWithState = this.replica;
+		}
+		replica().leave();
 		this.replica = null;
 	}
 
 	@Override
 	public void onEntered(Node.State state) {
+		if (group() != null) {
+			group().onEntered(report());
+		}
 		if (state == Node.State.DISCOVERING) {
 			this.prober.hurry();
 		}
@@ -190,12 +196,22 @@ replica().leave();
 	}
 
 	/**
+	 * Crash the process, and take its address off the network as soon as its connections
+	 * have closed.
+	 */
+	void vanish() {
+		int memberId = memberId();
+		kill();
+		this.fleet.closeAt(this.host, memberId);
+	}
+
+	/**
 	 * Ask for a forced recovery, as an operator would.
 	 */
 	void recover(Set<Integer> gone) {
 		this.fleet.log().note("an operator asks " + this + " to continue without " + gone);
 		this.process
-			.input((it) -> it.forceRecovery(gone, (outcome) -> this.fleet.log().note(this + " answers " + outcome)));
+			.command((it) -> it.forceRecovery(gone, (outcome) -> this.fleet.log().note(this + " answers " + outcome)));
 	}
 
 	/**
@@ -266,25 +282,37 @@ replica().leave();
 	}
 
 	boolean isReady() {
-		return this.eligible && this.replica != null && report().available();
+		if (!this.eligible || this.replica == null) {
+			return false;
+		}
+		ReplicaReport report = report();
+		return report.available() && !report.awaitsVote();
 	}
 
 	/**
- * Return whether the process runs a replica with a log.
- */
-boolean hasState() {
-return this.replica != null && this.replica.inside().status() != Status.RECOVERING && this.replica.inside().opNumber() > 0;
-}
+	 * Return whether the process runs a replica with a log.
+	 */
+	boolean hasState() {
+		return this.replica != null && this.replica.inside().status() != Status.RECOVERING
+				&& this.replica.inside().opNumber() > 0;
+	}
 
-Hearsay hearsay() {
-return this.hearsay;
-}
+	/**
+	 * Return the latest incarnation that has ended with state.
+	 */
+	HostedReplica lastWithState() {
+		return Objects.requireNonNull(this.lastWithState, "The process has had no state");
+	}
 
-@Nullable Features features() {
-return this.features;
-}
+	Hearsay hearsay() {
+		return this.hearsay;
+	}
 
-int host() {
+	@Nullable Features features() {
+		return this.features;
+	}
+
+	int host() {
 		return this.host;
 	}
 

@@ -20,10 +20,11 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Every pair of events on a platform, for one to five instances. This takes minutes, so it
- * runs only by name: {@code -Psimulate -Dtest=PairEnumerationTests}. To run a part, add
- * {@code -Dpairs=} with a regular expression for the start of its names, such as
- * {@code 3,EVICTION}. To see the events of one run, give its whole name in {@code -Dpair}.
+ * Every pair of events on a platform, for one to five instances. This takes minutes, so
+ * it runs only by name: {@code -Psimulate -Dtest=PairEnumerationTests}. To run a part,
+ * add {@code -Dpairs=} with a regular expression for the start of its names, such as
+ * {@code 3,EVICTION}. To see the events of one run, give its whole name in
+ * {@code -Dpair}.
  */
 @Tag("thorough")
 @EnabledIfSystemProperty(named = "test", matches = ".*PairEnumeration.*")
@@ -51,6 +52,9 @@ class PairEnumerationTests {
 		System.out.printf("%d pairs in %d runs: %d failed. Outcomes: %s. Waits for an operator: %s%n", pairs.size(),
 				results.size(), failures.size(), count(results.stream().map((result) -> result.outcome().name())),
 				ServiceRule.Wait.summary(count(results.stream().flatMap((result) -> result.situations().stream()))));
+		if (System.getProperty("dump") != null)
+			results.forEach((r) -> System.out
+				.println("R " + r.run() + " " + r.outcome() + " " + r.apart() + " " + r.situations()));
 		assertThat(String.join("\n", failures)).as("failing runs").isEmpty();
 	}
 
@@ -71,7 +75,11 @@ class PairEnumerationTests {
 	private static Stream<PairRun> pairs() {
 		return IntStream.rangeClosed(1, MAX_INSTANCES)
 			.boxed()
-			.flatMap((instances) -> PlatformEvent.all(instances, false).stream().flatMap((first) -> PlatformEvent.all(instances, true).stream().map((second) -> new PairRun(instances, first, second, 0))));
+			.flatMap((instances) -> PlatformEvent.all(instances, false)
+				.stream()
+				.flatMap((first) -> PlatformEvent.all(instances, true)
+					.stream()
+					.map((second) -> new PairRun(instances, first, second, 0))));
 	}
 
 	private static Map<String, Long> count(Stream<String> names) {

@@ -23,10 +23,10 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 	/**
 	 * An offset on each side of every timer: the heartbeat (0.1 s), the notice of a stop
 	 * (0.3), the view change (1), a restart and the replacement of a process that has
-	 * exited (2), an automatic recovery and a stable answer (3), discovery's patience (5),
-	 * the replacement of a silent member (10), a small group (15), the drain (20), the end
-	 * of a fault (22), refusing addresses and stopped replicas (30), and a group's
-	 * resumption (60).
+	 * exited (2), an automatic recovery and a stable answer (3), discovery's patience
+	 * (5), the replacement of a silent member (10), a small group (15), the drain (20),
+	 * the end of a fault (22), refusing addresses and stopped replicas (30), and a
+	 * group's resumption (60).
 	 */
 	static final List<Double> OFFSETS = List.of(0.0, 0.2, 0.6, 1.5, 2.3, 4.0, 7.0, 12.0, 17.0, 21.0, 24.5, 35.0, 65.0);
 

@@ -20,14 +20,14 @@ record PlatformEvent(Type type, @Nullable Target target) {
 
 	/**
 	 * Return all events that can happen to a number of instances.
- * @param second whether another event has gone before
+	 * @param second whether another event has gone before
 	 */
 	static List<PlatformEvent> all(int instances, boolean second) {
 		List<PlatformEvent> events = new ArrayList<>();
 		for (Type type : Type.values()) {
 			if (type.hasTarget()) {
 				Stream.of(Target.values())
-.filter((target) -> target.existsAmong(instances, second))
+					.filter((target) -> target.existsAmong(instances, second))
 					.forEach((target) -> events.add(new PlatformEvent(type, target)));
 			}
 			else {
@@ -70,7 +70,8 @@ record PlatformEvent(Type type, @Nullable Target target) {
 
 	enum Type {
 
-		EVICTION, CRASH, LOST_NODE, PARTITION, STALE_DNS, ROLLOUT, STOP_OF_ALL, STOP_OF_ALL_CUT_SHORT, SCALE_UP, SCALE_DOWN;
+		EVICTION, CRASH, LOST_NODE, PARTITION, STALE_DNS, ROLLOUT, STOP_OF_ALL, STOP_OF_ALL_CUT_SHORT, SCALE_UP,
+		SCALE_DOWN;
 
 		private boolean hasTarget() {
 			return compareTo(PARTITION) <= 0;
@@ -89,13 +90,13 @@ record PlatformEvent(Type type, @Nullable Target target) {
 		/** The instance that started last: a standby, or one that is still joining. */
 		NEWEST;
 
-private boolean existsAmong(int instances, boolean second) {
-return switch (this) {
-case PRIMARY -> true;
-case BACKUP -> instances > 1;
-case NEWEST -> instances > 3 || second;
-};
-}
+		private boolean existsAmong(int instances, boolean second) {
+			return switch (this) {
+				case PRIMARY -> true;
+				case BACKUP -> instances > 1;
+				case NEWEST -> instances > 3 || second;
+			};
+		}
 
 		private @Nullable Instance choose(Fleet fleet, @Nullable Instance earlier) {
 			List<Instance> latestFirst = new ArrayList<>(fleet.instances());

@@ -7,6 +7,7 @@ import java.util.Map;
 import dev.viewstamped.internal.protocol.discovery.Discoverer;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
+import dev.viewstamped.internal.protocol.discovery.ProbeResult.Unknown.Cause;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,8 @@ final class Prober {
 
 	private boolean inProgress;
 
+	private boolean slow;
+
 	/** The answer of the latest finished round. */
 	private List<String> answer = List.of();
 
@@ -44,6 +47,13 @@ final class Prober {
 
 	Discoverer discoverer() {
 		return this.discoverer;
+	}
+
+	/**
+	 * Accept the connections of probes from now on, but answer none in time.
+	 */
+	void answerSlowly() {
+		this.slow = true;
 	}
 
 	void hurry() {
@@ -87,7 +97,7 @@ final class Prober {
 			Round round = new Round(addresses, addresses.isEmpty() ? "the name does not resolve" : null,
 					this.instance.address(), results);
 			this.instance.hearsay().onRound(round);
-this.instance.process().command((node) -> node.onRound(round, true));
+			this.instance.process().command((node) -> node.onRound(round, true));
 		});
 	}
 
@@ -96,19 +106,21 @@ this.instance.process().command((node) -> node.onRound(round, true));
 	 * @return how long it takes
 	 */
 	private long ask(String target, Probe probe, Map<String, ProbeResult> results) {
-		if (this.fleet.reach(this.instance, target) == null) {
-			results.put(target, new ProbeResult.Unknown("no connection"));
-			return this.fleet.refuses(this.instance, target) ? 0 : CONNECT_TIMEOUT_NANOS;
+		Instance reached = this.fleet.reach(this.instance, target);
+		if (reached == null) {
+			boolean refused = this.fleet.refuses(this.instance, target);
+			results.put(target, new ProbeResult.Unknown("no connection", refused ? Cause.REFUSED : Cause.OTHER));
+			return refused ? 0 : CONNECT_TIMEOUT_NANOS;
 		}
 		long timeoutNanos = this.discoverer.probeTimeout().toNanos();
-		long nanos = this.fleet.probeNanos();
-		results.put(target, new ProbeResult.Unknown("no answer", nanos >= timeoutNanos));
+		long nanos = reached.prober().slow ? timeoutNanos : this.fleet.probeNanos();
+		results.put(target, new ProbeResult.Unknown("no answer", (nanos >= timeoutNanos) ? Cause.SLOW : Cause.OTHER));
 		if (nanos < timeoutNanos) {
 			this.fleet.events().after(this.fleet.random().nextLong(nanos + 1), () -> {
 				Instance other = this.fleet.reach(this.instance, target);
 				if (other != null) {
-this.instance.hearsay().onAnswer(target, other.isStopping() && other.hasState());
-results.put(target,
+					this.instance.hearsay().onAnswer(target, other.isStopping() && other.hasState());
+					results.put(target,
 							(other.isBehindProxy() != this.instance.isBehindProxy()) ? new ProbeResult.Unmarked(403)
 									: other.prober().discoverer.answer(probe, target, other.prober().report()));
 				}

@@ -49,7 +49,8 @@ final class ServiceRule {
 	}
 
 	/**
-	 * Check that each instance that does not serve has a reason, and let the operator act.
+	 * Check that each instance that does not serve has a reason, and let the operator
+	 * act.
 	 */
 	void intervene() {
 		for (Instance instance : waiting()) {
@@ -150,15 +151,15 @@ final class ServiceRule {
 		REPLACED_GROUP,
 
 		/** The settings are not the defaults of memory mode. */
-SETTINGS;
+		SETTINGS;
 
-/**
- * Return how many runs have had each exception.
- * @param situations the number of runs that have reached each situation
- */
-static List<String> summary(Map<String, Long> situations) {
-return Stream.of(values()).map((it) -> it + "=" + situations.getOrDefault(it.name(), 0L)).toList();
-}
+		/**
+		 * Return how many runs have had each exception.
+		 * @param situations the number of runs that have reached each situation
+		 */
+		static List<String> summary(Map<String, Long> situations) {
+			return Stream.of(values()).map((it) -> it + "=" + situations.getOrDefault(it.name(), 0L)).toList();
+		}
 
 	}
 

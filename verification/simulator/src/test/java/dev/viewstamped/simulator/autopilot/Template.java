@@ -28,8 +28,8 @@ final class Template {
 
 	boolean firstRollout;
 
-/** Whether the application uses locks and HTTP sessions. */
-boolean usesFeatures;
+	/** Whether the application uses locks and HTTP sessions. */
+	boolean usesFeatures;
 
 	/** Whether a proxy answers 403 between this instance and those without one. */
 	boolean behindProxy;
@@ -38,16 +38,16 @@ boolean usesFeatures;
 		this.members = members;
 	}
 
-/**
- * Use the defaults of discovery in memory mode.
- */
-void useDefaults() {
-this.formsSmallGroups = true;
-this.continuesOnStateLoss = true;
-}
+	/**
+	 * Use the defaults of discovery in memory mode.
+	 */
+	void useDefaults() {
+		this.formsSmallGroups = true;
+		this.continuesOnStateLoss = true;
+	}
 
-boolean hasDefaults() {
-return this.formsSmallGroups && this.continuesOnStateLoss;
-}
+	boolean hasDefaults() {
+		return this.formsSmallGroups && this.continuesOnStateLoss;
+	}
 
 }

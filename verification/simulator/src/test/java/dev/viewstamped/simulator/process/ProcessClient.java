@@ -96,9 +96,9 @@ public final class ProcessClient implements VrClient {
 	}
 
 	/**
- * The outcome of a call as a future.
- */
-public static final class Outcome<T> extends CompletableFuture<T> implements Completion<T> {
+	 * The outcome of a call as a future.
+	 */
+	public static final class Outcome<T> extends CompletableFuture<T> implements Completion<T> {
 
 		@Override
 		public void succeeded(T reply) {

@@ -19,14 +19,14 @@ public final class SimulatedExecutor extends ScheduledThreadPoolExecutor {
 
 	private final BooleanSupplier alive;
 
-private final BooleanSupplier paused;
+	private final BooleanSupplier paused;
 
 	private final EventQueue events;
 
 	public SimulatedExecutor(BooleanSupplier alive, BooleanSupplier paused, EventQueue events) {
-super(0);
-this.alive = alive;
-this.paused = paused;
+		super(0);
+		this.alive = alive;
+		this.paused = paused;
 		this.events = events;
 	}
 

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.codec;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Build;
@@ -10,16 +11,17 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.MemberProgress;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.History;
-import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.PageRange;
 import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
@@ -169,8 +171,25 @@ public final class ModelCodec {
 		out.writeNumber(membership.nextMemberId());
 		out.writeNumber(membership.checkedEpoch());
 		write(out, membership.versions());
-		out.writeList(membership.ancestry().groupIds(), ByteWriter::writeUuid);
-		out.writeList(membership.ancestry().absent(), ModelCodec::write);
+		write(out, membership.ancestry());
+	}
+
+	public static void write(ByteWriter out, GroupAncestry ancestry) {
+		out.writeList(ancestry.groupIds(), ByteWriter::writeUuid);
+		out.writeList(ancestry.absent(), ModelCodec::write);
+		Succession succession = ancestry.succession();
+		if (succession != null) {
+			write(out, succession.position());
+			out.writeBoolean(succession.complete());
+			out.writeNumber(succession.outOfContactNanos());
+			out.writeBoolean(succession.sessionsEnded());
+		}
+	}
+
+	public static GroupAncestry readAncestry(ByteReader in) throws MalformedDataException {
+		List<UUID> groupIds = in.readList(GroupAncestry.MAX_GROUPS, ByteReader::readUuid);
+		return new GroupAncestry(groupIds, in.readList(MAX_LISTED_MEMBERS, ModelCodec::readMember), groupIds.isEmpty()
+				? null : new Succession(readViewstamp(in), in.readBoolean(), in.readNumber(), in.readBoolean()));
 	}
 
 	public static Membership readMembership(ByteReader in) throws MalformedDataException {
@@ -180,9 +199,7 @@ public final class ModelCodec {
 		Viewstamp epochStart = readViewstamp(in);
 		List<Standby> standbys = in.readList(MAX_LISTED_MEMBERS, ModelCodec::readStandby);
 		return new Membership(configuration, incarnations, old, epochStart, standbys, in.readNumber(Member.MAX_ID + 1),
-				in.readNumber(), readVersions(in),
-				new GroupAncestry(in.readList(GroupAncestry.MAX_GROUPS, ByteReader::readUuid),
-						in.readList(MAX_LISTED_MEMBERS, ModelCodec::readMember)));
+				in.readNumber(), readVersions(in), readAncestry(in));
 	}
 
 	/**
@@ -206,10 +223,12 @@ public final class ModelCodec {
 		out.writeString(standby.address());
 		out.writeUuid(standby.processId());
 		out.writeNumber(standby.incarnation());
+		out.writeBoolean(standby.leaving());
 	}
 
 	public static Standby readStandby(ByteReader in) throws MalformedDataException {
-		return new Standby(in.readNumber(Member.MAX_ID), readAddress(in), in.readUuid(), in.readNumber());
+		return new Standby(in.readNumber(Member.MAX_ID), readAddress(in), in.readUuid(), in.readNumber(),
+				in.readBoolean());
 	}
 
 	public static void write(ByteWriter out, GroupLocation location) {

@@ -7,8 +7,8 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 
 /**
- * What an instance does after a {@link Round}. All decisions but {@link Yield} end its
- * current incarnation, if it has one.
+ * What an instance does after a {@link Round}. All decisions but {@link Yield} and
+ * {@link Resume} end its current incarnation, if it has one.
  */
 public sealed interface Decision {
 
@@ -27,13 +27,25 @@ public sealed interface Decision {
 	/**
 	 * Run the bootstrap protocol as one of the founders, with a new process ID.
 	 */
-	record Form(Configuration founders, int memberId) implements Decision {
+	record Form(Configuration founders, int memberId, boolean provisional) implements Decision {
+	}
+
+	/**
+	 * Start a group from the state that this process has retained.
+	 */
+	record Continue() implements Decision {
 	}
 
 	/**
 	 * Stop the replica, and keep its state.
 	 */
 	record Yield(Condition.Yielded condition) implements Decision {
+	}
+
+	/**
+	 * Run the replica again that has yielded.
+	 */
+	record Resume() implements Decision {
 	}
 
 }

@@ -5,9 +5,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.discovery.ProbeResult.Unknown.Cause;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
@@ -15,9 +20,9 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from rounds of probes whether an instance waits, forms the first group, joins a
- * group or yields to one. Not in the paper. It never changes the members of a group, and
- * a replica with state acts only on what another replica has said, never on silence or a
+ * Decides from rounds of probes whether an instance waits, forms a group, joins a group
+ * or yields to one. Not in the paper. It never changes the members of a group, and a
+ * replica gives up its state only on what another replica has said, never on silence or a
  * missing address.
  * <p>
  * There is one for each process. It is deterministic, and thread-safe because probes are
@@ -43,19 +48,36 @@ public final class Discoverer {
 
 	private final DiscoveryOptions options;
 
+	private final AutopilotOptions autopilot;
+
+	private final KnownReplicas known;
+
+	private final Rivals rivals = new Rivals();
+
 	private final FirstGroup firstGroup;
 
 	private final UUID processId;
 
 	private final Debounce<Object> patience = new Debounce<>(PATIENCE_NANOS);
 
+	private final Debounce<List<Member>> stall = new Debounce<>(PATIENCE_NANOS);
+
 	private final Set<String> callers = new TreeSet<>();
 
 	/** The replicas that the groups of the latest round have named. */
 	private List<String> named = List.of();
 
-	/** The replicas of the group in which this process last had state. */
-	private List<String> formerPeers = List.of();
+	/** The replicas that the automatic recovery of this process asks, if it tries one. */
+	private List<Member> voters = List.of();
+
+	/** The replicas without whose consent the group of this process may be recovered. */
+	private List<Member> vanished = List.of();
+
+	/** The replicas that keep a process without a replica from starting a group. */
+	private List<Member> awaited = List.of();
+
+	/** How recent the state is that this process has retained, if it has any. */
+	private @Nullable Viewstamp retained;
 
 	/**
 	 * The decision that is being carried out, or {@code null} while the instance waits.
@@ -90,19 +112,74 @@ public final class Discoverer {
 	/** How many rounds without a group have had a probe that timed out. */
 	private int slowRounds;
 
-	public Discoverer(DiscoveryOptions options, UUID processId) {
+	public Discoverer(DiscoveryOptions options, AutopilotOptions autopilot, UUID processId) {
 		this.options = options;
 		this.processId = processId;
-		this.firstGroup = new FirstGroup(options);
+		this.autopilot = autopilot;
+		this.known = new KnownReplicas(autopilot.drainTimeoutNanos());
+		this.firstGroup = new FirstGroup(options, autopilot.members());
 	}
 
 	/**
-	 * Record that this process or its disk has had state, so that it never forms a new
-	 * group.
+	 * Return whether a process keeps its state until another has replaced it.
+	 */
+	public boolean retainsState() {
+		return this.options.continues();
+	}
+
+	/**
+	 * Record how recent the state is that this process has retained, or that it has none.
+	 */
+	public synchronized void onRetained(@Nullable Viewstamp position) {
+		this.retained = position;
+	}
+
+	/**
+	 * Record that an operator has discarded the state, and with it the group.
+	 */
+	public synchronized void onRepaired() {
+		this.known.forget();
+	}
+
+	/**
+	 * Record which replicas the automatic recovery of this process asks for their
+	 * consent.
+	 */
+	public synchronized void onVoters(List<Member> replicas) {
+		this.voters = replicas;
+	}
+
+	/**
+	 * Return the IDs of the replicas that cannot consent to a recovery, and need not.
+	 * There are none unless the group has stalled, and no instance can have taken over.
+	 */
+	public synchronized Set<Integer> vanished() {
+		return this.vanished.stream().map(Member::memberId).collect(Collectors.toSet());
+	}
+
+	/**
+	 * Return the replicas of the last group that may still serve or hold state, according
+	 * to the latest round.
+	 */
+	public synchronized List<Member> awaited() {
+		return this.awaited;
+	}
+
+	/**
+	 * Return the group whose state is lost, if this process is forming an empty one in
+	 * its place.
+	 */
+	public synchronized @Nullable UUID lostGroup() {
+		return (this.attempt instanceof Decision.Form) ? this.known.groupId() : null;
+	}
+
+	/**
+	 * Record that this process or its disk has had state, so that it forms no empty
+	 * group, unless the settings say to continue.
 	 */
 	public synchronized void onState() {
 		this.hadState = true;
-		this.refuses = true;
+		this.refuses = !this.options.continues();
 	}
 
 	/**
@@ -195,9 +272,9 @@ public final class Discoverer {
 			this.callers.add(probe.caller());
 		}
 		GroupSummary group = summary(report);
-		return (group != null) ? new ProbeResult.InGroup(ownAddress, group)
+		return (report != null && group != null) ? new ProbeResult.InGroup(ownAddress, report.memberId(), group)
 				: new ProbeResult.NoGroup(ownAddress, this.processId, report != null, this.moved != null, this.refuses,
-						this.firstGroup.plan(), this.options.autopilot().location());
+						this.firstGroup.plan(), this.autopilot.location(), this.retained);
 	}
 
 	/**
@@ -208,6 +285,7 @@ public final class Discoverer {
 		Set<String> targets = new TreeSet<>(answer);
 		targets.addAll(this.callers);
 		targets.addAll(this.named);
+		targets.addAll(this.rivals.addresses());
 		this.callers.clear();
 		this.roundFollowsStop = this.stopping;
 		GroupSummary own = summary(report);
@@ -215,15 +293,15 @@ public final class Discoverer {
 			form.founders().members().forEach((founder) -> targets.add(founder.address()));
 		}
 		if (own != null) {
-			this.formerPeers = own.addresses();
-			this.used.addAll(this.formerPeers);
+			this.known.onOwn(own, this.voters);
+			this.used.addAll(own.addresses());
 			this.used.retainAll(answer);
 		}
 		if (own != null && own.hasQuorum()) {
-			this.formerPeers.forEach(targets::remove);
+			own.addresses().forEach(targets::remove);
 		}
 		else {
-			targets.addAll(this.formerPeers);
+			targets.addAll(this.known.addresses());
 		}
 		return targets;
 	}
@@ -239,17 +317,15 @@ public final class Discoverer {
 		this.named = round.groups().values().stream().flatMap((group) -> group.addresses().stream()).toList();
 		this.knowsInstallation |= this.hadState || round.lookupProblem() == null;
 		boolean running = round.groups().values().stream().anyMatch((group) -> !group.stopped());
-		this.refuses = this.hadState || (!mayBootstrap && !running);
-		boolean slow = round.results()
-			.values()
-			.stream()
-			.anyMatch((it) -> it instanceof ProbeResult.Unknown unknown && unknown.slow());
+		this.refuses = (this.hadState && !this.options.continues()) || (!mayBootstrap && !running);
+		boolean slow = round.results().keySet().stream().anyMatch((it) -> round.hasFailed(it, Cause.SLOW));
 		GroupSummary own = summary(report);
 		this.slowRounds = (running || own != null) ? 0 : Math.min(this.slowRounds + (slow ? 1 : 0), MAX_DOUBLINGS);
 		if (!round.groups().isEmpty()) {
-			this.firstGroup.onGroup();
+			this.firstGroup.reset();
 		}
-		Decision decision = (report != null && own != null) ? withState(round, own, report.memberId(), nowNanos)
+		remember(round, own, nowNanos);
+		Decision decision = (report != null && own != null) ? withState(round, own, report, nowNanos)
 				: withoutState(round, report, nowNanos);
 		if (decision != null) {
 			this.attempt = (decision instanceof Decision.Wait) ? null : decision;
@@ -259,14 +335,59 @@ public final class Discoverer {
 		return decision;
 	}
 
-	private @Nullable Decision withState(Round round, GroupSummary local, int memberId, long nowNanos) {
+	private void remember(Round round, @Nullable GroupSummary own, long nowNanos) {
+		List<GroupSummary> summaries = Stream
+			.concat(Stream.ofNullable(own), round.replicas().map(ProbeResult.InGroup::group))
+			.toList();
+		if (own != null) {
+			this.known.onOwn(own, this.voters);
+			this.rivals.onRound(round, own.id());
+		}
+		else if (this.knowsInstallation) {
+			summaries.forEach(this.known::onSummary);
+		}
+		this.known.onLifecycles(summaries, nowNanos);
+		this.known.onAnswers(round, summaries.stream().anyMatch(GroupSummary::hasQuorum));
+		this.awaited = this.known.remaining(round, nowNanos);
+		List<Member> gone = (own != null && this.options.continues() && hasStalled(round, own))
+				? this.known.vanished(round, nowNanos) : List.of();
+		// The probes of one round are not simultaneous, so a state could have moved
+		// between them
+		this.vanished = this.stall.hasLasted(gone, nowNanos) ? gone : List.of();
+	}
+
+	/**
+	 * Return whether a group has no quorum, and every listed instance is accounted for.
+	 * None may have a more recent log, because a recovery asks only those that this
+	 * replica knows.
+	 */
+	private boolean hasStalled(Round round, GroupSummary own) {
+		boolean answered = round.lookupProblem() == null && round.answer()
+			.stream()
+			.allMatch((address) -> round.hasFailed(address, Cause.REFUSED)
+					|| !(round.result(address) instanceof ProbeResult.Unknown
+							|| round.result(address) instanceof ProbeResult.Unmarked));
+		return answered && !own.hasQuorum() && round.replicas()
+			.noneMatch((other) -> other.group().succeeds(own.id()) || (other.group().id().equals(own.id())
+					&& (other.group().hasQuorum() || other.group().logPosition().compareTo(own.logPosition()) > 0)));
+	}
+
+	private @Nullable Decision withState(Round round, GroupSummary local, ReplicaReport report, long nowNanos) {
 		onState();
 		this.moved = null;
 		this.damaged = false;
 		this.attempt = null;
-		this.firstGroup.onGroup();
+		this.firstGroup.reset();
+		for (GroupSummary other : round.groups().values()) {
+			if (this.options.continues() && other.hasQuorum()
+					&& other.ancestry().hasInherited(local.id(), local.logPosition())) {
+				// This replica has nothing that the successor lacks
+				return join(round, other);
+			}
+		}
 		if (local.stopped()) {
-			return null;
+			return (report.condition() instanceof Condition.Yielded it) ? this.rivals.afterYield(round, it, nowNanos)
+					: null;
 		}
 		GroupSummary own = local.orBetter(round.groups().getOrDefault(local.id(), local));
 		for (GroupSummary other : round.groups().values()) {
@@ -280,7 +401,7 @@ public final class Discoverer {
 			}
 		}
 		boolean replaced = !local.hasQuorum() && own.epoch() >= local.epoch() && own.checked() && own.hasQuorum()
-				&& own.replicas().stream().noneMatch((replica) -> replica.memberId() == memberId);
+				&& own.replicas().stream().noneMatch((replica) -> replica.memberId() == report.memberId());
 		if (replaced) {
 			return this.patience.hasLasted(own.id(), nowNanos) ? join(round, own) : null;
 		}
@@ -343,9 +464,9 @@ public final class Discoverer {
 	}
 
 	private boolean hasGivenUp(Round round, String founder) {
-		ProbeResult result = round.results().getOrDefault(founder, new ProbeResult.Unknown("not asked yet"));
-		if (result instanceof ProbeResult.Unknown it) {
-			return !it.slow() && round.lookupProblem() == null && !round.answer().contains(founder);
+		ProbeResult result = round.result(founder);
+		if (result instanceof ProbeResult.Unknown) {
+			return round.hasDropped(founder);
 		}
 		return !(result instanceof ProbeResult.NoGroup it && it.plan() != null
 				&& it.plan().equals(this.firstGroup.plan()));
@@ -357,7 +478,7 @@ public final class Discoverer {
 			return new Decision.Wait(new Discovering(false, Reason.MOVED, List.of(stored.address())));
 		}
 		if (found == null || round.ownAddress().isEmpty()) {
-			return this.firstGroup.decide(round, this.refuses, this.installation, nowNanos);
+			return this.firstGroup.decide(round, this.refuses, this.awaited, this.installation, nowNanos);
 		}
 		return join(round, found);
 	}
@@ -377,7 +498,7 @@ public final class Discoverer {
 	private record StoredMember(UUID groupId, String address) {
 
 		boolean isContinuedBy(GroupSummary group) {
-			return group.id().equals(this.groupId) || group.predecessors().contains(this.groupId);
+			return group.id().equals(this.groupId) || group.succeeds(this.groupId);
 		}
 
 	}

@@ -1,15 +1,16 @@
 package dev.viewstamped.internal.protocol.discovery;
 
-import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
-
 /**
- * The settings with which an instance takes part in forming the first group.
+ * The settings with which an instance takes part in forming a group.
  *
- * @param autopilot the size of the group, and the location of this instance
  * @param minInstances how many instances must take part, unless the group may be small
  * @param firstRollout whether the operator has confirmed that
  * {@linkplain ProbeResult.Unmarked unmarked answers} come from a release without this
  * library
+ * @param formsSmallGroups whether fewer instances form a provisional group if there seem
+ * to be no others
+ * @param continues whether the state is only in memory, and the instances go on with what
+ * is left of it, or else without it
  */
-public record DiscoveryOptions(AutopilotOptions autopilot, int minInstances, boolean firstRollout) {
+public record DiscoveryOptions(int minInstances, boolean firstRollout, boolean formsSmallGroups, boolean continues) {
 }

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * have seen the same answer for some seconds. The founders are those that spread the
  * votes best, and among equals the lowest addresses. They then run the bootstrap
  * protocol, which asks each of them again.
+ * <p>
+ * If a participant has retained the state of an earlier group, the one with the most
+ * recent log continues that group instead.
  */
 final class FirstGroup {
 
@@ -36,33 +39,30 @@ final class FirstGroup {
 	/** How long a few instances wait for others. */
 	static final long SMALL_GROUP_NANOS = 15_000_000_000L;
 
+	/** How long addresses that refuse connections block a provisional group. */
+	static final long REFUSAL_NANOS = 30_000_000_000L;
+
 	private final DiscoveryOptions options;
+
+	private final int members;
 
 	private final Debounce<UUID> stability = new Debounce<>(STABLE_NANOS);
 
 	private final Debounce<List<String>> sameAnswer = new Debounce<>(SMALL_GROUP_NANOS);
 
+	private final Debounce<List<String>> lastingAnswer = new Debounce<>(REFUSAL_NANOS);
+
 	private List<String> answer = List.of();
 
 	private @Nullable UUID plan;
 
-	private boolean hasSeenGroup;
-
-	FirstGroup(DiscoveryOptions options) {
+	FirstGroup(DiscoveryOptions options, int members) {
+		this.members = members;
 		this.options = options;
 	}
 
 	@Nullable UUID plan() {
 		return this.plan;
-	}
-
-	/**
-	 * Record that there has been a group. A few instances may then be all that this one
-	 * can see of it.
-	 */
-	void onGroup() {
-		this.hasSeenGroup = true;
-		reset();
 	}
 
 	void reset() {
@@ -72,15 +72,17 @@ final class FirstGroup {
 
 	/**
 	 * Decide after a round that has found no running group.
+	 * @param awaited the replicas of an earlier group that may still serve or hold state
 	 * @param installation the name of this installation, for the condition
 	 */
-	Decision decide(Round round, boolean refuses, String installation, long nowNanos) {
+	Decision decide(Round round, boolean refuses, List<Member> awaited, String installation, long nowNanos) {
 		boolean hasWaitedForOthers = this.sameAnswer.hasLasted(round.answer(), nowNanos);
 		if (!round.answer().equals(this.answer)) {
 			this.answer = round.answer();
 			reset();
 		}
-		Discovering blocked = blocked(round, installation);
+		List<String> vacant = vacant(round, nowNanos);
+		Discovering blocked = blocked(round, vacant, installation);
 		if (blocked != null) {
 			// The plan stays, or slow probes could keep the participants from ever
 			// agreeing
@@ -92,14 +94,27 @@ final class FirstGroup {
 				participants.put(it.address(), it);
 			}
 		}
+		ProbeResult.NoGroup heir = participants.values()
+			.stream()
+			.filter((it) -> it.retained() != null)
+			.max(Comparator.comparing(ProbeResult.NoGroup::retained))
+			.orElse(null);
+		// A refusal is enough for a group that yields, but not for one that makes its
+		// predecessor yield
+		List<String> silent = awaited.stream()
+			.map(Member::address)
+			.filter((address) -> heir != null || !vacant.contains(address))
+			.toList();
 		Discovering refusal = refusal(round, participants, refuses);
+		refusal = (refusal != null) ? refusal
+				: (heir != null) ? beforeContinuing(round, heir, silent) : beforeForming(round, participants, silent);
 		if (refusal != null) {
 			reset();
 			return new Decision.Wait(refusal);
 		}
-		List<String> founders = founders(participants.values());
+		List<String> founders = (heir != null) ? List.of(heir.address()) : founders(participants.values());
 		UUID seen = UUID.nameUUIDFromBytes((round.answer() + " " + founders).getBytes(StandardCharsets.UTF_8));
-		boolean awaitsOthers = participants.size() < this.options.minInstances() && !hasWaitedForOthers;
+		boolean awaitsOthers = heir == null && participants.size() < this.options.minInstances() && !hasWaitedForOthers;
 		this.plan = (this.stability.hasLasted(seen, nowNanos) && !awaitsOthers) ? seen : null;
 		if (awaitsOthers) {
 			return soon(Reason.AWAITING_OTHERS, founders);
@@ -113,9 +128,32 @@ final class FirstGroup {
 		if (!founders.contains(round.ownAddress())) {
 			return soon(Reason.OTHERS_FORM, founders);
 		}
+		if (heir != null) {
+			return new Decision.Continue();
+		}
 		return new Decision.Form(new Configuration(0,
 				IntStream.range(0, founders.size()).mapToObj((id) -> new Member(id, founders.get(id))).toList()),
-				founders.indexOf(round.ownAddress()));
+				founders.indexOf(round.ownAddress()),
+				this.options.formsSmallGroups() && (founders.size() < this.members || !vacant.isEmpty()));
+	}
+
+	/**
+	 * Return the addresses that are taken to have no process, such as that of a pod whose
+	 * image cannot be pulled. A release with other ports refuses connections too, but a
+	 * rollout's new instances are fewer than two thirds.
+	 */
+	private List<String> vacant(Round round, long nowNanos) {
+		boolean lasting = this.lastingAnswer.hasLasted(round.answer(), nowNanos);
+		long answering = round.answer()
+			.stream()
+			.filter((it) -> round.result(it) instanceof ProbeResult.NoGroup)
+			.count();
+		return (this.options.formsSmallGroups() && lasting && 3 * answering >= 2L * round.answer().size())
+				? round.answer()
+					.stream()
+					.filter((it) -> round.hasFailed(it, ProbeResult.Unknown.Cause.REFUSED))
+					.toList()
+				: List.of();
 	}
 
 	/**
@@ -129,7 +167,7 @@ final class FirstGroup {
 	/**
 	 * Return the addresses that may hide a group, if any.
 	 */
-	private @Nullable Discovering blocked(Round round, String installation) {
+	private @Nullable Discovering blocked(Round round, List<String> vacant, String installation) {
 		if (round.lookupProblem() != null) {
 			return new Discovering(false, Reason.LOOKUP_FAILED, List.of(round.lookupProblem()));
 		}
@@ -139,11 +177,11 @@ final class FirstGroup {
 		List<String> unmarked = new ArrayList<>();
 		List<String> blocking = new ArrayList<>();
 		for (String address : round.answer()) {
-			ProbeResult result = round.results().getOrDefault(address, new ProbeResult.Unknown("not asked yet"));
+			ProbeResult result = round.result(address);
 			if (result instanceof ProbeResult.Unmarked it && !this.options.firstRollout()) {
 				unmarked.add(address + " (HTTP status " + it.status() + ")");
 			}
-			else if (result instanceof ProbeResult.Unknown it) {
+			else if (result instanceof ProbeResult.Unknown it && !vacant.contains(address)) {
 				blocking.add(address + " (" + it.problem() + ")");
 			}
 			else if (result instanceof ProbeResult.OtherInstallation it) {
@@ -172,16 +210,29 @@ final class FirstGroup {
 		}
 		List<String> refusing = addresses(participants,
 				(it) -> it.address().equals(round.ownAddress()) ? refuses : it.refuses());
-		if (!refusing.isEmpty()) {
-			return new Discovering(true, Reason.REFUSED, refusing);
+		return refusing.isEmpty() ? null : new Discovering(true, Reason.REFUSED, refusing);
+	}
+
+	private static @Nullable Discovering beforeContinuing(Round round, ProbeResult.NoGroup heir, List<String> silent) {
+		return silent.isEmpty() ? null : new Discovering(true,
+				heir.address().equals(round.ownAddress()) ? Reason.RETAINED : Reason.SILENT_REPLICAS, silent);
+	}
+
+	/**
+	 * Return why there are too few participants, if there are. A few may be all that they
+	 * can see of a group.
+	 */
+	private @Nullable Discovering beforeForming(Round round, Map<String, ProbeResult.NoGroup> participants,
+			List<String> silent) {
+		if (participants.size() >= this.options.minInstances()) {
+			return null;
 		}
-		boolean mayBeSmall = this.options.autopilot().formsSmallGroups() && !this.hasSeenGroup
-				&& round.answer()
-					.stream()
-					.allMatch((address) -> round.results().get(address) instanceof ProbeResult.NoGroup);
-		return (participants.size() < this.options.minInstances() && !mayBeSmall)
-				? new Discovering(true, Reason.TOO_FEW, List.copyOf(participants.keySet()), this.options.minInstances())
-				: null;
+		if (!this.options.formsSmallGroups()
+				|| round.answer().stream().anyMatch((it) -> round.result(it) instanceof ProbeResult.Unmarked)) {
+			return new Discovering(true, Reason.TOO_FEW, List.copyOf(participants.keySet()),
+					this.options.minInstances());
+		}
+		return silent.isEmpty() ? null : new Discovering(true, Reason.SILENT_REPLICAS, silent);
 	}
 
 	/**
@@ -191,7 +242,7 @@ final class FirstGroup {
 		List<Placement> remaining = new ArrayList<>(
 				participants.stream().map((it) -> new Placement(it.location(), it.address())).toList());
 		List<Placement> chosen = new ArrayList<>();
-		while (chosen.size() < this.options.autopilot().members() && !remaining.isEmpty()) {
+		while (chosen.size() < this.members && !remaining.isEmpty()) {
 			Placement next = Collections.max(remaining,
 					Comparator.comparing((it) -> Spread.of(Stream.concat(chosen.stream(), Stream.of(it)).toList())));
 			remaining.remove(next);

@@ -3,12 +3,17 @@ package dev.viewstamped.internal.protocol.discovery;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.GroupAge;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
@@ -20,15 +25,18 @@ import org.jspecify.annotations.Nullable;
  * What a replica with state says about its group.
  *
  * @param id the group ID
- * @param predecessors the groups that it has replaced in forced recoveries
+ * @param ancestry the groups that it has replaced in forced recoveries
  * @param epoch the replica's epoch
  * @param checked whether the epoch is known to need no member of an earlier one
- * @param replicas the members and standbys
+ * @param replicas the members, and the standbys that are not leaving
  * @param hasQuorum whether the replica is in contact with a quorum
  * @param stopped whether the replica has stopped, and only keeps its state
+ * @param logPosition how recent its log is
+ * @param lifecycles the stages of the replicas' applications by ID, as far as it knows
+ * them
  */
-public record GroupSummary(UUID id, List<UUID> predecessors, long epoch, boolean checked, List<Member> replicas,
-		boolean hasQuorum, boolean stopped) {
+public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean checked, List<Member> replicas,
+		boolean hasQuorum, boolean stopped, Viewstamp logPosition, Map<Integer, Lifecycle> lifecycles) {
 
 	/**
 	 * Summarize a report.
@@ -43,11 +51,23 @@ public record GroupSummary(UUID id, List<UUID> predecessors, long epoch, boolean
 		}
 		MembershipReport membership = report.membership();
 		List<Member> replicas = new ArrayList<>(report.configuration().members());
-		membership.standbys().forEach((standby) -> replicas.add(new Member(standby.memberId(), standby.address())));
-		return new GroupSummary(report.groupId(), membership.recovery().ancestry().predecessors(),
-				report.configuration().epoch(),
+		membership.standbys()
+			.stream()
+			.filter((standby) -> !standby.leaving())
+			.forEach((standby) -> replicas.add(new Member(standby.memberId(), standby.address())));
+		AutopilotReport autopilot = membership.autopilot();
+		return new GroupSummary(report.groupId(), membership.recovery().ancestry(), report.configuration().epoch(),
 				report.configuration().epoch() == 0 || membership.change().phase() == GroupChange.Phase.COMPLETE,
-				replicas, report.status().hasLog() && report.quorum().hasQuorum(), report.status() == Status.STOPPED);
+				replicas, report.status().hasLog() && report.quorum().hasQuorum(), report.status() == Status.STOPPED,
+				(autopilot != null) ? autopilot.logPosition() : Viewstamp.ZERO,
+				(autopilot != null) ? autopilot.lifecycles() : Map.of());
+	}
+
+	/**
+	 * Return whether this group has replaced another in a forced recovery.
+	 */
+	boolean succeeds(UUID groupId) {
+		return this.ancestry.predecessors().contains(groupId);
 	}
 
 	/**
@@ -56,10 +76,10 @@ public record GroupSummary(UUID id, List<UUID> predecessors, long epoch, boolean
 	 * @return the reason, or {@code null} if this group continues
 	 */
 	public Condition.Yielded.@Nullable Reason yieldsTo(GroupSummary other) {
-		if (other.stopped || other.id.equals(this.id) || this.predecessors.contains(other.id)) {
+		if (other.stopped || other.id.equals(this.id) || succeeds(other.id)) {
 			return null;
 		}
-		if (other.predecessors.contains(this.id)) {
+		if (other.succeeds(this.id)) {
 			return Condition.Yielded.Reason.PREDECESSOR;
 		}
 		boolean younger = GroupAge.OLDEST_FIRST.compare(this.id, other.id) > 0;

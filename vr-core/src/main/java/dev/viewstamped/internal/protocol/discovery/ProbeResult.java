@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.discovery;
 
 import java.util.UUID;
 
+import dev.viewstamped.Viewstamp;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +14,10 @@ public sealed interface ProbeResult {
 	 * An authenticated answer from a replica with state.
 	 *
 	 * @param address the address at which its peers reach it
+	 * @param memberId its ID
 	 * @param group its group
 	 */
-	record InGroup(String address, GroupSummary group) implements ProbeResult {
+	record InGroup(String address, int memberId, GroupSummary group) implements ProbeResult {
 	}
 
 	/**
@@ -31,9 +33,11 @@ public sealed interface ProbeResult {
 	 * @param plan a digest of the addresses that it has seen for some seconds and of the
 	 * founders among them, or {@code null} if it is not ready to form a group
 	 * @param location its failure domains, or an empty string
+	 * @param retained how recent the state is that it has retained from an earlier
+	 * incarnation, or {@code null} if there is none
 	 */
 	record NoGroup(String address, UUID processId, boolean hasMemberId, boolean moved, boolean refuses,
-			@Nullable UUID plan, String location) implements ProbeResult {
+			@Nullable UUID plan, String location, @Nullable Viewstamp retained) implements ProbeResult {
 	}
 
 	/**
@@ -56,12 +60,30 @@ public sealed interface ProbeResult {
 	 * one.
 	 *
 	 * @param problem a description for operators
-	 * @param slow whether the address accepted the connection, but did not answer in time
+	 * @param cause what the attempt to connect has shown
 	 */
-	record Unknown(String problem, boolean slow) implements ProbeResult {
+	record Unknown(String problem, Cause cause) implements ProbeResult {
 
 		public Unknown(String problem) {
-			this(problem, false);
+			this(problem, Cause.OTHER);
+		}
+
+		/**
+		 * Why an address has not answered.
+		 */
+		public enum Cause {
+
+			/** It has accepted the connection, but has not answered in time. */
+			SLOW,
+
+			/**
+			 * It has refused connections at the ports of both the replica and the
+			 * application.
+			 */
+			REFUSED,
+
+			OTHER
+
 		}
 
 	}

@@ -28,6 +28,26 @@ public record Round(List<String> answer, @Nullable String lookupProblem, String 
 	}
 
 	/**
+	 * Return the result for an address, which need not have been probed.
+	 */
+	ProbeResult result(String address) {
+		return this.results.getOrDefault(address, new ProbeResult.Unknown("not asked yet"));
+	}
+
+	boolean hasFailed(String address, ProbeResult.Unknown.Cause cause) {
+		return result(address) instanceof ProbeResult.Unknown it && it.cause() == cause;
+	}
+
+	/**
+	 * Return whether the lookup has succeeded without returning an address, and nothing
+	 * has accepted a connection there.
+	 */
+	boolean hasDropped(String address) {
+		return this.lookupProblem == null && !this.answer.contains(address)
+				&& !hasFailed(address, ProbeResult.Unknown.Cause.SLOW);
+	}
+
+	/**
 	 * Return the best summary of each group that has answered, oldest first.
 	 */
 	public Map<UUID, GroupSummary> groups() {
@@ -46,7 +66,7 @@ public record Round(List<String> answer, @Nullable String lookupProblem, String 
 			.toList();
 	}
 
-	private Stream<ProbeResult.InGroup> replicas() {
+	Stream<ProbeResult.InGroup> replicas() {
 		return this.results.values()
 			.stream()
 			.filter(ProbeResult.InGroup.class::isInstance)

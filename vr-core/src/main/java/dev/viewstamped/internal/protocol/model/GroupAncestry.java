@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import dev.viewstamped.Viewstamp;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The origin of a group that a forced recovery created. Part of the {@link Membership}.
  *
@@ -11,11 +14,13 @@ import java.util.stream.Stream;
  * first. Empty if the group was bootstrapped
  * @param absent the members of the predecessor that have yet to return, in ascending
  * order of ID. They keep their IDs, and become members again without an operator
+ * @param succession what the group has inherited, or {@code null} if it has no
+ * predecessor
  */
-public record GroupAncestry(List<UUID> groupIds, List<Member> absent) {
+public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable Succession succession) {
 
 	/** The ancestry of a group that was bootstrapped or restored. */
-	public static final GroupAncestry NONE = new GroupAncestry(List.of(), List.of());
+	public static final GroupAncestry NONE = new GroupAncestry(List.of(), List.of(), null);
 
 	/** The maximum number of group IDs. Earlier predecessors are forgotten. */
 	public static final int MAX_GROUPS = 16;
@@ -28,10 +33,10 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent) {
 	/**
 	 * Return the ancestry of a group that succeeds this one.
 	 */
-	public GroupAncestry succeededBy(UUID successor, UUID own, List<Member> absentMembers) {
+	public GroupAncestry succeededBy(UUID successor, UUID own, List<Member> absentMembers, Succession inherited) {
 		return new GroupAncestry(
 				Stream.concat(Stream.of(successor, own), predecessors().stream()).limit(MAX_GROUPS).toList(),
-				absentMembers);
+				absentMembers, inherited);
 	}
 
 	/**
@@ -39,6 +44,15 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent) {
 	 */
 	public List<UUID> predecessors() {
 		return this.groupIds.isEmpty() ? List.of() : this.groupIds.subList(1, this.groupIds.size());
+	}
+
+	/**
+	 * Return whether the group has begun with everything that a log of the given group
+	 * can have committed.
+	 */
+	public boolean hasInherited(UUID groupId, Viewstamp logPosition) {
+		return this.succession != null && predecessors().indexOf(groupId) == 0
+				&& logPosition.compareTo(this.succession.position()) <= 0;
 	}
 
 	public boolean isAbsent(int memberId) {
@@ -54,7 +68,7 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent) {
 		List<Member> remaining = this.absent.stream().filter((member) -> !next.contains(member.memberId())).toList();
 		boolean onlyReturns = next.size() == before.size() + this.absent.size() - remaining.size()
 				&& before.members().stream().allMatch((member) -> next.contains(member.memberId()));
-		return new GroupAncestry(this.groupIds, onlyReturns ? remaining : List.of());
+		return new GroupAncestry(this.groupIds, onlyReturns ? remaining : List.of(), this.succession);
 	}
 
 }

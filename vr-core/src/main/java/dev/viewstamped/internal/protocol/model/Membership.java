@@ -132,6 +132,15 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	}
 
 	/**
+	 * Return whether a replica is a standby that is {@linkplain Standby#leaving()
+	 * leaving}.
+	 */
+	public boolean isLeaving(int memberId) {
+		Standby standby = standby(memberId);
+		return standby != null && standby.leaving();
+	}
+
+	/**
 	 * Find the standby with the given ID.
 	 * @return the standby, or {@code null} if there is none
 	 */

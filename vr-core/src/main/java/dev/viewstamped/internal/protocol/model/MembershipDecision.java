@@ -58,7 +58,10 @@ public record MembershipDecision(Reason reason, @Nullable Member subject, List<M
 		SILENT_STANDBY,
 
 		/** The subject is a standby that has stopped, and leaves the group. */
-		STOPPED_STANDBY;
+		STOPPED_STANDBY,
+
+		/** The subject is a standby that is about to stop, and may now exit. */
+		LEAVING_STANDBY;
 
 		/**
 		 * Return whether the subject is a member that stays as a standby.
@@ -68,10 +71,11 @@ public record MembershipDecision(Reason reason, @Nullable Member subject, List<M
 		}
 
 		/**
-		 * Return whether the subject leaves without a change of the members.
+		 * Return whether the subject is a standby, which leaves without a change of the
+		 * members.
 		 */
 		public boolean dismisses() {
-			return this == SILENT_STANDBY || this == STOPPED_STANDBY;
+			return this == SILENT_STANDBY || this == STOPPED_STANDBY || this == LEAVING_STANDBY;
 		}
 
 	}

@@ -12,7 +12,17 @@ import java.util.UUID;
  * @param address the address of the standby
  * @param processId the ID of its process
  * @param incarnation its incarnation number, starting at 0
+ * @param leaving whether the group has committed that it is about to exit. It then gets
+ * no vote, and no recovery waits for it
  */
-public record Standby(int memberId, String address, UUID processId, long incarnation) {
+public record Standby(int memberId, String address, UUID processId, long incarnation, boolean leaving) {
+
+	public Standby(int memberId, String address, UUID processId, long incarnation) {
+		this(memberId, address, processId, incarnation, false);
+	}
+
+	public Standby asLeaving() {
+		return new Standby(this.memberId, this.address, this.processId, this.incarnation, true);
+	}
 
 }

@@ -26,6 +26,7 @@ import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Successor;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.replica.successor.RetainedState;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,9 @@ public final class Replica {
 	private final Conditions conditions;
 
 	private final ReportBuilder reports;
+
+	/** Why the replica is suspended, or {@code null} if it is not. */
+	private @Nullable Condition suspension;
 
 	/** The epoch at the previous check of the invariants. */
 	private long previousEpoch;
@@ -120,6 +124,17 @@ public final class Replica {
 		started();
 	}
 
+	/**
+	 * Start a replica whose only task is to build a successor from the state of an
+	 * earlier incarnation.
+	 * @param automatic whether no operator has asked for it
+	 * @param requester receives the outcome
+	 */
+	public void start(RetainedState retained, boolean automatic, Consumer<RecoveryOutcome> requester) {
+		this.state.readClock();
+		this.protocols.forcedRecovery.continueFrom(retained, automatic, requester);
+	}
+
 	private void started() {
 		this.state.participants().updatePeersIfChanged();
 		this.state.participants().updatePeers();
@@ -133,7 +148,7 @@ public final class Replica {
 	 * Handle a message from another member, whose identity has been authenticated.
 	 */
 	public void onMessage(PeerMessage message) {
-		if (this.state.status() != Status.STOPPED) {
+		if (isRunning()) {
 			this.state.advanceClockToInput();
 			this.state.participants().updatePeersIfChanged();
 			this.dispatch.on(message);
@@ -146,7 +161,7 @@ public final class Replica {
 	 * @param message the message
 	 */
 	public void onClientMessage(long origin, ClientMessage message) {
-		if (this.state.status() != Status.STOPPED) {
+		if (isRunning()) {
 			this.state.advanceClockToInput();
 			this.dispatch.on(origin, message);
 		}
@@ -169,11 +184,36 @@ public final class Replica {
 	 * replaces it sooner.
 	 */
 	public void onPeerGone(int memberId) {
-		if (this.state.status() != Status.STOPPED) {
+		if (isRunning()) {
 			this.state.readClock();
 			this.protocols.viewChange.onGone(memberId);
 			this.protocols.failureDetector.recordRefusal(memberId);
 		}
+	}
+
+	/**
+	 * Handle a hint that another replica has closed its connection. If silence follows, a
+	 * group that manages its own members replaces it sooner.
+	 */
+	public void onPeerClosed(int memberId) {
+		this.state.readClock();
+		this.protocols.failureDetector.recordClose(memberId);
+	}
+
+	/**
+	 * Return the replicas that an automatic recovery asks, or none if this replica does
+	 * not try one.
+	 */
+	public List<Member> recoveryVoters() {
+		return this.protocols.forcedRecovery.voters();
+	}
+
+	/**
+	 * Handle discovery's finding that some replicas have no state any more, and cannot
+	 * consent to a recovery. It holds until the next call.
+	 */
+	public void onVanished(Set<Integer> replicas) {
+		this.protocols.forcedRecovery.onVanished(replicas);
 	}
 
 	/**
@@ -185,7 +225,7 @@ public final class Replica {
 	 * one
 	 */
 	public void onUnknownPeer(Member unknownPeer) {
-		if (this.state.status() != Status.STOPPED) {
+		if (isRunning()) {
 			this.state.readClock();
 			this.protocols.epochs.onUnknownPeer(unknownPeer);
 			if (this.state.status() == Status.RECOVERING) {
@@ -200,7 +240,7 @@ public final class Replica {
 	 * only where a comment says so.
 	 */
 	public void tick() {
-		if (this.state.status() == Status.STOPPED) {
+		if (!isRunning()) {
 			return;
 		}
 		this.state.readClock();
@@ -264,6 +304,9 @@ public final class Replica {
 	 * waiting for input
 	 */
 	public boolean flush() {
+		if (isSuspended()) {
+			return false;
+		}
 		if (this.state.status() == Status.STOPPED) {
 			this.protocols.sequencer.abort();
 			this.protocols.forcedRecovery.abort();
@@ -393,7 +436,11 @@ public final class Replica {
 	 * Return the status in the protocol, which costs less than a {@link #report()}.
 	 */
 	public Status status() {
-		return this.state.status();
+		return isSuspended() ? Status.STOPPED : this.state.status();
+	}
+
+	private boolean isRunning() {
+		return status() != Status.STOPPED;
 	}
 
 	/**
@@ -413,7 +460,7 @@ public final class Replica {
 	 * successor has committed its first entry
 	 */
 	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
-		if (this.state.status() == Status.STOPPED) {
+		if (!isRunning()) {
 			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
 		}
 		else {
@@ -428,7 +475,7 @@ public final class Replica {
 	 * is not the primary or no backup is reachable.
 	 */
 	public void transferLeadership() {
-		if (this.state.status() != Status.STOPPED) {
+		if (isRunning()) {
 			this.state.readClock();
 			this.protocols.operators.transferLeadership();
 		}
@@ -444,7 +491,7 @@ public final class Replica {
 		this.state.readClock();
 		this.protocols.leaving.on(lifecycle);
 		this.protocols.failureDetector.announce(lifecycle);
-		if (this.state.status() != Status.STOPPED) {
+		if (isRunning()) {
 			// The ping must precede the commands that the application sends from now on
 			this.protocols.failureDetector.tick();
 		}
@@ -455,8 +502,40 @@ public final class Replica {
 	 * @param condition the reason for stopping
 	 */
 	public void stop(Condition condition) {
+		this.suspension = null;
 		this.state.stop(condition);
 		this.protocols.forcedRecovery.abort();
+	}
+
+	/**
+	 * Ignore all input, and report as stopped, until {@link #resume()}. To the protocol,
+	 * this is a paused process.
+	 */
+	public void suspend(Condition condition) {
+		this.suspension = condition;
+	}
+
+	public boolean isSuspended() {
+		return this.suspension != null;
+	}
+
+	public void resume() {
+		this.suspension = null;
+		onGap();
+	}
+
+	/**
+	 * Capture the state and the log of this incarnation, which is about to end.
+	 * @return the state, or {@code null} if the replica has none that can be trusted
+	 */
+	public @Nullable RetainedState retain() {
+		return hasIntactState() ? this.protocols.forcedRecovery.retain() : null;
+	}
+
+	private boolean hasIntactState() {
+		return this.state.kind().keepsState() && this.state.status() != Status.RECOVERING
+				&& (this.state.status() != Status.STOPPED || this.state.stopCondition() instanceof Condition.Succeeded
+						|| this.state.stopCondition() instanceof Condition.Yielded);
 	}
 
 	/**
@@ -468,12 +547,10 @@ public final class Replica {
 	 * committed when it started
 	 */
 	public @Nullable CapturedState captureState(long minOpNumber) {
-		boolean hasState = this.state.kind().keepsState() && this.state.status() != Status.RECOVERING
-				&& (this.state.status() != Status.STOPPED || this.state.stopCondition() instanceof Condition.Succeeded
-						|| this.state.stopCondition() instanceof Condition.Yielded);
+
 		boolean current = this.protocols.applier.hasCaughtUp()
 				&& this.protocols.applier.appliedNumber() >= Math.max(1, minOpNumber);
-		return (hasState && current) ? this.protocols.checkpoints.capture() : null;
+		return (hasIntactState() && current) ? this.protocols.checkpoints.capture() : null;
 	}
 
 	/**
@@ -481,7 +558,8 @@ public final class Replica {
 	 */
 	public ReplicaReport report() {
 		this.state.readClock();
-		return this.reports.report(this.conditions.current());
+		ReplicaReport report = this.reports.report(this.conditions.current());
+		return (this.suspension != null) ? report.outOfGroup(Status.STOPPED, 1, this.suspension) : report;
 	}
 
 	/**
@@ -490,7 +568,7 @@ public final class Replica {
 	 * @return whether the report is out of date
 	 */
 	public boolean differsFrom(ReplicaReport report) {
-		return this.state.status() != report.status() || this.state.view() != report.view()
+		return status() != report.status() || this.state.view() != report.view()
 				|| this.state.epoch() != report.configuration().epoch();
 	}
 

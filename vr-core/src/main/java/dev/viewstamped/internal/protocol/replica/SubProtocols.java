@@ -188,8 +188,12 @@ final class SubProtocols implements Transitions.Listener {
 		this.successorVoter = new SuccessorVoter(state, this.failureDetector, this.stateTransfer, this.epochs,
 				this.bootstrap, this.recovery, background);
 		this.forcedRecovery = new ForcedRecovery(state, this.failureDetector, this.checkpoints, this.epochs,
-				this.successorVoter, stateMachine.layout(), background);
+				this.successorVoter, this::isLagging, stateMachine.layout(), background);
+	}
 
+	private boolean isLagging() {
+		return this.stateTransfer.isActive() || this.primaryLink.isBroken()
+				|| (!this.state.isPrimary() && this.normalCase.ownLag() > 0);
 	}
 
 	/**

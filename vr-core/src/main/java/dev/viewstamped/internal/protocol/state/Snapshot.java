@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -79,8 +80,15 @@ public final class Snapshot {
 	 * @return the state that a restored group starts with
 	 */
 	public Snapshot forRestore(StateLayout layout) {
+		return without((name) -> !layout.survivesRestore(name));
+	}
+
+	/**
+	 * Return a copy of this snapshot without its sections and without some maps.
+	 */
+	public Snapshot without(Predicate<String> maps) {
 		SortedMap<String, PageTree> kept = new TreeMap<>();
-		mapNames().stream().filter(layout::survivesRestore).forEach((name) -> kept.put(name, map(name)));
+		mapNames().stream().filter(maps.negate()).forEach((name) -> kept.put(name, map(name)));
 		return of(kept);
 	}
 

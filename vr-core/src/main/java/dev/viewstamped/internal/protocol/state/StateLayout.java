@@ -16,7 +16,8 @@ public interface StateLayout {
 			"commands are rejected", "Remove entries");
 
 	/**
-	 * The value that holds the op-number at which the latest forced recovery continued.
+	 * The value that holds the op-number at which the latest forced recovery continued
+	 * whose log may have been incomplete.
 	 */
 	String RECOVERY = "vr.recovery";
 
@@ -44,6 +45,14 @@ public interface StateLayout {
 	}
 
 	/**
+	 * Return whether the entries of a map grant access, so that an outdated copy could
+	 * undo a logout.
+	 */
+	default boolean grantsAccess(String map) {
+		return false;
+	}
+
+	/**
 	 * Advance the counters that a new group must not repeat, although it does not know
 	 * how far the old group got.
 	 * @param maps the maps that the new group takes over
@@ -54,6 +63,14 @@ public interface StateLayout {
 	 */
 	default Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
 		return maps;
+	}
+
+	/**
+	 * Return for how long the counters of an empty group, which follow the clock, would
+	 * be lower than those in the given maps.
+	 */
+	default long countersAheadNanos(Snapshot maps, long nowNanos) {
+		return 0;
 	}
 
 	/**

@@ -183,8 +183,8 @@ public interface StateMachine {
 	}
 
 	/**
-	 * Called when the replica has stopped serving its state, at least until the next
-	 * {@link #restore}.
+	 * Called when the replica has stopped serving its state, at least until it resumes or
+	 * is {@linkplain #restore restored}.
 	 */
 	default void stopped() {
 	}

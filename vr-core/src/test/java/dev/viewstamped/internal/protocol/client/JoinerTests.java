@@ -12,11 +12,12 @@ import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.model.Configuration;
-import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.junit.jupiter.api.Test;
@@ -203,7 +204,8 @@ class JoinerTests {
 		advance(1);
 		found(0, Groups.location(GROUP, 0, 0, 0, 1, 2));
 		Configuration alone = new Configuration(1, List.of(new Member(0, "survivor:8080")));
-		GroupAncestry ancestry = GroupAncestry.NONE.succeededBy(ClientFixture.OTHER_GROUP, GROUP, List.of());
+		GroupAncestry ancestry = GroupAncestry.NONE.succeededBy(ClientFixture.OTHER_GROUP, GROUP, List.of(),
+				new Succession(Viewstamp.ZERO, false, 0, false));
 		found(0, new GroupLocation(ClientFixture.OTHER_GROUP, new Membership(alone, List.of(0L), null,
 				new Viewstamp(0, 0, 9), List.of(), 3, 0, Versions.FIRST, ancestry), 0));
 		assertThat(this.network.followed()).last().isEqualTo(List.of(0));

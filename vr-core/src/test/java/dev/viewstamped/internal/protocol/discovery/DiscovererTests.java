@@ -6,9 +6,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupAge;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
@@ -55,21 +58,21 @@ class DiscovererTests {
 		assertWaits("a", false, Reason.UNSETTLED, "a", "b", "c", "d");
 		run(2);
 		assertThat(this.decisions.get("b")).isEqualTo(new Decision.Form(
-				new Configuration(0, List.of(new Member(0, "a"), new Member(1, "b"), new Member(2, "c"))), 1));
+				new Configuration(0, List.of(new Member(0, "a"), new Member(1, "b"), new Member(2, "c"))), 1, false));
 		assertWaits("d", false, Reason.OTHERS_FORM, "a", "b", "c");
 	}
 
 	@Test
 	void founderOfAnEarlierPlanBlocksUntilItHasGivenUp() {
 		start("a", "b", "c");
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, null, ""));
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, null, "", null));
 		run(5);
 		UUID plan = ((ProbeResult.NoGroup) Objects.requireNonNull(this.instances.get("a")).answer(PROBE, "a", null))
 			.plan();
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, plan, ""));
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, plan, "", null));
 		run(1);
 		assertWaits("a", false, Reason.UNSETTLED, "d");
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, false, false, false, plan, ""));
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, false, false, false, plan, "", null));
 		run(1);
 		assertThat(this.decisions.get("a")).isInstanceOf(Decision.Form.class);
 	}
@@ -161,7 +164,8 @@ class DiscovererTests {
 		run(60);
 		answer("x", group(OLD, false));
 		run(60);
-		answer("x", new GroupSummary(OLD, List.of(), 1, false, List.of(), true, false));
+		answer("x",
+				new GroupSummary(OLD, GroupAncestry.NONE, 1, false, List.of(), true, false, Viewstamp.ZERO, Map.of()));
 		run(60);
 		assertThat(this.decisions).isEmpty();
 		answer("x", group(OLD, true));
@@ -196,9 +200,8 @@ class DiscovererTests {
 	}
 
 	private Discoverer discoverer() {
-		return new Discoverer(
-				new DiscoveryOptions(new AutopilotOptions(3, 0, 0, "", false, null), 3, this.firstRollout),
-				new UUID(0, 1));
+		return new Discoverer(new DiscoveryOptions(3, this.firstRollout, false, false),
+				new AutopilotOptions(3, 0, 0, "", false, null), new UUID(0, 1));
 	}
 
 	private void start(String... addresses) {
@@ -206,7 +209,7 @@ class DiscovererTests {
 	}
 
 	private void answer(String address, GroupSummary group) {
-		this.others.put(address, new ProbeResult.InGroup(address, group));
+		this.others.put(address, new ProbeResult.InGroup(address, 0, group));
 	}
 
 	private void run(int seconds) {
@@ -236,7 +239,12 @@ class DiscovererTests {
 	}
 
 	private static GroupSummary group(UUID id, boolean hasQuorum, UUID... predecessors) {
-		return new GroupSummary(id, List.of(predecessors), 1, true, List.of(), hasQuorum, false);
+		GroupAncestry ancestry = GroupAncestry.NONE;
+		for (UUID predecessor : predecessors) {
+			ancestry = ancestry.succeededBy(id, predecessor, List.of(),
+					new Succession(Viewstamp.ZERO, false, 0, false));
+		}
+		return new GroupSummary(id, ancestry, 1, true, List.of(), hasQuorum, false, Viewstamp.ZERO, Map.of());
 	}
 
 	private static ReplicaReport member(UUID groupId, int reachable) {

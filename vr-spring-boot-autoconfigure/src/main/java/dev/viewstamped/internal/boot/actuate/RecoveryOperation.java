@@ -127,7 +127,9 @@ final class RecoveryOperation {
 			.with("lastOpNumber", it.lastOpNumber())
 			.with("opNumber", it.foundingOpNumber())
 			.with("lostMembers", it.lost())
-			.with("mayHaveLostCommands", !it.complete());
+			.with("mayHaveLostCommands", !it.complete())
+			.with("outOfContactMillis", TimeUnit.NANOSECONDS.toMillis(it.succession().outOfContactNanos()))
+			.with("sessionsEnded", it.succession().sessionsEnded());
 	}
 
 	private static List<JsonObject> members(List<Member> members) {

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 
 import dev.viewstamped.autoconfigure.VrDiscovery;
 import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.internal.protocol.discovery.DiscoveryOptions;
 import dev.viewstamped.internal.runtime.DiscoverySettings;
 import dev.viewstamped.internal.support.StartupException;
 import dev.viewstamped.internal.transport.DnsLookup;
@@ -111,12 +112,17 @@ final class DiscoverySource {
 							+ "=' to run a group of one.");
 		}
 		VrProperties.Discovery discovery = this.properties.discovery();
+		boolean inMemory = this.properties.storage().mode() == VrProperties.StorageMode.MEMORY;
+		DiscoveryOptions options = new DiscoveryOptions(
+				Objects.requireNonNullElse(discovery.minInstances(), discovery.members()),
+				this.properties.bootstrap() == VrProperties.Bootstrap.FIRST_ROLLOUT,
+				inMemory && discovery.minInstances() == null,
+				inMemory && this.properties.bootstrap() != VrProperties.Bootstrap.NEVER
+						&& this.properties.onStateLoss() != VrProperties.OnStateLoss.WAIT);
 		String address = this.properties.address();
 		return new DiscoverySettings(this::lookUp,
 				(address != null) ? MemberEntry.parse("vr.address", address, false).hostAndPort() : null, this::isOwn,
-				Objects.requireNonNullElse(discovery.minInstances(), discovery.members()),
-				this.properties.bootstrap() == VrProperties.Bootstrap.FIRST_ROLLOUT,
-				this.properties.onStateLoss() == VrProperties.OnStateLoss.CONTINUE, List.of());
+				options, this.properties.onStateLoss() == VrProperties.OnStateLoss.CONTINUE, List.of());
 	}
 
 	private DnsLookup.Answer lookUp() throws IOException {

@@ -30,7 +30,7 @@ public final class StandardLayout {
 			.of(SessionStore.maps(sessionsPercent), EventExtension.maps(outboxPercent), Timers.maps(timersPercent),
 					LockTable.maps(), InvalidationLog.maps())
 			.flatMap(List::stream)
-			.toList(), FencingTokens::afterSkipping);
+			.toList(), new FencingTokens.Stored());
 	}
 
 }

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
+import dev.viewstamped.internal.group.FeatureLayout;
 import dev.viewstamped.internal.protocol.state.Snapshot;
-import dev.viewstamped.internal.protocol.state.StateLayout;
 
 /**
  * Issues the fencing tokens for lock grants. A token is the replicated time of the grant
@@ -29,26 +29,41 @@ public final class FencingTokens {
 		this.last = state.value(VALUE, Long.class, 0L);
 	}
 
-	/**
-	 * Raise the last token of a restored or recovered group above every token that the
-	 * old group can have issued since. Tokens then increase even if the time is set back.
-	 * @see StateLayout#afterSkipping
-	 */
-	public static Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
-		// A witness has no JSON mapper for the value, a number that may be in quotes
-		byte[] stored = maps.map(VALUE).get(KEY);
-		long last = (stored != null) ? Long.parseLong(new String(stored, StandardCharsets.US_ASCII).replace("\"", ""))
-				: 0;
-		long raised = Math.max(last, TimeUnit.NANOSECONDS.toMicros(timestampNanos)) + skipped;
-		return maps.withOnlyEntry(VALUE, KEY, Long.toString(raised).getBytes(StandardCharsets.US_ASCII));
-	}
-
 	@SuppressWarnings("JavaInstantGetSecondsGetNano") // The seconds are read too
 	long next(CommandContext context) {
 		long token = Math.max(TimeUnit.SECONDS.toMicros(context.time().getEpochSecond())
 				+ TimeUnit.NANOSECONDS.toMicros(context.time().getNano()), this.last.get() + 1);
 		this.last.set(token);
 		return token;
+	}
+
+	/**
+	 * The last token in the maps that a restored or recovered group takes over.
+	 */
+	public static final class Stored implements FeatureLayout.Counters {
+
+		/**
+		 * Raise the last token above every token that the old group can have issued
+		 * since. Tokens then increase even if the time is set back.
+		 */
+		@Override
+		public Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
+			long raised = Math.max(last(maps), TimeUnit.NANOSECONDS.toMicros(timestampNanos)) + skipped;
+			return maps.withOnlyEntry(VALUE, KEY, Long.toString(raised).getBytes(StandardCharsets.US_ASCII));
+		}
+
+		@Override
+		public long aheadNanos(Snapshot maps, long nowNanos) {
+			return Math.max(0, TimeUnit.MICROSECONDS.toNanos(last(maps)) - nowNanos);
+		}
+
+		private static long last(Snapshot maps) {
+			// A witness has no JSON mapper for the value, a number that may be in quotes
+			byte[] stored = maps.map(VALUE).get(KEY);
+			return (stored != null) ? Long.parseLong(new String(stored, StandardCharsets.US_ASCII).replace("\"", ""))
+					: 0;
+		}
+
 	}
 
 }

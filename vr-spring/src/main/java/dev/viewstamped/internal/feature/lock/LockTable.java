@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  * {@link LeaseWatch} decides when a lease has expired. Only a lock with a delayed release
  * also expires by replicated time.
  * <p>
- * A forced recovery keeps the table, so locks with an explicit lease last. It ends all
- * sessions, and starts a {@link RecoveryPause}.
+ * A forced recovery keeps the table, so locks with an explicit lease last. Unless its log
+ * is complete, it ends all sessions, and starts a {@link RecoveryPause}.
  * <p>
  * The state quota limits only new requests. The other commands add a bounded amount of
  * state per process or request, and rejecting them would cost holders their locks.

@@ -123,7 +123,7 @@ public final class SessionStore implements GroupExtension {
 				new StateArea(1, "sessions", percent, Reserve.ALWAYS, false,
 						"anonymous sessions are evicted, and new sessions are rejected if there are none to evict",
 						"Store less data in sessions, shorten their timeout", true),
-				true));
+				true, true));
 	}
 
 	/**

@@ -3,9 +3,11 @@ package dev.viewstamped.internal.feature.kubernetes;
 import java.util.List;
 import java.util.UUID;
 
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.feature.kubernetes.Marker.State;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
+import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryReport;
 import org.junit.jupiter.api.Test;
@@ -99,7 +101,8 @@ class BootstrapMarkerTests {
 		Groups group = Groups.of(3);
 		marker.advance(group.node());
 		UUID successor = new UUID(0, 7);
-		group.recovery = new RecoveryReport(GroupAncestry.NONE.succeededBy(successor, group.groupId, List.of()), null);
+		group.recovery = new RecoveryReport(GroupAncestry.NONE.succeededBy(successor, group.groupId, List.of(),
+				new Succession(Viewstamp.ZERO, false, 0, false)), null);
 		group.groupId = successor;
 		assertThat(marker.advance(group.node())).isEqualTo(ReconcilerAction.NONE);
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, Header.format(successor), "2"));

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Every entry counts, committed or not, because the lost members may have acknowledged
  * it. As in a {@linkplain RestorableState restore}, the client table is dropped and
- * op-numbers are skipped. All maps are kept, because holders of locks are still running.
+ * op-numbers are skipped. The locks are kept, because their holders are still running.
  *
  * @param groupId the ID of the group
  * @param state the maps before the entries
@@ -113,15 +114,18 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 	 * @param maps the result of {@link #applyLog()}
 	 * @param founders the membership of the new group, which starts at that checkpoint
 	 */
-	public Checkpoint checkpoint(Snapshot maps, Membership founders, StateLayout layout) {
+	public Checkpoint checkpoint(Snapshot maps, Membership founders, Succession succession, StateLayout layout) {
 		Viewstamp viewstamp = founders.epochStart();
 		ProtocolSection section = new ProtocolSection(this.timestampNanos, 0, new History(viewstamp, List.of()),
 				founders, new ClientTableSnapshot(List.of()));
-		return Checkpoint.take(viewstamp,
-				layout.afterSkipping(maps, this.timestampNanos, viewstamp.opNumber() - this.last.opNumber())
-					.withOnlyEntry(StateLayout.RECOVERY, new byte[0],
-							Long.toString(viewstamp.opNumber()).getBytes(StandardCharsets.US_ASCII))
-					.with(ProtocolSection.NAME, section.encode()));
+		Snapshot kept = succession.sessionsEnded() ? maps.without(layout::grantsAccess) : maps;
+		if (!succession.complete()) {
+			// The missing commands may have granted locks
+			kept = layout.afterSkipping(kept, this.timestampNanos, viewstamp.opNumber() - this.last.opNumber())
+				.withOnlyEntry(StateLayout.RECOVERY, new byte[0],
+						Long.toString(viewstamp.opNumber()).getBytes(StandardCharsets.US_ASCII));
+		}
+		return Checkpoint.take(viewstamp, kept.with(ProtocolSection.NAME, section.encode()));
 	}
 
 }

@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
@@ -67,6 +69,7 @@ public final class FailureDetector {
 		peer.aliveNanos = this.state.nowNanos();
 		peer.blankNanos = NEVER;
 		peer.refusing = false;
+		peer.closed = false;
 	}
 
 	public void recordBlank(int memberId) {
@@ -77,6 +80,7 @@ public final class FailureDetector {
 		peer.pingNanos = NEVER;
 		peer.lifecycle = Lifecycle.STARTING;
 		peer.refusing = false;
+		peer.closed = false;
 		peer.obstacle = Obstacle.NONE;
 	}
 
@@ -87,6 +91,7 @@ public final class FailureDetector {
 	public void recordAlive(int memberId) {
 		peer(memberId).aliveNanos = this.state.nowNanos();
 		peer(memberId).refusing = false;
+		peer(memberId).closed = false;
 	}
 
 	/**
@@ -117,6 +122,21 @@ public final class FailureDetector {
 		return (memberId == this.state.self()) ? this.ownLifecycle : peer(memberId).lifecycle;
 	}
 
+	/**
+	 * Return the stage of this replica's application, and those that others have
+	 * reported, by ID.
+	 */
+	public Map<Integer, Lifecycle> lifecycles() {
+		Map<Integer, Lifecycle> reported = new HashMap<>(Map.of(this.state.self(), this.ownLifecycle));
+		for (Member other : this.state.participants().others()) {
+			Peer peer = this.state.peer(other.memberId());
+			if (peer.pingNanos != NEVER) {
+				reported.put(other.memberId(), peer.lifecycle);
+			}
+		}
+		return reported;
+	}
+
 	public boolean isEligible(int memberId) {
 		return lifecycle(memberId) == Lifecycle.ELIGIBLE;
 	}
@@ -143,11 +163,29 @@ public final class FailureDetector {
 	}
 
 	/**
+	 * Record that another replica has closed the connection on which its messages arrive.
+	 */
+	public void recordClose(int memberId) {
+		if (this.state.participants().isKnown(memberId)) {
+			peer(memberId).closed = true;
+		}
+	}
+
+	/**
+	 * Return whether this replica has seen the process of another one end: its address
+	 * refuses connections, or it has closed its connection after announcing its stop. A
+	 * close alone can come from a proxy or a firewall.
+	 */
+	public boolean hasSeenExit(int memberId) {
+		return peer(memberId).refusing || (peer(memberId).closed && isStopping(memberId));
+	}
+
+	/**
 	 * Return whether the silence of another replica probably means that its process has
 	 * ended. This is no proof.
 	 */
 	public boolean hasProbablyExited(int memberId) {
-		return peer(memberId).refusing || isStopping(memberId);
+		return peer(memberId).refusing || peer(memberId).closed || isStopping(memberId);
 	}
 
 	/**
@@ -171,14 +209,6 @@ public final class FailureDetector {
 	public long stableNanos(int memberId) {
 		long sinceNanos = peer(memberId).stableNanos;
 		return (sinceNanos != NEVER && isBuildKnown(memberId)) ? this.state.nowNanos() - sinceNanos : -1;
-	}
-
-	/**
-	 * Return whether another replica has answered a ping that was sent after the given
-	 * time.
-	 */
-	public boolean hasAnsweredAfter(int memberId, long nanos) {
-		return peer(memberId).answeredNanos > nanos;
 	}
 
 	/**
@@ -244,10 +274,7 @@ public final class FailureDetector {
 		if (ping.lifecycle().isStopping() && !peer.lifecycle.isStopping()) {
 			peer.stoppingNanos = this.state.nowNanos();
 		}
-		else if (peer.lifecycle.isStopping() && !ping.lifecycle().isStopping()) {
-			// The peer has restarted, or this ping is a delayed one
-			peer.stableNanos = NEVER;
-		}
+
 		peer.pingNanos = this.state.nowNanos();
 		peer.lifecycle = ping.lifecycle();
 		peer.location = ping.location();
@@ -301,7 +328,7 @@ public final class FailureDetector {
 		long roundTrip = this.state.time().monotonicNanos() - pong.sentAtNanos();
 		if (roundTrip >= 0) {
 			peer(pong.header().from()).roundTripNanos = roundTrip;
-			peer(pong.header().from()).answeredNanos = pong.sentAtNanos();
+
 		}
 	}
 

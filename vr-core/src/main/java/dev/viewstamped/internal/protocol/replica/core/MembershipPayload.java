@@ -170,7 +170,8 @@ public final class MembershipPayload {
 	}
 
 	/**
-	 * Removes a standby.
+	 * Removes a standby, or marks it as leaving. One that is leaving still follows the
+	 * log, so that its application can finish its requests.
 	 *
 	 * @param replica the standby
 	 * @param reason why it is removed
@@ -179,7 +180,11 @@ public final class MembershipPayload {
 
 		Membership applyTo(Membership before) {
 			int id = this.replica.memberId();
-			List<Standby> standbys = before.standbys().stream().filter((it) -> it.memberId() != id).toList();
+			List<Standby> standbys = before.standbys()
+				.stream()
+				.filter((it) -> it.memberId() != id || this.reason == Reason.LEAVING_STANDBY)
+				.map((it) -> (it.memberId() == id) ? it.asLeaving() : it)
+				.toList();
 
 			return new Membership(before.configuration(), before.incarnations(), before.oldConfiguration(),
 					before.epochStart(), standbys, before.nextMemberId(), before.checkedEpoch(), before.versions(),

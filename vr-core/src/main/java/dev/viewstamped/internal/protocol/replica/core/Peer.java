@@ -60,14 +60,14 @@ public final class Peer {
 	/** Whether the peer's address has refused a connection since its last message. */
 	boolean refusing;
 
+	/** Whether the peer has closed the connection since its last message. */
+	boolean closed;
+
 	/** When the peer first announced that it is about to stop. */
 	long stoppingNanos;
 
 	/** Since when the peer's pings have been regular, normal and without an obstacle. */
 	long stableNanos = NEVER;
-
-	/** When this replica sent the ping that the peer answered last. */
-	long answeredNanos = NEVER;
 
 	/**
 	 * The view in which the peer was normal at its last ping, or -1 if it was not normal.

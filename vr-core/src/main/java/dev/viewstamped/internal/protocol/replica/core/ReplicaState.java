@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Configuration;
@@ -391,6 +392,15 @@ public final class ReplicaState {
 
 			this.commitNumber = reached;
 		}
+	}
+
+	/**
+	 * Return how recent the log is. Only a replica that takes part in its epoch is known
+	 * to have the whole log with which its last normal view started.
+	 */
+	public Viewstamp logPosition() {
+		return this.status.hasLog() ? new Viewstamp(epoch(), this.lastNormalView, this.log.opNumber())
+				: this.log.lastViewstamp();
 	}
 
 	public void stop(Condition condition) {

@@ -60,6 +60,8 @@ public final class Autopilot {
 
 	private final Leaving leaving;
 
+	private final VoteWait voteWait;
+
 	private SortedMap<Long, MembershipDecision> decisions = Collections.emptySortedMap();
 
 	/** When this replica last lacked a quorum. */
@@ -83,6 +85,7 @@ public final class Autopilot {
 		this.normalCase = normalCase;
 		this.reconfiguration = reconfiguration;
 		this.leaving = leaving;
+		this.voteWait = new VoteWait(state, failureDetector);
 		this.noQuorumNanos = state.nowNanos();
 		this.checkedNanos = state.nowNanos();
 	}
@@ -97,6 +100,7 @@ public final class Autopilot {
 			return;
 		}
 		watchInstances();
+		this.voteWait.update(options);
 		if (!this.failureDetector.quorum().hasQuorum()) {
 			this.noQuorumNanos = this.state.nowNanos();
 		}
@@ -148,14 +152,15 @@ public final class Autopilot {
 		Traits traits = new Traits(this.failureDetector.isEligible(id), this.releases.isNewer(id),
 				this.releases.isNewest(id), placement(replica));
 		if (id == this.state.self()) {
-			return new Observed(replica, 0, 0, false, this.leaving.stoppingNanos(), 0, MemberHealth.HEALTHY, traits);
+			return new Observed(replica, 0, 0, false, this.leaving.stoppingNanos(), false, 0, MemberHealth.HEALTHY,
+					traits);
 		}
 		long silentNanos = this.failureDetector.silentNanos(id);
 		// A durable replica is worth waiting for, because it returns with its state
 		boolean exited = !this.state.durability().isDurable() && this.failureDetector.hasProbablyExited(id);
 		return new Observed(replica, silentNanos, Math.min(silentNanos, this.state.nowNanos() - this.noQuorumNanos),
-				exited, this.failureDetector.stoppingNanos(id), this.failureDetector.stableNanos(id),
-				this.failureDetector.health(id), traits);
+				exited, this.failureDetector.stoppingNanos(id), this.state.participants().membership().isLeaving(id),
+				this.failureDetector.stableNanos(id), this.failureDetector.health(id), traits);
 	}
 
 	private Placement placement(Member replica) {
@@ -210,10 +215,9 @@ public final class Autopilot {
 
 	public @Nullable AutopilotReport report() {
 		AutopilotOptions options = this.state.options().autopilot();
-		return (options != null)
-				? new AutopilotReport(options, this.decisions, this.leaving.drain(options), Spread
-					.domainOfMajority(this.state.configuration().members().stream().map(this::placement).toList()))
-				: null;
+		return (options != null) ? new AutopilotReport(options, this.decisions, this.leaving.drain(options),
+				Spread.domainOfMajority(this.state.configuration().members().stream().map(this::placement).toList()),
+				this.voteWait.isWaiting(), this.state.logPosition(), this.failureDetector.lifecycles()) : null;
 	}
 
 }

@@ -1,10 +1,8 @@
 package dev.viewstamped.internal.protocol.replica.epoch;
 
-import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.Participants;
 import dev.viewstamped.internal.protocol.replica.core.Peer;
@@ -67,13 +65,12 @@ public final class Leaving {
 		if (this.state.isMember()) {
 			return Drain.VOTING;
 		}
-		if (!this.state.isStandby() || isNeededBy(this.state.participants().membership())) {
+		if (!this.state.isStandby()) {
 			return Drain.TRANSITIONING;
 		}
-		// A promotion that the primary decided before its answer is in the log by now
-		boolean announced = !this.state.participants().endsEpoch() && this.failureDetector.hasAnsweredAfter(
-				this.state.primary(), this.stoppingSinceNanos + this.state.timing().heartbeatIntervalNanos());
-		return announced ? Drain.RETIRED : Drain.UNANNOUNCED;
+		// The group commits that only in an epoch that works without this replica
+		return this.state.participants().appliedMembership().isLeaving(this.state.self()) ? Drain.RETIRED
+				: Drain.UNANNOUNCED;
 	}
 
 	/**
@@ -101,20 +98,11 @@ public final class Leaving {
 	}
 
 	/**
-	 * A standby exits as soon as the primary knows of its stop, so it may never say more.
+	 * A standby exits as soon as the group has released it, so it may never say more.
 	 */
 	private boolean isLeavingToo(int memberId) {
 		return this.state.isMember(memberId) ? this.failureDetector.lifecycle(memberId) == Lifecycle.STOPPING_LAST
 				: this.failureDetector.isStopping(memberId);
-	}
-
-	/**
-	 * Return whether this replica voted in the epoch before one that is not known to
-	 * work.
-	 */
-	private boolean isNeededBy(Membership membership) {
-		Configuration old = membership.oldConfiguration();
-		return old != null && old.contains(this.state.self()) && membership.checkedEpoch() < membership.epoch();
 	}
 
 	/**

@@ -66,14 +66,27 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	 * @param spreads whether a vote may move only to improve the spread
 	 */
 	Optional<MembershipDecision> decide(boolean spreads) {
-		return replaceSilent().or(this::grow).or(this::relieveStopping).or(() -> rebalance(spreads)).or(this::dismiss);
+		return replaceSilent().or(this::grow)
+			.or(this::relieveStopping)
+			.or(this::release)
+			.or(() -> rebalance(spreads))
+			.or(this::dismiss);
+	}
+
+	/**
+	 * A standby must have been ready to get a vote, unless no member has been either. The
+	 * application may simply never report it, and needs its copies all the same.
+	 */
+	private boolean mayVote(Observed standby) {
+		return standby.isEligible()
+				|| this.members.stream().noneMatch((member) -> member.isEligible() || member.isStopping());
 	}
 
 	private Optional<MembershipDecision> replaceSilent() {
 		return this.members.stream()
 			.filter(this::isOverdue)
 			.findFirst()
-			.flatMap((silent) -> best(staying(), Observed::isEligible)
+			.flatMap((silent) -> best(staying(), this::mayVote)
 				.flatMap((standby) -> change(Reason.SILENT_MEMBER, silent, List.of(standby))));
 	}
 
@@ -94,7 +107,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 		}
 		List<Observed> promoted = new ArrayList<>();
 		for (int size = this.members.size(); size < this.options.members(); size++) {
-			best(after(null, promoted), Observed::isEligible).ifPresent(promoted::add);
+			best(after(null, promoted), this::mayVote).ifPresent(promoted::add);
 		}
 		return promoted.isEmpty() ? Optional.empty() : change(Reason.TOO_FEW, null, promoted);
 	}
@@ -182,13 +195,31 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 		return voters.stream().anyMatch((voter) -> voter.traits().newest());
 	}
 
+	/**
+	 * Let a stopping standby exit.
+	 */
+	private Optional<MembershipDecision> release() {
+		return this.standbys.stream()
+			.filter((standby) -> standby.isStopping() && !standby.leaving())
+			.findFirst()
+			.map((standby) -> new MembershipDecision(Reason.LEAVING_STANDBY, standby.replica(), List.of()));
+	}
+
 	private Optional<MembershipDecision> dismiss() {
 		return this.standbys.stream()
-			.filter((standby) -> isOverdue(standby) || (standby.isStopping() && isDown(standby)))
+			.filter((standby) -> isOverdue(standby) || (standby.isStopping() && isDown(standby))
+					|| hasRestarted(standby))
 			.findFirst()
 			.map((standby) -> new MembershipDecision(
-					standby.isStopping() ? Reason.STOPPED_STANDBY : Reason.SILENT_STANDBY, standby.replica(),
-					List.of()));
+					(standby.isStopping() || standby.leaving()) ? Reason.STOPPED_STANDBY : Reason.SILENT_STANDBY,
+					standby.replica(), List.of()));
+	}
+
+	/**
+	 * Return whether a standby that has left is back from its disk. It has to join again.
+	 */
+	private boolean hasRestarted(Observed standby) {
+		return standby.leaving() && !standby.isStopping() && isCandidate(standby);
 	}
 
 	/**
@@ -247,7 +278,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	 */
 	private Stream<Observed> latestFirst() {
 		return this.standbys.stream()
-			.filter((standby) -> !standby.isStopping() && !isDown(standby))
+			.filter((standby) -> !standby.leaving() && !standby.isStopping() && !isDown(standby))
 			.sorted(Comparator.comparingInt((standby) -> -standby.replica().memberId()));
 	}
 
@@ -282,13 +313,14 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	 * before which the fault may have been the observer's
 	 * @param exited whether its process has probably ended, and its state with it
 	 * @param stoppingNanos for how long it has been about to stop, or -1 if it is not
+	 * @param leaving whether it is a standby that the group has released
 	 * @param stableNanos for how long it has followed the log without a problem, or -1 if
 	 * it does not
 	 * @param health whether it keeps up
 	 * @param traits what it runs, and where
 	 */
 	record Observed(Member replica, long silentNanos, long missedNanos, boolean exited, long stoppingNanos,
-			long stableNanos, MemberHealth health, Traits traits) {
+			boolean leaving, long stableNanos, MemberHealth health, Traits traits) {
 
 		boolean isEligible() {
 			return this.traits.eligible();

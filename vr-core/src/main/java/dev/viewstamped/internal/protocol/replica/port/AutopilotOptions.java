@@ -11,17 +11,21 @@ import org.jspecify.annotations.Nullable;
  * @param drainTimeoutNanos how long a stopping member waits to be relieved of its vote
  * @param location the {@linkplain Placement failure domains} of this instance, or an
  * empty string
- * @param formsSmallGroups whether fewer instances than {@code members} form a group if
- * there seem to be no others
+ * @param provisional whether a group that this replica forms is marked as provisional
  * @param inventory proves which instances are gone, or {@code null} if the platform
  * cannot
  */
 public record AutopilotOptions(int members, long replaceAfterNanos, long drainTimeoutNanos, String location,
-		boolean formsSmallGroups, @Nullable InstanceInventory inventory) {
+		boolean provisional, @Nullable InstanceInventory inventory) {
 
 	public AutopilotOptions withInventory(InstanceInventory newInventory) {
 		return new AutopilotOptions(this.members, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
-				this.formsSmallGroups, newInventory);
+				this.provisional, newInventory);
+	}
+
+	public AutopilotOptions withProvisional(boolean isProvisional) {
+		return new AutopilotOptions(this.members, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
+				isProvisional, this.inventory);
 	}
 
 }

@@ -1,7 +1,10 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
+import java.util.Map;
 import java.util.SortedMap;
 
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.MembershipDecision;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param drain whether this replica may exit
  * @param domainOfMajority the narrowest named failure domain that holds most of the
  * votes, if any
+ * @param awaitsVote whether this replica should not report that it is ready yet, because
+ * it may be about to get a vote
+ * @param logPosition how recent its log is
+ * @param lifecycles the stage of its application, and of those of the other replicas that
+ * have reported theirs, by ID
  */
 public record AutopilotReport(AutopilotOptions options, SortedMap<Long, MembershipDecision> decisions, Drain drain,
-		@Nullable String domainOfMajority) {
+		@Nullable String domainOfMajority, boolean awaitsVote, Viewstamp logPosition,
+		Map<Integer, Lifecycle> lifecycles) {
 
 	/**
 	 * The progress of a replica whose application is about to stop.
@@ -23,7 +32,8 @@ public record AutopilotReport(AutopilotOptions options, SortedMap<Long, Membersh
 	public enum Drain {
 
 		/**
-		 * The primary may not know of a stop, and could still give the replica a vote.
+		 * The group has not committed that the replica is leaving, so it could still give
+		 * it a vote, or wait for it in a recovery.
 		 */
 		UNANNOUNCED,
 

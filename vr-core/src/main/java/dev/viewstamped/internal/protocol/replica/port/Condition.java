@@ -169,7 +169,8 @@ public sealed interface Condition {
 
 		@Override
 		public Code code() {
-			return (this.reason == Reason.REFUSED) ? Code.STATE_LOST : Code.RECOVERING;
+			return (this.reason == Reason.REFUSED || this.reason == Reason.RETAINED) ? Code.STATE_LOST
+					: Code.RECOVERING;
 		}
 
 		public enum Reason {
@@ -194,6 +195,12 @@ public sealed interface Condition {
 
 			/** Too few instances take part. */
 			TOO_FEW,
+
+			/** Some replicas of the last group may still serve or hold state. */
+			SILENT_REPLICAS,
+
+			/** The same, but this instance has retained a state that could continue. */
+			RETAINED,
 
 			/** Few instances take part, and wait for others before they form a group. */
 			AWAITING_OTHERS,

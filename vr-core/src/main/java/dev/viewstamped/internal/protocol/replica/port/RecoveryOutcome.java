@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Succession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +22,21 @@ public sealed interface RecoveryOutcome {
 	 * @param uncommitted how many of the entries were not known to be committed
 	 * @param foundingOpNumber the op-number after which the new group continues
 	 * @param lost the members whose logs were not available, or not in full
-	 * @param complete whether the log is known to have every acknowledged command,
-	 * because too few members were lost to commit one by themselves
+	 * @param succession what the log may lack
+	 * @param tokensAheadNanos how far the fencing tokens have jumped ahead of the clock,
+	 * or 0 if they have not
 	 * @param automatic whether no operator asked for the recovery
 	 */
 	record Recovered(UUID predecessor, UUID groupId, long lastOpNumber, long lastTimestampNanos, long uncommitted,
-			long foundingOpNumber, List<Integer> lost, boolean complete, boolean automatic) implements RecoveryOutcome {
+			long foundingOpNumber, List<Integer> lost, Succession succession, long tokensAheadNanos,
+			boolean automatic) implements RecoveryOutcome {
+
+		/**
+		 * Return whether the log is known to have every acknowledged command.
+		 */
+		public boolean complete() {
+			return this.succession.complete();
+		}
 	}
 
 	/**

@@ -104,6 +104,14 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	}
 
 	/**
+	 * Return whether this is a new standby that is about to get a vote, and should not
+	 * report that it is ready before that.
+	 */
+	public boolean awaitsVote() {
+		return this.membership.autopilot() != null && this.membership.autopilot().awaitsVote();
+	}
+
+	/**
 	 * Return the number of members that are in contact and acknowledge entries, including
 	 * this replica.
 	 */

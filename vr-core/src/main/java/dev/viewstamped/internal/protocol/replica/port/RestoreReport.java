@@ -8,7 +8,8 @@ import dev.viewstamped.internal.protocol.state.BackupHeader;
  *
  * @param backup the header of the backup
  * @param founding where the restored group started
+ * @param tokensAheadNanos how far the fencing tokens have jumped ahead of the clock
  */
-public record RestoreReport(BackupHeader backup, Founding founding) {
+public record RestoreReport(BackupHeader backup, Founding founding, long tokensAheadNanos) {
 
 }

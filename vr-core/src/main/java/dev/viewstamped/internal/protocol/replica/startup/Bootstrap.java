@@ -394,8 +394,8 @@ public final class Bootstrap {
 
 	private UUID newGroupId() {
 		AutopilotOptions autopilot = this.state.options().autopilot();
-		return this.state.newGroupId(this.state.time().wallClockNanos() / 1_000_000, autopilot != null
-				&& autopilot.formsSmallGroups() && this.state.configuration().size() < autopilot.members());
+		return this.state.newGroupId(this.state.time().wallClockNanos() / 1_000_000,
+				autopilot != null && autopilot.provisional());
 	}
 
 	/**

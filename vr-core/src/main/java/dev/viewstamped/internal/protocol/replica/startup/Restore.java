@@ -196,8 +196,9 @@ public final class Restore {
 			return null;
 		}
 		RestorableState backup = Objects.requireNonNull(this.verified);
-		return new FoundingState(backup.checkpoint(founding, this.state.configuration()),
-				new RestoreReport(backup.header(), founding));
+		Checkpoint checkpoint = backup.checkpoint(founding, this.state.configuration());
+		return new FoundingState(checkpoint, new RestoreReport(backup.header(), founding,
+				this.layout.countersAheadNanos(checkpoint.snapshot(), this.state.time().wallClockNanos())));
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.successor;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
@@ -83,6 +86,13 @@ public final class ForcedRecovery {
 
 	private final BackgroundExecutor background;
 
+	private final ContactWatch contact;
+
+	/** The replicas whose state discovery has found to be gone. */
+	private Set<Integer> vanished = Set.of();
+
+	private List<Member> voters = List.of();
+
 	private @Nullable Attempt attempt;
 
 	private long nextAutomaticNanos;
@@ -92,7 +102,7 @@ public final class ForcedRecovery {
 	private @Nullable Successor successor;
 
 	public ForcedRecovery(ReplicaState state, FailureDetector failureDetector, Checkpoints checkpoints, Epochs epochs,
-			SuccessorVoter voter, StateLayout layout, BackgroundExecutor background) {
+			SuccessorVoter voter, BooleanSupplier lagging, StateLayout layout, BackgroundExecutor background) {
 		this.state = state;
 		this.failureDetector = failureDetector;
 		this.checkpoints = checkpoints;
@@ -100,6 +110,7 @@ public final class ForcedRecovery {
 		this.voter = voter;
 		this.layout = layout;
 		this.background = background;
+		this.contact = new ContactWatch(state, failureDetector, lagging);
 		postpone(AUTOMATIC_AFTER_TIMEOUTS);
 	}
 
@@ -162,6 +173,44 @@ public final class ForcedRecovery {
 	}
 
 	/**
+	 * Return the replicas that the latest election has asked, while this replica tries to
+	 * recover by itself.
+	 */
+	public List<Member> voters() {
+		return triesAutomatically() ? this.voters : List.of();
+	}
+
+	/**
+	 * Let automatic recoveries do without the consent of some replicas, until the next
+	 * call.
+	 */
+	public void onVanished(Set<Integer> replicas) {
+		this.vanished = replicas;
+	}
+
+	/**
+	 * Capture the state of this incarnation, which is about to end.
+	 * @return the state, or {@code null} if there is none
+	 */
+	public @Nullable RetainedState retain() {
+		return (this.voter.hasState() && this.state.log().opNumber() > 0) ? new RetainedState(
+				this.checkpoints.captureWithLog(), this.state.logPosition(), this.contact.caughtUpNanos()) : null;
+	}
+
+	/**
+	 * Build a successor from the state of an earlier incarnation. No election is needed,
+	 * because no replica is left that could vote.
+	 */
+	public void continueFrom(RetainedState retained, boolean automatic, Consumer<RecoveryOutcome> requester) {
+		this.attempt = new Attempt(automatic, Set.of(), requester.andThen((outcome) -> this.latest = outcome));
+		SurvivingState surviving = retained.state();
+		Configuration last = surviving.lastMembership().configuration();
+		found(this.attempt, surviving, successorId(surviving), last,
+				last.members().stream().map(Member::memberId).toList(),
+				new Succession(retained.position(), false, this.state.nowNanos() - retained.caughtUpNanos(), true));
+	}
+
+	/**
 	 * Refuse the request in progress, because this replica has stopped.
 	 */
 	public void abort() {
@@ -171,6 +220,7 @@ public final class ForcedRecovery {
 	}
 
 	public void tick() {
+		this.contact.tick();
 		Attempt current = this.attempt;
 		if (current == null) {
 			tickAutomatic();
@@ -189,8 +239,27 @@ public final class ForcedRecovery {
 			this.latest = (this.latest instanceof Refused) ? null : this.latest;
 		}
 		else if (this.state.nowNanos() - this.nextAutomaticNanos >= 0) {
-			start(new Attempt(true, Set.of(), (outcome) -> this.latest = outcome));
+			start(new Attempt(true, dispensable(), (outcome) -> this.latest = outcome));
 		}
+	}
+
+	/**
+	 * Return the replicas without whose consent an automatic recovery can do. A standby
+	 * that is leaving can itself continue the group, but only with the consent of all. A
+	 * replica that has given that must wait for it.
+	 */
+	private Set<Integer> dispensable() {
+		Set<Integer> replicas = new HashSet<>(this.vanished);
+		Membership membership = this.state.participants().membership();
+		if (!membership.isLeaving(this.state.self())) {
+			membership.standbys()
+				.stream()
+				.filter(Standby::leaving)
+				.map(Standby::memberId)
+				.filter((id) -> !this.failureDetector.isInContact(id) && !this.contact.supported().contains(id))
+				.forEach(replicas::add);
+		}
+		return replicas;
 	}
 
 	private void postpone(int timeouts) {
@@ -241,16 +310,20 @@ public final class ForcedRecovery {
 			refuse(new Refused(Reason.SEVERAL_GROUPS));
 			return;
 		}
-		SuccessorElection election = new SuccessorElection(
-				this.voter.ownVote(this.state.newGroupId(GroupAge.formedMillis(surviving.groupId()),
-						GroupAge.isProvisional(surviving.groupId()))),
+		SuccessorElection election = new SuccessorElection(this.voter.ownVote(successorId(surviving)),
 				current.automatic, surviving.groupId(), configurations(current, surviving), surviving.lastMembership(),
 				current.gone, current.instances);
 		current.election = election;
+		this.voters = List.copyOf(election.voters());
 		current.deadlineNanos = this.state.nowNanos()
 				+ ELECTION_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
 		current.nextSendNanos = this.state.nowNanos();
 		proceed(current, election);
+	}
+
+	private UUID successorId(SurvivingState surviving) {
+		return this.state.newGroupId(GroupAge.formedMillis(surviving.groupId()),
+				GroupAge.isProvisional(surviving.groupId()));
 	}
 
 	/**
@@ -284,8 +357,11 @@ public final class ForcedRecovery {
 		if (proposal.automatic() && !hasEndedElection() && takesPrecedenceOver(proposal)) {
 			this.voter.putOff(proposal);
 		}
-		else if (this.voter.on(proposal, hasEndedElection()) && this.attempt != null) {
-			refuse(new Refused(Reason.IN_PROGRESS, List.of(new Member(proposal.header().from(), ""))));
+		else if (this.voter.on(proposal, hasEndedElection())) {
+			this.contact.onConsent(proposal.header().from());
+			if (this.attempt != null) {
+				refuse(new Refused(Reason.IN_PROGRESS, List.of(new Member(proposal.header().from(), ""))));
+			}
 		}
 	}
 
@@ -305,8 +381,11 @@ public final class ForcedRecovery {
 	}
 
 	private boolean triesAutomatically() {
-		return this.state.options().continuesOnStateLoss() && this.state.status().hasLog() && this.voter.hasState()
-				&& !this.voter.isLeaving() && !this.failureDetector.quorum().hasQuorum();
+		// Between epochs, only discovery can tell that the group is not about to go on
+		boolean stalled = !this.vanished.isEmpty()
+				|| (this.state.status().hasLog() && !this.failureDetector.quorum().hasQuorum());
+		return this.state.options().continuesOnStateLoss() && stalled && this.voter.hasState()
+				&& !this.voter.isLeaving();
 	}
 
 	public void on(SuccessorVote vote) {
@@ -370,24 +449,53 @@ public final class ForcedRecovery {
 			refuse(new Refused(Reason.OUTDATED));
 		}
 		else {
-			found(current, election, surviving);
+			found(current, surviving, election.proposal().successor(), election.latestConfiguration(), election.lost(),
+					succession(current, election, surviving));
 		}
 	}
 
-	private void found(Attempt current, SuccessorElection election, SurvivingState surviving) {
+	/**
+	 * Judge what the survivor's log may lack. A logout must not be undone, so sessions
+	 * outlast an automatic recovery only if the survivor was caught up until the end.
+	 */
+	private Succession succession(Attempt current, SuccessorElection election, SurvivingState surviving) {
+		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported());
+		Viewstamp position = this.voter.ownVote(election.proposal().successor()).position();
+		if (election.isLogComplete() && !mayHaveSuccessor) {
+			return new Succession(position, true, 0, false);
+		}
+		long nanos = (current.salvaged != null) ? Math.max(0, wallClockNanos() - surviving.timestampNanos())
+				: this.contact.outOfContactNanos(mayHaveSuccessor);
+		return new Succession(position, false, nanos,
+				current.automatic && nanos > this.state.timing().viewChangeTimeoutNanos());
+	}
+
+	private long wallClockNanos() {
+		return Math.max(this.state.time().wallClockNanos(), this.state.clocks().followedNanos());
+	}
+
+	/**
+	 * Leave the group, and build its successor.
+	 * @param latest the latest configuration in which the old group may be
+	 * @param lost its members whose logs were not available
+	 */
+	private void found(Attempt current, SurvivingState surviving, UUID groupId, Configuration latest,
+			List<Integer> lost, Succession succession) {
+		current.electionEnded = true;
 		current.founding = true;
-		UUID groupId = election.proposal().successor();
-		long opNumber = surviving
-			.foundingOpNumber(Math.max(this.state.time().wallClockNanos(), this.state.clocks().followedNanos()));
-		Membership founders = founders(election, surviving, opNumber);
-		Recovered outcome = new Recovered(surviving.groupId(), groupId, surviving.last().opNumber(),
-				surviving.timestampNanos(), surviving.last().opNumber() - surviving.commitNumber(), opNumber,
-				election.lost(), election.isLogComplete(), current.automatic);
+		long nowNanos = wallClockNanos();
+		long opNumber = surviving.foundingOpNumber(nowNanos);
+		Membership founders = founders(groupId, latest, surviving, opNumber, succession);
 		inBackground(current, Reason.FAILED,
 				() -> Optional.of(surviving.applyLog())
 					.filter(this.layout::isSelfContained)
-					.map((maps) -> surviving.checkpoint(maps, founders, this.layout)),
+					.map((maps) -> surviving.checkpoint(maps, founders, succession, this.layout)),
 				(built) -> built.ifPresentOrElse((checkpoint) -> {
+					long aheadNanos = succession.complete() ? 0
+							: this.layout.countersAheadNanos(checkpoint.snapshot(), nowNanos);
+					Recovered outcome = new Recovered(surviving.groupId(), groupId, surviving.last().opNumber(),
+							surviving.timestampNanos(), surviving.last().opNumber() - surviving.commitNumber(),
+							opNumber, lost, succession, aheadNanos, current.automatic);
 					this.successor = new Successor(new GroupLocation(groupId, founders, 0), checkpoint, outcome,
 							this.state.clocks().followedNanos());
 					current.requester.accept(outcome);
@@ -398,9 +506,10 @@ public final class ForcedRecovery {
 	 * Return the first membership of the successor. Its epoch is a later one, so that it
 	 * takes precedence over the members in any replica's settings.
 	 */
-	private Membership founders(SuccessorElection election, SurvivingState surviving, long opNumber) {
+	private Membership founders(UUID groupId, Configuration latest, SurvivingState surviving, long opNumber,
+			Succession succession) {
 		Membership last = surviving.lastMembership();
-		Configuration latest = election.latestConfiguration();
+
 		SortedMap<Integer, Member> absent = new TreeMap<>();
 		Stream.concat(last.ancestry().absent().stream(), latest.members().stream())
 			.forEach((member) -> absent.put(member.memberId(), member));
@@ -414,8 +523,8 @@ public final class ForcedRecovery {
 				List.of(new Member(this.state.self(), ownAddress())));
 		return new Membership(alone, List.of(0L), null, new Viewstamp(latest.epoch(), 0, opNumber), List.of(),
 				Math.max(last.nextMemberId(), Math.max(latest.maxMemberId(), this.state.self()) + 1), latest.epoch(),
-				last.versions(), last.ancestry()
-					.succeededBy(election.proposal().successor(), surviving.groupId(), List.copyOf(absent.values())));
+				last.versions(),
+				last.ancestry().succeededBy(groupId, surviving.groupId(), List.copyOf(absent.values()), succession));
 	}
 
 	private String ownAddress() {

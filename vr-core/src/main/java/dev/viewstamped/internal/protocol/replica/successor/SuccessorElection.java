@@ -69,7 +69,8 @@ final class SuccessorElection {
 	 * @param groupId the ID of the old group
 	 * @param configurations the configurations in which that group may be
 	 * @param last the membership with which the survivor's log ends
-	 * @param gone the members that an operator has confirmed to be gone
+	 * @param gone the replicas that need not answer, because an operator or discovery has
+	 * confirmed that they are gone, or because they were leaving
 	 * @param instances the result of an inventory that preceded the round, if any
 	 */
 	SuccessorElection(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations,
@@ -149,7 +150,10 @@ final class SuccessorElection {
 		if (this.proposal.automatic() && objection != null) {
 			return true;
 		}
-		return awaited().findAny().isEmpty() && (objection == null || objection.reason() != Reason.BUSY);
+		// Two survivors that waited for those that are gone would keep interrupting each
+		// other
+		return awaited().allMatch((voter) -> this.proposal.automatic() && isExcused(voter))
+				&& (objection == null || objection.reason() != Reason.BUSY);
 	}
 
 	/**
@@ -183,7 +187,7 @@ final class SuccessorElection {
 
 	/** No quorum depends on a standby, so an operator need not vouch for it. */
 	private boolean isExcused(Member voter) {
-		return !this.proposal.automatic() && (this.gone.contains(voter.memberId()) || !mayBeMember(voter.memberId()));
+		return this.gone.contains(voter.memberId()) || (!this.proposal.automatic() && !mayBeMember(voter.memberId()));
 	}
 
 	private boolean mayBeMember(int memberId) {
@@ -209,7 +213,7 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * An operator who confirms that a replica's state is gone overrules what it has
+	 * A confirmation that a replica's state is gone overrules what that replica has
 	 * heard.
 	 */
 	private boolean isExcused(SuccessorVote vote) {
@@ -223,8 +227,8 @@ final class SuccessorElection {
 		for (Configuration configuration : this.configurations) {
 			Quorums quorums = new Quorums(configuration);
 			long others = count(configuration, (vote) -> hasLog(vote) && vote.header().from() != self());
-			boolean othersSuffice = others > 0
-					&& others >= Math.min(quorums.replication(), quorums.neededOthersToRecover());
+			boolean othersSuffice = others >= quorums.replication()
+					|| (others > 0 && others >= quorums.neededOthersToRecover() && mayHavePrimary(configuration));
 			// Only the members of the epoch before can commit a reconfiguration
 			boolean started = !with((vote) -> vote.knownEpoch() >= configuration.epoch()).isEmpty();
 			if ((started
@@ -237,13 +241,23 @@ final class SuccessorElection {
 	}
 
 	/**
+	 * Return whether a member could find the primary that it needs to recover. Once
+	 * replicas are known to be gone, no message of theirs is left that could start
+	 * another view.
+	 */
+	private boolean mayHavePrimary(Configuration configuration) {
+		return this.gone.isEmpty() || !with((vote) -> hasLog(vote) && vote.header().from() == configuration
+			.primary((vote.header().epoch() == configuration.epoch()) ? vote.header().view() : 0)).isEmpty();
+	}
+
+	/**
 	 * Return the members whose logs the survivor's was not compared with in full.
 	 */
 	List<Integer> lost() {
 		return this.voters.keySet()
 			.stream()
 			.filter((id) -> this.configurations.stream().anyMatch((each) -> each.contains(id)))
-			.filter((id) -> !this.votes.containsKey(id) || !hasLog(this.votes.get(id)))
+			.filter((id) -> !haveLogs(Set.of(id)))
 			.toList();
 	}
 
@@ -256,6 +270,14 @@ final class SuccessorElection {
 		return this.configurations.size() == 1 && with((vote) -> vote.knownEpoch() > only.epoch()).isEmpty()
 				&& only.size() - count(only, (vote) -> vote.voterState() == VoterState.ACTIVE) < only
 					.replicationQuorum();
+	}
+
+	/**
+	 * Return whether all of some replicas have voted with a log, and so have started no
+	 * other group.
+	 */
+	boolean haveLogs(Set<Integer> replicas) {
+		return replicas.stream().map(this.votes::get).allMatch((vote) -> vote != null && hasLog(vote));
 	}
 
 	private static boolean hasLog(SuccessorVote vote) {

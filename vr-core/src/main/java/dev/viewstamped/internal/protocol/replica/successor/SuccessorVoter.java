@@ -156,17 +156,8 @@ public final class SuccessorVoter {
 		return new SuccessorVote(this.state.header(), successor, voterState, position(), knownEpoch);
 	}
 
-	/**
-	 * Return how recent the log is. Only a replica that takes part in its epoch is known
-	 * to have the whole log with which its last normal view started.
-	 */
 	private Viewstamp position() {
-		if (!hasState()) {
-			return Objects.requireNonNullElse(this.salvageable, Viewstamp.ZERO);
-		}
-		return this.state.status().hasLog()
-				? new Viewstamp(this.state.epoch(), this.state.lastNormalView(), this.state.log().opNumber())
-				: this.state.log().lastViewstamp();
+		return hasState() ? this.state.logPosition() : Objects.requireNonNullElse(this.salvageable, Viewstamp.ZERO);
 	}
 
 	private VoterState voterState(boolean automatic) {

@@ -40,7 +40,8 @@ class MembershipPolicyTests {
 
 	private static Optional<MembershipDecision> decide(long... silences) {
 		List<Observed> members = IntStream.range(0, silences.length)
-			.mapToObj((id) -> new Observed(member(id), silences[id], silences[id], false, -1, 100, MemberHealth.HEALTHY,
+			.mapToObj((id) -> new Observed(member(id), silences[id], silences[id], false, -1, false, 100,
+					MemberHealth.HEALTHY,
 					new MembershipPolicy.Traits(true, false, true, new Placement("", member(id).address()))))
 			.toList();
 		return new MembershipPolicy(new AutopilotOptions(3, 100, 200, "", false, null), new ReplicaTiming(1, 10, false),

@@ -1,0 +1,731 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.internal.diagnostics.RecoveryText;
+import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
+import dev.viewstamped.internal.protocol.message.StartEpoch;
+import dev.viewstamped.internal.protocol.model.GroupAge;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateLayout;
+import dev.viewstamped.simulator.network.Packet;
+import dev.viewstamped.simulator.network.PacketSimulator;
+import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+
+/**
+ * For what a group with the default settings waits, and for what it does not.
+ */
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("thorough")
+class AutopilotWaitTests extends FleetStories {
+
+	AutopilotWaitTests() {
+		this.fleet.template().useDefaults();
+	}
+
+	@Test
+	void recoveryDoesNotWaitForAnEvictedInstance() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			stop(fleet.member(2));
+			crashAndRestart(fleet.member(0));
+			expect(fleet.until("the group continues", this::hasContinued) < 6, "that takes a few seconds");
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void drainEndsOnlyOnceTheGroupHasCommittedIt() {
+		this.fleet.run(4, (fleet) -> {
+			Instance standby = fleet.member(3);
+			drop((packet) -> packet.message() instanceof PrepareOk);
+			standby.stop();
+			fleet.later(0.8);
+			expect(standby.isUp(), "it waits, although the primary knows of its stop");
+			fleet.packets().setFilter(null);
+			expect(fleet.until("it has exited", () -> !standby.isUp()) < 5, "its drain does not time out");
+		});
+	}
+
+	@Test
+	void stoppingVoterIsWaitedForWhileItAcceptsConnections() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance stopping = fleet.member(2);
+			announceStop(stopping);
+			fleet.later(0.15);
+			drop((packet) -> packet.from() == stopping.host() || packet.to() == stopping.host());
+			stopping.prober().answerSlowly();
+			fleet.dns().hide(stopping);
+			crashAndRestart(fleet.member(0));
+			fleet.later(60);
+			expect(!hasContinued(), "its process still runs");
+		});
+	}
+
+	@Test
+	void stoppingVoterIsWaitedForWhileItIsListed() {
+		this.fleet.run(3, (fleet) -> {
+			Instance stopping = cutOffStoppingVoter();
+			fleet.later(60);
+			expect(!hasContinued(), "it may still have the latest state");
+			stopping.kill();
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void stoppingVoterIsWaitedForDuringItsDrain() {
+		this.fleet.run(3, (fleet) -> {
+			Instance stopping = cutOffStoppingVoter();
+			fleet.dns().hide(stopping);
+			fleet.later(25);
+			expect(!hasContinued(), "a platform may remove the record before the process");
+			stopping.kill();
+			fleet.settle();
+		});
+	}
+
+	private Instance cutOffStoppingVoter() {
+		this.fleet.settle();
+		Instance stopping = this.fleet.member(2);
+		announceStop(stopping);
+		this.fleet.later(0.15);
+		this.fleet.isolate(stopping);
+		crashAndRestart(this.fleet.member(0));
+		return stopping;
+	}
+
+	@Test
+	void memberThatHasRestartedAfterItsStopIsWaitedFor() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance stopping = fleet.member(2);
+			announceStop(stopping);
+			fleet.later(0.1);
+			fleet.member(1).prober().hurry();
+			fleet.later(0.1);
+			// As after a restart that is too quick for its vote to move
+			stopping.replica().input((replica) -> replica.announce(Lifecycle.ELIGIBLE));
+			fleet.later(5);
+			stopping.kill();
+			crashAndRestart(fleet.member(0));
+			fleet.later(60);
+			expect(!hasContinued(), "its new process has announced no stop");
+		});
+	}
+
+	@Test
+	void voterThatHasConsentedToALeavingStandbyWaitsForIt() {
+		this.fleet.run(3, (fleet) -> {
+			Instance leaving = release(2);
+			Instance voter = fleet.member(1);
+			voter.replica().input((replica) -> replica.announce(Lifecycle.STARTING));
+			drop((packet) -> packet.from() == voter.host() && packet.message() instanceof ProposeSuccessor
+					|| packet.from() == leaving.host() && packet.message() instanceof StartEpoch);
+			crashAndRestart(fleet.member(0));
+			await(this::hasContinued);
+			fleet.isolate(leaving);
+			fleet.packets().setFilter(null);
+			fleet.later(20);
+			expect(fleet.groups().size() == 2, "the group has one successor");
+		});
+	}
+
+	@Test
+	void leavingStandbysWaitForEachOther() {
+		this.fleet.run(3, (fleet) -> {
+			List<Instance> leaving = List.of(release(0), release(1));
+			fleet.packets()
+				.partition(List.of(leaving.get(0).host()), List.of(leaving.get(1).host()),
+						PacketSimulator.Direction.BOTH);
+			crashAndRestart(fleet.member(2));
+			fleet.later(20);
+			expect(!hasContinued(), "neither continues without the other");
+		});
+	}
+
+	/**
+	 * Let a member give up its vote and end its drain, but keep running.
+	 */
+	private Instance release(int memberId) {
+		Instance member = this.fleet.member(memberId);
+		announceStop(member);
+		this.fleet.later(2);
+		return member;
+	}
+
+	@Test
+	void leavingStandbyThatRestartsFromItsDiskJoinsAgain() {
+		new Fleet(DURABLE, false).run(3, (fleet) -> {
+			Instance member = fleet.member(2);
+			fleet.packets()
+				.setFilter((packet) -> (packet.to() == member.host() && !(packet.message() instanceof Pong))
+						? Verdict.DROP : Verdict.PASS);
+			announceStop(member);
+			fleet.later(0.8);
+			member.kill();
+			fleet.packets().setFilter(null);
+			fleet.resumeAt(member.host());
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void twoOfThreeFormAGroupBesideAPodWithoutAProcess() {
+		formBesidePodWithoutProcess(2);
+	}
+
+	@Test
+	void threeOfFourFormAGroupBesideAPodWithoutAProcess() {
+		formBesidePodWithoutProcess(3);
+	}
+
+	private void formBesidePodWithoutProcess(int healthy) {
+		this.fleet.run(0, (fleet) -> {
+			fleet.createPod();
+			IntStream.range(0, healthy).forEach((index) -> fleet.start());
+			double seconds = fleet.until("they form a group", fleet::isSettled);
+			expect(seconds > 30 && seconds < 36, "the answer has been the same for 30 s");
+			expect(GroupAge.isProvisional(fleet.checker().id()), "the group is provisional");
+		});
+	}
+
+	@Test
+	void silentAddressStillBlocksTheFirstGroup() {
+		this.fleet.run(0, (fleet) -> {
+			fleet.silence(fleet.createPod());
+			IntStream.range(0, 4).forEach((index) -> fleet.start());
+			fleet.later(60);
+			expect(fleet.groups().isEmpty(), "no group forms");
+		});
+	}
+
+	/**
+	 * To the new instances, the old ones look like pods without a process.
+	 */
+	@Test
+	void rolloutToAnotherPortStallsWithAFullSurgeAndAnEviction() {
+		this.fleet.run(0, (fleet) -> {
+			List<Integer> old = List.of(fleet.createPod(), fleet.createPod(), fleet.createPod());
+			IntStream.range(0, 3).forEach((index) -> fleet.start());
+			fleet.later(45);
+			fleet.dns().unpin(old.get(0));
+			fleet.later(60);
+			expect(fleet.groups().isEmpty(), "no second group forms");
+		});
+	}
+
+	@Test
+	void twoInstancesThatCrashSecondsApartFormAnEmptyGroup() {
+		this.fleet.run(2, (fleet) -> {
+			fleet.settle();
+			Instance second = fleet.member(1);
+			Instance restarted = crashAndRestart(fleet.member(0));
+			fleet.until("it has found the group", () -> restarted.memberId() >= 0);
+			crashAndRestart(second);
+			fleet.settle();
+			expect(fleet.continuity().hasLostState(), "the group is a new one");
+		});
+	}
+
+	@Test
+	void recoveryDoesNotWaitForAnInstanceThatHasLeftWithoutState() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance second = fleet.member(1);
+			second.crash();
+			Instance restarted = crashAndRestart(fleet.member(0));
+			fleet.later(10);
+			restarted.kill();
+			fleet.startAt(second.host());
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void recoveryWaitsForAnInstanceThatHasRegainedItsState() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			fleet.isolate(fleet.member(1));
+			Instance restarted = crashAndRestart(fleet.member(0));
+			fleet.later(10);
+			fleet.heal();
+			fleet.settle();
+			fleet.later(5);
+			restarted.kill();
+			crashAndRestart(fleet.member(1));
+			fleet.later(60);
+			expect(fleet.instances().stream().noneMatch(Instance::isReady), "it may have the latest state");
+		});
+	}
+
+	@Test
+	void replacementContinuesWithTheStateThatItHasJustFetched() {
+		this.fleet.template().usesFeatures = true;
+		this.fleet.run(3, (fleet) -> {
+			GroupChecker first = logIn();
+			stopAllUntil(Instance::hasState);
+			fleet.settle();
+			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
+			expect(fleet.continuity().isAnyoneLoggedIn(fleet.any(), first), "the sessions go on");
+		});
+	}
+
+	@Test
+	void replacementThatHasOnlySeenTheStoppingGroupFormsAnEmptyOne() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			stopAllUntil((replacement) -> replacement.state() == Node.State.JOINING);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void replacementWaitsForAListedInstanceThatMayHaveTakenOver() {
+		this.fleet.run(3, (fleet) -> {
+			stopAllUntil(Instance::hasState);
+			fleet.isolate(fleet.start());
+			fleet.later(60);
+			expect(!hasContinued(), "the silent instance blocks");
+			fleet.heal();
+			fleet.settle();
+		});
+	}
+
+	/**
+	 * Stop all instances beside a replacement, and end their time at a given moment.
+	 */
+	private void stopAllUntil(Predicate<Instance> moment) {
+		List<Instance> old = this.fleet.instances();
+		int host = this.fleet.createPod();
+		old.forEach(Instance::stop);
+		this.fleet.later(2);
+		Instance replacement = this.fleet.startAt(host);
+		await(() -> moment.test(replacement));
+		old.forEach(Instance::vanish);
+	}
+
+	@Test
+	void twoReplacementsWithTheSameLogAgreeOnOneSurvivor() {
+		for (int millis = 0; millis < 400; millis += 100) {
+			Fleet fleet = new Fleet(new FleetOptions(millis, 3, 10 * SECOND, false, false, 10), false);
+			fleet.template().useDefaults();
+			fleet.run(5, (running) -> {
+				fleet.later(2);
+				fleet.instances().subList(0, 3).forEach(AutopilotWaitTests::announceStop);
+				fleet.later(0.15);
+				fleet.instances().subList(0, 3).forEach(Instance::vanish);
+				expect(fleet.until("they serve", fleet::isSettled) < 55, "that is soon after the drain");
+			});
+		}
+	}
+
+	@Test
+	void survivorBetweenTwoEpochsContinues() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.settle();
+			Instance replaced = fleet.member(2);
+			drop((packet) -> packet.from() == replaced.host() || (packet.message() instanceof PeerMessage it
+					&& it.header().epoch() > 0 && !(it instanceof StartEpoch || it instanceof Ping)));
+			fleet.until("it has left its epoch", () -> replaced.report().status() == Status.TRANSITIONING);
+			fleet.instances().stream().filter((it) -> it != replaced).forEach(this::crashAndRestart);
+			fleet.packets().setFilter(null);
+			fleet.settle();
+			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
+		});
+	}
+
+	@Test
+	void outdatedSurvivorLeavesTheRecoveryToOneThatItDoesNotKnow() {
+		this.fleet.run(4, (fleet) -> {
+			Instance outdated = fleet.member(3);
+			List<Instance> members = fleet.instances().subList(0, 3);
+			fleet.isolate(outdated);
+			fleet.until("it is dismissed", () -> membership().standbys().isEmpty());
+			Instance latest = fleet.startReady();
+			fleet.callers().write(latest);
+			fleet.later(1);
+			drop((packet) -> packet.message() instanceof ProposeSuccessor
+					&& (packet.from() == latest.host() || packet.from() == outdated.host()));
+			members.forEach(this::crashAndRestart);
+			fleet.heal();
+			fleet.later(20);
+			fleet.packets().setFilter((packet) -> (packet.from() == outdated.host()) ? Verdict.DROP : Verdict.PASS);
+			fleet.until("the group continues", this::hasContinued);
+			fleet.later(3);
+			fleet.packets().setFilter(null);
+			fleet.settle();
+			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
+		});
+	}
+
+	@Test
+	void dismissedStandbyJoinsTheSuccessorByItself() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.isolate(fleet.member(3));
+			fleet.until("it is dismissed", () -> membership().standbys().isEmpty());
+			List.of(fleet.member(0), fleet.member(1)).forEach(this::crashAndRestart);
+			fleet.until("the group continues", this::hasContinued);
+			fleet.later(5);
+			fleet.heal();
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void groupResumesOnceTheOlderOneIsSilentAndYieldsAgainOnContact() {
+		this.fleet.run(1, (fleet) -> {
+			Instance older = fleet.member(0);
+			List<Instance> younger = formSecondGroup(older);
+			GroupChecker group = younger.get(0).group();
+			fleet.heal();
+			fleet.until("they yield", () -> younger.stream().noneMatch(Instance::isReady));
+			fleet.later(70);
+			expect(younger.stream().noneMatch(Instance::isReady), "they wait while it answers");
+			fleet.isolate(older);
+			double seconds = fleet.until("they resume", () -> younger.stream().allMatch(Instance::isReady));
+			expect(seconds > 60 && seconds < 72, "that takes a minute");
+			expect(younger.get(0).group() == group, "the group is the same");
+			fleet.callers().write(younger.get(0));
+			fleet.awaitCalls();
+			expect(fleet.callers().failures() == 0, "it serves");
+			older.prober().pause(100 * SECOND);
+			fleet.later(5);
+			older.prober().pause(100 * SECOND);
+			fleet.heal();
+			expect(fleet.until("they yield again", () -> younger.stream().noneMatch(Instance::isReady)) < 15,
+					"they have kept probing it");
+		});
+	}
+
+	@Test
+	void groupThatARecoveryHasReplacedNeverResumes() {
+		this.fleet.run(4, (fleet) -> {
+			Instance survivor = fleet.member(3);
+			List<Instance> others = fleet.instances().subList(0, 3);
+			fleet.settle();
+			fleet.isolate(survivor);
+			fleet.until("it is dismissed", () -> membership().standbys().isEmpty());
+			survivor.recover(Set.of(0, 1, 2));
+			fleet.later(5);
+			drop((packet) -> packet.from() == survivor.host());
+			fleet.heal();
+			fleet.until("they have stopped", () -> others.stream().noneMatch(Instance::isReady));
+			survivor.kill();
+			fleet.later(90);
+			expect(others.stream().allMatch((it) -> it.state() == Node.State.AWAITING_REPAIR), "they stay stopped");
+			new ServiceRule(fleet).awaitService();
+			expect(fleet.seen().contains("REPLACED_GROUP"), "that is a listed exception");
+		});
+	}
+
+	@Test
+	void youngerOfTwoGroupsKeepsItsStateForTheOperator() {
+		this.fleet.run(1, (fleet) -> {
+			formSecondGroup(fleet.member(0));
+			fleet.heal();
+			fleet.later(10);
+			new ServiceRule(fleet).awaitService();
+			expect(fleet.seen().contains("TWO_GROUPS"), "that is a listed exception");
+		});
+	}
+
+	/**
+	 * Let a group start with one instance and grow to three, out of reach of an older
+	 * one.
+	 */
+	private List<Instance> formSecondGroup(Instance older) {
+		this.fleet.dns().hide(older);
+		this.fleet.isolate(older);
+		return List.of(this.fleet.startReady(), this.fleet.startReady(), this.fleet.startReady());
+	}
+
+	@Test
+	void groupReturnsFromTheCopyOfAStandbyIfTheSurvivorCrashes() {
+		this.fleet.run(5, (fleet) -> {
+			Instance survivor = continueAndDiscard();
+			crashAndRestart(survivor);
+			fleet.packets().setFilter(null);
+			fleet.settle();
+			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
+		});
+	}
+
+	@Test
+	void copyWaitsForASilentSurvivorUntilAnOperatorContinuesIt() {
+		this.fleet.run(5, (fleet) -> {
+			Instance standby = fleet.member(3);
+			continueAndDiscard().kill();
+			fleet.packets().setFilter(null);
+			fleet.later(60);
+			expect(fleet.instances().stream().noneMatch(Instance::isReady), "the survivor may still serve");
+			expectCondition(standby, "has kept a copy", "/actuator/vr/recovery");
+			standby.recover(Set.of());
+			fleet.later(1);
+			expect(!standby.isReady(), "the operator must confirm the loss");
+			new ServiceRule(fleet).awaitService();
+			fleet.settle();
+			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
+		});
+	}
+
+	/**
+	 * Let a member continue the group, and both standbys end their incarnations.
+	 * @return the survivor, which no other instance can join yet
+	 */
+	private Instance continueAndDiscard() {
+		this.fleet.settle();
+		Instance survivor = this.fleet.member(0);
+		drop((packet) -> packet.message() instanceof Join
+				|| (packet.message() instanceof ProposeSuccessor && packet.from() != survivor.host()));
+		List.of(this.fleet.member(1), this.fleet.member(2)).forEach(this::crashAndRestart);
+		this.fleet.until("only the survivor has state",
+				() -> hasContinued() && this.fleet.instances().stream().filter(Instance::hasState).count() == 1);
+		return survivor;
+	}
+
+	@Test
+	void applicationThatIsNeverReadyGetsThreeVoters() {
+		this.fleet.template().readyAfterNanos = Template.NEVER;
+		this.fleet.run(0, (fleet) -> {
+			Instance first = fleet.start();
+			fleet.until("it serves", () -> first.report().available());
+			fleet.start();
+			fleet.start();
+			fleet.later(5);
+			expectVoters(0, 1, 2);
+			fleet.start();
+			fleet.later(3);
+			first.crash();
+			fleet.later(5);
+			expectVoters(1, 2, 3);
+		});
+	}
+
+	@Test
+	void instanceIsReadyOnlyOnceItVotes() {
+		this.fleet.run(1, (fleet) -> {
+			for (int count = 2; count <= 3; count++) {
+				expect(fleet.startReady().replica().replica().isMember(), "it has a vote");
+			}
+			Instance fourth = fleet.start();
+			expect(fleet.until("it is ready", fourth::isReady) < 1.5, "a standby that gets none does not wait");
+		});
+	}
+
+	@Test
+	void readinessWaitsForAVoteForAtMostTenSeconds() {
+		this.fleet.template().members = 1;
+		this.fleet.run(1, (fleet) -> {
+			fleet.template().members = 3;
+			double seconds = fleet.until("it is ready", fleet.start()::isReady);
+			expect(seconds > 10 && seconds < 12, "it gives up on a primary that wants no further voter");
+		});
+	}
+
+	@Test
+	void survivorThatWasCutOffEndsAllSessions() {
+		continueAfterPartition((members) -> {
+		});
+	}
+
+	/**
+	 * A proxy or a firewall closes the connections at the start of the partition.
+	 */
+	@Test
+	void closedConnectionsProveNoExit() {
+		continueAfterPartition((members) -> members.forEach((it) -> this.fleet.closeAt(it.host(), it.memberId())));
+	}
+
+	private void continueAfterPartition(Consumer<List<Instance>> beforePartition) {
+		this.fleet.template().usesFeatures = true;
+		this.fleet.run(3, (fleet) -> {
+			GroupChecker first = logIn();
+			Instance survivor = fleet.member(2);
+			List<Instance> others = List.of(fleet.member(0), fleet.member(1));
+			beforePartition.accept(others);
+			fleet.isolate(survivor);
+			fleet.later(20);
+			fleet.heal();
+			others.forEach(this::crashAndRestart);
+			fleet.settle();
+			String text = RecoveryText.of(Objects.requireNonNull(survivor.report().recovered()));
+			expect(text.contains("out of contact for 20.") && text.contains("sessions"), "it says so: " + text);
+			expect(!fleet.continuity().isAnyoneLoggedIn(survivor, first), "nobody is logged in");
+		});
+	}
+
+	@Test
+	void survivorThatWasCaughtUpKeepsTheSessions() {
+		this.fleet.template().usesFeatures = true;
+		this.fleet.run(3, (fleet) -> {
+			GroupChecker first = logIn();
+			List<Instance> others = List.of(fleet.member(0), fleet.member(1));
+			others.forEach(Instance::crash);
+			fleet.later(15);
+			others.forEach((it) -> fleet.startAt(it.host()));
+			fleet.settle();
+			expect(fleet.continuity().isAnyoneLoggedIn(fleet.any(), first), "the sessions go on");
+			fleet.later(10);
+		});
+	}
+
+	@Test
+	void survivorThatHeardThePrimaryButLackedEntriesEndsAllSessions() {
+		this.fleet.template().usesFeatures = true;
+		this.fleet.run(3, (fleet) -> {
+			logIn();
+			int lagging = fleet.member(2).host();
+			drop((packet) -> packet.to() == lagging && !(packet.message() instanceof Ping
+					|| packet.message() instanceof Pong || packet.message() instanceof Commit));
+			fleet.later(20);
+			List.of(fleet.member(0), fleet.member(1)).forEach(this::crashAndRestart);
+			fleet.packets().setFilter(null);
+			fleet.settle();
+		});
+	}
+
+	/**
+	 * The voter's log was complete until the standby's group served.
+	 */
+	@Test
+	void survivorThatHasConsentedToALostSuccessorReportsALoss() {
+		this.fleet.template().usesFeatures = true;
+		this.fleet.run(2, (fleet) -> {
+			Instance voter = fleet.member(1);
+			fleet.template().readyAfterNanos = Template.NEVER;
+			Instance standby = fleet.start();
+			fleet.template().readyAfterNanos = 0;
+			logIn();
+			drop((packet) -> packet.from() == voter.host() && packet.message() instanceof ProposeSuccessor);
+			voter.replica().input((replica) -> replica.announce(Lifecycle.STARTING));
+			await(() -> standby.replica().position().equals(voter.replica().position())
+					&& standby.replica().position().equals(fleet.member(0).replica().position()));
+			crashAndRestart(fleet.member(0));
+			await(this::hasContinued);
+			fleet.isolate(standby);
+			fleet.later(1);
+			fleet.callers().write(standby);
+			fleet.later(1);
+			fleet.heal();
+			crashAndRestart(standby);
+			fleet.packets().setFilter(null);
+			fleet.settle();
+		});
+	}
+
+	/**
+	 * The voter's log is less recent than the standby's, and the standby would let the
+	 * voter go first if it were the primary.
+	 */
+	@Test
+	void standbyContinuesAGroupOfTwoWhoseBackupLags() {
+		this.fleet.run(2, (fleet) -> {
+			fleet.template().readyAfterNanos = Template.NEVER;
+			fleet.start();
+			fleet.template().readyAfterNanos = 0;
+			fleet.later(3);
+			drop((packet) -> packet.to() == fleet.member(1).host());
+			fleet.callers().write(fleet.member(0));
+			fleet.later(0.2);
+			Instance primary = fleet.member(0);
+			primary.crash();
+			fleet.packets().setFilter(null);
+			fleet.startAt(primary.host());
+			fleet.until("the group continues", this::hasContinued);
+		});
+	}
+
+	@Test
+	void completeLogNeedsNoPauseAndNoJump() {
+		this.fleet.template().usesFeatures = true;
+		this.fleet.run(2, (fleet) -> {
+			logIn();
+			Instance survivor = fleet.member(1);
+			crashAndRestart(fleet.member(0));
+			fleet.settle();
+			expect(hasContinued(), "there has been a recovery");
+			Snapshot state = Objects.requireNonNull(survivor.features()).service().snapshot();
+			expect(!state.mapNames().contains(StateLayout.RECOVERY), "locks are granted at once");
+			fleet.later(10);
+			fleet.instances().forEach(this::crashAndRestart);
+			fleet.settle();
+			fleet.later(10);
+		});
+	}
+
+	@Test
+	void voterWhoseAddressVanishesWithItIsReplacedSoon() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.later(2);
+			fleet.member(0).vanish();
+			fleet.later(7);
+			fleet.member(1).vanish();
+			fleet.settle();
+			expect(!hasContinued(), "the group has kept its majority");
+		});
+	}
+
+	/**
+	 * Let users log in and out for a while.
+	 * @return their group
+	 */
+	private GroupChecker logIn() {
+		this.fleet.load(5);
+		this.fleet.later(10);
+		return this.fleet.checker();
+	}
+
+	private Instance crashAndRestart(Instance instance) {
+		instance.crash();
+		return this.fleet.startAt(instance.host());
+	}
+
+	private boolean hasContinued() {
+		return this.fleet.seen().contains("CONTINUED");
+	}
+
+	private void drop(Predicate<Packet> lost) {
+		this.fleet.packets().setFilter((packet) -> lost.test(packet) ? Verdict.DROP : Verdict.PASS);
+	}
+
+	/**
+	 * Stop at the very moment when a condition holds.
+	 */
+	private void await(BooleanSupplier condition) {
+		for (int i = 0; i < 300_000 && !condition.getAsBoolean(); i++) {
+			this.fleet.later(0.0001);
+		}
+		expect(condition.getAsBoolean(), "the moment comes");
+	}
+
+	/**
+	 * Let a replica announce a stop, although its process does not exit.
+	 */
+	private static void announceStop(Instance instance) {
+		Objects.requireNonNull(instance.group()).onStopping(instance.memberId());
+		instance.replica().input((replica) -> replica.announce(Lifecycle.STOPPING));
+	}
+
+}

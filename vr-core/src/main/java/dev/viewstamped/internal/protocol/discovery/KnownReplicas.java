@@ -1,0 +1,155 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.model.Lifecycle;
+import dev.viewstamped.internal.protocol.model.Member;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicas of the latest group that a process has been in or has seen, and the
+ * decision which of them may still serve or hold state.
+ * <p>
+ * A replica holds none once another process answers at its address, or once its address
+ * refuses connections or has left DNS after it has either said that it has no state, or
+ * announced a stop whose drain must be over. An answer without that address is more
+ * recent than the exit, so it lists any instance that has taken over. Nothing else proves
+ * that a silent replica is gone.
+ */
+final class KnownReplicas {
+
+	/** The time that a process gets to exit after its drain. */
+	private static final long EXIT_NANOS = 10_000_000_000L;
+
+	private final long stopNanos;
+
+	private @Nullable GroupSummary group;
+
+	private final Set<Member> replicas = new LinkedHashSet<>();
+
+	/** When each of those that are stopping was first known to be. */
+	private final Map<Member, Long> stopping = new HashMap<>();
+
+	/** Those that have said that they have no state since the group last had a quorum. */
+	private final Set<Member> stateless = new HashSet<>();
+
+	KnownReplicas(long drainTimeoutNanos) {
+		this.stopNanos = drainTimeoutNanos + EXIT_NANOS;
+	}
+
+	@Nullable UUID groupId() {
+		return (this.group != null) ? this.group.id() : null;
+	}
+
+	List<String> addresses() {
+		return this.replicas.stream().map(Member::address).toList();
+	}
+
+	/**
+	 * Adopt the replicas that a summary names, unless a later one is known.
+	 */
+	void onSummary(GroupSummary summary) {
+		GroupSummary known = this.group;
+		if (known == null || summary.hasQuorum() || (known.id().equals(summary.id())
+				? summary.logPosition().compareTo(known.logPosition()) > 0 : !known.succeeds(summary.id()))) {
+			adopt(summary);
+		}
+	}
+
+	/**
+	 * Adopt the replicas that this process's own replica knows.
+	 * @param voters those that its recovery asks, which may include some that only the
+	 * end of its log names
+	 */
+	void onOwn(GroupSummary own, Collection<Member> voters) {
+		adopt(own);
+		this.replicas.addAll(voters);
+	}
+
+	private void adopt(GroupSummary summary) {
+		if (!summary.id().equals(groupId())) {
+			this.stopping.clear();
+			this.stateless.clear();
+		}
+		this.group = summary;
+		this.replicas.clear();
+		this.replicas.addAll(summary.replicas());
+	}
+
+	/**
+	 * Record which replicas are stopping. One witness suffices, because the others may
+	 * have been cut off.
+	 */
+	void onLifecycles(List<GroupSummary> summaries, long nowNanos) {
+		this.stopping.keySet().retainAll(this.replicas);
+		for (Member replica : this.replicas) {
+			List<Lifecycle> stages = summaries.stream()
+				.filter((summary) -> summary.id().equals(groupId()))
+				.flatMap((summary) -> Stream.ofNullable(summary.lifecycles().get(replica.memberId())))
+				.toList();
+			if (stages.stream().anyMatch(Lifecycle::isStopping)) {
+				this.stopping.putIfAbsent(replica, nowNanos);
+			}
+			else if (!stages.isEmpty()) {
+				this.stopping.remove(replica);
+			}
+		}
+	}
+
+	/**
+	 * Record which replicas have no state. Only a quorum could give them one that no
+	 * other replica has.
+	 */
+	void onAnswers(Round round, boolean hasQuorum) {
+		this.stateless
+			.addAll(others(round).filter((it) -> round.result(it.address()) instanceof ProbeResult.NoGroup).toList());
+		this.stateless.removeIf((it) -> hasQuorum || !this.replicas.contains(it)
+				|| round.result(it.address()) instanceof ProbeResult.InGroup);
+	}
+
+	void forget() {
+		this.group = null;
+		this.replicas.clear();
+	}
+
+	/**
+	 * Return the other replicas that hold no state any more.
+	 */
+	List<Member> vanished(Round round, long nowNanos) {
+		return others(round).filter((replica) -> hasVanished(replica, round, nowNanos)).toList();
+	}
+
+	/**
+	 * Return the other replicas that may still serve or hold state.
+	 */
+	List<Member> remaining(Round round, long nowNanos) {
+		return others(round).filter((replica) -> !hasVanished(replica, round, nowNanos)).toList();
+	}
+
+	private Stream<Member> others(Round round) {
+		return this.replicas.stream().filter((replica) -> !replica.address().equals(round.ownAddress()));
+	}
+
+	private boolean hasVanished(Member replica, Round round, long nowNanos) {
+		ProbeResult result = round.result(replica.address());
+		if (result instanceof ProbeResult.InGroup it) {
+			return !it.group().id().equals(groupId()) || it.memberId() != replica.memberId();
+		}
+		if (result instanceof ProbeResult.NoGroup || result instanceof ProbeResult.OtherInstallation) {
+			return true;
+		}
+		Long sinceNanos = this.stopping.get(replica);
+		boolean stopped = sinceNanos != null && nowNanos - sinceNanos >= this.stopNanos;
+		return (stopped || this.stateless.contains(replica)) && (round.hasDropped(replica.address())
+				|| round.hasFailed(replica.address(), ProbeResult.Unknown.Cause.REFUSED));
+	}
+
+}

@@ -1,0 +1,17 @@
+package dev.viewstamped.internal.protocol.model;
+
+import dev.viewstamped.Viewstamp;
+
+/**
+ * What a group has inherited from its predecessor in a forced recovery.
+ *
+ * @param position how recent the survivor's log was
+ * @param complete whether that log is known to have every acknowledged command
+ * @param outOfContactNanos for how long the predecessor may have gone on without the
+ * survivor, or 0 if the log is complete
+ * @param sessionsEnded whether HTTP sessions and login tokens were removed, because they
+ * may have been revoked in that time
+ */
+public record Succession(Viewstamp position, boolean complete, long outOfContactNanos, boolean sessionsEnded) {
+
+}

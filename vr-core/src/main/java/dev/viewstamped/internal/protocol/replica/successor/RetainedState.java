@@ -1,0 +1,17 @@
+package dev.viewstamped.internal.protocol.replica.successor;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
+
+/**
+ * The state of an incarnation that has ended. Its process keeps it until the next
+ * incarnation has fetched another, so that the group can return from it if every other
+ * copy is lost meanwhile.
+ *
+ * @param state the state and the log
+ * @param position how recent the log is
+ * @param caughtUpNanos the monotonic time at which the incarnation was last caught up
+ */
+public record RetainedState(SurvivingState state, Viewstamp position, long caughtUpNanos) {
+
+}
