@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        test: ['', GroupsSimulatorTests, ModelTests]
+        test: ['', GroupsSimulatorTests, ModelTests, PairEnumerationTests]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -24,7 +24,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - name: Run 5,000 seeds that no earlier night has run
+      - name: Run 5,000 seeds that no earlier night has run, or every pair of events
         env:
           TEST: ${{ matrix.test }}
         run: >-
@@ -76,6 +76,7 @@ jobs:
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }
           - { name: discovery, tests: 'DiscoveryVerification,SharedFateVerification', root: true }
+          - { name: unattended, tests: UnattendedVerification, root: true }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5

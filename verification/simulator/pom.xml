@@ -58,7 +58,7 @@
 				<configuration>
 					<!-- These run in the next execution -->
 					<excludes>
-						<exclude>%regex[dev/viewstamped/simulator/(SimulatorTests|search/.*|naive/MutationTests|recovery/Recovery.*Tests|autopilot/Autopilot.*Tests).class]</exclude>
+						<exclude>%regex[dev/viewstamped/simulator/(SimulatorTests|search/.*|naive/MutationTests|recovery/Recovery.*Tests|autopilot/.*Tests).class]</exclude>
 					</excludes>
 				</configuration>
 				<executions>
@@ -75,7 +75,7 @@
 								<include>**/simulator/search/${searches}.java</include>
 								<include>**/simulator/naive/MutationTests.java</include>
 								<include>**/simulator/recovery/Recovery*Tests.java</include>
-								<include>**/simulator/autopilot/Autopilot*Tests.java</include>
+								<include>**/simulator/autopilot/*Tests.java</include>
 							</includes>
 							<excludes combine.self="override"/>
 							<forkCount>2</forkCount>

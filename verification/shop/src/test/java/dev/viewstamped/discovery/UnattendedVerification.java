@@ -139,7 +139,7 @@ class UnattendedVerification extends ShopProcesses {
 		this.load.start();
 		publishAll();
 		this.network.heal(10);
-		younger.forEach((host) -> awaitCondition(host, "It resumes once the other group has not answered"));
+		younger.forEach((host) -> awaitCondition(host, "it resumes once the other group has not answered"));
 		kill(10);
 		publishAll();
 		younger.forEach(this::awaitReady);

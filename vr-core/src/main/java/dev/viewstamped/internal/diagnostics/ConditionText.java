@@ -101,7 +101,7 @@ public final class ConditionText {
 					+ "To form a new group, restart them with "
 					+ "vr.bootstrap=auto and an empty vr.storage.directory. It is empty unless vr.restore.from is set";
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
-					+ ". Start more, or lower vr.discovery.min-instances. Without that property, fewer instances form a group only in memory mode, and if no address runs another release";
+					+ ". Start more, or lower vr.discovery.min-instances. Without that property, fewer instances form a group only in memory mode, and if no address runs another release. With vr.on-state-loss=wait, none of them may have seen a group since it started";
 			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
 					+ " do not answer, and may still serve or have the state. If they are gone for good, follow the condition of an instance that has kept a copy, or else restart this one";
 			case RETAINED -> "This instance has kept a copy of the state. The group's replicas at " + subjects
@@ -129,7 +129,7 @@ public final class ConditionText {
 					String.join(", ", condition.addresses()), reason, staleBackup(),
 					this.commands.of("repair", "-X POST"),
 					(this.durable || condition.reason() == Condition.Yielded.Reason.PREDECESSOR) ? ""
-							: ". It resumes once the other group has not answered for 60 s");
+							: ". By default, it resumes once the other group has not answered for 60 s");
 	}
 
 	private static String phase(Condition.Recovering condition) {

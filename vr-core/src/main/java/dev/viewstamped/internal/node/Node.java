@@ -27,7 +27,6 @@ import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.replica.successor.RetainedState;
@@ -240,9 +239,9 @@ public final class Node {
 			decider.onVoters((this.replica != null) ? this.replica.recoveryVoters() : List.of());
 			follow(decider.decide(round, (this.replica != null) ? report() : null, mayBootstrap,
 					this.time.monotonicNanos()));
-			if (this.replica != null) {
-				this.replica.onVanished(decider.vanished());
-			}
+		}
+		if (this.replica != null) {
+			this.replica.onVanished(this.lifecycle.isStopping() ? Set.of() : decider.vanished());
 		}
 	}
 
@@ -283,11 +282,10 @@ public final class Node {
 	}
 
 	/**
-	 * Give way to another group. A replica in memory mode is only suspended, because it
-	 * may resume if that group disappears.
+	 * Give way to another group. A replica that may resume is only suspended.
 	 */
 	private void yieldTo(Condition.Yielded condition) {
-		if (this.storage.current() == Storage.NONE) {
+		if (Objects.requireNonNull(this.discoverer).continues()) {
 			Objects.requireNonNull(this.replica).suspend(condition);
 		}
 		else {
@@ -322,6 +320,7 @@ public final class Node {
 
 	private void continueGroup(boolean automatic, Consumer<RecoveryOutcome> requester) {
 		leave(Transition.REDIRECTED);
+		Objects.requireNonNull(this.discoverer).onContinuing();
 		RetainedState copy = Objects.requireNonNull(this.retained);
 		UUID processId = newProcessId();
 		assumeIdentity(0, processId);
@@ -504,7 +503,7 @@ public final class Node {
 			return;
 		}
 		this.host.onLeaving(transition);
-		RetainedState copy = (transition.retainsState() && this.discoverer != null && this.discoverer.retainsState())
+		RetainedState copy = (transition.retainsState() && this.discoverer != null && this.discoverer.continues())
 				? this.replica.retain() : null;
 		if (copy != null) {
 			retain(copy);

@@ -47,7 +47,7 @@ class AutopilotLifeTests extends FleetStories {
 
 	@Test
 	void processThatHasSeenAGroupFormsNoSmallOne() {
-		this.fleet.template().formsSmallGroups = true;
+		this.fleet.template().useDefaults();
 		this.fleet.run(3, (fleet) -> {
 			List<Instance> members = fleet.instances();
 			fleet.packets().setFilter((packet) -> (packet.message() instanceof Join) ? Verdict.DROP : Verdict.PASS);

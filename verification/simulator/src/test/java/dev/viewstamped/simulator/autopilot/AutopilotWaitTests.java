@@ -1,13 +1,18 @@
 package dev.viewstamped.simulator.autopilot;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import dev.viewstamped.SourceTree;
 import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.protocol.message.Commit;
@@ -31,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * For what a group with the default settings waits, and for what it does not.
@@ -41,6 +47,14 @@ class AutopilotWaitTests extends FleetStories {
 
 	AutopilotWaitTests() {
 		this.fleet.template().useDefaults();
+	}
+
+	@Test
+	void guideListsTheExceptionsOfTheCheck() throws IOException {
+		String guide = Files.readString(SourceTree.ROOT.resolve("docs/operations/discovery.md"));
+		String section = guide.split("## When a group waits")[1].split("\n## ")[0];
+		assertThat(Pattern.compile("(?m)^\\| \\*\\*(.+?)\\*\\*").matcher(section).results().map((row) -> row.group(1)))
+			.containsExactlyElementsOf(Stream.of(ServiceRule.Wait.values()).map(ServiceRule.Wait::label).toList());
 	}
 
 	@Test
@@ -260,6 +274,19 @@ class AutopilotWaitTests extends FleetStories {
 			restarted.kill();
 			fleet.startAt(second.host());
 			fleet.settle();
+		});
+	}
+
+	@Test
+	void settingToWaitKeepsAFewInstancesFromReplacingAGroupThatTheyHaveSeen() {
+		this.fleet.template().continuesOnStateLoss = false;
+		this.fleet.run(2, (fleet) -> {
+			Instance second = fleet.member(1);
+			Instance restarted = crashAndRestart(fleet.member(0));
+			await(() -> restarted.memberId() >= 0);
+			crashAndRestart(second);
+			fleet.later(60);
+			expectCondition(restarted, "needs 3 instances", "vr.on-state-loss=wait");
 		});
 	}
 

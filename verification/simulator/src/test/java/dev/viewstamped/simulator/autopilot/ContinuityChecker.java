@@ -74,6 +74,9 @@ final class ContinuityChecker {
 	void onRecovered(RecoveryOutcome.Recovered outcome) {
 		this.origins.put(this.fleet.group(outcome.groupId()),
 				new Origin(this.fleet.group(outcome.predecessor()), !outcome.complete(), !outcome.automatic()));
+		if (!outcome.complete()) {
+			this.fleet.note("LOSS_REPORTED");
+		}
 		Matcher warning = LOWER_TOKENS.matcher(RecoveryText.of(outcome));
 		if (warning.find()) {
 			this.warnedMicros = Math.max(this.warnedMicros, nowMicros() + Long.parseLong(warning.group(1)) * 1_000_000);

@@ -1,5 +1,7 @@
 package dev.viewstamped.simulator.autopilot;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.SourceTree;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -34,7 +37,7 @@ class PairEnumerationTests {
 
 	@Test
 	@DisabledIfSystemProperty(named = "pair", matches = ".+")
-	void everyPairEndsInServiceOrInAListedException() {
+	void everyPairEndsInServiceOrInAListedException() throws IOException {
 		Pattern selected = Pattern.compile(System.getProperty("pairs", ""));
 		List<PairRun> pairs = pairs().filter((pair) -> selected.matcher(pair.toString()).lookingAt())
 			.collect(Collectors.toCollection(ArrayList::new));
@@ -52,10 +55,12 @@ class PairEnumerationTests {
 		System.out.printf("%d pairs in %d runs: %d failed. Outcomes: %s. Waits for an operator: %s%n", pairs.size(),
 				results.size(), failures.size(), count(results.stream().map((result) -> result.outcome().name())),
 				ServiceRule.Wait.summary(count(results.stream().flatMap((result) -> result.situations().stream()))));
-		if (System.getProperty("dump") != null)
-			results.forEach((r) -> System.out
-				.println("R " + r.run() + " " + r.outcome() + " " + r.apart() + " " + r.situations()));
+
 		assertThat(String.join("\n", failures)).as("failing runs").isEmpty();
+		if (selected.pattern().isEmpty()) {
+			assertThat(Files.readAllLines(SourceTree.ROOT.resolve("docs/operations/platforms.md")))
+				.containsSequence(new SurvivalTable(results).rows());
+		}
 	}
 
 	@Test

@@ -56,7 +56,7 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 			return new Result(this, Outcome.of(fleet), apart.get(), fleet.seen(), null);
 		}
 		catch (SimulationFailure ex) {
-			return new Result(this, Outcome.OPERATOR, apart.get(), fleet.seen(), ex);
+			return new Result(this, Outcome.WAITS, apart.get(), fleet.seen(), ex);
 		}
 	}
 
@@ -87,11 +87,11 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 	}
 
 	/**
-	 * What users and operators have noticed, from the best to the worst.
+	 * What users and operators have noticed.
 	 */
 	enum Outcome {
 
-		SURVIVES("Survives"), WRITES_LOST("Writes lost"), STATE_LOST("State lost"), OPERATOR("Operator");
+		SURVIVES("Survives"), RECOVERS("Recovers"), WAITS("Waits"), EMPTY("Empty");
 
 		private final String label;
 
@@ -108,12 +108,12 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 
 		private static Outcome of(Fleet fleet) {
 			if (fleet.seen().contains("OPERATOR_NEEDED")) {
-				return OPERATOR;
+				return WAITS;
 			}
 			if (fleet.continuity().hasLostState()) {
-				return STATE_LOST;
+				return EMPTY;
 			}
-			return fleet.continuity().hasLostWrites() ? WRITES_LOST : SURVIVES;
+			return fleet.seen().contains("LOSS_REPORTED") ? RECOVERS : SURVIVES;
 		}
 
 	}

@@ -142,16 +142,29 @@ final class ServiceRule {
 		/**
 		 * The majority is lost, and a replica has vanished without announcing its stop.
 		 */
-		SILENT_REPLICA,
+		SILENT_REPLICA("A silent replica"),
 
 		/** One of two groups serves, and the other keeps its state. */
-		TWO_GROUPS,
+		TWO_GROUPS("Two groups"),
 
 		/** A recovery has replaced the group, and its successor does not serve. */
-		REPLACED_GROUP,
+		REPLACED_GROUP("A replaced group"),
 
 		/** The settings are not the defaults of memory mode. */
-		SETTINGS;
+		SETTINGS("Other settings");
+
+		private final String label;
+
+		Wait(String label) {
+			this.label = label;
+		}
+
+		/**
+		 * Return the name in the documentation.
+		 */
+		String label() {
+			return this.label;
+		}
 
 		/**
 		 * Return how many runs have had each exception.

@@ -121,9 +121,10 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Return whether a process keeps its state until another has replaced it.
+	 * Return whether the process goes on with what it has if the others are gone. It then
+	 * keeps its state until it has another, and may resume after it has yielded.
 	 */
-	public boolean retainsState() {
+	public boolean continues() {
 		return this.options.continues();
 	}
 
@@ -132,6 +133,13 @@ public final class Discoverer {
 	 */
 	public synchronized void onRetained(@Nullable Viewstamp position) {
 		this.retained = position;
+	}
+
+	/**
+	 * Record that the process is starting a group from the state that it has retained.
+	 */
+	public synchronized void onContinuing() {
+		this.attempt = new Decision.Continue();
 	}
 
 	/**
@@ -273,8 +281,9 @@ public final class Discoverer {
 		}
 		GroupSummary group = summary(report);
 		return (report != null && group != null) ? new ProbeResult.InGroup(ownAddress, report.memberId(), group)
-				: new ProbeResult.NoGroup(ownAddress, this.processId, report != null, this.moved != null, this.refuses,
-						this.firstGroup.plan(), this.autopilot.location(), this.retained);
+				: new ProbeResult.NoGroup(ownAddress, this.processId, report != null,
+						report != null && report.condition() instanceof Condition.Fetching, this.moved != null,
+						this.refuses, this.firstGroup.plan(), this.autopilot.location(), this.retained);
 	}
 
 	/**
@@ -357,9 +366,9 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Return whether a group has no quorum, and every listed instance is accounted for.
-	 * None may have a more recent log, because a recovery asks only those that this
-	 * replica knows.
+	 * Return whether a group has no quorum, no replica is fetching its state, and every
+	 * listed instance is accounted for. None may have a more recent log, because a
+	 * recovery asks only those that this replica knows.
 	 */
 	private boolean hasStalled(Round round, GroupSummary own) {
 		boolean answered = round.lookupProblem() == null && round.answer()
@@ -367,7 +376,11 @@ public final class Discoverer {
 			.allMatch((address) -> round.hasFailed(address, Cause.REFUSED)
 					|| !(round.result(address) instanceof ProbeResult.Unknown
 							|| round.result(address) instanceof ProbeResult.Unmarked));
-		return answered && !own.hasQuorum() && round.replicas()
+		boolean fetching = round.results()
+			.values()
+			.stream()
+			.anyMatch((it) -> it instanceof ProbeResult.NoGroup other && other.fetching());
+		return answered && !fetching && !own.hasQuorum() && round.replicas()
 			.noneMatch((other) -> other.group().succeeds(own.id()) || (other.group().id().equals(own.id())
 					&& (other.group().hasQuorum() || other.group().logPosition().compareTo(own.logPosition()) > 0)));
 	}
@@ -386,8 +399,8 @@ public final class Discoverer {
 			}
 		}
 		if (local.stopped()) {
-			return (report.condition() instanceof Condition.Yielded it) ? this.rivals.afterYield(round, it, nowNanos)
-					: null;
+			return (this.options.continues() && report.condition() instanceof Condition.Yielded it)
+					? this.rivals.afterYield(round, it, nowNanos) : null;
 		}
 		GroupSummary own = local.orBetter(round.groups().getOrDefault(local.id(), local));
 		for (GroupSummary other : round.groups().values()) {
@@ -421,6 +434,9 @@ public final class Discoverer {
 		}
 		if (report != null && found == null && this.attempt instanceof Decision.Form form) {
 			return asFounder(round, form, report, nowNanos);
+		}
+		if (found == null && this.attempt instanceof Decision.Continue) {
+			return null;
 		}
 		Decision wanted = wanted(round, found, nowNanos);
 		if (report == null && this.attempt == null) {
@@ -478,7 +494,8 @@ public final class Discoverer {
 			return new Decision.Wait(new Discovering(false, Reason.MOVED, List.of(stored.address())));
 		}
 		if (found == null || round.ownAddress().isEmpty()) {
-			return this.firstGroup.decide(round, this.refuses, this.awaited, this.installation, nowNanos);
+			return this.firstGroup.decide(round, this.refuses, this.known.groupId() != null, this.awaited,
+					this.installation, nowNanos);
 		}
 		return join(round, found);
 	}

@@ -72,10 +72,12 @@ final class FirstGroup {
 
 	/**
 	 * Decide after a round that has found no running group.
-	 * @param awaited the replicas of an earlier group that may still serve or hold state
+	 * @param hasSeenGroup whether this process knows of an earlier group
+	 * @param awaited the replicas of that group that may still serve or hold state
 	 * @param installation the name of this installation, for the condition
 	 */
-	Decision decide(Round round, boolean refuses, List<Member> awaited, String installation, long nowNanos) {
+	Decision decide(Round round, boolean refuses, boolean hasSeenGroup, List<Member> awaited, String installation,
+			long nowNanos) {
 		boolean hasWaitedForOthers = this.sameAnswer.hasLasted(round.answer(), nowNanos);
 		if (!round.answer().equals(this.answer)) {
 			this.answer = round.answer();
@@ -106,8 +108,8 @@ final class FirstGroup {
 			.filter((address) -> heir != null || !vacant.contains(address))
 			.toList();
 		Discovering refusal = refusal(round, participants, refuses);
-		refusal = (refusal != null) ? refusal
-				: (heir != null) ? beforeContinuing(round, heir, silent) : beforeForming(round, participants, silent);
+		refusal = (refusal != null) ? refusal : (heir != null) ? beforeContinuing(round, heir, silent)
+				: beforeForming(round, participants, hasSeenGroup, silent);
 		if (refusal != null) {
 			reset();
 			return new Decision.Wait(refusal);
@@ -139,8 +141,9 @@ final class FirstGroup {
 
 	/**
 	 * Return the addresses that are taken to have no process, such as that of a pod whose
-	 * image cannot be pulled. A release with other ports refuses connections too, but a
-	 * rollout's new instances are fewer than two thirds.
+	 * image cannot be pulled. An earlier release with other ports refuses connections
+	 * too, so two thirds of the answer must take part. The surge of a rollout alone does
+	 * not reach that.
 	 */
 	private List<String> vacant(Round round, long nowNanos) {
 		boolean lasting = this.lastingAnswer.hasLasted(round.answer(), nowNanos);
@@ -223,11 +226,11 @@ final class FirstGroup {
 	 * can see of a group.
 	 */
 	private @Nullable Discovering beforeForming(Round round, Map<String, ProbeResult.NoGroup> participants,
-			List<String> silent) {
+			boolean hasSeenGroup, List<String> silent) {
 		if (participants.size() >= this.options.minInstances()) {
 			return null;
 		}
-		if (!this.options.formsSmallGroups()
+		if (!this.options.formsSmallGroups() || (hasSeenGroup && !this.options.continues())
 				|| round.answer().stream().anyMatch((it) -> round.result(it) instanceof ProbeResult.Unmarked)) {
 			return new Discovering(true, Reason.TOO_FEW, List.copyOf(participants.keySet()),
 					this.options.minInstances());

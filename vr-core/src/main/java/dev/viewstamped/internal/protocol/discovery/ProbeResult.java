@@ -28,6 +28,7 @@ public sealed interface ProbeResult {
 	 * @param processId changes with each restart
 	 * @param hasMemberId whether it runs a replica, and is not just discovering or
 	 * joining
+	 * @param fetching whether that replica is fetching a state
 	 * @param moved whether its disk has the state of a member with another address
 	 * @param refuses whether it refuses to form a new group
 	 * @param plan a digest of the addresses that it has seen for some seconds and of the
@@ -36,8 +37,9 @@ public sealed interface ProbeResult {
 	 * @param retained how recent the state is that it has retained from an earlier
 	 * incarnation, or {@code null} if there is none
 	 */
-	record NoGroup(String address, UUID processId, boolean hasMemberId, boolean moved, boolean refuses,
-			@Nullable UUID plan, String location, @Nullable Viewstamp retained) implements ProbeResult {
+	record NoGroup(String address, UUID processId, boolean hasMemberId, boolean fetching, boolean moved,
+			boolean refuses, @Nullable UUID plan, String location,
+			@Nullable Viewstamp retained) implements ProbeResult {
 	}
 
 	/**

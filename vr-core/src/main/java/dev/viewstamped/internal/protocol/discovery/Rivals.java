@@ -9,8 +9,7 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other groups of the same name that a replica has met, and the decision when a
- * replica that has yielded to one of them resumes.
+ * The groups to which a replica has yielded, and the decision when it resumes.
  */
 final class Rivals {
 
@@ -20,19 +19,20 @@ final class Rivals {
 	/** Their addresses, which DNS may not list. They are probed while they are silent. */
 	private final Set<String> addresses = new TreeSet<>();
 
-	private final Debounce<UUID> silence = new Debounce<>(RESUME_NANOS);
+	private final Debounce<Boolean> silence = new Debounce<>(RESUME_NANOS);
 
 	Set<String> addresses() {
 		return this.addresses;
 	}
 
 	void onRound(Round round, UUID ownId) {
+		if (this.addresses.isEmpty()) {
+			return;
+		}
 		List<GroupSummary> running = running(round, ownId);
 		this.addresses.removeIf((it) -> !running.isEmpty() || !(round.result(it) instanceof ProbeResult.Unknown));
 		running.forEach((other) -> this.addresses.addAll(other.addresses()));
-		if (!running.isEmpty()) {
-			this.silence.reset();
-		}
+
 	}
 
 	/**
@@ -45,14 +45,19 @@ final class Rivals {
 		if (yielded.reason() == Condition.Yielded.Reason.PREDECESSOR) {
 			return null;
 		}
+		this.addresses.addAll(yielded.addresses());
 		for (GroupSummary other : round.groups().values()) {
 			if (other.succeeds(ownId)) {
 				return new Decision.Yield(new Condition.Yielded(ownId, other.id(), round.addressesOf(other.id()),
 						Condition.Yielded.Reason.PREDECESSOR));
 			}
 		}
-		return (running(round, ownId).isEmpty() && this.silence.hasLasted(ownId, nowNanos)) ? new Decision.Resume()
-				: null;
+		boolean silent = running(round, ownId).isEmpty();
+		if (!this.silence.hasLasted(silent, nowNanos) || !silent) {
+			return null;
+		}
+		this.silence.reset();
+		return new Decision.Resume();
 	}
 
 	private static List<GroupSummary> running(Round round, UUID ownId) {

@@ -36,8 +36,8 @@ public final class GroupAge {
 	}
 
 	/**
-	 * Mark a group as one that fewer instances have formed than should vote or than were
-	 * listed, because they found no others.
+	 * Mark a group as provisional: it has too few founders, or has formed beside
+	 * addresses that refused connections.
 	 */
 	public static UUID markProvisional(UUID groupId) {
 		return new UUID(groupId.getMostSignificantBits(), groupId.getLeastSignificantBits() | PROVISIONAL);

@@ -547,7 +547,6 @@ public final class Replica {
 	 * committed when it started
 	 */
 	public @Nullable CapturedState captureState(long minOpNumber) {
-
 		boolean current = this.protocols.applier.hasCaughtUp()
 				&& this.protocols.applier.appliedNumber() >= Math.max(1, minOpNumber);
 		return (hasIntactState() && current) ? this.protocols.checkpoints.capture() : null;

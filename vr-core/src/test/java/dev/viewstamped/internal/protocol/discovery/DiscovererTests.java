@@ -49,6 +49,8 @@ class DiscovererTests {
 
 	private boolean firstRollout;
 
+	private boolean continues;
+
 	private long nowNanos;
 
 	@Test
@@ -65,14 +67,14 @@ class DiscovererTests {
 	@Test
 	void founderOfAnEarlierPlanBlocksUntilItHasGivenUp() {
 		start("a", "b", "c");
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, null, "", null));
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, false, null, "", null));
 		run(5);
 		UUID plan = ((ProbeResult.NoGroup) Objects.requireNonNull(this.instances.get("a")).answer(PROBE, "a", null))
 			.plan();
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, plan, "", null));
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, false, plan, "", null));
 		run(1);
 		assertWaits("a", false, Reason.UNSETTLED, "d");
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, false, false, false, plan, "", null));
+		this.others.put("d", new ProbeResult.NoGroup("d", OLD, false, false, false, false, plan, "", null));
 		run(1);
 		assertThat(this.decisions.get("a")).isInstanceOf(Decision.Form.class);
 	}
@@ -195,12 +197,28 @@ class DiscovererTests {
 	}
 
 	@Test
+	void replicaWithoutStateHasNotVanishedWhileItFetchesOne() {
+		this.continues = true;
+		start("a");
+		Discoverer survivor = Objects.requireNonNull(this.instances.get("a"));
+		this.report = member(OLD, 1);
+		this.others.put("b", new ProbeResult.NoGroup("b", OLD, true, true, false, false, null, "", null));
+		run(30);
+		assertThat(survivor.vanished()).isEmpty();
+		this.others.put("b", new ProbeResult.NoGroup("b", OLD, true, false, false, false, null, "", null));
+		run(4);
+		assertThat(survivor.vanished()).isEmpty();
+		run(2);
+		assertThat(survivor.vanished()).containsExactly(1);
+	}
+
+	@Test
 	void healthyGroupProbesOnlyOtherAddresses() {
 		assertThat(discoverer().targets(List.of("a", "b", "x"), member(OLD, 2))).containsExactly("x");
 	}
 
 	private Discoverer discoverer() {
-		return new Discoverer(new DiscoveryOptions(3, this.firstRollout, false, false),
+		return new Discoverer(new DiscoveryOptions(3, this.firstRollout, false, this.continues),
 				new AutopilotOptions(3, 0, 0, "", false, null), new UUID(0, 1));
 	}
 

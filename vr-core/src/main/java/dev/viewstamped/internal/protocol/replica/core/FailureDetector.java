@@ -328,7 +328,6 @@ public final class FailureDetector {
 		long roundTrip = this.state.time().monotonicNanos() - pong.sentAtNanos();
 		if (roundTrip >= 0) {
 			peer(pong.header().from()).roundTripNanos = roundTrip;
-
 		}
 	}
 

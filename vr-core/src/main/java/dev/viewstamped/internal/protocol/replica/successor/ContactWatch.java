@@ -35,6 +35,8 @@ final class ContactWatch {
 
 	private long caughtUpNanos;
 
+	private boolean hasCaughtUp;
+
 	private long exitsNanos = Peer.NEVER;
 
 	/**
@@ -52,6 +54,7 @@ final class ContactWatch {
 		QuorumReport quorum = this.failureDetector.quorum();
 		if (quorum.hasQuorum() && quorum.primaryInContact() && !this.lagging.getAsBoolean()) {
 			this.caughtUpNanos = this.state.nowNanos() - silentNanos();
+			this.hasCaughtUp = true;
 			if (this.caughtUpNanos - this.consentNanos > 0) {
 				this.supported.clear();
 			}
@@ -106,6 +109,14 @@ final class ContactWatch {
 	 */
 	Set<Integer> supported() {
 		return this.supported;
+	}
+
+	/**
+	 * Return whether this watch knows when the log was last current. It does not for one
+	 * that has come from a disk, until the replica has caught up.
+	 */
+	boolean knowsAgeOfLog() {
+		return this.hasCaughtUp || !this.state.durability().isDurable();
 	}
 
 	long caughtUpNanos() {

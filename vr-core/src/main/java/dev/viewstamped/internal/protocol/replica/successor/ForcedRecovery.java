@@ -91,6 +91,9 @@ public final class ForcedRecovery {
 	/** The replicas whose state discovery has found to be gone. */
 	private Set<Integer> vanished = Set.of();
 
+	/** The state of an earlier incarnation, if this one is to continue from that. */
+	private @Nullable RetainedState retained;
+
 	private List<Member> voters = List.of();
 
 	private @Nullable Attempt attempt;
@@ -201,13 +204,14 @@ public final class ForcedRecovery {
 	 * Build a successor from the state of an earlier incarnation. No election is needed,
 	 * because no replica is left that could vote.
 	 */
-	public void continueFrom(RetainedState retained, boolean automatic, Consumer<RecoveryOutcome> requester) {
+	public void continueFrom(RetainedState copy, boolean automatic, Consumer<RecoveryOutcome> requester) {
+		this.retained = copy;
 		this.attempt = new Attempt(automatic, Set.of(), requester.andThen((outcome) -> this.latest = outcome));
-		SurvivingState surviving = retained.state();
+		SurvivingState surviving = copy.state();
 		Configuration last = surviving.lastMembership().configuration();
 		found(this.attempt, surviving, successorId(surviving), last,
 				last.members().stream().map(Member::memberId).toList(),
-				new Succession(retained.position(), false, this.state.nowNanos() - retained.caughtUpNanos(), true));
+				new Succession(copy.position(), false, this.state.nowNanos() - copy.caughtUpNanos(), true));
 	}
 
 	/**
@@ -234,12 +238,18 @@ public final class ForcedRecovery {
 		if (!this.state.options().continuesOnStateLoss()) {
 			return;
 		}
-		if (!triesAutomatically()) {
+		if (this.retained == null && !triesAutomatically()) {
 			postpone(AUTOMATIC_AFTER_TIMEOUTS);
 			this.latest = (this.latest instanceof Refused) ? null : this.latest;
 		}
 		else if (this.state.nowNanos() - this.nextAutomaticNanos >= 0) {
-			start(new Attempt(true, dispensable(), (outcome) -> this.latest = outcome));
+			Consumer<RecoveryOutcome> record = (outcome) -> this.latest = outcome;
+			if (this.retained != null) {
+				continueFrom(this.retained, true, record);
+			}
+			else {
+				start(new Attempt(true, dispensable(), record));
+			}
 		}
 	}
 
@@ -464,8 +474,8 @@ public final class ForcedRecovery {
 		if (election.isLogComplete() && !mayHaveSuccessor) {
 			return new Succession(position, true, 0, false);
 		}
-		long nanos = (current.salvaged != null) ? Math.max(0, wallClockNanos() - surviving.timestampNanos())
-				: this.contact.outOfContactNanos(mayHaveSuccessor);
+		long nanos = this.contact.knowsAgeOfLog() ? this.contact.outOfContactNanos(mayHaveSuccessor)
+				: Math.max(0, wallClockNanos() - surviving.timestampNanos());
 		return new Succession(position, false, nanos,
 				current.automatic && nanos > this.state.timing().viewChangeTimeoutNanos());
 	}
