@@ -90,7 +90,7 @@ public final class ConditionText {
 					+ "publishNotReadyAddresses). If its address is translated, set vr.address";
 			case BLOCKED -> "No group forms until every discovered address has said that it has none. Waiting for "
 					+ subjects
-					+ ". By default in memory mode, addresses that refuse connections block for only 30 s if two thirds of all take part";
+					+ ". A silent address blocks until it answers or leaves DNS. By default in memory mode, one that refuses connections blocks only until the addresses have been the same for 30 s, if two thirds of them take part";
 			case UNMARKED -> "No group forms, because something other than this library answers at " + subjects
 					+ ". That may be a proxy, or a release with another context path, vr.transport.path or port. Fix the proxy, undo the rollout, or remove the address from the name. "
 					+ "Only if it is a release without the starter, set vr.bootstrap=first-rollout for this one rollout. That setting loses the state of an existing group that cannot be reached";

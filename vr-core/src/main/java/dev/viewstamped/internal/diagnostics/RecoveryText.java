@@ -30,12 +30,12 @@ public final class RecoveryText {
 			.formatted(it.automatic() ? "An automatic recovery (vr.on-state-loss)" : "A forced recovery",
 					Header.format(it.predecessor()), Header.format(it.groupId()), it.lastOpNumber(),
 					it.foundingOpNumber());
-		String lost = it
-			.complete()
-					? "No acknowledged command is lost"
-					: "Commands that members %s acknowledged after op %s (%s) may be lost. ".formatted(it.lost(),
-							it.lastOpNumber(), Instant.EPOCH.plusNanos(it.lastTimestampNanos()))
-							+ contact(it.succession());
+		// A primary that was cut off may have appended entries long after its last commit
+		String since = (it.lastOpNumber() - it.uncommitted())
+				+ ((it.uncommitted() == 0) ? " (" + Instant.EPOCH.plusNanos(it.lastTimestampNanos()) + ")" : "");
+		String lost = it.complete() ? "No acknowledged command is lost"
+				: "Commands that members %s acknowledged after op %s may be lost. %s".formatted(it.lost(), since,
+						contact(it.succession()));
 		return kept + lost + ((it.uncommitted() > 0)
 				? ". Entries that were not known to be committed have now taken effect: " + it.uncommitted() : "")
 				+ tokens(it.tokensAheadNanos())

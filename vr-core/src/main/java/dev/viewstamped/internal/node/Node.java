@@ -43,6 +43,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Node {
 
+	/**
+	 * How long a suspended replica drains. It sends no pings, so the others learn of its
+	 * stop only from their probes.
+	 */
+	private static final long SUSPENDED_DRAIN_NANOS = 8_000_000_000L;
+
 	/** The member ID of a process that has none. */
 	public static final int NO_MEMBER = -1;
 
@@ -81,6 +87,9 @@ public final class Node {
 
 	/** The state of an earlier incarnation, until a later one has fetched another. */
 	private @Nullable RetainedState retained;
+
+	/** When the application announced its stop. */
+	private long stoppingNanos;
 
 	/** What has made a repair impossible. */
 	private @Nullable Condition failure;
@@ -234,6 +243,9 @@ public final class Node {
 			if (!this.expectsOthers && !decider.mayHaveStartingInstance(round)) {
 				announce(Lifecycle.STOPPING_LAST);
 			}
+			if (isSuspended() && this.time.monotonicNanos() - this.stoppingNanos > SUSPENDED_DRAIN_NANOS) {
+				stop(Objects.requireNonNull(report().condition()));
+			}
 		}
 		else if (this.state != State.STOPPED) {
 			decider.onVoters((this.replica != null) ? this.replica.recoveryVoters() : List.of());
@@ -345,9 +357,7 @@ public final class Node {
 	 * follow at once.
 	 */
 	public void onStopping() {
-		if (isSuspended()) {
-			stop(Objects.requireNonNull(report().condition()));
-		}
+		this.stoppingNanos = this.time.monotonicNanos();
 		if (this.discoverer != null) {
 			this.discoverer.onStopping();
 		}

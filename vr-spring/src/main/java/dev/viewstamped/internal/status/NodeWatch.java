@@ -9,7 +9,9 @@ import java.util.UUID;
 import dev.viewstamped.internal.diagnostics.DecisionText;
 import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.RestoreReport;
@@ -83,6 +85,7 @@ public final class NodeWatch {
 				logStorage(report, replica);
 			}
 			logGroup(report, replica);
+			logResumption(report, replica);
 			logRecovery(report, replica);
 			logVoters(report, replica);
 			replica.decisionsSince((this.last != null) ? this.last.replica() : null)
@@ -138,8 +141,9 @@ public final class NodeWatch {
 		if (size == 1) {
 			return "The data is lost when this process stops";
 		}
-		return (spare == 0) ? "The data is lost when any member stops" : "No data is lost as long as at most " + spare
-				+ " of " + size + " members are down or recovering at a time. Beyond that, data may be lost";
+		return (spare == 0) ? "The group stops if one member does, and the data is lost if all do"
+				: "No data is lost as long as at most " + spare + " of " + size
+						+ " members are down or recovering at a time. Beyond that, data may be lost";
 	}
 
 	private void logGroup(NodeReport report, ReplicaReport replica) {
@@ -158,7 +162,9 @@ public final class NodeWatch {
 			String message = name(report) + ": Formed a new, empty group " + Header.format(replica.groupId())
 					+ " because none of the members "
 					+ replica.configuration().members().stream().map(Member::memberId).toList()
-					+ " had any state. This is expected on the first start. If the group existed before, its data is lost";
+					+ " had any state. This is expected on the first start. If the group existed before, its data is lost"
+					+ (GroupAge.isProvisional(replica.groupId())
+							? ". The group is provisional, and yields to any older one" : "");
 			// A single member without storage starts empty every time
 			if (replica.configuration().size() == 1 && report.storage() == null) {
 				this.log.info(message);
@@ -176,6 +182,15 @@ public final class NodeWatch {
 						+ ": 'vr.restore.from' is ignored, because the group already exists. Remove the "
 						+ "property. To restore the backup instead, stop all replicas and start them without state");
 			}
+		}
+	}
+
+	private void logResumption(NodeReport report, ReplicaReport replica) {
+		ReplicaReport before = (this.last != null) ? this.last.replica() : null;
+		if (before != null && before.condition() instanceof Condition.Yielded it && replica.status().hasLog()
+				&& it.ownGroupId().equals(replica.groupId())) {
+			this.log.warn(name(report) + ": Resumes, because group " + Header.format(it.otherGroupId())
+					+ " has not answered for 60 s. If that group is gone, the commands that it acknowledged are lost");
 		}
 	}
 

@@ -165,7 +165,7 @@ class NodeWatchTests {
 		assertThat(output).contains("Member 0 of 1 in group 'config' keeps its state in memory only. "
 				+ "The data is lost when this process stops");
 		new NodeWatch(logger, SECOND).accept(report(2, null), 0);
-		assertThat(output).contains("The data is lost when any member stops");
+		assertThat(output).contains("The group stops if one member does");
 		new NodeWatch(logger, SECOND).accept(report(3, null), 0);
 		assertThat(output).contains("No data is lost as long as at most 1 of 3 members are down");
 	}

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -22,6 +23,7 @@ import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
+import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -170,9 +172,7 @@ class AutopilotWaitTests extends FleetStories {
 	void leavingStandbysWaitForEachOther() {
 		this.fleet.run(3, (fleet) -> {
 			List<Instance> leaving = List.of(release(0), release(1));
-			fleet.packets()
-				.partition(List.of(leaving.get(0).host()), List.of(leaving.get(1).host()),
-						PacketSimulator.Direction.BOTH);
+			cut(leaving.get(0), leaving.get(1));
 			crashAndRestart(fleet.member(2));
 			fleet.later(20);
 			expect(!hasContinued(), "neither continues without the other");
@@ -447,6 +447,24 @@ class AutopilotWaitTests extends FleetStories {
 	}
 
 	@Test
+	void groupResumesWithoutInstancesThatHaveStoppedMeanwhile() {
+		this.fleet.run(1, (fleet) -> {
+			Instance older = fleet.member(0);
+			List<Instance> younger = formSecondGroup(older);
+			fleet.later(3);
+			fleet.heal();
+			fleet.until("they yield", () -> younger.stream().noneMatch(Instance::isReady));
+			older.kill();
+			for (Instance replaced : younger.subList(0, 2)) {
+				expect(stop(replaced) < 15, "its drain does not time out");
+				fleet.start();
+			}
+			fleet.later(60);
+			fleet.settle();
+		});
+	}
+
+	@Test
 	void groupThatARecoveryHasReplacedNeverResumes() {
 		this.fleet.run(4, (fleet) -> {
 			Instance survivor = fleet.member(3);
@@ -616,6 +634,83 @@ class AutopilotWaitTests extends FleetStories {
 			expect(fleet.continuity().isAnyoneLoggedIn(fleet.any(), first), "the sessions go on");
 			fleet.later(10);
 		});
+	}
+
+	@Test
+	void exitIsNoProofOnceTheSurvivorHasHelpedThatMemberToRecover() {
+		this.fleet.template().usesFeatures = true;
+		this.fleet.run(3, (fleet) -> {
+			logIn();
+			Instance survivor = fleet.member(2);
+			Instance crashed = fleet.member(1);
+			crashed.crash();
+			fleet.later(0.2);
+			cut(survivor, fleet.member(0));
+			fleet.later(0.3);
+			AtomicBoolean responded = new AtomicBoolean();
+			drop((packet) -> {
+				responded.compareAndSet(false,
+						packet.from() == survivor.host() && packet.message() instanceof RecoveryResponse);
+				return responded.get() && packet.to() == survivor.host();
+			});
+			fleet.startAt(crashed.host());
+			await(responded::get);
+			fleet.later(0.02);
+			restartOthersAfterPartition(survivor);
+		});
+	}
+
+	@Test
+	void exitIsNoProofOnceThatMemberMayHaveRecoveredOutOfReach() {
+		this.fleet.template().members = 5;
+		this.fleet.template().usesFeatures = true;
+		this.fleet.run(5, (fleet) -> {
+			logIn();
+			Instance survivor = fleet.member(4);
+			for (Instance crashed : List.of(fleet.member(1), fleet.member(2))) {
+				crashed.crash();
+				fleet.later(0.2);
+				cut(survivor, crashed);
+				fleet.until("it has recovered", fleet.startAt(crashed.host())::isReady);
+				fleet.later(2);
+			}
+			restartOthersAfterPartition(survivor);
+		});
+	}
+
+	@Test
+	void leavingStandbyExpectsASuccessorThatHasNotAskedIt() {
+		this.fleet.template().usesFeatures = true;
+		this.fleet.run(4, (fleet) -> {
+			logIn();
+			Instance leaving = release(3);
+			List<Instance> crashed = List.of(fleet.member(0), fleet.member(1));
+			crashed.forEach(Instance::crash);
+			fleet.later(0.2);
+			fleet.isolate(leaving);
+			crashed.forEach((it) -> fleet.startAt(it.host()));
+			restartOthersAfterPartition(leaving);
+		});
+	}
+
+	/**
+	 * Let the others serve without an instance, and then lose their state.
+	 */
+	private void restartOthersAfterPartition(Instance survivor) {
+		this.fleet.isolate(survivor);
+		this.fleet.later(18);
+		List<Instance> others = this.fleet.instances().stream().filter((it) -> it != survivor).toList();
+		others.forEach(Instance::crash);
+		this.fleet.packets().setFilter(null);
+		this.fleet.heal();
+		others.forEach((it) -> this.fleet.startAt(it.host()));
+		this.fleet.later(20);
+		expect(Objects.requireNonNull(survivor.report().recovered()).succession().sessionsEnded(),
+				"the sessions have ended");
+	}
+
+	private void cut(Instance one, Instance other) {
+		this.fleet.packets().partition(List.of(one.host()), List.of(other.host()), PacketSimulator.Direction.BOTH);
 	}
 
 	@Test

@@ -331,7 +331,7 @@ public final class Discoverer {
 		GroupSummary own = summary(report);
 		this.slowRounds = (running || own != null) ? 0 : Math.min(this.slowRounds + (slow ? 1 : 0), MAX_DOUBLINGS);
 		if (!round.groups().isEmpty()) {
-			this.firstGroup.reset();
+			this.firstGroup.onGroup();
 		}
 		remember(round, own, nowNanos);
 		Decision decision = (report != null && own != null) ? withState(round, own, report, nowNanos)
@@ -390,7 +390,7 @@ public final class Discoverer {
 		this.moved = null;
 		this.damaged = false;
 		this.attempt = null;
-		this.firstGroup.reset();
+		this.firstGroup.onGroup();
 		for (GroupSummary other : round.groups().values()) {
 			if (this.options.continues() && other.hasQuorum()
 					&& other.ancestry().hasInherited(local.id(), local.logPosition())) {

@@ -65,6 +65,14 @@ final class FirstGroup {
 		return this.plan;
 	}
 
+	/**
+	 * Record that there is a group. The answer is not watched meanwhile.
+	 */
+	void onGroup() {
+		this.lastingAnswer.reset();
+		reset();
+	}
+
 	void reset() {
 		this.plan = null;
 		this.stability.reset();

@@ -40,6 +40,11 @@ public final class FailureDetector {
 	 */
 	private static final int RECOVERY_TIMEOUTS = 60;
 
+	/**
+	 * How long a silent replica counts as not stopping: longer than a round of discovery.
+	 */
+	private static final long STAGE_NANOS = 5_000_000_000L;
+
 	private final ReplicaState state;
 
 	private Lifecycle ownLifecycle = Lifecycle.ELIGIBLE;
@@ -68,6 +73,7 @@ public final class FailureDetector {
 		peer.lastContactNanos = this.state.nowNanos();
 		peer.aliveNanos = this.state.nowNanos();
 		peer.blankNanos = NEVER;
+		peer.statelessNanos = NEVER;
 		peer.refusing = false;
 		peer.closed = false;
 	}
@@ -76,6 +82,7 @@ public final class FailureDetector {
 		Peer peer = peer(memberId);
 		peer.aliveNanos = this.state.nowNanos();
 		peer.blankNanos = this.state.nowNanos();
+		peer.statelessNanos = this.state.nowNanos();
 		peer.lastContactNanos = NEVER;
 		peer.pingNanos = NEVER;
 		peer.lifecycle = Lifecycle.STARTING;
@@ -130,7 +137,8 @@ public final class FailureDetector {
 		Map<Integer, Lifecycle> reported = new HashMap<>(Map.of(this.state.self(), this.ownLifecycle));
 		for (Member other : this.state.participants().others()) {
 			Peer peer = this.state.peer(other.memberId());
-			if (peer.pingNanos != NEVER) {
+			if (peer.pingNanos != NEVER
+					&& (peer.lifecycle.isStopping() || this.state.nowNanos() - peer.pingNanos < STAGE_NANOS)) {
 				reported.put(other.memberId(), peer.lifecycle);
 			}
 		}
@@ -159,6 +167,7 @@ public final class FailureDetector {
 	public void recordRefusal(int memberId) {
 		if (this.state.participants().isKnown(memberId)) {
 			peer(memberId).refusing = true;
+			peer(memberId).statelessNanos = this.state.nowNanos();
 		}
 	}
 
@@ -168,16 +177,27 @@ public final class FailureDetector {
 	public void recordClose(int memberId) {
 		if (this.state.participants().isKnown(memberId)) {
 			peer(memberId).closed = true;
+			if (isStopping(memberId)) {
+				peer(memberId).statelessNanos = this.state.nowNanos();
+			}
 		}
 	}
 
 	/**
-	 * Return whether this replica has seen the process of another one end: its address
-	 * refuses connections, or it has closed its connection after announcing its stop. A
-	 * close alone can come from a proxy or a firewall.
+	 * Return whether another replica is known to have had no state at or after a given
+	 * time: it has said so, its address has refused connections, or it has closed its
+	 * connection after announcing its stop. A close alone can come from a proxy or a
+	 * firewall.
 	 */
-	public boolean hasSeenExit(int memberId) {
-		return peer(memberId).refusing || (peer(memberId).closed && isStopping(memberId));
+	public boolean lackedStateSince(int memberId, long nanos) {
+		return peer(memberId).statelessNanos != NEVER && peer(memberId).statelessNanos - nanos >= 0;
+	}
+
+	/**
+	 * Return whether another member has just said that it has no state.
+	 */
+	public boolean isAskingForState(int memberId) {
+		return isRecent(peer(memberId).blankNanos, 1);
 	}
 
 	/**

@@ -63,6 +63,12 @@ public final class Peer {
 	/** Whether the peer has closed the connection since its last message. */
 	boolean closed;
 
+	/**
+	 * When the peer was last seen to exit or to lack state, unless it has been in contact
+	 * since.
+	 */
+	long statelessNanos = NEVER;
+
 	/** When the peer first announced that it is about to stop. */
 	long stoppingNanos;
 

@@ -59,13 +59,21 @@ final class ContactWatch {
 				this.supported.clear();
 			}
 		}
-		boolean othersSuffice = othersSuffice();
+		if (this.state.participants().membership().isLeaving(this.state.self())) {
+			// Those that cannot reach a standby that is leaving go on as if it had
+			// consented
+			this.state.participants()
+				.others()
+				.stream()
+				.map(Member::memberId)
+				.filter((id) -> !this.failureDetector.isInContact(id) && !lacksState(id))
+				.forEach(this::onConsent);
+		}
 		// The members of the next epoch may not be the ones that have exited
-		if (!this.state.status().hasLog() || this.state.participants().endsEpoch()
-				|| (othersSuffice && quorum.hasQuorum())) {
+		if (!this.state.status().hasLog() || this.state.participants().endsEpoch() || othersMayGoOn()) {
 			this.exitsNanos = Peer.NEVER;
 		}
-		else if (!othersSuffice && this.exitsNanos == Peer.NEVER) {
+		else if (this.exitsNanos == Peer.NEVER) {
 			this.exitsNanos = this.state.nowNanos();
 		}
 	}
@@ -88,15 +96,31 @@ final class ContactWatch {
 		return this.failureDetector.isInContact(memberId) ? this.failureDetector.silentNanos(memberId) : Long.MAX_VALUE;
 	}
 
-	private boolean othersSuffice() {
-		int running = 0;
+	/**
+	 * Return whether the other members can commit, or let one of them recover. This
+	 * replica's own response may be all that one needs for that.
+	 */
+	private boolean othersMayGoOn() {
+		int withState = 0;
+		boolean helps = false;
 		for (Member member : this.state.configuration().members()) {
-			if (member.memberId() != this.state.self() && !this.failureDetector.hasSeenExit(member.memberId())) {
-				running++;
+			if (member.memberId() != this.state.self()) {
+				withState += lacksState(member.memberId()) ? 0 : 1;
+				helps |= this.state.isMember() && this.failureDetector.isAskingForState(member.memberId());
 			}
 		}
 		Quorums quorums = this.state.quorums();
-		return running > 0 && running >= Math.min(quorums.replication(), quorums.neededOthersToRecover());
+		return withState > 0 && (withState >= quorums.replication()
+				|| withState + (helps ? 1 : 0) >= quorums.neededOthersToRecover());
+	}
+
+	/**
+	 * An exit is soon outdated as long as the group goes on, because the member may
+	 * recover out of this replica's reach.
+	 */
+	private boolean lacksState(int memberId) {
+		long endNanos = (this.exitsNanos != Peer.NEVER) ? this.exitsNanos : this.state.nowNanos();
+		return this.failureDetector.lackedStateSince(memberId, endNanos - this.state.timing().viewChangeTimeoutNanos());
 	}
 
 	void onConsent(int survivor) {

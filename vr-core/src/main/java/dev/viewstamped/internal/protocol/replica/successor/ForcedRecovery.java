@@ -255,20 +255,19 @@ public final class ForcedRecovery {
 
 	/**
 	 * Return the replicas without whose consent an automatic recovery can do. A standby
-	 * that is leaving can itself continue the group, but only with the consent of all. A
-	 * replica that has given that must wait for it.
+	 * that is leaving can itself continue the group, so a replica that has supported it
+	 * must wait for it.
 	 */
 	private Set<Integer> dispensable() {
 		Set<Integer> replicas = new HashSet<>(this.vanished);
-		Membership membership = this.state.participants().membership();
-		if (!membership.isLeaving(this.state.self())) {
-			membership.standbys()
-				.stream()
-				.filter(Standby::leaving)
-				.map(Standby::memberId)
-				.filter((id) -> !this.failureDetector.isInContact(id) && !this.contact.supported().contains(id))
-				.forEach(replicas::add);
-		}
+		this.state.participants()
+			.membership()
+			.standbys()
+			.stream()
+			.filter(Standby::leaving)
+			.map(Standby::memberId)
+			.filter((id) -> !this.failureDetector.isInContact(id) && !this.contact.supported().contains(id))
+			.forEach(replicas::add);
 		return replicas;
 	}
 
