@@ -29,7 +29,6 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
-import dev.viewstamped.internal.protocol.replica.successor.RetainedState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +85,7 @@ public final class Node {
 	private boolean hasServed;
 
 	/** The state of an earlier incarnation, until a later one has fetched another. */
-	private @Nullable RetainedState retained;
+	private Replica.@Nullable Retained retained;
 
 	/** When the application announced its stop. */
 	private long stoppingNanos;
@@ -333,14 +332,14 @@ public final class Node {
 	private void continueGroup(boolean automatic, Consumer<RecoveryOutcome> requester) {
 		leave(Transition.REDIRECTED);
 		Objects.requireNonNull(this.discoverer).onContinuing();
-		RetainedState copy = Objects.requireNonNull(this.retained);
+		Replica.Retained copy = Objects.requireNonNull(this.retained);
 		UUID processId = newProcessId();
 		assumeIdentity(0, processId);
 		run(this.options.among(new Configuration(0, List.of(new Member(0, this.host.address()))), 0, processId, false),
 				(founder) -> founder.start(copy, automatic, requester));
 	}
 
-	private void retain(@Nullable RetainedState copy) {
+	private void retain(Replica.@Nullable Retained copy) {
 		this.retained = copy;
 		Objects.requireNonNull(this.discoverer).onRetained((copy != null) ? copy.position() : null);
 	}
@@ -513,7 +512,7 @@ public final class Node {
 			return;
 		}
 		this.host.onLeaving(transition);
-		RetainedState copy = (transition.retainsState() && this.discoverer != null && this.discoverer.continues())
+		Replica.Retained copy = (transition.retainsState() && this.discoverer != null && this.discoverer.continues())
 				? this.replica.retain() : null;
 		if (copy != null) {
 			retain(copy);

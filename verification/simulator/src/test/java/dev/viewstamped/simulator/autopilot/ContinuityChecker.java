@@ -124,11 +124,11 @@ final class ContinuityChecker {
 	 * second, both have served side by side, and the report is that of the first.
 	 */
 	private boolean isReported(GroupChecker from, GroupChecker to, Predicate<Origin> report) {
-		List<GroupChecker> steps = lineage(to);
-		steps.removeAll(lineage(from));
+		List<GroupChecker> steps = ancestry(to);
+		steps.removeAll(ancestry(from));
 		if (steps.isEmpty()) {
-			steps = lineage(from);
-			steps.removeAll(lineage(to));
+			steps = ancestry(from);
+			steps.removeAll(ancestry(to));
 		}
 		return steps.stream().map(this.origins::get).filter(Objects::nonNull).anyMatch(report);
 	}
@@ -136,12 +136,12 @@ final class ContinuityChecker {
 	/**
 	 * Return a group, followed by its predecessors.
 	 */
-	List<GroupChecker> lineage(GroupChecker group) {
-		List<GroupChecker> lineage = new ArrayList<>();
+	List<GroupChecker> ancestry(GroupChecker group) {
+		List<GroupChecker> ancestry = new ArrayList<>();
 		for (GroupChecker it = group; it != null; it = predecessor(it)) {
-			lineage.add(it);
+			ancestry.add(it);
 		}
-		return lineage;
+		return ancestry;
 	}
 
 	private @Nullable GroupChecker predecessor(GroupChecker group) {
@@ -164,7 +164,7 @@ final class ContinuityChecker {
 	 * Record a logout, unless it has reached a group that never had the session.
 	 */
 	void onLogout(GroupChecker group, Acknowledged login) {
-		if (lineage(group).contains(login.group())) {
+		if (ancestry(group).contains(login.group())) {
 			this.logouts.add(new Acknowledged(group, login.subject(), 0, this.fleet.nowNanos()));
 		}
 	}
@@ -189,7 +189,7 @@ final class ContinuityChecker {
 		if (before == null) {
 			return;
 		}
-		boolean related = lineage(group).contains(before.group());
+		boolean related = ancestry(group).contains(before.group());
 		boolean warned = !related && before.token() > nowMicros() + SKEW_MICROS;
 		boolean sideBySide = before.group() != group && before.group().hasServedBeside(group);
 		check(token > before.token() || warned || sideBySide, "S35-FENCING", "'%s' has token %d after token %d", lock,
@@ -211,7 +211,7 @@ final class ContinuityChecker {
 	 */
 	boolean hasLostState() {
 		GroupChecker latest = this.serving;
-		return latest != null && !lineage(latest).contains(this.writes.get(0).group());
+		return latest != null && !ancestry(latest).contains(this.writes.get(0).group());
 	}
 
 	private long nowMicros() {

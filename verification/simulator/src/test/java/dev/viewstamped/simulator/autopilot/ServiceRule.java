@@ -104,7 +104,7 @@ final class ServiceRule {
 		return instance.hasState() && this.fleet.groups()
 			.stream()
 			.anyMatch((group) -> group != instance.group() && !group.hasInherited(instance.replica())
-					&& this.fleet.continuity().lineage(group).contains(instance.group()));
+					&& this.fleet.continuity().ancestry(group).contains(instance.group()));
 	}
 
 	/**

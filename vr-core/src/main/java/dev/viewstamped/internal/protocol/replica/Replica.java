@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
@@ -130,9 +131,9 @@ public final class Replica {
 	 * @param automatic whether no operator has asked for it
 	 * @param requester receives the outcome
 	 */
-	public void start(RetainedState retained, boolean automatic, Consumer<RecoveryOutcome> requester) {
+	public void start(Retained retained, boolean automatic, Consumer<RecoveryOutcome> requester) {
 		this.state.readClock();
-		this.protocols.forcedRecovery.continueFrom(retained, automatic, requester);
+		this.protocols.forcedRecovery.continueFrom(retained.state, automatic, requester);
 	}
 
 	private void started() {
@@ -528,8 +529,9 @@ public final class Replica {
 	 * Capture the state and the log of this incarnation, which is about to end.
 	 * @return the state, or {@code null} if the replica has none that can be trusted
 	 */
-	public @Nullable RetainedState retain() {
-		return hasIntactState() ? this.protocols.forcedRecovery.retain() : null;
+	public @Nullable Retained retain() {
+		RetainedState copy = hasIntactState() ? this.protocols.forcedRecovery.retain() : null;
+		return (copy != null) ? new Retained(copy) : null;
 	}
 
 	private boolean hasIntactState() {
@@ -569,6 +571,26 @@ public final class Replica {
 	public boolean differsFrom(ReplicaReport report) {
 		return status() != report.status() || this.state.view() != report.view()
 				|| this.state.epoch() != report.configuration().epoch();
+	}
+
+	/**
+	 * The state of an incarnation that has ended, which only a later one can read.
+	 */
+	public static final class Retained {
+
+		private final RetainedState state;
+
+		private Retained(RetainedState state) {
+			this.state = state;
+		}
+
+		/**
+		 * Return how recent the log is.
+		 */
+		public Viewstamp position() {
+			return this.state.position();
+		}
+
 	}
 
 }
