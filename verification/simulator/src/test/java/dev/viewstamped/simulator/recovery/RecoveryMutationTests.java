@@ -60,8 +60,8 @@ class RecoveryMutationTests {
 					NaiveRule.replace("vote.position().compareTo(this.proposal.position()) > 0", "false"),
 					"refusesIfAnotherMemberHasAMoreRecentLog", "S30-MOST-RECENT"),
 			new Mutation("pursues its proposal after a consent",
-					NaiveRule.replace("this.voter.on(proposal, hasEndedElection()) && this.attempt != null",
-							"this.voter.on(proposal, hasEndedElection()) && false"),
+					NaiveRule.replace("onConsent(proposal.header().from()); if (this.attempt != null)",
+							"onConsent(proposal.header().from()); if (false)"),
 					"survivorsWithEqualLogsDoNotBothContinue", "S30-ONE-SUCCESSOR"),
 			new Mutation("serves on beside its successor",
 					NaiveRule.replace("if (hasState() && !hasConsentedTo(location.groupId())) {",
@@ -94,7 +94,7 @@ class RecoveryMutationTests {
 							"primary() == this.self && !kind().isWitness();"),
 					"witnessWithTheStateAdmitsTheFullMembers", "L12-LIVENESS"),
 			new Mutation("continues by itself without a standby",
-					NaiveRule.replace("return !this.proposal.automatic() && (", "return ("),
+					NaiveRule.replace("!this.proposal.automatic() && !mayBeMember(", "!mayBeMember("),
 					"silentStandbyBlocksUntilItsAddressAsksToJoin", "STORY"),
 			new Mutation("ignores a later epoch",
 					NaiveRule.replace("vote.knownEpoch() > epoch && !isExcused(vote)", "false"),
@@ -116,9 +116,7 @@ class RecoveryMutationTests {
 							"this.leaving = hasState();"),
 					"membersThatKnowOfASuccessorFormNoEmptyGroup", "STORY"),
 			new Mutation("continues by itself from a damaged disk",
-					NaiveRule.replace(
-							"this.state.status().hasLog() && this.voter.hasState() && !this.voter.isLeaving()",
-							"!this.voter.isLeaving()"),
+					NaiveRule.replace("stalled && this.voter.hasState()", "!this.failureDetector.quorum().hasQuorum()"),
 					"longestIntactPrefixIsRecoveredOnlyOnRequest", "S30-DAMAGE-IS-EXPLICIT"));
 
 	static final List<Mutation> INVENTORY_MUTATIONS = List.of(

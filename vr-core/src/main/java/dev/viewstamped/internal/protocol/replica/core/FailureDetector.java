@@ -82,8 +82,8 @@ public final class FailureDetector {
 		Peer peer = peer(memberId);
 		peer.aliveNanos = this.state.nowNanos();
 		peer.blankNanos = this.state.nowNanos();
-		peer.statelessNanos = this.state.nowNanos();
 		peer.lastContactNanos = NEVER;
+		peer.statelessNanos = this.state.nowNanos();
 		peer.pingNanos = NEVER;
 		peer.lifecycle = Lifecycle.STARTING;
 		peer.refusing = false;
