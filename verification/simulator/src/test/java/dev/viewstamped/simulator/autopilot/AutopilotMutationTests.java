@@ -321,7 +321,7 @@ class AutopilotMutationTests {
 	void mutationIsCaughtByItsStory(Mutation mutation) {
 		Class<?> stories = Stream
 			.of(AutopilotStoryTests.class, AutopilotVoterTests.class, AutopilotLifeTests.class,
-					AutopilotWaitTests.class)
+					AutopilotWaitTests.class, AutopilotContinuityTests.class)
 			.filter((type) -> ReflectionUtils.findMethod(type, mutation.story()) != null)
 			.findFirst()
 			.orElseThrow();

@@ -3,35 +3,24 @@ package dev.viewstamped.simulator.autopilot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.SourceTree;
-import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.node.Node;
-import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
-import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.protocol.state.Snapshot;
-import dev.viewstamped.internal.protocol.state.StateLayout;
-import dev.viewstamped.simulator.network.Packet;
-import dev.viewstamped.simulator.network.PacketSimulator;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,11 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
 @Tag("thorough")
-class AutopilotWaitTests extends FleetStories {
-
-	AutopilotWaitTests() {
-		this.fleet.template().useDefaults();
-	}
+class AutopilotWaitTests extends DefaultSettingsStories {
 
 	@Test
 	void guideListsTheExceptionsOfTheCheck() throws IOException {
@@ -177,16 +162,6 @@ class AutopilotWaitTests extends FleetStories {
 			fleet.later(20);
 			expect(!hasContinued(), "neither continues without the other");
 		});
-	}
-
-	/**
-	 * Let a member give up its vote and end its drain, but keep running.
-	 */
-	private Instance release(int memberId) {
-		Instance member = this.fleet.member(memberId);
-		announceStop(member);
-		this.fleet.later(2);
-		return member;
 	}
 
 	@Test
@@ -360,7 +335,7 @@ class AutopilotWaitTests extends FleetStories {
 			fleet.template().useDefaults();
 			fleet.run(5, (running) -> {
 				fleet.later(2);
-				fleet.instances().subList(0, 3).forEach(AutopilotWaitTests::announceStop);
+				fleet.instances().subList(0, 3).forEach(DefaultSettingsStories::announceStop);
 				fleet.later(0.15);
 				fleet.instances().subList(0, 3).forEach(Instance::vanish);
 				expect(fleet.until("they serve", fleet::isSettled) < 55, "that is soon after the drain");
@@ -590,214 +565,6 @@ class AutopilotWaitTests extends FleetStories {
 	}
 
 	@Test
-	void survivorThatWasCutOffEndsAllSessions() {
-		continueAfterPartition((members) -> {
-		});
-	}
-
-	/**
-	 * A proxy or a firewall closes the connections at the start of the partition.
-	 */
-	@Test
-	void closedConnectionsProveNoExit() {
-		continueAfterPartition((members) -> members.forEach((it) -> this.fleet.closeAt(it.host(), it.memberId())));
-	}
-
-	private void continueAfterPartition(Consumer<List<Instance>> beforePartition) {
-		this.fleet.template().usesFeatures = true;
-		this.fleet.run(3, (fleet) -> {
-			GroupChecker first = logIn();
-			Instance survivor = fleet.member(2);
-			List<Instance> others = List.of(fleet.member(0), fleet.member(1));
-			beforePartition.accept(others);
-			fleet.isolate(survivor);
-			fleet.later(20);
-			fleet.heal();
-			others.forEach(this::crashAndRestart);
-			fleet.settle();
-			String text = RecoveryText.of(Objects.requireNonNull(survivor.report().recovered()));
-			expect(text.contains("out of contact for 20.") && text.contains("sessions"), "it says so: " + text);
-			expect(!fleet.continuity().isAnyoneLoggedIn(survivor, first), "nobody is logged in");
-		});
-	}
-
-	@Test
-	void survivorThatWasCaughtUpKeepsTheSessions() {
-		this.fleet.template().usesFeatures = true;
-		this.fleet.run(3, (fleet) -> {
-			GroupChecker first = logIn();
-			List<Instance> others = List.of(fleet.member(0), fleet.member(1));
-			others.forEach(Instance::crash);
-			fleet.later(15);
-			others.forEach((it) -> fleet.startAt(it.host()));
-			fleet.settle();
-			expect(fleet.continuity().isAnyoneLoggedIn(fleet.any(), first), "the sessions go on");
-			fleet.later(10);
-		});
-	}
-
-	@Test
-	void exitIsNoProofOnceTheSurvivorHasHelpedThatMemberToRecover() {
-		this.fleet.template().usesFeatures = true;
-		this.fleet.run(3, (fleet) -> {
-			logIn();
-			Instance survivor = fleet.member(2);
-			Instance crashed = fleet.member(1);
-			crashed.crash();
-			fleet.later(0.2);
-			cut(survivor, fleet.member(0));
-			fleet.later(0.3);
-			AtomicBoolean responded = new AtomicBoolean();
-			drop((packet) -> {
-				responded.compareAndSet(false,
-						packet.from() == survivor.host() && packet.message() instanceof RecoveryResponse);
-				return responded.get() && packet.to() == survivor.host();
-			});
-			fleet.startAt(crashed.host());
-			await(responded::get);
-			fleet.later(0.02);
-			restartOthersAfterPartition(survivor);
-		});
-	}
-
-	@Test
-	void exitIsNoProofOnceThatMemberMayHaveRecoveredOutOfReach() {
-		this.fleet.template().members = 5;
-		this.fleet.template().usesFeatures = true;
-		this.fleet.run(5, (fleet) -> {
-			logIn();
-			Instance survivor = fleet.member(4);
-			for (Instance crashed : List.of(fleet.member(1), fleet.member(2))) {
-				crashed.crash();
-				fleet.later(0.2);
-				cut(survivor, crashed);
-				fleet.until("it has recovered", fleet.startAt(crashed.host())::isReady);
-				fleet.later(2);
-			}
-			restartOthersAfterPartition(survivor);
-		});
-	}
-
-	@Test
-	void leavingStandbyExpectsASuccessorThatHasNotAskedIt() {
-		this.fleet.template().usesFeatures = true;
-		this.fleet.run(4, (fleet) -> {
-			logIn();
-			Instance leaving = release(3);
-			List<Instance> crashed = List.of(fleet.member(0), fleet.member(1));
-			crashed.forEach(Instance::crash);
-			fleet.later(0.2);
-			fleet.isolate(leaving);
-			crashed.forEach((it) -> fleet.startAt(it.host()));
-			restartOthersAfterPartition(leaving);
-		});
-	}
-
-	/**
-	 * Let the others serve without an instance, and then lose their state.
-	 */
-	private void restartOthersAfterPartition(Instance survivor) {
-		this.fleet.isolate(survivor);
-		this.fleet.later(18);
-		List<Instance> others = this.fleet.instances().stream().filter((it) -> it != survivor).toList();
-		others.forEach(Instance::crash);
-		this.fleet.packets().setFilter(null);
-		this.fleet.heal();
-		others.forEach((it) -> this.fleet.startAt(it.host()));
-		this.fleet.later(20);
-		expect(Objects.requireNonNull(survivor.report().recovered()).succession().sessionsEnded(),
-				"the sessions have ended");
-	}
-
-	private void cut(Instance one, Instance other) {
-		this.fleet.packets().partition(List.of(one.host()), List.of(other.host()), PacketSimulator.Direction.BOTH);
-	}
-
-	@Test
-	void survivorThatHeardThePrimaryButLackedEntriesEndsAllSessions() {
-		this.fleet.template().usesFeatures = true;
-		this.fleet.run(3, (fleet) -> {
-			logIn();
-			int lagging = fleet.member(2).host();
-			drop((packet) -> packet.to() == lagging && !(packet.message() instanceof Ping
-					|| packet.message() instanceof Pong || packet.message() instanceof Commit));
-			fleet.later(20);
-			List.of(fleet.member(0), fleet.member(1)).forEach(this::crashAndRestart);
-			fleet.packets().setFilter(null);
-			fleet.settle();
-		});
-	}
-
-	/**
-	 * The voter's log was complete until the standby's group served.
-	 */
-	@Test
-	void survivorThatHasConsentedToALostSuccessorReportsALoss() {
-		this.fleet.template().usesFeatures = true;
-		this.fleet.run(2, (fleet) -> {
-			Instance voter = fleet.member(1);
-			fleet.template().readyAfterNanos = Template.NEVER;
-			Instance standby = fleet.start();
-			fleet.template().readyAfterNanos = 0;
-			logIn();
-			drop((packet) -> packet.from() == voter.host() && packet.message() instanceof ProposeSuccessor);
-			voter.replica().input((replica) -> replica.announce(Lifecycle.STARTING));
-			await(() -> standby.replica().position().equals(voter.replica().position())
-					&& standby.replica().position().equals(fleet.member(0).replica().position()));
-			crashAndRestart(fleet.member(0));
-			await(this::hasContinued);
-			fleet.isolate(standby);
-			fleet.later(1);
-			fleet.callers().write(standby);
-			fleet.later(1);
-			fleet.heal();
-			crashAndRestart(standby);
-			fleet.packets().setFilter(null);
-			fleet.settle();
-		});
-	}
-
-	/**
-	 * The voter's log is less recent than the standby's, and the standby would let the
-	 * voter go first if it were the primary.
-	 */
-	@Test
-	void standbyContinuesAGroupOfTwoWhoseBackupLags() {
-		this.fleet.run(2, (fleet) -> {
-			fleet.template().readyAfterNanos = Template.NEVER;
-			fleet.start();
-			fleet.template().readyAfterNanos = 0;
-			fleet.later(3);
-			drop((packet) -> packet.to() == fleet.member(1).host());
-			fleet.callers().write(fleet.member(0));
-			fleet.later(0.2);
-			Instance primary = fleet.member(0);
-			primary.crash();
-			fleet.packets().setFilter(null);
-			fleet.startAt(primary.host());
-			fleet.until("the group continues", this::hasContinued);
-		});
-	}
-
-	@Test
-	void completeLogNeedsNoPauseAndNoJump() {
-		this.fleet.template().usesFeatures = true;
-		this.fleet.run(2, (fleet) -> {
-			logIn();
-			Instance survivor = fleet.member(1);
-			crashAndRestart(fleet.member(0));
-			fleet.settle();
-			expect(hasContinued(), "there has been a recovery");
-			Snapshot state = Objects.requireNonNull(survivor.features()).service().snapshot();
-			expect(!state.mapNames().contains(StateLayout.RECOVERY), "locks are granted at once");
-			fleet.later(10);
-			fleet.instances().forEach(this::crashAndRestart);
-			fleet.settle();
-			fleet.later(10);
-		});
-	}
-
-	@Test
 	void voterWhoseAddressVanishesWithItIsReplacedSoon() {
 		this.fleet.run(4, (fleet) -> {
 			fleet.later(2);
@@ -807,47 +574,6 @@ class AutopilotWaitTests extends FleetStories {
 			fleet.settle();
 			expect(!hasContinued(), "the group has kept its majority");
 		});
-	}
-
-	/**
-	 * Let users log in and out for a while.
-	 * @return their group
-	 */
-	private GroupChecker logIn() {
-		this.fleet.load(5);
-		this.fleet.later(10);
-		return this.fleet.checker();
-	}
-
-	private Instance crashAndRestart(Instance instance) {
-		instance.crash();
-		return this.fleet.startAt(instance.host());
-	}
-
-	private boolean hasContinued() {
-		return this.fleet.seen().contains("CONTINUED");
-	}
-
-	private void drop(Predicate<Packet> lost) {
-		this.fleet.packets().setFilter((packet) -> lost.test(packet) ? Verdict.DROP : Verdict.PASS);
-	}
-
-	/**
-	 * Stop at the very moment when a condition holds.
-	 */
-	private void await(BooleanSupplier condition) {
-		for (int i = 0; i < 300_000 && !condition.getAsBoolean(); i++) {
-			this.fleet.later(0.0001);
-		}
-		expect(condition.getAsBoolean(), "the moment comes");
-	}
-
-	/**
-	 * Let a replica announce a stop, although its process does not exit.
-	 */
-	private static void announceStop(Instance instance) {
-		Objects.requireNonNull(instance.group()).onStopping(instance.memberId());
-		instance.replica().input((replica) -> replica.announce(Lifecycle.STOPPING));
 	}
 
 }
