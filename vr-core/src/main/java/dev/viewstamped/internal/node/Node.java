@@ -314,7 +314,11 @@ public final class Node {
 	 * @see Replica#forceRecovery
 	 */
 	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
-		if (this.replica != null) {
+		List<Member> ahead = (this.discoverer != null) ? this.discoverer.ahead() : List.of();
+		if (!ahead.isEmpty()) {
+			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.MORE_RECENT_LOG, ahead));
+		}
+		else if (this.replica != null) {
 			this.replica.forceRecovery(gone, requester);
 		}
 		else if (this.discoverer == null || this.state != State.DISCOVERING

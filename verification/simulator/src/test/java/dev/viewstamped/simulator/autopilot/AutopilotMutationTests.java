@@ -271,6 +271,8 @@ class AutopilotMutationTests {
 					"closedConnectionsProveNoExit", "S35-SESSION-ENDED"),
 			new Mutation("forgets that it has helped a member to recover", "+ (helps ? 1 : 0)", "",
 					"exitIsNoProofOnceTheSurvivorHasHelpedThatMemberToRecover", "S35-SESSION-ENDED"),
+			new Mutation("lets an operator pass over a more recent log", "if (!ahead.isEmpty())", "if (false)",
+					"operatorIsSentToASurvivorThatTheOutdatedOneDoesNotKnow", "STORY"),
 			new Mutation("trusts an old exit", "&& peer(memberId).statelessNanos - nanos >= 0", "",
 					"exitIsNoProofOnceThatMemberMayHaveRecoveredOutOfReach", "S35-SESSION-ENDED"),
 			new Mutation("expects to be asked although it is leaving",

@@ -383,6 +383,25 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 	}
 
 	@Test
+	void operatorIsSentToASurvivorThatTheOutdatedOneDoesNotKnow() {
+		this.fleet.run(4, (fleet) -> {
+			Instance outdated = fleet.member(3);
+			List<Instance> members = fleet.instances().subList(0, 3);
+			fleet.isolate(outdated);
+			fleet.until("it is dismissed", () -> membership().standbys().isEmpty());
+			Instance latest = fleet.startReady();
+			members.forEach(Instance::kill);
+			fleet.heal();
+			fleet.later(10);
+			outdated.recover(Set.of(0, 1, 2));
+			fleet.later(5);
+			expect(!outdated.isReady(), "the outdated instance refuses");
+			latest.recover(Set.of(0, 1, 2));
+			fleet.until("the other one serves", latest::isReady);
+		});
+	}
+
+	@Test
 	void dismissedStandbyJoinsTheSuccessorByItself() {
 		this.fleet.run(4, (fleet) -> {
 			fleet.isolate(fleet.member(3));

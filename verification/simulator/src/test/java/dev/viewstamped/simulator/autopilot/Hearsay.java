@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.discovery.Round;
+import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
@@ -42,6 +44,15 @@ final class Hearsay {
 		}
 		else if (message instanceof StartEpoch start) {
 			this.announced = addresses(start.membership());
+		}
+	}
+
+	/**
+	 * A request to join comes from a new process, whatever the one before has announced.
+	 */
+	void onMessage(Instance from, ClientMessage message) {
+		if (message instanceof Join) {
+			onAnswer(from.address(), false);
 		}
 	}
 

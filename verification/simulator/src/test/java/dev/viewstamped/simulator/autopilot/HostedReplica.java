@@ -148,6 +148,9 @@ final class HostedReplica implements Network, ClientNetwork {
 	void observe() {
 		this.fleet.log().step();
 		if (this.changes.isUnchanged()) {
+			if (this.group != null) {
+				this.group.safety().checkSent();
+			}
 			return;
 		}
 		ReplicaReport report = this.changes.report();

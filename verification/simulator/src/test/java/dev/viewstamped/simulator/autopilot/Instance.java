@@ -428,8 +428,10 @@ final class Instance implements SimulatedNode.Environment {
 		@Override
 		public boolean send(int target, ClientMessage message) {
 			Instance other = Objects.requireNonNull(at(target));
-			this.fleet.send(Instance.this, other, message,
-					() -> other.process.input((it) -> it.onClientMessage(1 + host(), message)));
+			this.fleet.send(Instance.this, other, message, () -> other.process.input((it) -> {
+				other.hearsay.onMessage(Instance.this, message);
+				it.onClientMessage(1 + host(), message);
+			}));
 			return true;
 		}
 

@@ -124,6 +124,10 @@ final class CommitChecker {
 		}
 	}
 
+	void checkSent() {
+		this.epochs.checkSent();
+	}
+
 	/**
 	 * Return how many times the committed log has grown.
 	 */

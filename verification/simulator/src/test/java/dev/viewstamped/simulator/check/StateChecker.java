@@ -274,6 +274,13 @@ public final class StateChecker {
 	}
 
 	/**
+	 * Check the messages of a step that did not change the sender's report.
+	 */
+	public void checkSent() {
+		this.commits.checkSent();
+	}
+
+	/**
 	 * Return the change count of the shared state that every replica is checked against:
 	 * processes, committed entries and disks. The reports of other replicas are compared
 	 * when those replicas are checked.

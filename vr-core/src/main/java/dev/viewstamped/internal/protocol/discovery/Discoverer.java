@@ -76,6 +76,11 @@ public final class Discoverer {
 	/** The replicas that keep a process without a replica from starting a group. */
 	private List<Member> awaited = List.of();
 
+	/**
+	 * The replicas with a more recent log that the replica of this process does not know.
+	 */
+	private List<Member> ahead = List.of();
+
 	/** How recent the state is that this process has retained, if it has any. */
 	private @Nullable Viewstamp retained;
 
@@ -171,6 +176,14 @@ public final class Discoverer {
 	 */
 	public synchronized List<Member> awaited() {
 		return this.awaited;
+	}
+
+	/**
+	 * Return the replicas that the latest round has found with a more recent log, and
+	 * that a recovery at this process would not ask.
+	 */
+	public synchronized List<Member> ahead() {
+		return this.ahead;
 	}
 
 	/**
@@ -358,6 +371,12 @@ public final class Discoverer {
 		this.known.onLifecycles(summaries, nowNanos);
 		this.known.onAnswers(round, summaries.stream().anyMatch(GroupSummary::hasQuorum));
 		this.awaited = this.known.remaining(round, nowNanos);
+		this.ahead = round.replicas()
+			.filter((it) -> own != null && it.group().id().equals(own.id()) && !it.group().stopped()
+					&& it.group().logPosition().compareTo(own.logPosition()) > 0
+					&& !own.addresses().contains(it.address()))
+			.map((it) -> new Member(it.memberId(), it.address()))
+			.toList();
 		List<Member> gone = (own != null && this.options.continues() && hasStalled(round, own))
 				? this.known.vanished(round, nowNanos) : List.of();
 		// The probes of one round are not simultaneous, so a state could have moved
