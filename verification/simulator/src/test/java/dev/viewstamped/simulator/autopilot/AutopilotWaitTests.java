@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -11,6 +12,8 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.SourceTree;
 import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.IncarnationRequest;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
@@ -235,6 +238,19 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			crashAndRestart(second);
 			fleet.settle();
 			expect(fleet.continuity().hasLostState(), "the group is a new one");
+		});
+	}
+
+	@Test
+	void founderThatHearsFromAReplicaOfTheLostGroupStartsOver() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance founder = fleet.instances().stream().map(this::crashAndRestart).toList().get(0);
+			await(() -> founder.memberId() >= 0);
+			founder.replica()
+				.input((replica) -> replica.onMessage(new IncarnationRequest(
+						new Header(Header.NO_GROUP, 1, 0, (founder.memberId() + 1) % 3, 0), new UUID(0, 1))));
+			fleet.settle();
 		});
 	}
 

@@ -480,13 +480,18 @@ public final class Discoverer {
 	private @Nullable Decision asFounder(Round round, Decision.Form form, ReplicaReport report, long nowNanos) {
 		boolean consented = form.memberId() > 0 && report.condition() instanceof Condition.Recovering it
 				&& it.phase() == Condition.Recovering.Phase.FORMING;
-		List<String> gone = form.founders()
-			.members()
-			.stream()
-			.limit(consented ? 1 : Long.MAX_VALUE)
-			.map(Member::address)
-			.filter((address) -> !address.equals(round.ownAddress()) && hasGivenUp(round, address))
-			.toList();
+		// A replica refuses once it has heard of a later epoch, even from one without
+		// state
+		boolean refusing = this.options.continues() && report.condition() instanceof Condition.BootstrapRefused it
+				&& it.refusing().contains(form.memberId());
+		List<String> gone = refusing ? List.of(round.ownAddress())
+				: form.founders()
+					.members()
+					.stream()
+					.limit(consented ? 1 : Long.MAX_VALUE)
+					.map(Member::address)
+					.filter((address) -> !address.equals(round.ownAddress()) && hasGivenUp(round, address))
+					.toList();
 		if (gone.isEmpty()) {
 			this.patience.reset();
 			return null;
