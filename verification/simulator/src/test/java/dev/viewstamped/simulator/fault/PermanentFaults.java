@@ -82,9 +82,8 @@ final class PermanentFaults {
 			this.faults.restart(replica);
 		}
 		if (kind == Kind.LEFT_PAUSED) {
-			if (!replica.isPaused()) {
-				replica.pause();
-			}
+			// A new pause also cancels the end of one that throttling has begun
+			replica.pause();
 			this.workload.crashed(replica);
 			return;
 		}
