@@ -198,11 +198,8 @@ class AutopilotStoryTests extends FleetStories {
 			fleet.packets()
 				.setFilter((packet) -> (packet.from() == standby.host() && packet.message() instanceof PrepareOk)
 						? Verdict.DROP : Verdict.PASS);
-			fleet.load(400);
-			fleet.later(2);
-			expectVoters(0, 1, 2);
-			fleet.checkSeamless();
-			expect(fleet.member(0).report().statistics().firstOpNumber() > 200, "it pins no log");
+			long acknowledged = standby.report().opNumber();
+fleet.load(400); fleet.later(2); expectVoters(0, 1, 2); fleet.checkSeamless(); expect(fleet.member(0).report().statistics().firstOpNumber() > acknowledged + 100, "it pins no log");
 		});
 	}
 

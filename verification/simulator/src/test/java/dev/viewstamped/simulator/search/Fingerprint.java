@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * timeout expires all such times, and a few heartbeats expire none.
  * <p>
  * The following are omitted because they do not affect these worlds: the ports and the
- * settings; when a member was last seen without state (used only in condition messages);
+ * settings; when a member was last seen without state (used only in condition messages and for a forced recovery);
  * when members were last alive, when the replica started, and what it last acknowledged
  * and when (used only for standbys); how long the replica has listened (no replica waits
  * for unknown peers here); when the last Ping was sent (there are no Pings here); the
@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 final class Fingerprint {
 
 	private static final Set<String> IGNORED = Set.of("FailureDetector.lastPingNanos", "Peer.blankNanos",
-			"Peer.aliveNanos", "Peer.wallClock", "Peer.clockRate", "ReplicaState.viewChanges", "ReplicaState.header",
+			"Peer.aliveNanos", "Peer.statelessNanos", "Peer.wallClock", "Peer.clockRate", "ReplicaState.viewChanges", "ReplicaState.header",
 			"ReplicaState.nowNanos", "ReplicaState.clocks", "Conditions.startedNanos", "BootstrapConsent.tickedNanos",
 			"BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber", "ViewChange.recorder",
 			"StepDown.lastProgressNanos", "Durability.watch", "FailureDetector.ownObstacle",
