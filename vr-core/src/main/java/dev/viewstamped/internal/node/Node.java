@@ -252,7 +252,7 @@ public final class Node {
 					this.time.monotonicNanos()));
 		}
 		if (this.replica != null) {
-			this.replica.onVanished(this.lifecycle.isStopping() ? Set.of() : decider.vanished());
+			this.replica.onVanished(this.lifecycle.isStopping() ? Set.of() : decider.findings().vanished());
 		}
 	}
 
@@ -314,7 +314,7 @@ public final class Node {
 	 * @see Replica#forceRecovery
 	 */
 	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
-		List<Member> ahead = (this.discoverer != null) ? this.discoverer.ahead() : List.of();
+		List<Member> ahead = (this.discoverer != null) ? this.discoverer.findings().ahead() : List.of();
 		if (!ahead.isEmpty()) {
 			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.MORE_RECENT_LOG, ahead));
 		}
@@ -325,11 +325,12 @@ public final class Node {
 				|| this.discovering.reason() != Condition.Discovering.Reason.RETAINED) {
 			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
 		}
-		else if (this.discoverer.awaited().stream().allMatch((it) -> gone.contains(it.memberId()))) {
+		else if (this.discoverer.findings().awaited().stream().allMatch((it) -> gone.contains(it.memberId()))) {
 			continueGroup(false, requester);
 		}
 		else {
-			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.SILENT, this.discoverer.awaited()));
+			requester.accept(
+					new RecoveryOutcome.Refused(RecoveryOutcome.Reason.SILENT, this.discoverer.findings().awaited()));
 		}
 	}
 

@@ -199,7 +199,11 @@ class AutopilotStoryTests extends FleetStories {
 				.setFilter((packet) -> (packet.from() == standby.host() && packet.message() instanceof PrepareOk)
 						? Verdict.DROP : Verdict.PASS);
 			long acknowledged = standby.report().opNumber();
-fleet.load(400); fleet.later(2); expectVoters(0, 1, 2); fleet.checkSeamless(); expect(fleet.member(0).report().statistics().firstOpNumber() > acknowledged + 100, "it pins no log");
+			fleet.load(400);
+			fleet.later(2);
+			expectVoters(0, 1, 2);
+			fleet.checkSeamless();
+			expect(fleet.member(0).report().statistics().firstOpNumber() > acknowledged + 100, "it pins no log");
 		});
 	}
 

@@ -39,13 +39,13 @@ import org.jspecify.annotations.Nullable;
  * timeout expires all such times, and a few heartbeats expire none.
  * <p>
  * The following are omitted because they do not affect these worlds: the ports and the
- * settings; when a member was last seen without state (used only in condition messages and for a forced recovery);
- * when members were last alive, when the replica started, and what it last acknowledged
- * and when (used only for standbys); how long the replica has listened (no replica waits
- * for unknown peers here); when the last Ping was sent (there are no Pings here); the
- * view change counts and records (only reported); the cached header and session; the
- * first commit number (used only for local reads); and the lambda of a state transfer's
- * target (determined by the target's view).
+ * settings; when a member was last seen without state (used only in condition messages
+ * and for a forced recovery); when members were last alive, when the replica started, and
+ * what it last acknowledged and when (used only for standbys); how long the replica has
+ * listened (no replica waits for unknown peers here); when the last Ping was sent (there
+ * are no Pings here); the view change counts and records (only reported); the cached
+ * header and session; the first commit number (used only for local reads); and the lambda
+ * of a state transfer's target (determined by the target's view).
  * <p>
  * Once a replica has state, its bootstrap and recovery state is omitted too, because each
  * happens at most once per incarnation. So is everything related to reconfiguration and
@@ -54,10 +54,10 @@ import org.jspecify.annotations.Nullable;
 final class Fingerprint {
 
 	private static final Set<String> IGNORED = Set.of("FailureDetector.lastPingNanos", "Peer.blankNanos",
-			"Peer.aliveNanos", "Peer.statelessNanos", "Peer.wallClock", "Peer.clockRate", "ReplicaState.viewChanges", "ReplicaState.header",
-			"ReplicaState.nowNanos", "ReplicaState.clocks", "Conditions.startedNanos", "BootstrapConsent.tickedNanos",
-			"BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber", "ViewChange.recorder",
-			"StepDown.lastProgressNanos", "Durability.watch", "FailureDetector.ownObstacle",
+			"Peer.aliveNanos", "Peer.statelessNanos", "Peer.wallClock", "Peer.clockRate", "ReplicaState.viewChanges",
+			"ReplicaState.header", "ReplicaState.nowNanos", "ReplicaState.clocks", "Conditions.startedNanos",
+			"BootstrapConsent.tickedNanos", "BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber",
+			"ViewChange.recorder", "StepDown.lastProgressNanos", "Durability.watch", "FailureDetector.ownObstacle",
 			"NormalCase.acknowledgedNanos", "NormalCase.acknowledgedNumber", "InFlightRequests.lastSession",
 			"InFlightRequests.last", "LogApplier.firstCommitNumber", "Peer.lifecycle",
 			"CommandSequencer.executingSinceNanos", "CommandQueue.busyUntilNanos", "CommandQueue.reviewNanos",

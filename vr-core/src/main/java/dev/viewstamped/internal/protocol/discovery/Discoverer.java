@@ -70,16 +70,7 @@ public final class Discoverer {
 	/** The replicas that the automatic recovery of this process asks, if it tries one. */
 	private List<Member> voters = List.of();
 
-	/** The replicas without whose consent the group of this process may be recovered. */
-	private List<Member> vanished = List.of();
-
-	/** The replicas that keep a process without a replica from starting a group. */
-	private List<Member> awaited = List.of();
-
-	/**
-	 * The replicas with a more recent log that the replica of this process does not know.
-	 */
-	private List<Member> ahead = List.of();
+	private Findings findings = new Findings(Set.of(), List.of(), List.of());
 
 	/** How recent the state is that this process has retained, if it has any. */
 	private @Nullable Viewstamp retained;
@@ -162,28 +153,8 @@ public final class Discoverer {
 		this.voters = replicas;
 	}
 
-	/**
-	 * Return the IDs of the replicas that cannot consent to a recovery, and need not.
-	 * There are none unless the group has stalled, and no instance can have taken over.
-	 */
-	public synchronized Set<Integer> vanished() {
-		return this.vanished.stream().map(Member::memberId).collect(Collectors.toSet());
-	}
-
-	/**
-	 * Return the replicas of the last group that may still serve or hold state, according
-	 * to the latest round.
-	 */
-	public synchronized List<Member> awaited() {
-		return this.awaited;
-	}
-
-	/**
-	 * Return the replicas that the latest round has found with a more recent log, and
-	 * that a recovery at this process would not ask.
-	 */
-	public synchronized List<Member> ahead() {
-		return this.ahead;
+	public synchronized Findings findings() {
+		return this.findings;
 	}
 
 	/**
@@ -370,8 +341,7 @@ public final class Discoverer {
 		}
 		this.known.onLifecycles(summaries, nowNanos);
 		this.known.onAnswers(round, summaries.stream().anyMatch(GroupSummary::hasQuorum));
-		this.awaited = this.known.remaining(round, nowNanos);
-		this.ahead = round.replicas()
+		List<Member> ahead = round.replicas()
 			.filter((it) -> own != null && it.group().id().equals(own.id()) && !it.group().stopped()
 					&& it.group().logPosition().compareTo(own.logPosition()) > 0
 					&& !own.addresses().contains(it.address()))
@@ -381,7 +351,9 @@ public final class Discoverer {
 				? this.known.vanished(round, nowNanos) : List.of();
 		// The probes of one round are not simultaneous, so a state could have moved
 		// between them
-		this.vanished = this.stall.hasLasted(gone, nowNanos) ? gone : List.of();
+		Set<Integer> vanished = this.stall.hasLasted(gone, nowNanos)
+				? gone.stream().map(Member::memberId).collect(Collectors.toSet()) : Set.of();
+		this.findings = new Findings(vanished, this.known.remaining(round, nowNanos), ahead);
 	}
 
 	/**
@@ -518,7 +490,7 @@ public final class Discoverer {
 			return new Decision.Wait(new Discovering(false, Reason.MOVED, List.of(stored.address())));
 		}
 		if (found == null || round.ownAddress().isEmpty()) {
-			return this.firstGroup.decide(round, this.refuses, this.known.groupId() != null, this.awaited,
+			return this.firstGroup.decide(round, this.refuses, this.known.groupId() != null, this.findings.awaited(),
 					this.installation, nowNanos);
 		}
 		return join(round, found);
@@ -534,6 +506,17 @@ public final class Discoverer {
 
 	private static @Nullable GroupSummary summary(@Nullable ReplicaReport report) {
 		return (report != null) ? GroupSummary.of(report) : null;
+	}
+
+	/**
+	 * What the latest round has found out about the other replicas of the last group.
+	 *
+	 * @param vanished the IDs of the replicas that a stalled group can be recovered
+	 * without
+	 * @param awaited the replicas that may still serve or hold state
+	 * @param ahead the replicas with a more recent log, which a recovery would not ask
+	 */
+	public record Findings(Set<Integer> vanished, List<Member> awaited, List<Member> ahead) {
 	}
 
 	private record StoredMember(UUID groupId, String address) {

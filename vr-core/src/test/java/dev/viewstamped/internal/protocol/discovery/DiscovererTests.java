@@ -204,12 +204,12 @@ class DiscovererTests {
 		this.report = member(OLD, 1);
 		this.others.put("b", new ProbeResult.NoGroup("b", OLD, true, true, false, false, null, "", null));
 		run(30);
-		assertThat(survivor.vanished()).isEmpty();
+		assertThat(survivor.findings().vanished()).isEmpty();
 		this.others.put("b", new ProbeResult.NoGroup("b", OLD, true, false, false, false, null, "", null));
 		run(4);
-		assertThat(survivor.vanished()).isEmpty();
+		assertThat(survivor.findings().vanished()).isEmpty();
 		run(2);
-		assertThat(survivor.vanished()).containsExactly(1);
+		assertThat(survivor.findings().vanished()).containsExactly(1);
 	}
 
 	@Test

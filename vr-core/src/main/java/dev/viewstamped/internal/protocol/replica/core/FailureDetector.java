@@ -74,8 +74,7 @@ public final class FailureDetector {
 		peer.aliveNanos = this.state.nowNanos();
 		peer.blankNanos = NEVER;
 		peer.statelessNanos = NEVER;
-		peer.refusing = false;
-		peer.closed = false;
+		peer.disconnected = false;
 	}
 
 	public void recordBlank(int memberId) {
@@ -86,8 +85,7 @@ public final class FailureDetector {
 		peer.statelessNanos = this.state.nowNanos();
 		peer.pingNanos = NEVER;
 		peer.lifecycle = Lifecycle.STARTING;
-		peer.refusing = false;
-		peer.closed = false;
+		peer.disconnected = false;
 		peer.obstacle = Obstacle.NONE;
 	}
 
@@ -97,8 +95,7 @@ public final class FailureDetector {
 	 */
 	public void recordAlive(int memberId) {
 		peer(memberId).aliveNanos = this.state.nowNanos();
-		peer(memberId).refusing = false;
-		peer(memberId).closed = false;
+		peer(memberId).disconnected = false;
 	}
 
 	/**
@@ -166,7 +163,7 @@ public final class FailureDetector {
 	 */
 	public void recordRefusal(int memberId) {
 		if (this.state.participants().isKnown(memberId)) {
-			peer(memberId).refusing = true;
+			peer(memberId).disconnected = true;
 			peer(memberId).statelessNanos = this.state.nowNanos();
 		}
 	}
@@ -176,7 +173,7 @@ public final class FailureDetector {
 	 */
 	public void recordClose(int memberId) {
 		if (this.state.participants().isKnown(memberId)) {
-			peer(memberId).closed = true;
+			peer(memberId).disconnected = true;
 			if (isStopping(memberId)) {
 				peer(memberId).statelessNanos = this.state.nowNanos();
 			}
@@ -205,7 +202,7 @@ public final class FailureDetector {
 	 * ended. This is no proof.
 	 */
 	public boolean hasProbablyExited(int memberId) {
-		return peer(memberId).refusing || peer(memberId).closed || isStopping(memberId);
+		return peer(memberId).disconnected || isStopping(memberId);
 	}
 
 	/**

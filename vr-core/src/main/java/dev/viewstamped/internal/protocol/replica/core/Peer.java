@@ -57,11 +57,8 @@ public final class Peer {
 	/** The failure domains in the peer's last ping. */
 	String location = "";
 
-	/** Whether the peer's address has refused a connection since its last message. */
-	boolean refusing;
-
-	/** Whether the peer has closed the connection since its last message. */
-	boolean closed;
+	/** Whether the peer has closed or refused a connection since its last message. */
+	boolean disconnected;
 
 	/**
 	 * When the peer was last seen to exit or to lack state, unless it has been in contact
