@@ -8,8 +8,8 @@ import java.util.Map;
  * {@link CallerContext#headers()}.
  * <p>
  * Interceptors run in the order of their beans, on the caller's thread, before each call.
- * The library's own calls pass no interceptor. A call that an interceptor makes itself
- * has neither headers nor a principal.
+ * Interceptors do not run for the library's own calls. A call that an interceptor makes
+ * itself has neither headers nor a principal.
  */
 @FunctionalInterface
 public interface CallInterceptor {

@@ -3,10 +3,10 @@ package dev.viewstamped;
 import java.util.Map;
 
 /**
- * What the caller sent beside the command or query that a handler is executing. Inject it
- * into the handler's bean, and use it on the handler's thread: on any other, its methods
- * throw {@link IllegalStateException}. All of it is as trustworthy as the process that
- * sent the call.
+ * The principal and headers that the caller sent with the command or query that a handler
+ * is executing. Inject this context into the handler's bean. Its methods throw
+ * {@link IllegalStateException} on any thread but the handler's. The values are only as
+ * trustworthy as the process that sent the call.
  *
  * @see CommandContext
  * @see CallInterceptor

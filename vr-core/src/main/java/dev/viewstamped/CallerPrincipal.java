@@ -28,7 +28,7 @@ public record CallerPrincipal(Kind kind, String name, List<Authority> authoritie
 	}
 
 	/**
-	 * Return whether the user is known, which an anonymous user is not.
+	 * Return whether the user is authenticated. An anonymous user is not.
 	 * @return {@code true} if the kind is {@link Kind#REMEMBERED} or {@link Kind#FULL}
 	 */
 	public boolean isAuthenticated() {

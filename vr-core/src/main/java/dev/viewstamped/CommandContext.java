@@ -47,9 +47,9 @@ public interface CommandContext extends CallerContext {
 	 * one group, the level is never lower than the one an earlier command saw. Use it
 	 * only for behaviour that must change on all replicas simultaneously.
 	 * <p>
-	 * With several groups, it is the level that all of them have reached. They learn of
-	 * it one after the other, so it can be lower than for an earlier command on other
-	 * partitions, or on more of them.
+	 * With several groups, this is the level that all groups have reached. The groups
+	 * learn of a new level at different times, so a command can see a lower level than an
+	 * earlier command that used other partitions, or more partitions.
 	 * @return the level, or 0 if the application does not declare one
 	 */
 	int level();

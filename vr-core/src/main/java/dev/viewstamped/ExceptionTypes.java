@@ -1,9 +1,9 @@
 package dev.viewstamped;
 
 /**
- * The exception types that a caller may rebuild when a handler throws one. The list
- * starts with the application's packages and with the types that handlers declare. No
- * class is built only because another process names it.
+ * The allow list of exception types that are recreated in the caller's process when a
+ * handler throws them. The list initially has the application's packages and the types
+ * that handlers declare. A class that is not on the list is never instantiated.
  *
  * @see ExceptionTypesCustomizer
  */

@@ -1,9 +1,9 @@
 package dev.viewstamped;
 
 /**
- * Callback for beans that add exception types which reach the caller as themselves. A
- * handler that throws such an exception refuses the call, which is logged at debug level
- * only. Declare the bean in the replicas and in all clients.
+ * Callback for beans that add exception types that callers receive with their original
+ * class. Such an exception from a handler counts as a deliberate refusal, and is logged
+ * at debug level only. Declare the bean in the replicas and in all clients.
  */
 @FunctionalInterface
 public interface ExceptionTypesCustomizer {

@@ -80,8 +80,8 @@ public record GroupCondition(Code code, List<String> unreachable, String message
 		RETIRED,
 
 		/**
-		 * The witness has dropped entries that too few full members hold. The group still
-		 * serves requests.
+		 * A witness has discarded log entries that too few full members hold. The group
+		 * still serves requests.
 		 */
 		UNDER_REPLICATED,
 

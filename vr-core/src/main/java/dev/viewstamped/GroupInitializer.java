@@ -5,9 +5,10 @@ package dev.viewstamped;
  * example by sending a command that seeds it.
  * <p>
  * Each instance, except a witness, calls its initializers in their order each time it
- * starts, once the group is available. One that throws is called again until it returns.
- * Until all have returned, the {@code vr} health component is {@code OUT_OF_SERVICE},
- * which holds back readiness, and {@link GroupReadyEvent} is not published.
+ * starts, once the group is available. An initializer that throws an exception is retried
+ * until it succeeds. Until all have returned, the {@code vr} health component is
+ * {@code OUT_OF_SERVICE}, which holds back readiness, and {@link GroupReadyEvent} is not
+ * published.
  * <p>
  * Unlike an {@code ApplicationRunner}, an initializer can send a command that is new in
  * its release. Such a command needs a primary of that release, which an instance can

@@ -42,7 +42,7 @@ public interface PartitionedMap<K, V> extends ReplicatedMap<K, V> {
 	PartitionedMap<K, V> expireAfter(Duration timeToLive);
 
 	/**
-	 * {@inheritDoc} The function can use only the partition of its entry.
+	 * {@inheritDoc} The function may access only the partition of the entry it rewrites.
 	 */
 	@Override
 	PartitionedMap<K, V> migrate(String name, int level, BiFunction<? super K, ? super V, ? extends V> function);

@@ -288,7 +288,7 @@ public interface ReplicatedMap<K, V> {
 	/**
 	 * Declare a migration, which rewrites every entry of this map once, in the
 	 * background. It starts when all groups have agreed on its level, so that no earlier
-	 * release can write the old form behind it. Migrations run one at a time, ordered by
+	 * release can write the old form afterwards. Migrations run one at a time, ordered by
 	 * level and then by declaration, and resume after a failover. Entries retain their
 	 * expiry time.
 	 * <p>

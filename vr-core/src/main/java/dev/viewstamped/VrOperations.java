@@ -83,9 +83,8 @@ public interface VrOperations {
 	<R extends @Nullable Object> CompletableFuture<CommandResult<R>> submit(Command<R> command, Duration timeout);
 
 	/**
-	 * Run a query and wait for its result. The query is linearizable, unless this
-	 * application has its handler and that declares another
-	 * {@link ReplicatedQuery#consistency()}.
+	 * Run a query and wait for its result. The query is linearizable, unless its handler
+	 * is in this application and declares another {@link ReplicatedQuery#consistency()}.
 	 * @param query the query to run
 	 * @param <R> the result type
 	 * @return the handler's return value

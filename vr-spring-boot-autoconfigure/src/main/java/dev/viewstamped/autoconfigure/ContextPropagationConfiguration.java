@@ -23,9 +23,9 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
 
 /**
- * Configures what travels with the application's calls: the user if Spring Security is
- * present, the headers of {@link CallInterceptor} beans, and the trace if there is a
- * tracer.
+ * Configures the context that is propagated with commands and queries: the user if Spring
+ * Security is present, the headers of {@link CallInterceptor} beans, and the trace if
+ * there is a tracer.
  */
 @Configuration(proxyBeanMethods = false)
 class ContextPropagationConfiguration {
@@ -64,8 +64,8 @@ class ContextPropagationConfiguration {
 	static class TracingConfiguration {
 
 		/**
-		 * A condition would not do, because Spring Boot declares a tracer that does
-		 * nothing if there is no bridge.
+		 * Create the call tracer if tracing is active. A bean condition cannot detect
+		 * that, because Spring Boot declares a no-op tracer if there is no bridge.
 		 */
 		@Bean
 		@Nullable CallTracer vrCallTracer(ObjectProvider<ObservationRegistry> registries, ObjectProvider<Tracer> tracers) {

@@ -26,8 +26,8 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Configures which exceptions reach the caller as themselves, the validation of calls,
- * and the default responses of Spring MVC and WebFlux.
+ * Configures which exceptions of handlers are rethrown to the caller with their own type,
+ * the validation of calls, and the default error responses of Spring MVC and WebFlux.
  */
 @Configuration(proxyBeanMethods = false)
 class ErrorHandlingConfiguration {

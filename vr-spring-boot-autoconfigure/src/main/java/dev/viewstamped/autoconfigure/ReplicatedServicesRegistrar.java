@@ -37,8 +37,8 @@ final class ReplicatedServicesRegistrar implements ImportBeanDefinitionRegistrar
 		if (!registry.containsBeanDefinition(name)) {
 			RootBeanDefinition definition = new RootBeanDefinition(ServiceProxyFactoryBean.class);
 			definition.setTargetType(ResolvableType.forClassWithGenerics(ServiceProxyFactoryBean.class, type));
-			// Without it, any lookup by type would create the factory, and with it the
-			// group
+			// Declare the object type, or else any lookup by type would instantiate the
+			// factory bean, and with it the replica group
 			definition.setAttribute(FactoryBean.OBJECT_TYPE_ATTRIBUTE, type);
 			definition.getConstructorArgumentValues().addIndexedArgumentValue(0, type);
 			definition.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR);

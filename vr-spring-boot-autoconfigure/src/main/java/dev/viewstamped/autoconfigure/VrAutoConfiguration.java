@@ -87,7 +87,7 @@ import org.springframework.web.socket.WebSocketHandler;
 		HandlerProxyRegistrar.class })
 public final class VrAutoConfiguration {
 
-	/** The default of both Tomcat and Jetty. */
+	/** The default size of the request thread pool in both Tomcat and Jetty. */
 	private static final int DEFAULT_REQUEST_THREADS = 200;
 
 	private final VrProperties properties;

@@ -4,8 +4,8 @@ import java.util.List;
 
 /**
  * Finds the instances of this application. A bean of this type turns discovery on, and
- * takes the place of {@code vr.discovery.dns}. It supplies addresses only: one that is
- * missing or out of date never changes the members of a group.
+ * takes the place of {@code vr.discovery.dns}. It supplies addresses only. A missing or
+ * outdated address never changes the members of a group.
  */
 @FunctionalInterface
 public interface VrDiscovery {

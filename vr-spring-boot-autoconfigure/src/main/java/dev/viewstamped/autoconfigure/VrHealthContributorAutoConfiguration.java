@@ -66,7 +66,7 @@ public final class VrHealthContributorAutoConfiguration {
 	}
 
 	/**
-	 * Takes the place of Spring Boot's indicator, wherever its conditions create that.
+	 * Replace Spring Boot's readiness indicator, if any, with {@link CatchUpReadiness}.
 	 */
 	@Bean
 	static BeanPostProcessor vrCatchUpReadiness(ObjectProvider<ReplicaGroup> groups,

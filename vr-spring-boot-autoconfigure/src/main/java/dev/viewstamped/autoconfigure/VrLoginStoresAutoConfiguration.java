@@ -21,8 +21,8 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for a warning about the stores of
- * Spring Security that would not work with several instances.
+ * {@link EnableAutoConfiguration Auto-configuration} for a warning about Spring
+ * Security's in-memory stores, which do not work with several instances.
  */
 @AutoConfiguration(after = VrAutoConfiguration.class)
 @ConditionalOnClass(name = "org.springframework.security.web.server.SecurityWebFilterChain")

@@ -35,9 +35,9 @@ import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.handler.MappedInterceptor;
 
 /**
- * {@link ManagementContextConfiguration @ManagementContextConfiguration} for what
- * accompanies the {@code vr} endpoint on the Actuator's web server, which may not be the
- * application's.
+ * {@link ManagementContextConfiguration @ManagementContextConfiguration} for the console,
+ * filters and handler mappings that accompany the {@code vr} endpoint. They belong to the
+ * Actuator's web server, which may be separate from the application's.
  */
 @ManagementContextConfiguration(proxyBeanMethods = false)
 @ConditionalOnWebApplication
@@ -45,7 +45,7 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
 @EnableConfigurationProperties(CorsEndpointProperties.class)
 class VrManagementContextConfiguration {
 
-	/** Before the Actuator's mapping, which takes every path below the endpoint. */
+	/** Orders handler mappings before the Actuator's, which would match their paths. */
 	private static final int ORDER = -101;
 
 	@Bean

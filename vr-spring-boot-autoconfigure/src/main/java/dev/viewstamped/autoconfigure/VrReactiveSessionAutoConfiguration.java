@@ -54,7 +54,7 @@ import org.springframework.web.server.session.WebSessionManager;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a Spring Session repository that
  * stores the sessions of WebFlux in the replica group, unless the application has one.
- * Spring Security's stores for the rest of a login come with it.
+ * Also replicates Spring Security's other login state, such as OAuth2 authorized clients.
  */
 @AutoConfiguration(before = SessionAutoConfiguration.class, beforeName = {
 		"org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration",
@@ -163,7 +163,7 @@ public final class VrReactiveSessionAutoConfiguration {
 
 	}
 
-	/** The application has no repository, or declares this library's to wrap it. */
+	/** Matches if the application declares no session repository, or this library's. */
 	static class OnOwnRepositoryCondition extends AnyNestedCondition {
 
 		OnOwnRepositoryCondition() {

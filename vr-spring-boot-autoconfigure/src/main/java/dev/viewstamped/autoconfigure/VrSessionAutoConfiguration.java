@@ -58,8 +58,8 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a Spring Session repository that
- * stores HTTP sessions in the replica group, unless the application has one. Spring
- * Security's stores for the rest of a login come with it.
+ * stores HTTP sessions in the replica group, unless the application has one. Also
+ * replicates Spring Security's other login state, such as OAuth2 authorized clients.
  */
 @AutoConfiguration(before = SessionAutoConfiguration.class,
 		beforeName = "org.springframework.boot.security.oauth2.client.autoconfigure.OAuth2ClientAutoConfiguration",
@@ -175,7 +175,7 @@ public final class VrSessionAutoConfiguration {
 
 	}
 
-	/** The application has no repository, or declares this library's to wrap it. */
+	/** Matches if the application declares no session repository, or this library's. */
 	static class OnOwnRepositoryCondition extends AnyNestedCondition {
 
 		OnOwnRepositoryCondition() {

@@ -67,9 +67,9 @@ import org.springframework.web.socket.server.support.DefaultHandshakeHandler;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the endpoints on which a replica
- * accepts connections from other members and from clients, and for the operations of an
- * operator on its machine. They are on a port of the replica's own, or on that of a
- * servlet application.
+ * accepts connections from other members and from clients, and requests from an operator
+ * on the same machine. They are served on a dedicated port, or on the port of a servlet
+ * application.
  */
 @AutoConfiguration(after = VrAutoConfiguration.class)
 @ConditionalOnBooleanProperty(name = "vr.enabled", matchIfMissing = true)
@@ -118,8 +118,8 @@ public final class VrWebSocketAutoConfiguration {
 		}
 
 		/**
-		 * The web server creates its filters before the other beans, which is too early
-		 * for the group.
+		 * Create the operator endpoint. It looks up the group lazily, because the web
+		 * server creates its filters before the group can be created.
 		 */
 		@Bean
 		OperatorEndpoint vrOperatorEndpoint(OperatorSecret secret, ObjectProvider<ReplicaGroup> group) {
@@ -145,8 +145,8 @@ public final class VrWebSocketAutoConfiguration {
 	static class ServletConfiguration {
 
 		/**
-		 * The web server creates its filters before the other beans, which is too early
-		 * for the group. It opens its port after them.
+		 * Register the transport filter. It looks up the endpoints lazily, because the
+		 * web server creates its filters before the group can be created.
 		 */
 		@Bean
 		FilterRegistrationBean<Filter> vrTransportFilter(ObjectProvider<TransportEndpoints> endpoints,
@@ -159,8 +159,8 @@ public final class VrWebSocketAutoConfiguration {
 					: SocketTakeover.NONE;
 			FilterRegistrationBean<Filter> registration = first(new TransportFilter(path, endpoints::getObject,
 					new DefaultHandshakeHandler(new ConnectionUpgradeStrategy(takeover))), path + "/*");
-			// Adding the starter alone must not open a way around the application's
-			// security
+			// Without a secret or configured members, run the filter last, so that merely
+			// adding the starter does not bypass the application's security filters
 			if (SecretCheck.isLocalOnly(properties.transport()) && properties.members().isEmpty()
 					&& properties.join().isEmpty() && properties.memberId() == null) {
 				registration.setOrder(Ordered.LOWEST_PRECEDENCE);
@@ -234,7 +234,7 @@ public final class VrWebSocketAutoConfiguration {
 
 		@Bean
 		static WebServerFactoryCustomizer<TomcatServletWebServerFactory> vrTomcatCustomizer() {
-			// A constructor reference would link the class outside the try block
+			// Use a lambda, so that a LinkageError occurs in setProtocol's try block
 			return (factory) -> setProtocol(factory, () -> new GracefulProtocol());
 		}
 

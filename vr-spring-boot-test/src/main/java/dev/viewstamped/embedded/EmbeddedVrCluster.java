@@ -164,7 +164,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 
 	/**
 	 * Wait until all running members are available and agree on the primary of their
-	 * group. Any group but the first is left out if it has no running member.
+	 * group. Groups other than group 0 are skipped if they have no running member.
 	 * @throws IllegalStateException if the cluster's timeout elapses first
 	 */
 	public void awaitReady() {
@@ -314,7 +314,8 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Close group 0 last, so that the others can release their locks.
+	 * Close the members of all groups. Group 0 grants the locks and is closed last, so
+	 * that the other groups can release theirs.
 	 */
 	private void closeMembers() {
 		for (int number = groups() - 1; number >= 0; number--) {

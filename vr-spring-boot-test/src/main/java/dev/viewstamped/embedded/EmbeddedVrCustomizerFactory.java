@@ -34,7 +34,8 @@ class EmbeddedVrCustomizerFactory implements ContextCustomizerFactory {
 	}
 
 	/**
-	 * A record, so that tests can share a cached context.
+	 * Configures the test context as a single-replica group. It is a record, because
+	 * tests share a cached context only if their customizers are equal.
 	 *
 	 * @param slice whether the test is a {@link VrTest}
 	 */

@@ -25,14 +25,14 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.Assert;
 
 /**
- * The running members of a test's groups. Waits for their background work, each time for
- * a limited time.
+ * Gives access to the running members of a test's groups, and waits for their background
+ * work. Every wait has a timeout.
  */
 final class GroupUnderTest {
 
 	private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
-	/** Longer, because each round sends queries. */
+	/** The poll interval for balancing, which is long because each poll sends queries. */
 	private static final long BALANCE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
 	private final Supplier<List<ConfigurableApplicationContext>> contexts;
@@ -99,8 +99,8 @@ final class GroupUnderTest {
 	}
 
 	/**
-	 * Wait until all running groups have registered or retired, and each available member
-	 * has found every slot at the group to which it is due.
+	 * Wait until every running group has registered with group 0 or has retired, and
+	 * every available member sees each slot as owned by the group that it is assigned to.
 	 */
 	void awaitBalanced() {
 		long startNanos = System.nanoTime();
@@ -150,8 +150,8 @@ final class GroupUnderTest {
 	}
 
 	/**
-	 * Make an observation once the {@linkplain #awaitListeners() listeners are done}, and
-	 * repeat it if a command was applied in the meantime.
+	 * Call the supplier once the {@linkplain #awaitListeners() event listeners are idle},
+	 * and return its result. Repeat this if a command was applied during the call.
 	 */
 	<T> T whenSettled(Supplier<T> observation) {
 		long startNanos = System.nanoTime();
@@ -190,7 +190,7 @@ final class GroupUnderTest {
 	}
 
 	/**
-	 * Wait for a future that completes within a time limit of its own.
+	 * Wait for a future without a timeout. The future must time out by itself.
 	 */
 	static <T> T await(Future<T> future) {
 		try {

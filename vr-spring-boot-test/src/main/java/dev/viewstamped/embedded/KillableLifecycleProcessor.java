@@ -45,7 +45,7 @@ final class KillableLifecycleProcessor extends DefaultLifecycleProcessor {
 
 	void kill() {
 		this.killed = true;
-		// Executors and message containers would wait for the application's tasks
+		// Do not let executors and message containers wait for the application's tasks
 		setTimeoutPerShutdownPhase(0);
 	}
 

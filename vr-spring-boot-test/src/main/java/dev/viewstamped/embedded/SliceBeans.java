@@ -77,8 +77,9 @@ record SliceBeans(Set<Class<?>> handlers) implements ContextCustomizer {
 		}
 
 		/**
-		 * The class that enables method security usually configures web security too, and
-		 * has other beans whose dependencies a slice lacks.
+		 * Remove a bean definition if it belongs to web security, or make it lazy if it
+		 * comes from the class that enables method security. That class usually has other
+		 * beans too, whose dependencies a test slice lacks.
 		 */
 		private static void keepOnlyMethodSecurity(BeanDefinitionRegistry registry, String name,
 				AnnotatedBeanDefinition definition) {

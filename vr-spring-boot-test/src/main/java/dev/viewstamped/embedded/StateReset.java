@@ -32,7 +32,7 @@ final class StateReset {
 		this.group.awaitListeners();
 		this.time.reset();
 		clear(member);
-		// Listeners hear of the removals, and may answer with commands
+		// Clear again, because listeners may react to the removals with new commands
 		this.group.awaitListeners();
 		clear(member);
 		releaseLocks(member);
@@ -61,7 +61,8 @@ final class StateReset {
 				member.operations().execute(new BreakLock(lock.lock(), lock.fencingToken()));
 			}
 		}
-		// The process learns of the loss on this thread, and stops using its cached locks
+		// Wait for the scheduler thread, on which the process drops the broken locks from
+		// its cache
 		GroupUnderTest.await(member.threads().scheduler().submit(() -> {
 		}));
 	}

@@ -13,8 +13,9 @@ import org.springframework.test.context.support.DependencyInjectionTestExecution
 class StateResetTestExecutionListener extends AbstractTestExecutionListener {
 
 	/**
-	 * After a test, this listener runs before the one that resets mocks. The calls that a
-	 * mock receives until then do not count in the next test.
+	 * Return the lowest precedence, so that after a test the state is reset before the
+	 * mocks are. Calls that mocks receive during the reset then do not leak into the next
+	 * test.
 	 */
 	@Override
 	public int getOrder() {
@@ -39,7 +40,7 @@ class StateResetTestExecutionListener extends AbstractTestExecutionListener {
 			reset.run();
 		}
 		catch (RuntimeException ex) {
-			// Later tests get a new group
+			// Discard the context, so that later tests get a new group
 			testContext.markApplicationContextDirty(HierarchyMode.CURRENT_LEVEL);
 			testContext.setAttribute(DependencyInjectionTestExecutionListener.REINJECT_DEPENDENCIES_ATTRIBUTE, true);
 			throw ex;

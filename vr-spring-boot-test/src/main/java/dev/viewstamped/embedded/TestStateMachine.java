@@ -25,7 +25,7 @@ final class TestStateMachine implements StateMachine {
 
 	private static final String CLEAR_NAME = "vr.test.clear";
 
-	/** Removes a batch of entries. It must be repeated until {@link #isCleared}. */
+	/** A command that removes a batch of entries. Repeat it until {@link #isCleared}. */
 	static final byte[] CLEAR = PayloadMapper.header(CLEAR_NAME);
 
 	private static final byte[] CLEARED = { 0 };
@@ -66,10 +66,10 @@ final class TestStateMachine implements StateMachine {
 	private byte[] clear() {
 		WriteSetWriter batch = new WriteSetWriter(CLEAR_NAME, NOT_CLEARED);
 		if (this.appendedNumber > this.appliedNumber) {
-			// The snapshot would lack the changes of the entries before this one
+			// Remove nothing yet, because a snapshot would miss the unapplied log entries
 			return batch.toByteArray();
 		}
-		// As at the start of a view, the service forgets which timers it has examined
+		// Make the service forget which timers it has examined, as at the start of a view
 		this.service.forgetAppended();
 		if (!removeEntries(batch)) {
 			return batch.toByteArray();
@@ -98,8 +98,9 @@ final class TestStateMachine implements StateMachine {
 	}
 
 	/**
-	 * The process relies on its lock session, and any change of the events map is a
-	 * publication. What the group knows of its slots and maps is not the test's data.
+	 * Return whether a map is kept when the state is cleared. The lock maps hold the
+	 * session that the process still uses, a change to the events map would count as a
+	 * published event, and the metadata of slots and partitioned maps is not test data.
 	 */
 	private static boolean isRetained(String map) {
 		return map.equals("vr.locks") || map.startsWith("vr.lock.") || map.equals(EventPublisher.MAP)
@@ -156,7 +157,7 @@ final class TestStateMachine implements StateMachine {
 
 	@Override
 	public long nextExpiryNanos() {
-		// Only the test's clock advances a time that it has moved
+		// Once a test has moved the time, only the test clock triggers expiry
 		return this.time.isMoved() ? Long.MAX_VALUE : this.service.nextExpiryNanos();
 	}
 

@@ -20,7 +20,7 @@ final class TestTime implements TimeShift {
 
 	private final Time wallClock = new SystemTime(Clock.systemUTC());
 
-	/** The offsets of the log entries, by the timestamp from which each applies. */
+	/** The offset of test time from real time, by the first entry timestamp it covers. */
 	private final NavigableMap<Long, Long> entryOffsets = new TreeMap<>();
 
 	private long offsetNanos;
@@ -67,11 +67,11 @@ final class TestTime implements TimeShift {
 	}
 
 	/**
-	 * Return the time of an entry. A backup may apply it long after the time has moved
-	 * on.
+	 * Return the test time of the log entry with the given real timestamp. A backup may
+	 * apply the entry long after the test time has moved on.
 	 */
 	synchronized long ofEntry(long timestampNanos) {
-		// Entries other than commands have no time of their own
+		// Cap at the latest test time, because only commands are assigned a test time
 		return this.moved ? Math.min(timestampNanos + offsetOf(timestampNanos), this.latestNanos) : timestampNanos;
 	}
 
@@ -81,8 +81,8 @@ final class TestTime implements TimeShift {
 	}
 
 	/**
-	 * Stop the time, at the given time if that is in the future. Each command still adds
-	 * a nanosecond.
+	 * Pause the test time, first advancing it to the given time if that is later. Each
+	 * command still adds a nanosecond.
 	 */
 	synchronized void pauseAt(long nanos) {
 		this.latestNanos = Math.max(nanos, nowNanos());
@@ -96,8 +96,8 @@ final class TestTime implements TimeShift {
 	}
 
 	/**
-	 * Return to the wall clock. The state must be cleared next, because it may be from
-	 * the future.
+	 * Reset the test time to the wall clock. The caller must then clear the replicated
+	 * state, which may contain times in the future.
 	 */
 	synchronized void reset() {
 		this.entryOffsets.clear();

@@ -109,7 +109,7 @@ public final class VrBackupCheck {
 	}
 
 	/**
-	 * What a check has found.
+	 * The result of checking a backup.
 	 *
 	 * @param checkedEntries the number of entries that were checked, including those of
 	 * the library's own maps

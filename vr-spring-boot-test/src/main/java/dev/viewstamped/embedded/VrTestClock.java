@@ -27,17 +27,16 @@ import org.springframework.util.Assert;
 public final class VrTestClock {
 
 	/**
-	 * Leaves room below the greatest time that fits into a {@code long} of nanoseconds.
+	 * The limit for the clock, safely below the overflow of nanoseconds in a long.
 	 */
 	private static final Instant LATEST = Instant.parse("2200-01-01T00:00:00Z");
 
 	/**
-	 * Due times are rounded up, so work that is scheduled for the current time is due a
-	 * little later.
+	 * The tolerance within which work counts as due, because due times are rounded up.
 	 */
 	private static final long ROUNDING_NANOS = TimeUnit.MICROSECONDS.toNanos(10);
 
-	/** The least that the time must move within the timeout. */
+	/** The clock must advance this far per timeout period, or it counts as stuck. */
 	private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final GroupUnderTest group;
@@ -95,7 +94,7 @@ public final class VrTestClock {
 			this.group.primaries().forEach(VrTestClock::triggerTimer);
 			runWorkDueBy(targetNanos);
 			this.time.pauseAt(targetNanos);
-			// Queries see the time of the last entry
+			// Append an entry at the new time, because queries see the last entry's time
 			this.group.primaries().forEach(VrTestClock::triggerTimer);
 			runWorkDueBy(targetNanos);
 		}
@@ -106,8 +105,8 @@ public final class VrTestClock {
 	}
 
 	/**
-	 * Send a trigger command, which becomes an entry even if no timer is due. The primary
-	 * has then also applied all commands that it received before.
+	 * Send the command that fires due timers, and wait for it. It becomes a log entry
+	 * even if no timer is due, so the primary has then applied all earlier commands.
 	 */
 	private static void triggerTimer(ReplicaGroup primary) {
 		GroupUnderTest.await(timers(primary).submit());

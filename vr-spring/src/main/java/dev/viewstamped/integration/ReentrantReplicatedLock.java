@@ -33,9 +33,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 
 	private final ReplicatedLocks locks;
 
-	/**
-	 * The locks that threads hold. Each thread reads and modifies only its own entries.
-	 */
+	/** The locks that threads hold. Each thread uses only its own entries. */
 	private final Map<Owner, Hold> holds;
 
 	private final Supplier<@Nullable TaskScheduler> renewalScheduler;
@@ -122,8 +120,8 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	}
 
 	/**
-	 * Return whether a lock lasts as long as it would after a renewal. A holder counts on
-	 * 5 % less than a time to live, to allow for clock drift.
+	 * Return whether a lock has at least as much time left as a renewal would give it,
+	 * which is the time to live minus 5 % for clock drift.
 	 */
 	private static boolean outlasts(HeldLock lock, Duration ttl) {
 		return lock.remaining().compareTo(ttl.minus(ttl.dividedBy(20))) >= 0;
@@ -238,7 +236,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	record Hold(HeldLock lock, @Nullable Duration ttl, int count, @Nullable Future<?> renewal) {
 
 		/**
-		 * Return for how long a re-entry without a time to live holds the lock at least.
+		 * Return the minimum time to live after a re-entry that does not specify one.
 		 */
 		Duration reentryTtl() {
 			return (this.ttl != null && this.ttl.compareTo(MIN_REENTRY_TTL) > 0) ? this.ttl : MIN_REENTRY_TTL;

@@ -59,7 +59,7 @@ public final class ReplicatedSession implements Session {
 	 */
 	private volatile @Nullable Saved saved;
 
-	/** The latest save that does not block, which the next one waits for. */
+	/** Completes when the latest asynchronous save ends. The next save waits for it. */
 	private final AtomicReference<CompletableFuture<Void>> latestSave = new AtomicReference<>(
 			CompletableFuture.completedFuture(null));
 
@@ -116,8 +116,8 @@ public final class ReplicatedSession implements Session {
 	 * to find or delete the session.
 	 * <p>
 	 * If another request has changed the ID since this one loaded the session, the new ID
-	 * is not valid, because it could give access to that request's login. It becomes
-	 * valid, as that of a separate session, if this request saves a login itself.
+	 * is not valid, because it could give access to that request's login. The new ID
+	 * becomes that of a separate session if this request saves a login itself.
 	 */
 	@Override
 	public String changeSessionId() {
@@ -151,7 +151,7 @@ public final class ReplicatedSession implements Session {
 	@Override
 	public void setAttribute(String name, @Nullable Object value) {
 		if (value instanceof ProviderLogin login) {
-			// It is saved with the security context that follows
+			// Defer the save: the login is stored with the security context, set next
 			this.provider = login;
 			return;
 		}
@@ -216,7 +216,7 @@ public final class ReplicatedSession implements Session {
 	}
 
 	/**
-	 * Send any changes made since the last save, once that has ended.
+	 * Send any unsaved changes without blocking, after the previous save has ended.
 	 * @param sender submits a command
 	 */
 	CompletableFuture<Void> saveLater(Function<SaveSession, CompletableFuture<SaveResult>> sender) {
@@ -228,7 +228,7 @@ public final class ReplicatedSession implements Session {
 	}
 
 	/**
-	 * Return the ID that the group has accepted from this copy or given to it, if any.
+	 * Return the session ID as last loaded or saved, or {@code null} if never saved.
 	 */
 	@Nullable String savedId() {
 		Saved current = this.saved;
@@ -267,7 +267,7 @@ public final class ReplicatedSession implements Session {
 		}
 
 		/**
-		 * Return the command that follows a result, or {@code null} if all is saved.
+		 * Process a save's result, and return the next command, or {@code null} if done.
 		 */
 		@Nullable SaveSession next(SaveResult result) {
 			Map<String, SessionAttribute> attributes = ReplicatedSession.this.attributes;

@@ -131,7 +131,7 @@ public final class ReplicatedSessionRepository
 		}
 	}
 
-	/** Read a session as it is stored, even if it is that of the current request. */
+	/** Load the stored session, even if the current request has a modified copy. */
 	@Override
 	public @Nullable ReplicatedSession findById(String id) {
 		return SessionRequest.current().find(id, this::findUnexpired);

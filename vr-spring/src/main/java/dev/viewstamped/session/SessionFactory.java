@@ -89,7 +89,7 @@ final class SessionFactory {
 	}
 
 	/**
-	 * Is told of each change of a session.
+	 * Callback for each change to a session.
 	 */
 	@FunctionalInterface
 	interface Listener {

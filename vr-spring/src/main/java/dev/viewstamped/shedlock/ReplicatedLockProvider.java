@@ -32,7 +32,7 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 
 	private static final String PREFIX = "shedlock:";
 
-	/** A wait that even the shortest {@code lockAtLeastFor} allows. */
+	/** A wait up to this long never skips a run, whatever {@code lockAtLeastFor} is. */
 	private static final Duration ORDINARY_WAIT = Duration.ofMillis(500);
 
 	private final ReplicatedLocks locks;
@@ -87,8 +87,8 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 
 		@Override
 		protected void doUnlock() {
-			// The unlock time is never earlier than this call, so read it before the
-			// current time
+			// Call getUnlockTime() before reading the clock: it returns at least the
+			// current time, so the reverse order could delay a release that is due
 			Instant unlockTime = this.lockConfiguration.getUnlockTime();
 			Duration remaining = Duration.between(ClockProvider.now(), unlockTime);
 			if (remaining.isZero() || remaining.isNegative()) {

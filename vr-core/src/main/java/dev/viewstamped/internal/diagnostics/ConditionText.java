@@ -218,7 +218,8 @@ public final class ConditionText {
 	}
 
 	/**
-	 * Return what an operator can do if the members that a quorum lacks do not return.
+	 * Return the instructions for a forced recovery, in case the missing members are
+	 * gone.
 	 */
 	public String ifMajorityIsGone(List<Integer> gone) {
 		String purpose = "If they are gone for good, you can continue with this replica's state as a new group. To do so";

@@ -30,7 +30,7 @@ public final class RecoveryText {
 			.formatted(it.automatic() ? "An automatic recovery (vr.on-state-loss)" : "A forced recovery",
 					Header.format(it.predecessor()), Header.format(it.groupId()), it.lastOpNumber(),
 					it.foundingOpNumber());
-		// A primary that was cut off may have appended entries long after its last commit
+		// Show the last entry's time only if it is committed, as it may be much later
 		String since = (it.lastOpNumber() - it.uncommitted())
 				+ ((it.uncommitted() == 0) ? " (" + Instant.EPOCH.plusNanos(it.lastTimestampNanos()) + ")" : "");
 		String lost = it.complete() ? "No acknowledged command is lost"
@@ -43,8 +43,8 @@ public final class RecoveryText {
 	}
 
 	/**
-	 * Say for how long a survivor was out of contact, and what that has meant for
-	 * sessions.
+	 * Describe how long the survivor was out of contact, and whether HTTP sessions were
+	 * removed as a result.
 	 */
 	public static String contact(Succession succession) {
 		return String.format(Locale.ROOT, "The survivor was out of contact for %.1f s%s",
@@ -53,8 +53,8 @@ public final class RecoveryText {
 	}
 
 	/**
-	 * Return a further sentence about fencing tokens that have jumped, or else an empty
-	 * string.
+	 * Return a warning to append if the recovery has advanced the fencing tokens beyond
+	 * the current time, or else an empty string.
 	 */
 	public static String tokens(long aheadNanos) {
 		return (aheadNanos <= 0) ? ""

@@ -61,8 +61,8 @@ public final class DrainRule {
 	}
 
 	/**
-	 * Follow the progress in a group that manages its own members. The new epoch has a
-	 * new primary, so no transfer is needed.
+	 * Decide the next step of the shutdown in a group that manages its own members. No
+	 * leadership transfer is needed, because the next epoch has a new primary.
 	 */
 	private static Step leave(AutopilotReport autopilot) {
 		return switch (autopilot.drain()) {
@@ -187,7 +187,7 @@ public final class DrainRule {
 	}
 
 	/**
-	 * The kind of a step.
+	 * What a stopping replica does next.
 	 */
 	public enum Kind {
 

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 public final class Node {
 
 	/**
-	 * How long a suspended replica drains. It sends no pings, so the others learn of its
-	 * stop only from their probes.
+	 * How long a suspended replica delays its shutdown. It sends no pings, so the other
+	 * instances need that time to learn of the shutdown from their discovery probes.
 	 */
 	private static final long SUSPENDED_DRAIN_NANOS = 8_000_000_000L;
 
@@ -72,7 +72,7 @@ public final class Node {
 
 	private Lifecycle lifecycle = Lifecycle.STARTING;
 
-	/** Whether this process has continued its group while it was stopping. */
+	/** Whether this process forced a recovery while stopping, so others will join it. */
 	private boolean expectsOthers;
 
 	private Condition.Discovering discovering = Condition.Discovering.STARTED;
@@ -84,22 +84,22 @@ public final class Node {
 	/** Whether the current incarnation has ever served as a member. */
 	private boolean hasServed;
 
-	/** The state of an earlier incarnation, until a later one has fetched another. */
+	/** An earlier incarnation's state, kept until a later one has fetched the state. */
 	private Replica.@Nullable Retained retained;
 
 	/** When the application announced its stop. */
 	private long stoppingNanos;
 
-	/** What has made a repair impossible. */
+	/** The failure that occurred while the replica awaited repair, and rules it out. */
 	private @Nullable Condition failure;
 
-	/** The members without this replica, if it has been removed and cannot join again. */
+	/** The group's configuration, if it has removed this replica, which cannot rejoin. */
 	private @Nullable Configuration removedFrom;
 
 	/**
 	 * Create a node that has not been started.
-	 * @param options the settings. Without a member ID, their configuration stands for
-	 * this process alone
+	 * @param options the settings. Without a member ID, their configuration is a
+	 * placeholder that lists only this process
 	 * @param memberId the configured member ID, or {@link #NO_MEMBER} if the process may
 	 * join, and the disk or the group supplies it
 	 * @param mayJoin whether the process asks a group that does not list it for admission
@@ -120,7 +120,8 @@ public final class Node {
 	}
 
 	/**
-	 * Run the configured member or the one on the disk, or else look for the group.
+	 * Start the replica with the member ID from the settings or the disk. If there is
+	 * none, look for the group.
 	 */
 	public void start() {
 		if (this.memberId != NO_MEMBER) {
@@ -142,7 +143,7 @@ public final class Node {
 		}
 		StoredState stored = this.storage.current().readAhead();
 		if (stored == null) {
-			// Without discovery, only joining finds peers that have been replaced since
+			// Use a damaged disk only with discovery. Otherwise, join to find the members
 			return this.discoverer != null && resumeDamaged(former, this.discoverer);
 		}
 		if (!canResumeAs(former, stored.persistentState())) {
@@ -153,9 +154,9 @@ public final class Node {
 	}
 
 	/**
-	 * Run the member of a damaged disk without state, so that a forced recovery can use
-	 * what is left. It starts in the first epoch, like a configured member, and so learns
-	 * of any later one from the others.
+	 * Start a replica without state under the member ID of a damaged disk, so that a
+	 * forced recovery can salvage that disk. It starts in the first epoch, like a
+	 * configured member, and learns of any later epoch from the others.
 	 */
 	private boolean resumeDamaged(int former, Discoverer decider) {
 		StoredState remains = this.options.kind().isWitness() ? null : this.storage.current().salvage();
@@ -293,7 +294,7 @@ public final class Node {
 	}
 
 	/**
-	 * Give way to another group. A replica that may resume is only suspended.
+	 * Stop the replica in favor of another group, or only suspend it if it may resume.
 	 */
 	private void yieldTo(Condition.Yielded condition) {
 		if (Objects.requireNonNull(this.discoverer).continues()) {
@@ -369,7 +370,7 @@ public final class Node {
 	}
 
 	/**
-	 * A stage also holds for later incarnations.
+	 * Advance the application's lifecycle stage, for this and all later incarnations.
 	 */
 	private void announce(Lifecycle next) {
 		if (next.compareTo(this.lifecycle) > 0) {
@@ -406,7 +407,7 @@ public final class Node {
 		}
 		leave(Transition.REPAIRED);
 		if (this.discoverer != null) {
-			// Its group may have yielded to another
+			// Discover the group again, because the old one may have yielded to another
 			this.discoverer.onRepaired();
 			dropIdentity();
 			locate(newProcessId());
@@ -418,8 +419,8 @@ public final class Node {
 	}
 
 	/**
-	 * Make the transition that the latest input has made due, if any. This must happen
-	 * before the next input, which may be meant for the incarnation that has ended.
+	 * Start or end an incarnation if the latest input requires it. Call this before the
+	 * next input, which may be addressed to the incarnation that has ended.
 	 */
 	public void proceed() {
 		if (this.state == State.RUNNING) {
@@ -442,7 +443,7 @@ public final class Node {
 		Ending ending = current.ending();
 		if (ending instanceof Ending.Recovered it) {
 			leave(Transition.RECOVERED);
-			// Those that have consented give up their state, and will ask to join
+			// Delay the shutdown, as the consenting replicas will join to get the state
 			if (this.lifecycle.isStopping()) {
 				this.expectsOthers = true;
 				this.lifecycle = Lifecycle.STOPPING;
@@ -458,7 +459,7 @@ public final class Node {
 			relocate(it.location());
 		}
 		else if (current.status() == Status.RETIRED && this.mayJoin && !this.hasServed) {
-			// It was started after its removal, so it is meant to be in the group
+			// A process that was started after its removal is meant to be a member
 			rejoin();
 		}
 		if (this.replica == current && current.status() == Status.STOPPED) {
@@ -581,7 +582,8 @@ public final class Node {
 	}
 
 	/**
-	 * Run a founder, or the member on the disk.
+	 * Start a replica among the given members, as a founder or with the state on its
+	 * disk.
 	 */
 	private void runAmong(Configuration members, int id, UUID processId, boolean founder) {
 		assumeIdentity(id, processId);
@@ -631,22 +633,21 @@ public final class Node {
 	 */
 	public enum State {
 
-		/** It runs no replica, and waits for a decision of discovery. */
+		/** The node runs no replica, and waits for discovery to find or form a group. */
 		DISCOVERING,
 
-		/** It asks a group for a member ID. */
+		/** The node is asking a group for a member ID. */
 		JOINING,
 
-		/** It runs a member or a standby. */
+		/** The node runs a member or a standby. */
 		RUNNING,
 
 		/**
-		 * Its replica has stopped, and keeps its state until an operator decides or it
-		 * resumes.
+		 * The replica has stopped, and keeps its state until it is repaired or resumes.
 		 */
 		AWAITING_REPAIR,
 
-		/** Its replica has stopped, and only a new process can replace it. */
+		/** The replica has stopped, and only a new process can replace it. */
 		STOPPED
 
 	}

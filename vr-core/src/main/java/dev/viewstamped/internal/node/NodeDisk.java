@@ -7,7 +7,7 @@ import dev.viewstamped.internal.storage.StorageIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Port to the directory of a process, and to the threads that write it.
+ * Port to a process's storage directory, and to the threads that write to it.
  */
 public interface NodeDisk {
 
@@ -18,7 +18,8 @@ public interface NodeDisk {
 	@Nullable StorageDirectory directory();
 
 	/**
-	 * Open the storage of an incarnation without reading it. No other is open.
+	 * Open the storage of an incarnation without reading it. No other storage may be
+	 * open.
 	 * @throws StorageException if the directory belongs to another replica
 	 */
 	Storage open(StorageIdentity identity);
@@ -29,8 +30,8 @@ public interface NodeDisk {
 	void close();
 
 	/**
-	 * Called once the state in the directory has been given up.
-	 * @param notice a message for the operator, if it has been kept elsewhere
+	 * Called after the state in the directory has been discarded.
+	 * @param notice a message for the operator, if the state was moved aside
 	 */
 	void onDiscarded(@Nullable String notice);
 

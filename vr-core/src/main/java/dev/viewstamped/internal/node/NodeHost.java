@@ -29,8 +29,8 @@ public interface NodeHost {
 	boolean adoptAddress(String address);
 
 	/**
-	 * Connect to peers under another ID from now on, or with {@link Node#NO_MEMBER} to
-	 * none.
+	 * Use the given member ID on all connections to peers from now on. With
+	 * {@link Node#NO_MEMBER}, connect to no peers.
 	 */
 	void assumeIdentity(int memberId, UUID processId);
 
@@ -57,7 +57,7 @@ public interface NodeHost {
 	void disconnect();
 
 	/**
-	 * Create an incarnation with an empty service, without starting it.
+	 * Create a replica with an empty state machine, without starting it.
 	 */
 	Replica openReplica(ReplicaOptions options, Storage storage);
 

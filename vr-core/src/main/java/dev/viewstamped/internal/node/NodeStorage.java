@@ -38,9 +38,6 @@ public final class NodeStorage {
 		}
 	}
 
-	/**
-	 * Return the open storage.
-	 */
 	public Storage current() {
 		return this.current;
 	}
@@ -53,7 +50,7 @@ public final class NodeStorage {
 	}
 
 	/**
-	 * Like {@link #storedMember()}, but even if the state has been lost.
+	 * Return the member that last used the directory, even if its state has been lost.
 	 */
 	int formerMember() {
 		return owner(StorageIdentity::peekFormer);
@@ -137,8 +134,8 @@ public final class NodeStorage {
 	}
 
 	/**
-	 * Close the open storage, and keep its state for the operator in place of any that
-	 * was kept before.
+	 * Close the open storage, and move its state to a subdirectory for the operator,
+	 * replacing any state that was moved there before.
 	 */
 	void setAside() {
 		close();

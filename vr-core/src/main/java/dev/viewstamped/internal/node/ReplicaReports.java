@@ -53,12 +53,11 @@ public final class ReplicaReports {
 	}
 
 	/**
-	 * Return whether a replica has stopped, and only a new process can bring it back.
-	 * That is so after an error in the process or of the disk, and if a replica in memory
-	 * mode belongs to a group that was replaced. The restart destroys nothing, because
-	 * the state of a stopped replica cannot be read. It would not help against wrong
-	 * settings, an old release or an unusable state on disk, and would fight a newer
-	 * process for its ID.
+	 * Return whether a replica has stopped and restarting the process would fix it. This
+	 * applies after a handler or storage error, and to a replica in memory mode whose
+	 * group was replaced. The restart destroys nothing, because the state of a stopped
+	 * replica cannot be read. A restart does not fix wrong settings, an old release or an
+	 * unusable state on disk, and would compete with a newer process for the member ID.
 	 * @param report the replica's report
 	 * @param durable whether the replica keeps its state on disk
 	 */

@@ -13,16 +13,16 @@ public enum Transition {
 	/** The group does not list this process, which looks for it again. */
 	REMOVED    (Disk.DISCARD, Identity.DROP, "the group has removed it"),
 
-	/** The process returns as a standby after another's forced recovery. */
+	/** The process rejoins as a standby after another replica's forced recovery. */
 	READMITTED (Disk.DISCARD, Identity.KEEP, "the group has been recovered from another member's state"),
 
-	/** The disk has the only durable copy until the founder has written its own. */
+	/** The process founds a new group. The disk is kept until the new state is on it. */
 	RECOVERED  (Disk.KEEP,    Identity.KEEP, "it continues as a new group"),
 
-	/** To the other members, the process looks like one that has restarted. */
+	/** An operator discards the state, and the replica recovers it from the others. */
 	REPAIRED   (Disk.DISCARD, Identity.KEEP, "an operator has asked for a repair"),
 
-	/** The process waits, joins a group or takes part in forming one. */
+	/** Discovery makes the process wait, join a group or take part in forming one. */
 	REDIRECTED (Disk.DISCARD, Identity.DROP, "discovery finds no group that lists it");
 	// @formatter:on
 
@@ -47,7 +47,7 @@ public enum Transition {
 	}
 
 	/**
-	 * Return whether the state may stay in memory until the next incarnation has another.
+	 * Return whether the state may stay in memory until the next incarnation has state.
 	 */
 	boolean retainsState() {
 		return discardsState() && this != REPAIRED;
@@ -62,7 +62,7 @@ public enum Transition {
 	}
 
 	/**
-	 * Return a clause that can follow "because".
+	 * Return the reason for log messages, worded to follow "because".
 	 */
 	public String reason() {
 		return this.reason;

@@ -36,7 +36,7 @@ record CheckpointFile(CheckpointId id, long generation, long bytes, long written
 
 	/**
 	 * Parse the op-number from a file name.
-	 * @return the op-number, or -1 if the file is no complete checkpoint of the
+	 * @return the op-number, or -1 if the file is not a complete checkpoint of the given
 	 * generation
 	 */
 	static long opNumber(String fileName, long generation) {

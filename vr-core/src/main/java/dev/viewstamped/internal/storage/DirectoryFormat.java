@@ -31,7 +31,7 @@ record DirectoryFormat(int number, int protocol, String release, @Nullable Direc
 	}
 
 	/**
-	 * Return the format, up to this one, that has the given number.
+	 * Return the format with the given number, among this format and its predecessors.
 	 * @return the format, or {@code null} if there is none
 	 */
 	@Nullable DirectoryFormat forNumber(int wanted) {

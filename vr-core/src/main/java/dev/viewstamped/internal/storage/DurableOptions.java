@@ -31,9 +31,9 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 	}
 
 	/**
-	 * Return the options for a replica whose checkpoints hold no state. They cost little,
-	 * so they are written more often. Otherwise a restart would load many entries that
-	 * the replica had already dropped to stay within its heap.
+	 * Return the options for a witness. Its checkpoints hold no state and are cheap, so
+	 * they are written more often. Otherwise a restart would load many entries that the
+	 * witness had already dropped to stay within its heap.
 	 */
 	public static DurableOptions withoutState() {
 		DurableOptions defaults = defaults();

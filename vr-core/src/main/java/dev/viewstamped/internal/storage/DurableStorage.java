@@ -31,17 +31,17 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	private static final int CHECKPOINT_DIVISOR = 2;
 
 	/**
-	 * The divisor at shutdown. Above this threshold, writing a checkpoint is faster than
-	 * replaying the log.
+	 * At shutdown, a checkpoint is written if the journal has grown by the size of the
+	 * previous checkpoint file divided by this value. That is faster than a replay.
 	 */
 	private static final int SHUTDOWN_CHECKPOINT_DIVISOR = 8;
 
 	/**
-	 * The time without a commit after which the commit-number gets a write of its own.
+	 * How long the commit-number must be unchanged before it is written by itself.
 	 */
 	private static final long IDLE_NANOS = 250_000_000;
 
-	/** The time between checks of the files, and between attempts to write them again. */
+	/** The interval between checks for lost files, and between rewrites of the state. */
 	private static final long CHECK_NANOS = 500_000_000;
 
 	private final StorageDirectory directory;
@@ -289,7 +289,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	/**
-	 * Start a check of the files if one is due.
+	 * Start the periodic check that the storage files still exist, if it is due.
 	 * @return how long the current check has taken so far
 	 */
 	private long check(StorageWorker current, long nowNanos) {
@@ -312,9 +312,9 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	/**
-	 * Write the commit-number once it has stopped changing. It otherwise waits for the
-	 * next entry, however long that takes, and a replica that restarts without a quorum
-	 * could not include the last commands in a backup.
+	 * Write the commit-number once it has stopped changing. Normally it is written only
+	 * with the next entry. Without this write, a replica of an idle group that restarts
+	 * without a quorum could not include the last commands in a backup.
 	 */
 	private void writeIdleCommit(long nowNanos) {
 		if (this.commitChanged) {

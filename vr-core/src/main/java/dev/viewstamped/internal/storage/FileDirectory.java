@@ -40,7 +40,7 @@ public final class FileDirectory implements StorageDirectory {
 
 	private static final String PROPERTY = "vr.storage.directory";
 
-	/** How long to wait for disk space, and for an operation when closing. */
+	/** The maximum wait for free disk space, and for running operations on close. */
 	private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	/**
@@ -58,7 +58,7 @@ public final class FileDirectory implements StorageDirectory {
 
 	private final Map<String, FileChannel> channels = new ConcurrentHashMap<>();
 
-	/** What identifies each open file, including the lock file, in the file system. */
+	/** The file key (inode) of each open file by name, to detect replaced files. */
 	private final Map<String, Object> keys = new ConcurrentHashMap<>();
 
 	/**
@@ -113,8 +113,8 @@ public final class FileDirectory implements StorageDirectory {
 	}
 
 	private static Object key(Path file) throws IOException {
-		// A file system without keys, as on Windows, does not let others remove open
-		// files
+		// Fall back to the path if there are no file keys, as on Windows, where an open
+		// file cannot be removed
 		return Objects.requireNonNullElse(Files.readAttributes(file, BasicFileAttributes.class).fileKey(), file);
 	}
 
@@ -262,7 +262,7 @@ public final class FileDirectory implements StorageDirectory {
 	@Override
 	public @Nullable String findReplaced(Collection<String> names) throws IOException {
 		for (String name : names) {
-			// An open file keeps its key to itself
+			// Open the file first, so that no new file can reuse its key (inode)
 			use(() -> channel(name, false));
 			if (!isInPlace(name)) {
 				return name;
@@ -350,7 +350,7 @@ public final class FileDirectory implements StorageDirectory {
 
 	private FileChannel channel(String name, boolean create) throws IOException {
 		FileChannel channel = this.channels.get(name);
-		// An interrupt of any thread that uses a channel closes it
+		// Reopen a closed channel, because interrupting a thread that uses it closes it
 		if (channel == null || !channel.isOpen()) {
 			Path file = this.path.resolve(name);
 			channel = create
@@ -362,7 +362,7 @@ public final class FileDirectory implements StorageDirectory {
 					: open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
 			this.channels.put(name, channel);
 			this.keys.put(name, key(file));
-			// A manual copy may have left the permissions too broad
+			// Restrict the permissions, which a manual copy may have left too broad
 			OwnerOnly.FILE.apply(file);
 		}
 		return channel;

@@ -118,9 +118,9 @@ final class Journal {
 	}
 
 	/**
-	 * Return whether the next segment must be allocated now. Once checkpoints free
-	 * segments, that waits until the active one is mostly full, because reusing a segment
-	 * saves writing the zeros.
+	 * Return whether the file for the next segment should be preallocated now. Once
+	 * checkpoints have begun to free segments, this waits until the active segment is
+	 * mostly full, because reusing a freed segment is cheaper than zeroing a new file.
 	 */
 	boolean needsSpareSoon() {
 		return !this.hasDropped || this.active.position() >= this.context.options().segmentBytes() / 4 * 3;
@@ -143,8 +143,8 @@ final class Journal {
 	}
 
 	/**
-	 * Repeat the persistent state and the end of the log. Damage to earlier records then
-	 * costs nothing, as far as a checkpoint covers their entries.
+	 * Write the persistent state and the last op-number to the journal again. Replay can
+	 * then tolerate damage to earlier records whose entries a checkpoint covers.
 	 * @throws IOException if an I/O error occurs
 	 */
 	void restate() throws IOException {
@@ -188,8 +188,8 @@ final class Journal {
 	}
 
 	/**
-	 * Return whether the directory has the latest mark, by which a restart would notice
-	 * anything that is missing from the journal.
+	 * Return whether the directory still holds the latest {@link SyncedMark}, which lets
+	 * a restart detect that synced records are missing from the journal.
 	 * @throws IOException if an I/O error occurs
 	 */
 	boolean isMarked() throws IOException {
@@ -208,8 +208,8 @@ final class Journal {
 	}
 
 	/**
-	 * Return the name of the active segment or of the mark, if something else has written
-	 * to it.
+	 * Return the file name of the active segment or of the {@link SyncedMark} if another
+	 * process has overwritten that file, or else {@code null}.
 	 * @throws IOException if an I/O error occurs
 	 */
 	@Nullable String findOverwritten() throws IOException {

@@ -55,7 +55,7 @@ final class JournalScan {
 	}
 
 	/**
-	 * Describe the first gap.
+	 * Describe the first gap, which is a run of damaged or missing journal records.
 	 * @return the description, or {@code null} if there is no gap
 	 */
 	@Nullable String damage() {
@@ -71,7 +71,7 @@ final class JournalScan {
 	}
 
 	/**
-	 * Return the log and the persistent state that the records add up to.
+	 * Return the replay, which holds the log and persistent state that the scan rebuilt.
 	 */
 	LogReplay replay() {
 		return this.replay;

@@ -43,7 +43,7 @@ final class JournalWriter {
 
 	private @Nullable Fingerprint lastSynced;
 
-	/** A record that was synced at the time of the last check. */
+	/** The synced record that the next {@link #isUntouched()} expects in the file. */
 	private @Nullable Fingerprint checked;
 
 	private JournalWriter(StorageDirectory directory, SegmentHeader header) {
@@ -151,8 +151,9 @@ final class JournalWriter {
 	}
 
 	/**
-	 * Return whether the file still has a record that it had at the previous call. It
-	 * does not if it was truncated or overwritten, even if records were appended since.
+	 * Return whether the segment file still contains the record that was the last synced
+	 * one at the previous call. This detects a file that was truncated or overwritten,
+	 * even if records were appended since.
 	 * @throws IOException if an I/O error occurs
 	 */
 	boolean isUntouched() throws IOException {

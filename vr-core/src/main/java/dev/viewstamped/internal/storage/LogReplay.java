@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * the persistent protocol state, such as the view-number.
  * <p>
  * A <em>gap</em> is a run of damaged records, which may have held anything. After a gap,
- * the persistent state is known again at the next record of it. The log is known again
- * once a record replaces everything after the checkpoint, or adds an entry of the same
- * view as the one before it. The primary of that view created both, so nothing in the gap
- * has changed the log up to there.
+ * the persistent state is known again at the next persistent-state record. The log is
+ * known again once a record replaces everything after the checkpoint, or appends an entry
+ * of the same view as the preceding entry. One primary created both entries, so nothing
+ * in the gap has changed the log up to there.
  */
 final class LogReplay {
 
@@ -41,7 +41,7 @@ final class LogReplay {
 
 	private boolean stateKnown;
 
-	/** Whether a gap may hide the start of the current replacement. */
+	/** Whether damaged records were skipped that may include a {@code REPLACE_BEGIN}. */
 	private boolean afterGap;
 
 	/**
@@ -56,7 +56,7 @@ final class LogReplay {
 	}
 
 	/**
-	 * Return whether the result is the same as it would be without any gaps.
+	 * Return whether the log and state were fully rebuilt, despite any damaged records.
 	 */
 	boolean isComplete() {
 		return this.logKnown && this.stateKnown;
@@ -67,8 +67,8 @@ final class LogReplay {
 	}
 
 	/**
-	 * Return what the records add up to, which is a prefix of the log unless the replay
-	 * is complete.
+	 * Return the state rebuilt from the records. Its log may be only a prefix of the
+	 * original log, unless the replay {@linkplain #isComplete() is complete}.
 	 * @return the state, or {@code null} if no record held a persistent state
 	 */
 	@Nullable StoredState state(@Nullable Checkpoint checkpoint) {
@@ -78,7 +78,7 @@ final class LogReplay {
 	}
 
 	/**
-	 * Drop the replacement that is still open at the end of a segment, if any.
+	 * Finish a segment, discarding any log replacement that lacks its end record.
 	 * @param end the position after the last valid record
 	 * @return the position after the last record that took effect
 	 */
@@ -89,8 +89,8 @@ final class LogReplay {
 	}
 
 	/**
-	 * Skip records that were synced and are damaged now. A replacement is synced as a
-	 * whole, so one that is open took effect.
+	 * Note that records which were synced are damaged and have been skipped. A log
+	 * replacement is synced as a whole, so an unfinished one is treated as complete.
 	 */
 	void gap() {
 		finishReplacement();
@@ -172,7 +172,8 @@ final class LogReplay {
 	}
 
 	/**
-	 * A commit-number after a gap may refer to entries that replaced those held here.
+	 * Raise the commit-number, unless damaged records have left the log uncertain. The
+	 * number could then refer to entries that replaced the ones replayed so far.
 	 */
 	private void commit(long number) {
 		if (this.logKnown) {

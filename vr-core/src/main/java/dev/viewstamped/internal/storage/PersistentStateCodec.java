@@ -19,7 +19,7 @@ final class PersistentStateCodec {
 	}
 
 	static void write(ByteWriter record, PersistentState state) {
-		// The log may announce a version that this release does not support
+		// Cap the version, as the log may name one that this release does not support
 		ByteWriter out = VersionedBytes.writer(Math.min(state.protocol(), record.version()));
 		out.writeUuid(state.groupId());
 		ModelCodec.write(out, state.configuration());

@@ -63,8 +63,7 @@ final class Salvage {
 						null);
 			}
 			catch (MalformedDataException ex) {
-				// The start has reported the damage, and an earlier checkpoint may be
-				// intact
+				// Try an earlier checkpoint. The damage was already reported at startup
 			}
 		}
 		return null;

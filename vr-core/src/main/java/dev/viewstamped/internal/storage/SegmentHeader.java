@@ -23,7 +23,7 @@ record SegmentHeader(long generation, long segment, long previousEnd) {
 	 */
 	static final int BYTES = 64;
 
-	/** "VRJOURNL". */
+	/** The ASCII bytes of "VRJOURNL", with which every segment file starts. */
 	private static final long MAGIC = 0x5652_4A4F_5552_4E4CL;
 
 	private static final int CHECKED_BYTES = 4 * Long.BYTES;

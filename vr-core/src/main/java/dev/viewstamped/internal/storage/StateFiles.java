@@ -83,7 +83,7 @@ final class StateFiles {
 				generation = Math.max(generation, (header != null) ? header.generation() : 0);
 				segment = Math.max(segment, number);
 			}
-			// Temporary files are deleted by their writer
+			// Skip temporary checkpoint files, which their writer deletes
 			if (number > 0 || (CheckpointFile.isName(name) && !CheckpointFiles.isTemporary(name))) {
 				garbage.add(name);
 			}
@@ -96,7 +96,7 @@ final class StateFiles {
 					this.context.lanes().currentTimeMillis(), progress);
 			this.checkpointFiles.publish(file);
 			files.add(file);
-			// An earlier attempt may have left a file of that name
+			// Keep the new file, even if a leftover of that name was listed as garbage
 			garbage.remove(file.fileName());
 		}
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
@@ -156,8 +156,8 @@ final class StateFiles {
 	}
 
 	/**
-	 * Check that the files of the state are still in the directory. A process can keep
-	 * writing to files that no restart would find.
+	 * Check that the files of the state are still in the directory. Writes to an open
+	 * file succeed even after it was deleted, but a restart would not find them.
 	 * @return what is wrong, or {@code null} if nothing is
 	 */
 	@Nullable String findLoss() {
@@ -180,16 +180,16 @@ final class StateFiles {
 			return (replaced != null) ? "'%s' was removed or replaced".formatted(replaced) : null;
 		}
 		catch (IOException ex) {
-			// As a network file system answers for a file that another machine has
-			// deleted
+			// Treat the error as a loss: a network file system fails like this if another
+			// machine has deleted the file
 			return "its files cannot be examined: " + ex;
 		}
 	}
 
 	/**
-	 * Prepare a directory whose files were lost for a new state. If the process stops
-	 * before that is installed, the next one must neither resume from older files nor
-	 * take the member for a new one.
+	 * Prepare a directory whose files were lost for rewriting the state. The superblock
+	 * is marked as lost where necessary, so that after a crash before the rewrite, the
+	 * replica neither resumes from outdated files nor starts as a new member.
 	 * @throws IOException if an I/O error occurs, or the directory now belongs to another
 	 * replica
 	 */

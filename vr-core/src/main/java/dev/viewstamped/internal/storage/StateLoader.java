@@ -132,7 +132,7 @@ final class StateLoader {
 	}
 
 	/**
-	 * The writes that finish the loading.
+	 * The disk writes that complete loading, deferred until all reads have succeeded.
 	 */
 	@FunctionalInterface
 	private interface Writes {

@@ -86,7 +86,8 @@ public interface StorageDirectory extends AutoCloseable {
 
 	/**
 	 * Create a subdirectory, or delete its files if it exists. Files can then be renamed
-	 * to {@code name/file}. By default, a subdirectory is only such a prefix.
+	 * to {@code name/file}. The default implementation treats the subdirectory as a mere
+	 * prefix of file names.
 	 * @throws IOException if an I/O error occurs
 	 */
 	default void createEmptySubdirectory(String name) throws IOException {
@@ -104,9 +105,8 @@ public interface StorageDirectory extends AutoCloseable {
 	void syncDirectory() throws IOException;
 
 	/**
-	 * Find a file that is no longer the one that this process used under its name,
-	 * because it or the directory was deleted, moved or replaced. The lock is checked
-	 * too.
+	 * Find a file that was deleted, moved or replaced, alone or with its directory, since
+	 * this process opened it. The lock file is checked too.
 	 * @param names the files to check, which no other thread is using
 	 * @return the name, or {@code null} if all are in place or the implementation has no
 	 * open files

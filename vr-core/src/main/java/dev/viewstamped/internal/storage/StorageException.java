@@ -35,9 +35,6 @@ public class StorageException extends RuntimeException {
 				"Check that the disk works and has free space, then restart the application", cause);
 	}
 
-	/**
-	 * Return the action that the operator can take.
-	 */
 	public String getRemedy() {
 		return this.remedy;
 	}

@@ -124,8 +124,8 @@ public record StorageIdentity(String groupName, int memberId) {
 	}
 
 	/**
-	 * Move the state to the subdirectory {@value #OUTDATED}, in place of what that held.
-	 * The superblock moves first, because the other files are not trusted without it.
+	 * Move the state to the subdirectory {@value #OUTDATED}, replacing its contents. The
+	 * superblock moves first, because the other files are not trusted without it.
 	 * @param directory the directory, whose storage must be closed
 	 * @throws StorageException if the state cannot be moved
 	 */

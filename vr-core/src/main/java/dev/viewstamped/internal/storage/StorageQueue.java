@@ -30,7 +30,7 @@ final class StorageQueue {
 
 	private boolean abandoned;
 
-	/** The sequence number of the latest rewrite. */
+	/** The sequence number of the latest {@link Rewrite} task. */
 	private long rewriteSequence;
 
 	private long added;
@@ -111,7 +111,7 @@ final class StorageQueue {
 	}
 
 	/**
-	 * Replaces the whole state, and stands for all earlier tasks.
+	 * Task that writes the whole state again, which supersedes all earlier tasks.
 	 */
 	record Rewrite(Replace state) implements Task {
 
@@ -136,8 +136,8 @@ final class StorageQueue {
 	}
 
 	/**
-	 * Causes a batch that holds only the commit-number. The replica does not wait for it
-	 * to become durable.
+	 * Task that forces a write of the commit-number when there is no entry to write. The
+	 * replica does not wait for it to become durable.
 	 */
 	record Commit() implements Task {
 
@@ -178,7 +178,8 @@ final class StorageQueue {
 	}
 
 	/**
-	 * A replacement can have any size, and must not overflow the queue of a healthy disk.
+	 * Return how much a task counts towards the backlog limit. A log replacement counts
+	 * as one record, because it can have any size even when the disk is healthy.
 	 */
 	private static long backlogBytes(Task task) {
 		return (task instanceof Replace || task instanceof Rewrite) ? RECORD_BYTES : task.bytes();
@@ -198,7 +199,8 @@ final class StorageQueue {
 	}
 
 	/**
-	 * Return whether the queue is abandoned and the disk has finished the last batch.
+	 * Return whether the whole state should be written now, because the queue has dropped
+	 * tasks and the disk has finished the last batch.
 	 */
 	synchronized boolean needsRewrite() {
 		return this.abandoned && !this.working;

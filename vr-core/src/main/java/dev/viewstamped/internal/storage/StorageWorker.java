@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Performs a replica's queued disk writes. Appends and syncs journal batches (group
  * commit), and writes checkpoint files in the background. An exception stops all further
- * work, unless it comes from files that were removed. Then nothing is reported as durable
- * until the whole state has been written again.
+ * work, unless it was caused by the removal of files. In that case, nothing is reported
+ * as durable until the whole state has been written again.
  */
 final class StorageWorker {
 
@@ -54,10 +54,10 @@ final class StorageWorker {
 
 	private boolean preparingSpare;
 
-	/** What happened to the files, until they are written again. */
+	/** Set if files were lost while in use, until they are rewritten; says how. */
 	private volatile @Nullable String loss;
 
-	/** How often the files were lost. Background work from before a loss may fail. */
+	/** The number of file losses. Background work from before a loss is abandoned. */
 	private volatile long losses;
 
 	private long checkedSyncCount;
@@ -107,7 +107,7 @@ final class StorageWorker {
 	}
 
 	private void endWriting() {
-		// A rewrite ends the wait for a checkpoint that may still complete
+		// Keep at most one permit: a rewrite and a checkpoint write may both release it
 		this.writing.drainPermits();
 		this.writing.release();
 	}
@@ -389,7 +389,7 @@ final class StorageWorker {
 			return;
 		}
 		if (this.loss != null) {
-			// Stopping would give up the state in memory, which may be the only copy
+			// Retry instead of stopping, as the state in memory may be the only copy
 			this.loss = describe("it cannot be written again: " + ex);
 			this.queue.abandon();
 			return;

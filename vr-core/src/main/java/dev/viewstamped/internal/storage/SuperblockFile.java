@@ -27,10 +27,10 @@ final class SuperblockFile {
 
 	private static final String TEMP_FILE = FILE + ".tmp";
 
-	/** "VRSTORED". */
+	/** The ASCII bytes of "VRSTORED", with which each copy of the superblock starts. */
 	private static final long MAGIC = 0x5652_5354_4F52_4544L;
 
-	/** "VRSUPERB", which development builds wrote before the first release. */
+	/** The ASCII bytes of "VRSUPERB", the magic of pre-release development builds. */
 	private static final long PRERELEASE_MAGIC = 0x5652_5355_5045_5242L;
 
 	private static final int HEADER_BYTES = Long.BYTES + 4 * Integer.BYTES;

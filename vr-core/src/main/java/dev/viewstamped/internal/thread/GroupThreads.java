@@ -43,16 +43,16 @@ public final class GroupThreads implements AutoCloseable {
 	};
 
 	/**
-	 * Set what to call when work of the library has been lost to an uncaught failure, so
-	 * that only a restart of the process is sure to help.
+	 * Set the listener for fatal errors, which are uncaught failures that ended work of
+	 * the library, so that only a restart of the process is sure to help.
 	 */
 	public void onFatalError(Runnable listener) {
 		this.fatalErrorListener = listener;
 	}
 
 	/**
-	 * Call that listener, unless the group is closed. The heap may be full for a moment,
-	 * so this tries until the listener finds memory.
+	 * Call the fatal error listener, unless the group is closed. The call is retried
+	 * after an {@link OutOfMemoryError}, because the heap may be full only briefly.
 	 */
 	public void reportFatalError() {
 		while (!this.scheduler.isShutdown()) {
@@ -67,8 +67,8 @@ public final class GroupThreads implements AutoCloseable {
 	}
 
 	/**
-	 * Create a thread without starting it. Nothing replaces it, so an uncaught failure is
-	 * {@linkplain #onFatalError fatal}.
+	 * Create a thread without starting it. The thread is not replaced if it dies, so an
+	 * uncaught failure is {@linkplain #onFatalError fatal}.
 	 * @param name the name, without the prefix
 	 * @param task the task to run
 	 */
@@ -81,7 +81,7 @@ public final class GroupThreads implements AutoCloseable {
 		return thread;
 	}
 
-	// A thread would inherit the priority of its creator
+	// Set the priority, which a new thread would otherwise inherit from its creator
 	@SuppressWarnings("ThreadPriorityCheck")
 	private Thread newReplaceableThread(String name, Runnable task) {
 		Thread thread = new Thread(null, task, PREFIX + name, 0, false);
@@ -104,7 +104,7 @@ public final class GroupThreads implements AutoCloseable {
 				return;
 			}
 			catch (RuntimeException | Error ex) {
-				// The pause comes first, because logging needs memory too
+				// Pause before logging, which needs memory while the heap may be full
 				LockSupport.parkNanos(RESUME_NANOS);
 				logIfPossible("This thread has failed, and resumes its work", ex);
 			}
@@ -116,7 +116,7 @@ public final class GroupThreads implements AutoCloseable {
 			logger.error(message, failure);
 		}
 		catch (OutOfMemoryError ex) {
-			// The work must go on, and there is no other place to report this
+			// Drop the message, so that the caller can continue its work
 		}
 	}
 
@@ -238,7 +238,7 @@ public final class GroupThreads implements AutoCloseable {
 				}
 				catch (ExecutionException ex) {
 					if (ex.getCause() instanceof Error) {
-						// It may not have scheduled its next run
+						// Fatal, as the task may not have scheduled its next run
 						reportFatalError();
 					}
 					logger.error("A scheduled task failed", ex.getCause());

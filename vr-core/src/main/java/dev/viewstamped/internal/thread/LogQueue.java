@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogQueue {
 
-	/** The queue of this process, whose groups also share their appenders. */
+	/** The single queue for all groups in this process, which share their appenders. */
 	public static final LogQueue SHARED = new LogQueue(LogFactory.getLog(LogQueue.class), System::nanoTime);
 
 	static final int MAX_LINES = 4096;
 
 	private static final String THREAD = "vr-log";
 
-	/** A line that has waited for this long says so, because its timestamp is wrong. */
+	/** A log line queued for this long is marked as late, as its timestamp is off. */
 	private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -39,14 +39,14 @@ public final class LogQueue {
 
 	private boolean writing;
 
-	/** When the thread took the line that it is writing. */
+	/** The time at which the log thread dequeued the line that it is writing. */
 	private long takenNanos;
 
 	private boolean hasThread;
 
 	private long dropped;
 
-	/** How many of the dropped lines the log has mentioned. */
+	/** The number of dropped lines that a warning has already reported. */
 	private long mentioned;
 
 	LogQueue(Log dropLog, LongSupplier nanoTime) {
@@ -93,7 +93,7 @@ public final class LogQueue {
 				write(line);
 			}
 			catch (RuntimeException | Error ex) {
-				// The logging system is the only place to report its own failure
+				// Count the line as dropped, because a logging failure cannot be logged
 				countDropped();
 			}
 		}
@@ -149,9 +149,9 @@ public final class LogQueue {
 	}
 
 	/**
-	 * Wait until all lines are written, as a process must before it exits. The timeout
-	 * includes the time that the current line has already taken, so that an output that
-	 * has long been blocked delays nothing.
+	 * Wait until all queued lines are written, for example before the process exits. The
+	 * timeout runs from the start of the current write, if any, so an output that has
+	 * long been blocked causes no wait.
 	 */
 	public synchronized void flush(Duration timeout) {
 		long deadlineNanos = (this.writing ? this.takenNanos : this.nanoTime.getAsLong()) + timeout.toNanos();

@@ -7,10 +7,10 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The library's {@link Log}, which writes through the {@link LogQueue}. An appender
- * blocks when nobody reads the process's output, or while one of the application's
- * threads holds its lock. A thread that the group depends on would then stop it, and so
- * would any thread that holds a lock which that one needs.
+ * The library's {@link Log}, which writes through the {@link LogQueue} so that logging
+ * never blocks. An appender blocks when the process's output is not read, or while an
+ * application thread holds its lock. That would stall the group if it hit one of the
+ * group's threads, or a thread that holds a lock that they need.
  */
 public final class NonBlockingLog implements Log {
 
@@ -26,9 +26,6 @@ public final class NonBlockingLog implements Log {
 		this.queue = queue;
 	}
 
-	/**
-	 * Return the log that is named after a class.
-	 */
 	public static Log of(Class<?> type) {
 		Log target = LogFactory.getLog(type);
 		return Boolean.getBoolean(BLOCKING) ? target : new NonBlockingLog(target, LogQueue.SHARED);

@@ -36,7 +36,7 @@ public final class Worker {
 	}
 
 	/**
-	 * Start a thread that runs a task, and starts it over whenever it fails.
+	 * Start a thread that runs a task, and reruns the task whenever it fails.
 	 */
 	public void startResuming(Task task) {
 		launch(() -> GroupThreads.runUntilDone(() -> {
@@ -63,8 +63,8 @@ public final class Worker {
 	}
 
 	/**
-	 * Start a thread that repeats a step, even after a failure. It also stops if the step
-	 * consumes the interrupt.
+	 * Start a thread that repeats a step, even after a failure. {@link #stop()} ends the
+	 * loop even if the step swallows the interrupt.
 	 */
 	public void startRepeating(Step step) {
 		startResuming(() -> {

@@ -72,7 +72,7 @@ public final class PeerMessageCodec {
 	/** An upper bound on the number of page ranges in a request. */
 	static final int MAX_RANGES = 4096;
 
-	/** UTF-8 needs at most three bytes for each character of a string. */
+	/** The maximum encoded size of a restore error message, at 3 bytes per character. */
 	private static final int MAX_PROBLEM_BYTES = 3 * RestoreStatus.MAX_PROBLEM_LENGTH;
 
 	private static final EnumFormat<BootstrapStatus> BOOTSTRAP_STATUSES = EnumFormat.of(BootstrapStatus.class);

@@ -125,8 +125,8 @@ public final class EmbeddedContexts {
 	 * members can still complete the in-flight requests of the one that is closing.
 	 */
 	public void close() {
-		// Contexts are still starting only if the caller's own startup has failed, and it
-		// reports that failure
+		// Wait for contexts that are still starting, and ignore their failures. There are
+		// some only if the caller's startup has failed, which the caller reports
 		drainLaunched();
 		List<Integer> memberIds = runningMembers();
 		for (int i = memberIds.size() - 1; i >= 0; i--) {
@@ -135,8 +135,8 @@ public final class EmbeddedContexts {
 	}
 
 	/**
-	 * All Tomcats in a JVM share the home directory of the first. If it no longer exists,
-	 * those that start concurrently race to create it, and the losers fail.
+	 * Create Tomcat's home directory, which all Tomcats in a JVM share, if it has been
+	 * deleted. Otherwise Tomcats that start concurrently race to create it, and fail.
 	 */
 	private static void createTomcatHome() {
 		String home = System.getProperty("catalina.home");

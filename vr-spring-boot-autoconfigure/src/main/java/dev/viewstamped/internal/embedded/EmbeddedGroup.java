@@ -62,7 +62,7 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 	}
 
 	/**
-	 * Create a further group of the application whose group 0 this is.
+	 * Create another group of the same application. Call this on group 0.
 	 */
 	public EmbeddedGroup furtherGroup(int groupNumber, int[] groupPorts) {
 		return new EmbeddedGroup(groupNumber, this, Math.max(this.plannedGroups, groupNumber + 1), this.host,
@@ -128,7 +128,7 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 	}
 
 	/**
-	 * Switch to ports of the replicas' own.
+	 * Make the members' addresses use dedicated ports instead of the web server ports.
 	 * @return the port of a member, which is 0 until it has started for the first time
 	 */
 	int useOwnPorts(int memberId) {

@@ -47,7 +47,7 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 
 	private static final String DRAIN_TIMEOUT = "vr.drain.timeout";
 
-	/** Embedded members stop together, so they do not drain. */
+	/** The drain timeout of embedded members, which stop together and need no drain. */
 	private static final String NO_DRAIN = "0s";
 
 	private static final String DIRECTORY = "vr.storage.directory";
@@ -56,7 +56,7 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 
 	private static final String SESSION_DIRECTORY = "server.servlet.session.store-dir";
 
-	/** Unless these are set, each web server has a temporary directory of its own. */
+	/** The properties of Tomcat directories that, if set, members must not share. */
 	private static final List<String> TOMCAT_DIRECTORIES = List.of("server.tomcat.basedir",
 			"server.tomcat.accesslog.directory");
 
@@ -67,7 +67,8 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	private static final String HEAP_BUDGET_BEAN_NAME = "vrEmbeddedHeapBudget";
 
 	/**
-	 * An authoritative guard, since no process outside this JVM can know of the group.
+	 * A guard that always permits a bootstrap. It is authoritative, because no process
+	 * outside this JVM can know of the group.
 	 */
 	private static final BootstrapGuard AUTHORITATIVE_GUARD = new BootstrapGuard() {
 
@@ -217,7 +218,7 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	private void assignServerDirectories(Binder binder) {
 		TOMCAT_DIRECTORIES
 			.forEach((name) -> binder.bind(name, String.class).ifBound((parent) -> assignSubdirectory(name, parent)));
-		// DevTools makes sessions persistent
+		// Separate the session stores if sessions are persistent, as with DevTools
 		if (binder.bind("server.servlet.session.persistent", Boolean.class).orElse(false)) {
 			assignSubdirectory(SESSION_DIRECTORY, binder.bind(SESSION_DIRECTORY, String.class)
 				.orElseGet(() -> new ApplicationTemp().getDir("servlet-sessions").getPath()));
@@ -254,8 +255,8 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	}
 
 	/**
-	 * By default, the first context that closes would stop Reactor Netty's event loops
-	 * for the whole JVM.
+	 * Gives each context its own Reactor Netty event loops. By default they are global,
+	 * and the first context to close would stop them for the whole JVM.
 	 */
 	private static final class OwnEventLoops implements BeanPostProcessor {
 

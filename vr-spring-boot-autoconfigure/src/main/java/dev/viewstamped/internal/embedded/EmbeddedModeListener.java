@@ -102,8 +102,8 @@ class EmbeddedModeListener implements ApplicationListener<ApplicationContextInit
 		context.registerBean("vrEmbeddedReplicas", EmbeddedReplicas.class, () -> replicas);
 		context.registerBean("vrEmbeddedReadyAnnouncement", ReadyAnnouncement.class,
 				() -> new ReadyAnnouncement(replicas, groups));
-		// By now the configuration classes are loaded and valid. Obtaining the bean
-		// ensures that a later failure destroys it.
+		// Launch the other members once the configuration classes are loaded and valid.
+		// Use getBean, so that a later startup failure destroys the bean and closes them
 		context.addBeanFactoryPostProcessor(
 				(beanFactory) -> beanFactory.getBean("vrEmbeddedReplicas", EmbeddedReplicas.class).launchSiblings());
 

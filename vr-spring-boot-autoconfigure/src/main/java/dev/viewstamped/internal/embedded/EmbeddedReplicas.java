@@ -31,8 +31,8 @@ import org.springframework.context.support.DefaultLifecycleProcessor;
 
 /**
  * Runs the members of the embedded groups. It is a bean of the first context, which the
- * application itself started as member 0 of group 0. The members of further groups follow
- * those of group 0 in one sequence, and the demo controls only the latter.
+ * application itself started as member 0 of group 0. The members of all groups are
+ * numbered in one sequence, starting with group 0. The demo controls only group 0.
  * <p>
  * The other members start alongside the first context, which waits for them once its own
  * web server and replica are running. They stop when it closes: after its web server has
@@ -152,7 +152,7 @@ public final class EmbeddedReplicas
 		this.threads.close();
 		this.executor.shutdown();
 		try {
-			// A member that is restarting would otherwise be left behind
+			// Wait for restarts in progress, so that their contexts are closed too
 			this.executor.awaitTermination(RESTART_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 		}
 		catch (InterruptedException ex) {

@@ -58,9 +58,6 @@ public record GroupView(List<NodeReport> reports) {
 		return null;
 	}
 
-	/**
-	 * Describe the status of each member.
-	 */
 	public String describe() {
 		List<String> members = new ArrayList<>();
 		for (NodeReport report : this.reports) {

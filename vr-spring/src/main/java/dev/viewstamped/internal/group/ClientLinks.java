@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class ClientLinks implements ShardLinks {
 
 	/**
-	 * How often a link asks for the primary. Three requests without an answer mean that
-	 * the group has none.
+	 * How often a link asks for the primary per view change timeout. After three
+	 * unanswered requests, the group is assumed to have no primary.
 	 */
 	private static final int LOCATIONS_PER_VIEW_CHANGE_TIMEOUT = 5;
 
@@ -68,7 +68,7 @@ final class ClientLinks implements ShardLinks {
 		this.threads = threads;
 		this.local = local;
 		MemberAddresses seeds = settings.links().first();
-		// Discovered members have the scheme and the path of the configured ones
+		// Members that are found later get the scheme and path of the seed addresses
 		this.first = (seeds != null) ? new Remote(0, seeds::peers) : null;
 	}
 
@@ -122,7 +122,7 @@ final class ClientLinks implements ShardLinks {
 		return this.further.computeIfAbsent(Target.of(group), (target) -> {
 			List<URI> seeds = group.addresses().stream().map(URI::create).toList();
 			Remote remote = new Remote(group.number(), () -> seeds);
-			// The caller may have an older directory
+			// Also use the latest known addresses, since the caller's may be outdated
 			this.listed.stream().filter((entry) -> Target.of(entry).equals(target)).forEach(remote::connectTo);
 			remote.runtime.start();
 			return remote;
@@ -136,8 +136,8 @@ final class ClientLinks implements ShardLinks {
 	}
 
 	/**
-	 * {@inheritDoc} A link learns of a reconfiguration from its group, but not if all the
-	 * members that it knows are gone.
+	 * {@inheritDoc} Also passes the listed addresses to the links, because a link cannot
+	 * learn of a reconfiguration once all the members that it knows are gone.
 	 */
 	@Override
 	public synchronized void retain(List<ShardEntry> groups) {
@@ -205,7 +205,7 @@ final class ClientLinks implements ShardLinks {
 	}
 
 	/**
-	 * A number is used again after its group has been drained or restored.
+	 * Identifies a group by number and ID, since a drain or restore frees the number.
 	 */
 	private record Target(int number, @Nullable UUID id) {
 

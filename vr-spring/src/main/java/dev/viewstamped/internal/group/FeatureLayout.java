@@ -89,10 +89,10 @@ public final class FeatureLayout implements StateLayout {
 	}
 
 	/**
-	 * The maps of a feature whose names start alike.
+	 * Declares how a feature's maps with a common name prefix are treated.
 	 *
-	 * @param prefix the start of their names
-	 * @param area the area in which they count, or {@code null} if the quota ignores them
+	 * @param prefix the prefix of the map names
+	 * @param area the quota area that the maps count towards, or {@code null} for none
 	 * @param restored whether a group that is restored from a backup has their entries
 	 * @param grantsAccess whether an outdated copy of them could undo a logout
 	 */
@@ -105,8 +105,8 @@ public final class FeatureLayout implements StateLayout {
 	}
 
 	/**
-	 * A feature's part of {@link StateLayout#afterSkipping} and
-	 * {@link StateLayout#countersAheadNanos}.
+	 * Keeps a feature's counters, such as fencing tokens, increasing after a restore or a
+	 * forced recovery. See {@link StateLayout#afterSkipping}.
 	 */
 	public interface Counters {
 

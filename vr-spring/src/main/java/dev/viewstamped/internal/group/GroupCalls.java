@@ -13,7 +13,7 @@ import dev.viewstamped.internal.template.VrTemplate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes on which the library's features call the groups of an application.
+ * Provides the templates with which features call the local group or other groups.
  */
 public final class GroupCalls {
 
@@ -36,7 +36,7 @@ public final class GroupCalls {
 	}
 
 	/**
-	 * Return the template that routes each call as it does those of the application.
+	 * Return the application's template, which routes each call to the right group.
 	 */
 	public VrTemplate routed() {
 		return this.template;
@@ -67,7 +67,7 @@ public final class GroupCalls {
 	}
 
 	/**
-	 * Begin to look for further groups, which a client does only once it needs to.
+	 * Start tracking the application's other groups. A client does so only on demand.
 	 */
 	public void followGroups() {
 		this.partitioning.follow();

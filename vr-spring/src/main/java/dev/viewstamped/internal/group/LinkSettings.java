@@ -4,7 +4,7 @@ import dev.viewstamped.internal.transport.MemberAddresses;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place of this process's group among the groups of its application.
+ * Settings that identify this process's group among several, and locate group 0.
  *
  * @param name the name of group 0, from which the names of the others are derived
  * @param number the number of this process's group, which is 0 for a client

@@ -43,7 +43,7 @@ public final class Partitioning implements CallRouter.OtherGroups {
 
 	private static final Log logger = NonBlockingLog.of(Partitioning.class);
 
-	/** A retry can complete a caller's future, and so run a continuation that blocks. */
+	/** Several, because a retry may run a caller's continuation, which can block. */
 	private static final int RETRY_THREADS = 4;
 
 	private final GroupSettings settings;
@@ -83,7 +83,7 @@ public final class Partitioning implements CallRouter.OtherGroups {
 		this.links = links;
 		this.topology = new Topology(links, System::nanoTime);
 		this.retries = threads.fixedPool("retry", RETRY_THREADS);
-		// A retry after the stop must still run, because that fails its call
+		// After shutdown, run a retry inline, so that its call fails instead of hanging
 		this.retries.setRejectedExecutionHandler((task, executor) -> task.run());
 		this.router = new Router(this.topology, links, this::retry, System::nanoTime, new Random());
 		ShardCodec.Mac mac = new GroupMac(settings.transport().secret());
@@ -106,8 +106,8 @@ public final class Partitioning implements CallRouter.OtherGroups {
 	}
 
 	/**
-	 * Become active if the application has partitioned maps.
-	 * @throws StartupException if a further group has none
+	 * Start tracking the other groups if the application has partitioned maps.
+	 * @throws StartupException if it has none, although this is not group 0
 	 */
 	void register() {
 		int number = this.settings.links().number();
@@ -186,8 +186,8 @@ public final class Partitioning implements CallRouter.OtherGroups {
 	}
 
 	/**
-	 * Return whether this process follows the groups of its application.
-	 * @return {@code false} if it has had no use for partitions
+	 * Return whether this process tracks the other groups of its application.
+	 * @return {@code false} if it has not used partitions so far
 	 */
 	public boolean isActive() {
 		return this.following;
@@ -208,9 +208,9 @@ public final class Partitioning implements CallRouter.OtherGroups {
 	}
 
 	/**
-	 * Return what this process knows about the members of a group.
-	 * @param other the group, or {@code null} for the own one
-	 * @return the report, or {@code null} if the group has no primary that it can reach
+	 * Return this process's status report for a group, if that group has a primary.
+	 * @param other the group, or {@code null} for the local group
+	 * @return the report, or {@code null} if no primary of the group is reachable
 	 */
 	public @Nullable NodeReport reportWithPrimary(@Nullable ShardEntry other) {
 		ShardLink link = (other != null) ? this.links.to(other) : this.links.local();

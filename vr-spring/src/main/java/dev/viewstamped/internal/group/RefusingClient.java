@@ -19,8 +19,8 @@ import dev.viewstamped.internal.protocol.message.Reply;
 record RefusingClient(Supplier<VrException> failure) implements VrClient {
 
 	/**
-	 * The client that an application finds on a witness. Its reason is not retryable, so
-	 * that no caller waits for what a witness never serves.
+	 * The client on a witness, which rejects all calls. The rejection is not retryable,
+	 * because a witness never serves calls.
 	 */
 	static final VrClient WITNESS = new RefusingClient(() -> new CommandRejectedException(
 			"This instance is a witness (vr.mode=witness), which serves no commands, queries, locks or sessions. "

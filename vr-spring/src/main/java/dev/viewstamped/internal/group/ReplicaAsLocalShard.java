@@ -35,8 +35,8 @@ record ReplicaAsLocalShard(GroupSettings settings, ReplicaRuntime replica) imple
 	}
 
 	/**
-	 * {@inheritDoc} They are the URIs that this replica connects to, since other groups
-	 * and clients may have other context paths. Those without a known port are left out.
+	 * {@inheritDoc} The addresses are full URIs, since other groups and clients may have
+	 * other context paths. Members whose port is not known yet are omitted.
 	 */
 	@Override
 	public List<String> addresses() {

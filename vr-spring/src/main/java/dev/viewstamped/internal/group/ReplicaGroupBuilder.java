@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ReplicaGroupBuilder {
 
-	/** Twice the interval at which members retry a connection. */
+	/** Lets an existing group connect first. Twice the members' reconnect interval. */
 	private static final Duration BOOTSTRAP_DELAY = Duration.ofSeconds(1);
 
 	private final GroupSettings settings;
@@ -92,7 +92,7 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
-	 * Set what checks each call before it is sent. By default, nothing does.
+	 * Set the validator that checks each call before it is sent. By default, none does.
 	 */
 	public ReplicaGroupBuilder validator(CallValidator.Factory factory) {
 		this.validator = factory;
@@ -137,7 +137,7 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
-	 * Set the commands that the replica's conditions offer to operators.
+	 * Set the shell commands that the replica's condition messages suggest to operators.
 	 */
 	public ReplicaGroupBuilder operatorCommands(OperatorCommands commands) {
 		this.commands = commands;

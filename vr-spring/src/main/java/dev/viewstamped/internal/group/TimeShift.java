@@ -3,12 +3,12 @@ package dev.viewstamped.internal.group;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 
 /**
- * The difference between the wall clock and the time that handlers see. Only the test
- * support has one. It never affects the clocks of the protocol or of leases.
+ * The difference between the wall clock and the time that handlers see. Only tests shift
+ * the time. It never affects the clocks of the protocol or of leases.
  */
 public interface TimeShift {
 
-	/** Handlers see the time of the log entries. */
+	/** No shift: handlers see the timestamps of the log entries unchanged. */
 	TimeShift NONE = new TimeShift() {
 	};
 

@@ -48,7 +48,7 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	private static final List<String> ASYNC_ANNOTATIONS = List.of("org.springframework.scheduling.annotation.Async",
 			"jakarta.ejb.Asynchronous", "jakarta.enterprise.concurrent.Asynchronous");
 
-	/** Every bean's class is searched several times, and once more for each context. */
+	/** Caches the annotated methods by class and annotation, as searches repeat. */
 	private static final Map<List<Class<?>>, Set<Method>> SEARCHES = new ConcurrentReferenceHashMap<>();
 
 	/**
@@ -66,9 +66,6 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 			.toList();
 	}
 
-	/**
-	 * Find the methods of a class that have an annotation.
-	 */
 	public static Set<Method> annotatedMethods(Class<?> beanType, Class<? extends Annotation> annotation) {
 		return SEARCHES.computeIfAbsent(List.of(beanType, annotation), (key) -> search(beanType, annotation));
 	}
@@ -168,8 +165,8 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	}
 
 	/**
-	 * Return whether the method or its class has an annotation, whose class may be
-	 * absent.
+	 * Return whether the method or its class has an annotation. The annotation is given
+	 * by name, because it may not be on the class path.
 	 */
 	boolean hasAnnotation(String annotation) {
 		return Stream.of(this.method, this.owner.type())

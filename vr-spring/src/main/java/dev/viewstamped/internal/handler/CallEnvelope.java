@@ -20,14 +20,14 @@ import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a caller sends beside a command or query: its principal, its headers, its trace
- * and its routing. Every payload starts with an envelope, which consists of a length and
- * of fields that each have a tag and a length. A reader skips the fields that it does not
- * know.
+ * The metadata sent with a command or query: the caller's principal, its headers, its
+ * trace and its routing. Every payload starts with an envelope, which consists of a
+ * length and of fields that each have a tag and a length. A reader skips the fields that
+ * it does not know.
  */
 public final class CallEnvelope implements CallerContext {
 
-	/** The size limit of the principal, of the headers and of the trace, each. */
+	/** The size limit of each envelope field: principal, headers and trace. */
 	static final int MAX_FIELD_BYTES = 32 * 1024;
 
 	private static final int MAX_CAUSES = 16;
@@ -46,7 +46,7 @@ public final class CallEnvelope implements CallerContext {
 
 	private static final List<Kind> KINDS = List.of(Kind.NONE, Kind.ANONYMOUS, Kind.REMEMBERED, Kind.FULL);
 
-	/** The envelope of a caller that has nothing to add. */
+	/** The envelope of a call without principal, headers, trace or routing. */
 	public static final CallEnvelope EMPTY = new CallEnvelope(CallerPrincipal.NONE, Map.of(), Map.of(), false,
 			CallRouting.NONE);
 
@@ -99,10 +99,10 @@ public final class CallEnvelope implements CallerContext {
 	}
 
 	/**
-	 * Return whether a command is a query that has to lock its partitions.
+	 * Return whether a payload is a query that was sent as a command to lock partitions.
 	 */
 	public static boolean isRoutedQuery(byte[] payload) {
-		// Parsing is avoided for all other calls, because a routing is the first field
+		// Parse the envelope only if it has a routing, which is always the first field
 		int first = isEmpty(payload) ? payload.length : startOfFields(payload);
 		CallEnvelope envelope = (first < payload.length && payload[first] == ROUTING) ? in(payload) : null;
 		return envelope != null && envelope.routing.query();
@@ -113,7 +113,7 @@ public final class CallEnvelope implements CallerContext {
 	}
 
 	/**
-	 * Skip the length, whose last byte has no continuation bit.
+	 * Return the position after the variable-length number that starts the envelope.
 	 */
 	private static int startOfFields(byte[] payload) {
 		int last = 0;
@@ -158,7 +158,7 @@ public final class CallEnvelope implements CallerContext {
 	}
 
 	/**
-	 * Return the position in a payload at which the name starts.
+	 * Return the position in a payload at which the envelope ends and the name starts.
 	 * @return the position, which is the end of the payload if the envelope is truncated
 	 */
 	static int end(byte[] payload) {
@@ -176,7 +176,7 @@ public final class CallEnvelope implements CallerContext {
 	}
 
 	/**
-	 * Return whether {@link #principal()} has an answer.
+	 * Return whether the principal is available, that is, was not too large to be sent.
 	 */
 	public boolean hasPrincipal() {
 		return this.principal != null;
@@ -195,9 +195,9 @@ public final class CallEnvelope implements CallerContext {
 	}
 
 	/**
-	 * Return what to report for a handler that has failed. This is the refusal from
-	 * {@link #principal()} if that was the cause, because Spring Security wraps it when
-	 * it evaluates an expression.
+	 * Return the exception to report for a failed handler. If the refusal thrown by
+	 * {@link #principal()} is among the causes, it is unwrapped, because Spring Security
+	 * wraps it when it evaluates an expression.
 	 */
 	public Throwable refusalOr(Throwable failure) {
 		Throwable cause = hasPrincipal() ? null : failure;
@@ -228,8 +228,8 @@ public final class CallEnvelope implements CallerContext {
 	}
 
 	/**
-	 * Return the bytes that precede the name in a payload. A trace that is too large is
-	 * left out. So is such a principal, and a handler that asks for it is refused.
+	 * Return the bytes that precede the name in a payload. An oversized trace or
+	 * principal is left out. A handler that asks for an omitted principal is refused.
 	 * @return the bytes, which must not be modified
 	 * @throws IllegalArgumentException if the headers are too large
 	 */
@@ -311,7 +311,7 @@ public final class CallEnvelope implements CallerContext {
 				case HAS_KEY -> hasKey = true;
 				case ROUTING -> routing = CallRouting.readFrom(field);
 				default -> {
-					// The field of a later release
+					// Skip an unknown field, which a later release has added
 				}
 			}
 		}

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param groupId the ID that the receiving group must have, or {@code null} for any
  * @param retry the earlier request of this call, or {@code null} if this is the first
  * @param query whether a query is sent as a command, so that it can lock partitions
- * @param slots the slots that a part of {@code queryAll} is to read, or {@code null} for
- * any other call
- * @param page whether that part is to read only as many of them as fill a page
+ * @param slots the slots that this group reads for a {@code queryAll} call, or
+ * {@code null} for any other call
+ * @param page whether to read only as many of those slots as fill one page
  */
 public record CallRouting(@Nullable UUID groupId, @Nullable Retry retry, boolean query, @Nullable BitSet slots,
 		boolean page) {
@@ -43,7 +43,7 @@ public record CallRouting(@Nullable UUID groupId, @Nullable Retry retry, boolean
 	}
 
 	/**
-	 * What a call retains from its first request.
+	 * The ID and start time of a call's first request, which its retries carry along.
 	 *
 	 * @param callId the ID that the handler sees
 	 * @param sinceNanos when the first request arrived, in nanoseconds since the Unix

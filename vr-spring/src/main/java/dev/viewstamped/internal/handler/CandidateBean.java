@@ -49,8 +49,8 @@ public record CandidateBean(String name, Class<?> type, BooleanSupplier singleto
 	public static List<CandidateBean> allIn(ConfigurableListableBeanFactory beanFactory) {
 		List<CandidateBean> beans = new ArrayList<>();
 		for (String listed : beanFactory.getBeanNamesForType(Object.class)) {
-			// A FactoryBean is listed in place of a product whose type it does not know
-			// yet
+			// Strip the "&" prefix: a FactoryBean is listed itself while the type of its
+			// product is unknown
 			String name = BeanFactoryUtils.transformedBeanName(listed);
 			Class<?> type = name.equals(listed) ? typeOf(beanFactory, name) : Object.class;
 			if (type != null) {
@@ -62,7 +62,7 @@ public record CandidateBean(String name, Class<?> type, BooleanSupplier singleto
 	}
 
 	private static @Nullable Class<?> typeOf(ConfigurableListableBeanFactory beanFactory, String name) {
-		// The target of a scoped proxy is listed under its own name
+		// Skip scoped proxies, because their target beans are listed separately
 		boolean scopedProxy = beanFactory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name));
 		try {
 			if (scopedProxy) {
@@ -74,7 +74,7 @@ public record CandidateBean(String name, Class<?> type, BooleanSupplier singleto
 					: AutoProxyUtils.determineTargetClass(beanFactory, name);
 		}
 		catch (BeansException | LinkageError ex) {
-			// The bean is lazy, and the application may never request it
+			// Skip the bean: it is lazy, and the application may never request it
 			logger.debug("Cannot determine the type of bean '" + name + "'", ex);
 			return null;
 		}

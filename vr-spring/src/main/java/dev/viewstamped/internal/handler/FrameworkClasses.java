@@ -5,8 +5,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells the classes of the JDK, Jakarta EE and Spring from those of an application, whose
- * packages may be below theirs, as {@code org.springframework.samples} is.
+ * Distinguishes JDK, Jakarta EE and Spring classes from application classes, even if the
+ * latter are in a package such as {@code org.springframework.samples}.
  *
  * @param applicationPackages the packages that, with their subpackages, belong to the
  * application
@@ -16,12 +16,12 @@ public record FrameworkClasses(List<String> applicationPackages) {
 	private static final List<String> PREFIXES = List.of("java.", "javax.", "jakarta.", "org.springframework.");
 
 	/**
-	 * The length of a project's root package, such as {@code org.springframework.aop}.
+	 * The number of segments in a root package such as {@code org.springframework.aop}.
 	 */
 	private static final int PROJECT_SEGMENTS = 3;
 
 	/**
-	 * Take the application to be the project to which one of its classes belongs.
+	 * Create an instance that treats the given class's root package as the application.
 	 */
 	static FrameworkClasses seenFrom(Class<?> applicationClass) {
 		return new FrameworkClasses(List.of(Stream.of(applicationClass.getPackageName().split("\\."))

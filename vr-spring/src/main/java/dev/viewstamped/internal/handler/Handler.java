@@ -67,9 +67,6 @@ public final class Handler {
 		return (Object) this.invocation.invokeExact(message, context);
 	}
 
-	/**
-	 * Return whether the query type is a {@link LongPoll}.
-	 */
 	public boolean isLongPoll() {
 		return this.longPoll;
 	}

@@ -22,7 +22,7 @@ public final class HandlerCost {
 	static final long FAST_QUERY_NANOS = 20_000;
 
 	/**
-	 * Commands run sequentially anyway, and the loop's other work can wait this long.
+	 * A command faster than this may run on the event loop, whose other work can wait.
 	 */
 	static final long FAST_COMMAND_NANOS = 1_000_000;
 
@@ -51,7 +51,7 @@ public final class HandlerCost {
 	}
 
 	/**
-	 * Return how long this instance has executed the command, in total.
+	 * Return the total time that this process has spent executing the command.
 	 */
 	public long totalNanos() {
 		return this.totalNanos.get();

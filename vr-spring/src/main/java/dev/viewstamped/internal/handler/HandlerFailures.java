@@ -28,7 +28,7 @@ public final class HandlerFailures {
 
 	private final FailureTranslator translator;
 
-	/** Preallocated, so that it is available when memory runs out. */
+	/** A generic failure result, preallocated for when memory runs out. */
 	private final byte[] unknown = new Failure("failure", "The handler failed, and no details are available").encode();
 
 	private final IntSupplier memberId;
@@ -41,9 +41,6 @@ public final class HandlerFailures {
 		this.onFatalError = onFatalError;
 	}
 
-	/**
-	 * Report that the process needs a restart.
-	 */
 	public void reportFatalError() {
 		try {
 			this.onFatalError.run();

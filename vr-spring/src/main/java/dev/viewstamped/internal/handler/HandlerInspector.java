@@ -39,7 +39,7 @@ import org.springframework.util.StringUtils;
 record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind) {
 
 	/**
-	 * Annotations whose advice would wrap the handler, although it is meant for the call.
+	 * Retry and cache annotations, which belong on the caller and not on a handler.
 	 */
 	private static final List<String> CALLER_ANNOTATIONS = List.of(
 			"org.springframework.resilience.annotation.Retryable", "org.springframework.retry.annotation.Retryable",
@@ -49,9 +49,6 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 			"javax.cache.annotation.CachePut", "javax.cache.annotation.CacheRemove",
 			"javax.cache.annotation.CacheRemoveAll");
 
-	/**
-	 * Validate the method and return its signature.
-	 */
 	HandlerSignature signature() {
 		this.bean.checkSynchronous();
 		checkAdvice();
@@ -81,8 +78,8 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 	}
 
 	/**
-	 * Kotlin compiles a value class to the type that it wraps, and marks the method with
-	 * a hyphen in its name, which Java does not allow.
+	 * Reject a Kotlin handler that returns a value class erased to {@code Object}, such
+	 * as {@code Result}. Kotlin marks such a method with a hyphen in its name.
 	 */
 	private void checkErasedResult() {
 		if (KotlinDetector.isKotlinType(method().getDeclaringClass()) && method().getName().contains("-")
@@ -148,7 +145,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		KeyDeclaration.checkNoneOn(new MethodParameters(this.bean, this.kind, json).declarations());
 		PartitionDeclaration.checkNoneOn(new MethodParameters(this.bean, this.kind, json).declarations());
 		checkReturnType(type);
-		// Most applications use few of the library's own handlers
+		// Inspect the library's own types lazily, as most applications use few of them
 		if (!LibraryNames.isOwn(name, messageClass())) {
 			checkJson(json, json.constructType(messageClass()), "");
 			checkJson(json, ((JsonType) type.result()).type(), "");
@@ -252,7 +249,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		if (Principal.class.isAssignableFrom(type)) {
 			return "Use the user's name. A handler gets its caller from an injected CallerContext";
 		}
-		// By name, because Spring's web support is optional
+		// Compare the class name, because Spring's web support is optional
 		if (type.getName().equals("org.springframework.http.ResponseEntity")) {
 			return "Use the type of the body, and leave HTTP to a controller that calls the handler";
 		}

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * before the group starts.
  * <p>
  * A handler can also be addressed by the simple class name of its command or query,
- * unless that name is ambiguous. A client without handlers knows no other name.
+ * unless that name is ambiguous. A client that lacks the handler beans knows only that
+ * name.
  */
 public final class HandlerRegistry {
 
@@ -75,7 +76,7 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Return how long this instance has executed a command, in total.
+	 * Return the total time that this process has spent executing a command.
 	 */
 	public long executedNanos(String command) {
 		Handler handler = command(command);
@@ -103,8 +104,8 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Reject a command or query that could reach the handler of another class. A class
-	 * may address a method that takes arguments, but only by an explicit name.
+	 * Reject a command or query whose name could select the handler of another class.
+	 * Only an explicit name may select a handler method that takes plain arguments.
 	 * @throws CommandRejectedException if the name does not identify the class
 	 */
 	public void checkName(HandlerKind kind, Class<?> messageType, String name) {
@@ -168,7 +169,7 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Validate an annotated method that this process calls, but need not handle.
+	 * Validate a handler method that this process calls, but may not implement.
 	 * @throws StartupException if the method cannot be a handler
 	 */
 	public HandlerSignature signatureOf(CandidateBean bean, Method method) {

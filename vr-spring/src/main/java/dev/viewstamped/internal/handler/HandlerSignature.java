@@ -12,7 +12,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
- * What a caller needs to know about a handler method, and the handler about its calls.
+ * The description of a handler method that both its callers and the replica use.
  *
  * @param name the wire name of the command or query
  * @param type the codecs

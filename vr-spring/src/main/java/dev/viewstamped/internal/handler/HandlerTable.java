@@ -58,7 +58,7 @@ final class HandlerTable {
 	private void addSimpleNames(List<Handler> handlers) {
 		Map<String, @Nullable Handler> simpleNames = new TreeMap<>();
 		for (Handler handler : handlers) {
-			// Skip the library's own handlers, because every application has those
+			// Only the application's handlers can be addressed by a simple class name
 			if (!handler.name().startsWith(LibraryNames.PREFIX)) {
 				String simpleName = handler.type().message().simpleName();
 				simpleNames.put(simpleName, simpleNames.containsKey(simpleName) ? null : handler);

@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the annotations that mark a parameter or a field as a key.
+ * Finds idempotency key and partition key annotations on parameters and fields.
  */
 final class KeyAnnotations {
 

@@ -22,7 +22,7 @@ import org.springframework.util.ReflectionUtils;
  * @param name the name of the parameter or component
  * @param type its declared type
  * @param nullable whether a call may come without a key
- * @param scopeHeaders the headers that the annotation names
+ * @param scopeHeaders the names of the call headers whose values scope the key
  * @param accessor extracts the key from a command object, or from a method's arguments
  */
 public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<String> scopeHeaders,
@@ -133,7 +133,7 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 	}
 
 	/**
-	 * Reject a key inside an argument, unless that is a command with a key of its own.
+	 * Reject an idempotency key nested in an argument, unless the argument is a command.
 	 */
 	private static void checkNoneIn(Class<?> argument) {
 		if (!Command.class.isAssignableFrom(argument)

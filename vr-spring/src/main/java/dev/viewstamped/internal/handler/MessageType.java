@@ -42,7 +42,7 @@ public record MessageType(HandlerKind kind, PayloadCodec message, PayloadCodec r
 	}
 
 	/**
-	 * Inspect the types now, so that the first call need not.
+	 * Build the JSON codecs now, so that the first call is not delayed.
 	 */
 	void prepare() {
 		if (this.message instanceof JsonType object) {

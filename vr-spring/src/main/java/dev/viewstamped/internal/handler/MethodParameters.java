@@ -24,8 +24,7 @@ import org.springframework.core.ParameterNameDiscoverer;
 /**
  * Describes the parameters of a handler method for {@link JsonArguments}. The names come
  * from the topmost annotated declaration, which is all that a client of an interface
- * sees. The annotations of a parameter count on that declaration and on the
- * implementation.
+ * sees. Parameter annotations are read from both that declaration and the implementation.
  */
 final class MethodParameters {
 
@@ -35,7 +34,7 @@ final class MethodParameters {
 
 	private final JsonMapper mapper;
 
-	/** The topmost declaration comes first. */
+	/** The handler's topmost annotated declaration, then its implementation. */
 	private final List<Method> declarations;
 
 	MethodParameters(BeanMethod bean, HandlerKind kind, JsonMapper mapper) {
@@ -52,9 +51,6 @@ final class MethodParameters {
 		return IntStream.range(0, this.bean.method().getParameterCount()).mapToObj(this::describe).toList();
 	}
 
-	/**
-	 * Return the declarations of the method whose annotations count.
-	 */
 	List<Method> declarations() {
 		return this.declarations;
 	}

@@ -3,8 +3,8 @@ package dev.viewstamped.internal.handler;
 import dev.viewstamped.internal.support.StartupException;
 
 /**
- * Thrown when the annotation of an idempotency key or a partition key cannot work where
- * it is.
+ * Thrown when an idempotency key or partition key annotation is on an element that does
+ * not support it.
  */
 @SuppressWarnings("serial")
 final class MisplacedKeyException extends IllegalArgumentException {

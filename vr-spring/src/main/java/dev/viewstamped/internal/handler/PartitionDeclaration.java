@@ -37,7 +37,7 @@ public record PartitionDeclaration(List<Source> sources, boolean usesGlobalState
 	}
 
 	/**
-	 * Return what a call declares.
+	 * Return the partitions that a call declares, and whether it uses the global state.
 	 * @param name the name of the command or query
 	 * @param message the command, the query, or the arguments of the method
 	 * @throws IllegalArgumentException if the keys are not acceptable
@@ -149,7 +149,7 @@ public record PartitionDeclaration(List<Source> sources, boolean usesGlobalState
 				partitions.add(partitionOf(key, call));
 			}
 			if (keys instanceof Set) {
-				// Equal sets must have the same first partition, whatever their order
+				// Sort, so that equal sets yield the same first partition in any order
 				partitions.subList(start, partitions.size())
 					.sort(Comparator.comparing(Partition::prefix, Arrays::compareUnsigned));
 			}

@@ -61,9 +61,9 @@ public final class PayloadMapper implements ValueMappers {
 	}
 
 	/**
-	 * Load the classes with which Jackson inspects a record. The library's own types are
-	 * inspected at their first use, which may be on the event loop, and the first of all
-	 * would take many times as long as the others.
+	 * Preload the classes that Jackson needs to inspect a record. The library's own types
+	 * are inspected at first use, possibly on the event loop, where class loading would
+	 * cause a long delay.
 	 */
 	public void warmUp() {
 		record Sample(String text, long number, List<Long> numbers) {
@@ -71,9 +71,6 @@ public final class PayloadMapper implements ValueMappers {
 		new JsonType(this.mapper, this.mapper.constructType(Sample.class)).prepare();
 	}
 
-	/**
-	 * Return the translator between failures and exceptions.
-	 */
 	public FailureTranslator failures() {
 		return this.failures;
 	}
@@ -126,7 +123,7 @@ public final class PayloadMapper implements ValueMappers {
 	}
 
 	/**
-	 * Serialize a command or query after an envelope.
+	 * Serialize a command or query, preceded by the given envelope.
 	 * @see #encode(String, MessageType, Object)
 	 */
 	public byte[] encode(CallEnvelope envelope, String name, MessageType type, Object message) {
@@ -203,9 +200,6 @@ public final class PayloadMapper implements ValueMappers {
 		return message;
 	}
 
-	/**
-	 * Return whether a command or query can be deserialized.
-	 */
 	public boolean canDecode(byte[] payload, MessageType type) {
 		try {
 			decode(payload, type);
@@ -229,7 +223,7 @@ public final class PayloadMapper implements ValueMappers {
 	}
 
 	/**
-	 * Describe what a stored command would lose if this release executed it.
+	 * Describe the JSON properties of a stored command that this release would ignore.
 	 * @param payload a command that {@linkplain #canDecode can be decoded}
 	 * @see JsonType#lossIn
 	 */
@@ -240,7 +234,7 @@ public final class PayloadMapper implements ValueMappers {
 	}
 
 	/**
-	 * Describe what a stored result would lose if a caller of this release received it.
+	 * Describe the JSON properties of a stored result that this release would ignore.
 	 * @see JsonType#lossIn
 	 */
 	public @Nullable String lossInResult(byte[] result, MessageType type) {
@@ -287,9 +281,6 @@ public final class PayloadMapper implements ValueMappers {
 		return SUCCESS.clone();
 	}
 
-	/**
-	 * Encode the failure of a command or query.
-	 */
 	public byte[] encodeFailure(String code, String message) {
 		return new Failure(code, message).encode();
 	}

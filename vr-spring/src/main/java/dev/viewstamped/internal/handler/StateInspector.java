@@ -29,7 +29,7 @@ import org.springframework.util.StringUtils;
 public final class StateInspector {
 
 	/**
-	 * Annotations that do not indicate injection.
+	 * Field annotations that, unlike all others, do not suggest an injected field.
 	 */
 	private static final Set<String> NEUTRAL = Set.of("Nullable", "NonNull", "Nonnull", "Deprecated");
 

@@ -30,10 +30,10 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * JSON codec for one Java type. Its {@link DirectCodec} does the work. Jackson takes over
- * for what that does not handle: JSON in another form than this release writes, types
- * with custom serialization, and all errors. The type is inspected at its first use,
- * unless it is {@link #prepare() prepared}.
+ * JSON codec for one Java type. It tries the faster {@link DirectCodec} first, and falls
+ * back to Jackson for JSON in another form than this release writes, types with custom
+ * serialization, and all errors. The type is inspected at its first use, unless it is
+ * {@link #prepare() prepared}.
  */
 public final class JsonType implements PayloadCodec {
 
@@ -43,7 +43,7 @@ public final class JsonType implements PayloadCodec {
 
 	private final Supplier<Boolean> untyped;
 
-	/** Threads that race derive equivalent codecs, so that none waits for another. */
+	/** Created lazily without a lock, because racing threads build equivalent codecs. */
 	private volatile @Nullable Codecs codecs;
 
 	public JsonType(JsonMapper mapper, JavaType type) {
@@ -62,7 +62,7 @@ public final class JsonType implements PayloadCodec {
 	}
 
 	/**
-	 * Inspect the type now, which takes milliseconds for each class that it refers to.
+	 * Build the codecs eagerly, which takes milliseconds for each referenced class.
 	 */
 	public void prepare() {
 		codecs();
@@ -181,8 +181,9 @@ public final class JsonType implements PayloadCodec {
 	}
 
 	/**
-	 * Read and write JSON with the direct codec.
-	 * @return the JSON of an untouched value, or {@code null} if that requires Jackson
+	 * Normalize JSON by reading it and writing it again with the direct codec.
+	 * @return the JSON that the unmodified value would have, or {@code null} if that
+	 * requires Jackson
 	 */
 	byte @Nullable [] normalizeDirect(byte[] json) {
 		Object value = readDirect(json, 0, json.length);
@@ -243,9 +244,9 @@ public final class JsonType implements PayloadCodec {
 	}
 
 	/**
-	 * Describe what would be lost if JSON that another release has stored were read and
-	 * then discarded. A property whose value is {@code null} does not count, nor one that
-	 * this release writes without reading it.
+	 * Describe the properties of stored JSON that this release does not read, and would
+	 * lose by discarding the JSON. Null values and properties that this release only
+	 * writes are ignored.
 	 * @return the problem with its remedy, or {@code null} if nothing would be lost
 	 */
 	public @Nullable String lossIn(byte[] bytes, int start) {
@@ -268,7 +269,7 @@ public final class JsonType implements PayloadCodec {
 			return unknownProperties(codecs().writer().writeValueAsBytes(value), 0);
 		}
 		catch (RuntimeException | StackOverflowError ex) {
-			// A getter needs a property that is missing, so the loss is real
+			// A getter failed on a missing property, so count all unknown ones as lost
 			return Set.of();
 		}
 	}

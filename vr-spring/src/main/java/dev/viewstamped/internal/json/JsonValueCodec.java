@@ -133,7 +133,7 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 				return before;
 			}
 			this.type.check(value, json, 0, Purpose.STORE);
-			// The properties of a different class have a different meaning
+			// Keep unknown properties only if the value's class is unchanged
 			boolean sameClass = original.getClass() == value.getClass();
 			return sameClass ? withUnknownProperties(before, known, value, json) : json;
 		});
@@ -168,8 +168,8 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		if (Arrays.equals(json, before)) {
 			return before;
 		}
-		// A constructor or getter may normalize the value, which is not a change by the
-		// command
+		// Compare with the old value as it would be written again, because normalization
+		// by a constructor or getter is not a change
 		byte[] known = set ? before : this.type.normalizeDirect(before);
 		boolean mayBeUnchanged = known == null || (!isImmutable(value) && isPermutation(known, json));
 		return mayBeUnchanged ? update(before, value) : json;
@@ -185,8 +185,8 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		}
 		byte[] merged = merge(new UnknownProperties(unknown, true), before, known, json);
 		if (RoundTripCheck.compare(value, decode(merged)) != null) {
-			// An omitted property would not be restored, for example because its default
-			// varies
+			// Merge again with all properties, because an omitted one was not read back
+			// equal, for example because its default varies
 			merged = merge(new UnknownProperties(unknown, false), before, known, json);
 			this.type.check(value, merged, 0, Purpose.STORE);
 		}
@@ -219,14 +219,14 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 	}
 
 	/**
-	 * Return whether two arrays have the same bytes in any order. That only selects the
-	 * values that need an exact comparison.
+	 * Return whether two arrays have the same bytes in any order. This is a cheap filter
+	 * before the exact comparison of reordered JSON.
 	 */
 	private static boolean isPermutation(byte[] first, byte[] second) {
 		if (first.length != second.length) {
 			return false;
 		}
-		// Most changes alter the sum, which is cheaper than counting
+		// Compare the byte sums first, which rules out most changes cheaply
 		int sum = 0;
 		for (int i = 0; i < first.length; i++) {
 			sum += first[i] - second[i];

@@ -8,8 +8,8 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Codec for what a command or query carries, an object or the arguments of a method, and
- * for its result.
+ * Codec for the content of a command or query (an object or method arguments), or for its
+ * result.
  */
 public sealed interface PayloadCodec permits JsonType, JsonArguments, BinaryType {
 
@@ -25,7 +25,7 @@ public sealed interface PayloadCodec permits JsonType, JsonArguments, BinaryType
 	Class<?> rawClass();
 
 	/**
-	 * Return what error messages call a message.
+	 * Return the name by which error messages refer to the encoded type.
 	 */
 	String simpleName();
 

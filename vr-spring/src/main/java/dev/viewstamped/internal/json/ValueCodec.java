@@ -88,9 +88,9 @@ public sealed interface ValueCodec<V> extends RangeDecoder<V> permits JsonValueC
 	byte[] update(byte[] before, V value);
 
 	/**
-	 * Variant of {@link #update} for a value that a command has set explicitly. The
-	 * application's modules decide its form even if it equals the old value, which may
-	 * have been stored before they existed.
+	 * Variant of {@link #update} for a value that a command has set explicitly. With a
+	 * customized mapper, even an unchanged value is encoded again, because the old bytes
+	 * may predate the customization.
 	 */
 	byte[] replace(byte[] before, V value);
 

@@ -12,8 +12,8 @@ import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tree with changes on top, which it may or may not have received by now. Its size is
- * therefore an upper bound.
+ * A view of a tree with changes layered over it. The tree may already contain those
+ * changes, so the reported size is an upper bound.
  *
  * @param stored the tree
  * @param changes the new values, with {@code null} for removed entries

@@ -31,7 +31,7 @@ public final class CurrentHandler {
 			return handler.call();
 		}
 		finally {
-			// ThreadLocal.remove() would take longer than a fast query
+			// Set null, because ThreadLocal.remove() takes longer than a fast query
 			this.current.set(null);
 		}
 	}
@@ -44,7 +44,7 @@ public final class CurrentHandler {
 	}
 
 	/**
-	 * Run a read on the calling thread. A read that is already running gets its view back
+	 * Run a read on the calling thread. Reads may nest: the outer view is restored
 	 * afterwards.
 	 */
 	public <T extends @Nullable Object, E extends Throwable> T read(StateView view, Read<T, E> read) throws E {
@@ -60,7 +60,7 @@ public final class CurrentHandler {
 
 	/**
 	 * Return whether this thread is executing the command or query with the given name.
-	 * Handlers that have joined it do not count.
+	 * Nested calls to other handlers do not change that name.
 	 */
 	public boolean isExecuting(String name) {
 		StateView view = this.current.get();
@@ -75,7 +75,7 @@ public final class CurrentHandler {
 	}
 
 	/**
-	 * Return who has sent the call that this thread's handler is executing.
+	 * Return the caller of the handler that is running on this thread.
 	 * @return the caller, or {@code null} if this is the caller's own thread
 	 * @throws IllegalStateException if no handler is running on this thread
 	 */

@@ -39,7 +39,7 @@ final class Declarations {
 
 	/**
 	 * Check that declarations are still possible.
-	 * @param subject the subject of the message
+	 * @param subject the thing being declared, for the error message
 	 */
 	void checkOpen(String subject) {
 		if (this.sealed) {

@@ -60,7 +60,7 @@ final class EntryScan<V> {
 	}
 
 	/**
-	 * Return the position of the current entry within the scanned tree.
+	 * Return the current key in the scanned tree, which may be an index and not the map.
 	 */
 	byte[] position() {
 		return this.cursor.key();

@@ -53,8 +53,8 @@ public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> locke
 	}
 
 	/**
-	 * Return the record of an expiry time for the group that takes over its entry. An
-	 * entry that has expired stays so, even if the clock of that group is behind.
+	 * Adjust a stored expiry time for an entry that moves to another group. An expired
+	 * entry stays expired, even if the clock of the new group is behind.
 	 * @param sourceNanos the time of the old owner when it locked the entry
 	 * @param targetNanos the time of the new owner
 	 */
@@ -64,16 +64,13 @@ public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> locke
 	}
 
 	/**
-	 * Return the expiry time of the entry that a changed key of the tree refers to, or
-	 * {@link #NEVER} if that key is not a position.
+	 * Return the expiry time encoded in a key of the expiry tree, or {@link #NEVER} if
+	 * the key belongs to the part of the tree that is not ordered by time.
 	 */
 	public static long timeAt(byte[] treeKey) {
 		return (Arrays.compareUnsigned(treeKey, POSITIONS.to()) < 0) ? ByteBuffer.wrap(treeKey).getLong(1) : NEVER;
 	}
 
-	/**
-	 * Return the expiry time of an entry.
-	 */
 	public long timeOf(byte[] key) {
 		List<byte[]> times = (this.tree.size() > 0) ? IndexTree.indexKeys(this.tree, key) : List.of();
 		return times.isEmpty() ? NEVER : ByteBuffer.wrap(times.get(0)).getLong();

@@ -21,7 +21,7 @@ public record Footprint(Set<Partition> partitions, boolean global) {
 	public static final Footprint GLOBAL = new Footprint(Set.of(), true);
 
 	/**
-	 * Return a footprint that also has a partition.
+	 * Return a copy of this footprint with the given partition added.
 	 * @param partition the partition, or {@code null} for none
 	 */
 	public Footprint with(@Nullable Partition partition) {
@@ -34,8 +34,8 @@ public record Footprint(Set<Partition> partitions, boolean global) {
 	}
 
 	/**
-	 * Return whether the parts can belong to different groups. The limits of a
-	 * transaction then apply, wherever the parts are now.
+	 * Return whether the declared partitions and global state could belong to different
+	 * groups. If so, the limits of a transaction apply, even if one group has them all.
 	 */
 	public boolean maySpanGroups() {
 		return this.partitions.size() + (this.global ? 1 : 0) > 1;

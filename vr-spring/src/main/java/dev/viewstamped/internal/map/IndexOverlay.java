@@ -13,9 +13,9 @@ import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The positions that the entries which a command has accessed have in one index. It lets
- * the command see its own changes through the index, and exists only if the command reads
- * the index.
+ * A command's uncommitted view of one index, for the entries that it has accessed. It
+ * lets the command see its own changes through the index, and exists only if the command
+ * reads the index.
  */
 final class IndexOverlay<V> {
 
@@ -24,7 +24,7 @@ final class IndexOverlay<V> {
 	private final Tree stored;
 
 	/**
-	 * The entry at each position, with {@code null} for stored positions that are gone.
+	 * The entries by key in the index tree, with {@code null} for removed index entries.
 	 */
 	private final TreeMap<byte[], @Nullable PendingEntry<V>> positions = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -32,8 +32,8 @@ final class IndexOverlay<V> {
 	private final Map<byte[], List<byte[]>> indexKeys = new TreeMap<>(Arrays::compareUnsigned);
 
 	/**
-	 * The entries that were accessed since the last scan, or that can be modified in
-	 * place.
+	 * The entries to index again before the next scan, because they were accessed since
+	 * the last scan or can be modified in place.
 	 */
 	private final Map<byte[], Unsettled<V>> unsettled = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -55,7 +55,7 @@ final class IndexOverlay<V> {
 	}
 
 	/**
-	 * Bring the positions of an entry up to date. Every scan does this for every mutable
+	 * Update an entry's positions in the index. Every scan does this for every mutable
 	 * value, so nothing is encoded unless the indexed values have changed.
 	 * @return whether the positions stay valid until the entry is accessed again
 	 */
@@ -87,7 +87,7 @@ final class IndexOverlay<V> {
 	}
 
 	/**
-	 * An entry whose positions may be out of date.
+	 * A map entry whose positions in the index may be out of date.
 	 *
 	 * @param managed the entry
 	 * @param indexed the indexed values at the last scan, or {@code null} if the entry

@@ -81,7 +81,7 @@ final class IndexTree {
 	}
 
 	/**
-	 * Set or remove a record as another tree has stored it, together with its positions.
+	 * Set or remove an entry's index keys, given in the stored form of another group.
 	 */
 	void setRecord(byte[] recordKey, byte @Nullable [] record) {
 		set(Arrays.copyOfRange(recordKey, 1, recordKey.length), decode(record));

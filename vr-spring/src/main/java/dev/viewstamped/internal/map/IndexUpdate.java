@@ -76,12 +76,12 @@ final class IndexUpdate<V> {
 		for (Change<V> change : this.changes) {
 			List<byte[]> indexKeys = index.indexKeys(change.key(), change.after());
 			if (index.isUnique() && phase == Phase.BUILDING) {
-				// Only the build may add existing index keys, which may be duplicates
+				// Keep only keys already indexed, so that the build detects duplicates
 				indexKeys = retained(indexKeys, IndexTree.indexKeys(this.view.tree(index.treeName()), change.key()));
 			}
 			List<byte[]> updated = indexKeys;
-			// An expired entry has lost its claim to its index keys, even if they are the
-			// same
+			// Check uniqueness if the index keys changed, or if the entry had expired,
+			// because another entry may have taken its keys meanwhile
 			if ((tree.set(change.key(), updated) || change.before() == null) && index.isUnique()) {
 				checks.add(() -> index.checkUnique(tree, change.key(), updated, this.isLive));
 			}

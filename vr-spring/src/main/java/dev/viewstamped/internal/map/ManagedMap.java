@@ -46,7 +46,7 @@ final class ManagedMap<V> {
 	 */
 	private byte[] emptyFrom = KeyRange.MIN_KEY;
 
-	/** The exclusive end of that range. */
+	/** The exclusive end of the emptied key range that starts at {@link #emptyFrom}. */
 	private byte[] emptyTo = KeyRange.MIN_KEY;
 
 	ManagedMap(TypedMap<?, V> map, UnitOfWork view) {
@@ -113,8 +113,8 @@ final class ManagedMap<V> {
 	 * @return the entry
 	 */
 	ManagedValue<V> put(byte[] key, V value, byte @Nullable [] origin) {
-		// Only an index needs the old value, which may have to be fetched from another
-		// group
+		// Load the old value only if the map has indexes, because it may have to be
+		// fetched from another group
 		ManagedValue<V> entry = detach(key, !this.map.indexes().isEmpty());
 		entry.set(value, origin);
 		this.size++;
@@ -203,8 +203,8 @@ final class ManagedMap<V> {
 	/**
 	 * Add this map's changes to the write set, and derive the changes to its indexes,
 	 * expiry times and status.
-	 * @param trees supplies the place for the derived changes, which most commands do not
-	 * have
+	 * @param trees lazily supplies the collector for the derived changes, which most
+	 * commands do not have
 	 * @throws LossyValueException if a value would not survive a JSON round trip
 	 */
 	void addTo(WriteSetWriter record, Supplier<PendingTrees> trees) {
@@ -239,9 +239,9 @@ final class ManagedMap<V> {
 	}
 
 	/**
-	 * Record that the migrations of this map are complete, because it was empty. That
-	 * must wait for earlier migrations that have work to do, because they may write the
-	 * old form to this map. So may a command that has read it elsewhere.
+	 * Mark this map's migrations as complete, because the map was empty. A migration is
+	 * not marked while an earlier one has work left, or if the command has read
+	 * unmigrated data, because values in the old form could then still be written here.
 	 */
 	private void skipMigrations(Supplier<PendingTrees> trees) {
 		for (Migration<?, ?> required : this.map.requiredMigrations()) {

@@ -20,7 +20,7 @@ final class ManagedValue<V> {
 	 */
 	private byte @Nullable [] readFrom;
 
-	/** Whether those bytes are known to have no unknown properties. */
+	/** Whether {@link #readFrom} is known to contain no unknown JSON properties. */
 	private boolean fullyKnown;
 
 	private @Nullable V value;
@@ -75,9 +75,6 @@ final class ManagedValue<V> {
 		return this.fullyKnown ? null : this.readFrom;
 	}
 
-	/**
-	 * Return the current value, or {@code null} if there is none.
-	 */
 	@Nullable V value() {
 		return this.value;
 	}
@@ -108,7 +105,7 @@ final class ManagedValue<V> {
 	}
 
 	/**
-	 * Store the value in its current form, even if the old bytes still decode to it.
+	 * Force the value to be encoded again, even if the old bytes still decode to it.
 	 */
 	void markMigrated() {
 		this.migrated = true;

@@ -60,7 +60,7 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 		this.partitionKey = partitionKey;
 		this.map = map;
 		this.name = name;
-		// An index that becomes unique is a different index, because it must be verified
+		// Uniqueness is part of the tree name, so making an index unique rebuilds it
 		this.treeName = (unique ? UNIQUE_PREFIX : "vr.index.") + map.name() + "/" + name;
 		this.codec = codec;
 		this.unique = unique;
@@ -141,8 +141,8 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	 */
 	public Phase phase(StateView view) {
 		Phase phase = storedPhase(view);
-		// The owner may start to rebuild the index before it applies this command's
-		// changes
+		// Maintain a stale index of another group, which may start to rebuild it before
+		// it applies this command's changes
 		return (phase == Phase.STALE && view.isRemote()) ? Phase.BUILDING : phase;
 	}
 
@@ -195,7 +195,7 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	}
 
 	/**
-	 * Apply the function.
+	 * Return the values under which the index function lists a map value.
 	 * @param value the value, or {@code null} for a removed entry
 	 */
 	Collection<? extends @Nullable I> indexedValues(@Nullable V value) {

@@ -33,7 +33,7 @@ public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationS
 	}
 
 	/**
-	 * Read the status of a map that this release need not declare.
+	 * Read the status of a map by name, even if this release does not declare the map.
 	 * @param state returns a tree by its name
 	 * @param map the name of the map
 	 */
@@ -54,7 +54,7 @@ public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationS
 	}
 
 	/**
-	 * Return a copy in which an index has another status, or none.
+	 * Return a copy with the status of an index replaced, or removed if {@code null}.
 	 */
 	public MapStatus withIndex(String tree, @Nullable IndexStatus status) {
 		Map<String, IndexStatus> changed = new TreeMap<>(this.indexes);

@@ -40,7 +40,7 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	}
 
 	/**
-	 * Pass an entry through the function, if it exists.
+	 * Apply the migration function to an entry, if the entry exists.
 	 */
 	void rewrite(UnitOfWork work, byte[] key) {
 		V value = work.get(this.map, key);
@@ -62,7 +62,7 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	}
 
 	/**
-	 * Return whether the batches are done with a key.
+	 * Return whether the migration's background batches have already passed a key.
 	 */
 	boolean hasPassed(StateView view, byte[] key) {
 		MapStatus.MigrationStatus status = status(view);
@@ -83,7 +83,7 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	}
 
 	/**
-	 * Explain that this migration {@linkplain #isMissing is missing}.
+	 * Return the error message for a migration that {@linkplain #isMissing is missing}.
 	 */
 	public String describeMissing() {
 		return ("The map '%s' cannot be used, because its migration '%s' has not run on its entries, and this "
@@ -99,8 +99,8 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	}
 
 	/**
-	 * Return whether this migration must wait for a transaction that an earlier release
-	 * may have decided, although it {@linkplain #mayRun may run}.
+	 * Return whether this migration, although it {@linkplain #mayRun may run}, must wait
+	 * for a transaction that took its locks at an earlier application level.
 	 * @param view the state
 	 * @return {@code true} if an entry of the old form may yet arrive
 	 */

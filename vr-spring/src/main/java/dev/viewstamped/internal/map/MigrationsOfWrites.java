@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Migrates the values that one command writes to keys which the batches of a migration
- * will not visit any more. Such a value may have the old form if the command has read an
- * entry that is yet to be migrated, in any map or group, or if it replaces an entry
- * without reading it while the migration runs. An update of a migrated entry cannot.
+ * Migrates the values that a command writes to keys which a background migration has
+ * already passed. Such a value may have the old form if the command has read an
+ * unmigrated entry in any map or group, or overwrites an entry without reading it while
+ * the migration runs. Updating a migrated entry needs no further migration.
  */
 final class MigrationsOfWrites {
 
@@ -23,7 +23,7 @@ final class MigrationsOfWrites {
 	private boolean disabled;
 
 	/**
-	 * Leave the writes as they are, because they are those of a migration's function.
+	 * Turn off the migration of writes, because the command is itself a migration batch.
 	 */
 	void disable() {
 		this.disabled = true;
@@ -41,8 +41,8 @@ final class MigrationsOfWrites {
 	}
 
 	/**
-	 * Return whether the command may have read what is the old form for a migration. Maps
-	 * with the same kind of values are migrated at the same level.
+	 * Return whether the command has read an entry that this migration, or another map's
+	 * migration of the same level, has yet to convert. Such maps may share a value type.
 	 */
 	boolean hasReadOldForm(Migration<?, ?> migration) {
 		return this.pending.stream()
@@ -51,7 +51,7 @@ final class MigrationsOfWrites {
 	}
 
 	/**
-	 * Run the functions, on the thread of the handler.
+	 * Apply the migration functions to the written values, on the handler's thread.
 	 */
 	void run() {
 		if (this.disabled) {
@@ -78,8 +78,8 @@ final class MigrationsOfWrites {
 	}
 
 	/**
-	 * Until another group applies the changes, its batches continue, and wait only for
-	 * the locked entries that exist.
+	 * Return whether the background migration will miss a written key: it has passed the
+	 * key, or the key is new in another group, whose batches wait only for existing keys.
 	 */
 	private static boolean isMissed(Migration<?, ?> migration, UnitOfWork work, byte[] key, ManagedValue<?> value) {
 		return migration.hasPassed(work, key) || (work.isRemote() && migration.mayRun(work) && value.value() != null

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * replicated state. With one group both trees are empty, and the group owns everything.
  *
  * @param slots the version of each slot that has moved, which is negative if it has moved
- * away. An entry with an empty key says that the group has not owned the other slots
+ * away. If the empty key is present, the group owns no unlisted slot
  * @param locked the {@link Holder} of each locked partition or slot, by its prefix
  */
 public record Ownership(Tree slots, Tree locked) {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public record PartitionTree(String name, String map, int offset) {
 
 	/**
-	 * List the trees of a state that have entries. The maps come first, because an index
-	 * that is rebuilt during a move then covers all entries whose records it has dropped.
+	 * List the non-empty partitioned trees. Maps precede their indexes, so that an index
+	 * that is rebuilt during a slot move finds every map entry.
 	 * @param state returns a tree by its name
 	 */
 	public static List<PartitionTree> in(Function<String, Tree> state) {
@@ -61,8 +61,8 @@ public record PartitionTree(String name, String map, int offset) {
 	}
 
 	/**
-	 * Return the key at which the entries of a partition or a slot begin. In an index,
-	 * these are the records, from which the positions follow.
+	 * Return the key prefix of a partition or a slot in this tree. In an index, it
+	 * selects the stored index keys of each entry, from which the rest can be derived.
 	 * @return the bytes with which all of their keys begin
 	 */
 	public byte[] start(byte[] prefix) {

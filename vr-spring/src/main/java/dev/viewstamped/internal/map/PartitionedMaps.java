@@ -29,7 +29,7 @@ public final class PartitionedMaps {
 	}
 
 	/**
-	 * Read the list.
+	 * Read the list of partitioned maps.
 	 * @param list the tree that holds it
 	 * @return the position of the partition in the keys, by the name of the map
 	 */
@@ -42,7 +42,7 @@ public final class PartitionedMaps {
 	}
 
 	/**
-	 * Return the level that all groups are known to have reached.
+	 * Return the application level that all groups are known to have reached.
 	 */
 	static int commonLevel(StateView view) {
 		byte[] level = view.tree(LEVEL).get(KeyRange.MIN_KEY);
@@ -65,8 +65,8 @@ public final class PartitionedMaps {
 	}
 
 	/**
-	 * Return whether a transaction from before the common level may yet write an old
-	 * form.
+	 * Return whether a lock predates the application level that all groups have reached.
+	 * Its transaction may still write values in an unmigrated form.
 	 */
 	static boolean hasLockOfEarlierLevel(StateView view) {
 		byte[] level = view.tree(LEVEL).get(KeyRange.MIN_KEY);
@@ -80,8 +80,8 @@ public final class PartitionedMaps {
 	}
 
 	/**
-	 * Return whether a tree holds what a group knows about its maps, and not their
-	 * entries.
+	 * Return whether a tree holds metadata about maps, as opposed to the entries of a map
+	 * or an index.
 	 */
 	public static boolean describesMaps(String tree) {
 		return tree.equals(TREE) || tree.equals(MapStatus.MAP);
@@ -92,7 +92,7 @@ public final class PartitionedMaps {
 	}
 
 	/**
-	 * Record the form of a map that has no entries.
+	 * Record whether and how an empty map is partitioned.
 	 * @param trees the changes of the command
 	 * @param map the name of the map
 	 * @param offset the position of the partition in the keys, or -1 if there is none

@@ -34,13 +34,10 @@ public final class PendingTrees {
 		return this.trees.computeIfAbsent(name, (key) -> new PendingTree(name, this.view.tree(name)));
 	}
 
-	/**
-	 * Change the status of a map.
-	 */
 	public void updateStatus(String map, UnaryOperator<MapStatus> update) {
 		if (this.view.isRemote()) {
-			// No lock covers the status, so the owner updates it with
-			// acceptForeignChanges
+			// The status of another group's map is not locked, so that group updates it
+			// itself in acceptForeignChanges
 			return;
 		}
 		PendingTree statuses = tree(MapStatus.MAP);
@@ -60,8 +57,8 @@ public final class PendingTrees {
 	}
 
 	/**
-	 * Update the status of a map's indexes for entries that another group has written. An
-	 * index that this writer has not maintained has missed changes.
+	 * Update the status of a map's indexes for entries that another group has written.
+	 * Any index that the writing group has not maintained is marked as stale.
 	 * @param map the name of the map
 	 * @param maintained the trees of the indexes that the writer has maintained
 	 */

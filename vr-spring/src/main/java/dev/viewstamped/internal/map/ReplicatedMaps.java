@@ -122,8 +122,8 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
-	 * Return a declaration that decodes the keys of a map which the replicas have
-	 * declared as partitioned. A client cannot know that from its listeners.
+	 * Return a partitioned variant of a declared map, to decode its keys. A client
+	 * declares maps from its listeners, which do not reveal that a map is partitioned.
 	 * @return the map, or an unregistered one with the same types
 	 */
 	public synchronized TypedMap<?, ?> asPartitioned(String name) {
@@ -237,7 +237,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
-	 * Find a map that is declared as partitioned, but has entries from before that.
+	 * Find a map that is declared as partitioned, but has unpartitioned entries.
 	 * @param state returns a tree by its name
 	 * @return the name of the map, or {@code null} if there is none
 	 */

@@ -9,19 +9,19 @@ import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The room that a group has promised to the transactions that hold its locks. It cannot
- * refuse their changes later, so the quota counts that room as used.
+ * Tracks the quota space that a group has reserved for transactions that hold its locks.
+ * The group cannot refuse their changes later, so the quota counts that space as used.
  */
 public final class Reservations {
 
-	/** The room of each attempt by its ID, and their sum under the empty key. */
+	/** The tree of reserved space by transaction attempt. The empty key has the sum. */
 	public static final String TREE = "vr.group.reserved";
 
 	private Reservations() {
 	}
 
 	/**
-	 * Return the size of a state together with the room that it has promised.
+	 * Return the size of the state plus the space reserved for transactions.
 	 */
 	public static StateSize addedTo(SpeculativeState state) {
 		Tree tree = state.entries(TREE);
@@ -33,7 +33,7 @@ public final class Reservations {
 	}
 
 	/**
-	 * Set the room of an attempt, which ends its reservation if it is zero.
+	 * Set the space reserved for a transaction attempt. Zero ends the reservation.
 	 */
 	public static void set(PendingTrees changes, byte[] attempt, StateSize room) {
 		PendingTree tree = changes.tree(TREE);

@@ -57,7 +57,7 @@ public final class Scope {
 	}
 
 	/**
-	 * Return the scope of one part of {@code queryAll}.
+	 * Return the scope of one group's part of a {@code queryAll} call.
 	 * @param slots the slots that the part reads
 	 * @param page whether they are only a {@link SlotPage} of those that the group has
 	 */
@@ -136,7 +136,7 @@ public final class Scope {
 	}
 
 	/**
-	 * Name the type too, because keys of different types can look the same.
+	 * Describe a partition with its key type, as keys of different types can look alike.
 	 */
 	private static String describe(Partition partition) {
 		Object key = partition.key();

@@ -9,8 +9,8 @@ import dev.viewstamped.internal.protocol.state.Cursor;
 
 /**
  * Chooses the slots for one page of {@code queryAllInPages}, by the size of their
- * entries. A slot is the unit because it moves as a whole, so the caller needs no other
- * position.
+ * entries. Pages consist of whole slots, because slots move between groups as a whole, so
+ * the caller only has to track which slots it has read.
  */
 public final class SlotPage {
 

@@ -37,7 +37,7 @@ public class StateView {
 
 	private Scope scope = Scope.GLOBAL;
 
-	/** The view of the running call, of which this one may show a part. */
+	/** The call's main view, which is this one unless it is a remote or empty view. */
 	private StateView root = this;
 
 	/**
@@ -144,7 +144,7 @@ public class StateView {
 	}
 
 	/**
-	 * Return the stored expiry times of a map that this release need not declare.
+	 * Return the stored expiry times of a map, even if this release does not declare it.
 	 */
 	public final ExpiryTimes expiry(String map) {
 		return new ExpiryTimes(tree(ExpiryTimes.treeName(map)), this.timeNanos);
@@ -237,7 +237,7 @@ public class StateView {
 	}
 
 	/**
-	 * Return who has sent the call.
+	 * Return the caller of the handler that uses this view.
 	 * @return the caller, or {@code null} if the view is used on the caller's own thread
 	 */
 	@Nullable CallerContext caller() {

@@ -48,7 +48,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	private final byte[] statusKey;
 
-	/** The library's maps belong to each group, and are outside of any {@link Scope}. */
+	/** Whether this is a library map, which every group has and no scope restricts. */
 	private final boolean library;
 
 	private final int partitionOffset;
@@ -112,9 +112,6 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 		return null;
 	}
 
-	/**
-	 * Return the migrations of all maps, in the order in which they run.
-	 */
 	List<Migration<?, ?>> allMigrations() {
 		return this.declarations.migrations();
 	}
@@ -128,7 +125,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	}
 
 	/**
-	 * Return the migrations of this map that have no function in this release.
+	 * Return the migrations that this release requires to have run, but cannot run.
 	 */
 	List<Migration<?, ?>> requiredMigrations() {
 		return this.requiredMigrations;
@@ -149,7 +146,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	final void checkMigrations(StateView view) {
 		Migration<?, ?> missing = missingMigration(view);
 		if (missing != null) {
-			// Unlike a failure, a refusal lets timers wait for another release
+			// Refuse rather than fail, so that timers wait for a suitable release
 			throw new HandlerRefusal(missing.describeMissing(), Reason.OTHER);
 		}
 	}

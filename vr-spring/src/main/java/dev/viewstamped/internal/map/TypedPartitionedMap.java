@@ -55,8 +55,8 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 	}
 
 	/**
-	 * Subtract the entries in other slots, of which there are normally none, unless the
-	 * call reads only a page.
+	 * Count the entries in the slots that the query reads. Except for a page, this
+	 * subtracts the entries of other slots from the total, as there are normally none.
 	 */
 	@Override
 	public long size() {
@@ -171,7 +171,7 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 	}
 
 	/**
-	 * Describes an access, which is formatted only if it is refused.
+	 * Describes a key access for an error message, which is formatted only if needed.
 	 */
 	private record Use(Object key, String map) {
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnitOfWork extends StateView {
 
-	/** A command uses few maps, so a linear search is fast. */
+	/** The maps that the command has used. They are few, so a list is fast enough. */
 	private final List<ManagedMap<?>> maps = new ArrayList<>(2);
 
 	/**
@@ -87,8 +87,8 @@ public final class UnitOfWork extends StateView {
 	}
 
 	/**
-	 * Return whether the command has read or put a value since {@link #resetActivity}
-	 * that it could modify without a further write.
+	 * Return whether, since {@link #resetActivity}, the command has read or put a mutable
+	 * value, which it could change in place without calling the map.
 	 */
 	public boolean hasMutableValues() {
 		return this.hasMutableValues;
@@ -127,8 +127,8 @@ public final class UnitOfWork extends StateView {
 	}
 
 	/**
-	 * Return the application level that all groups have reached. A participant may have
-	 * learned of it first, and have started a migration.
+	 * Return the application level that all groups have reached. Other groups in the
+	 * transaction are consulted too, because they may have learned of a new level first.
 	 */
 	public int level() {
 		int level = PartitionedMaps.commonLevel(this);
@@ -179,8 +179,8 @@ public final class UnitOfWork extends StateView {
 	}
 
 	/**
-	 * Migrate the values that the command has written behind a migration. Must be called
-	 * on the thread of the handler, once that has returned.
+	 * Migrate the values written to keys that a background migration has already passed.
+	 * Must be called on the handler's thread, after the handler has returned.
 	 */
 	public void migrateWrites() {
 		if (this.migrationsOfWrites != null && !this.readOnly) {
@@ -319,7 +319,7 @@ public final class UnitOfWork extends StateView {
 		Origin origin = (known != null) ? known.get(value) : null;
 		byte[] source = (origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null;
 		ManagedValue<V> entry = managed(map).put(key, value, source);
-		// The bytes of another entry may have names that a migration of this map removes
+		// Encode a moved value again, as its bytes may have unmigrated property names
 		if (source != null && source != entry.stored() && !map.migrations().isEmpty()) {
 			entry.markMigrated();
 		}

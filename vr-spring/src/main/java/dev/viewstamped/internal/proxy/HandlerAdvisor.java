@@ -41,16 +41,15 @@ public final class HandlerAdvisor extends StaticMethodMatcherPointcutAdvisor imp
 	@Override
 	public boolean matches(Method method, Class<?> targetClass) {
 		Method specific = HandlerMethods.mostSpecific(method, targetClass);
-		// Only another handler can call a method that takes a CommandContext
+		// Skip methods that take a CommandContext, since only handlers can call them
 		return HandlerSignature.isHandler(specific)
 				&& !List.of(method.getParameterTypes()).contains(CommandContext.class);
 	}
 
 	/**
-	 * Make sure that this advisor is the first to see the calls of a bean.
-	 * Post-processors, such as the one for {@code @ConcurrencyLimit}, put their advice in
-	 * front regardless of any order. It would run twice, for the caller and for the
-	 * handler.
+	 * Move this advisor to the front of a bean's proxy. Post-processors, such as the one
+	 * for {@code @ConcurrencyLimit}, put their advice first regardless of any order. That
+	 * advice would then run twice, for the caller and for the handler.
 	 * @param bean a bean, which is created only if it needs a proxy
 	 * @throws StartupException if the bean needs a proxy and has none
 	 */
@@ -75,7 +74,7 @@ public final class HandlerAdvisor extends StaticMethodMatcherPointcutAdvisor imp
 	}
 
 	/**
-	 * A test that replaces the bean with a mock wants its calls to reach the mock.
+	 * Return whether a bean is a Mockito mock, which needs no proxy to receive calls.
 	 */
 	private static boolean isMock(Object instance) {
 		String name = "org.mockito.Mockito";

@@ -43,9 +43,9 @@ final class HandlerMethods {
 	}
 
 	/**
-	 * Return the method that a call reaches in the given class. The methods of a JDK
-	 * proxy have neither generic types nor parameter names, so those of its interfaces
-	 * count.
+	 * Return the method that a call reaches in the given class. For a JDK proxy, return
+	 * the interface method, because the proxy's own methods have neither generic types
+	 * nor parameter names.
 	 */
 	static Method mostSpecific(Method method, Class<?> type) {
 		return Proxy.isProxyClass(type) ? method : AopUtils.getMostSpecificMethod(method, type);

@@ -19,8 +19,8 @@ import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
 
 /**
- * Chooses the type of proxy for a bean whose handlers only one type can intercept, and
- * explains the problem if none can. All other beans get the application's default type.
+ * Selects a JDK or CGLIB proxy for a bean if only that type can intercept its handlers,
+ * and fails startup if neither can. Other beans get the application's default type.
  */
 public final class ProxyTypePostProcessor implements MergedBeanDefinitionPostProcessor {
 

@@ -20,8 +20,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
  * Advisor that runs the rest of a command handler's advice, and the method itself, in the
- * command's {@link RollbackScope}. It stands on both sides of all other advice, because
- * each may catch what the next one throws.
+ * command's {@link RollbackScope}. It is added before and after every other advice,
+ * because any advice may catch and hide an exception.
  */
 @SuppressWarnings("serial")
 public final class RollbackAdvisor extends StaticMethodMatcherPointcutAdvisor {

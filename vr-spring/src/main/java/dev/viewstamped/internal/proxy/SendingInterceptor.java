@@ -50,7 +50,7 @@ final class SendingInterceptor implements MethodInterceptor {
 					+ "change the state. Call it afterwards, or make the caller a @ReplicatedCommand")
 				.formatted(signature.name()));
 		}
-		// The handler's own call has been validated by its caller
+		// Validate only nested calls. The outermost call was validated before it was sent
 		if (!current.isExecuting(signature.name())) {
 			group.template().validate(signature, target, invocation.getArguments());
 		}

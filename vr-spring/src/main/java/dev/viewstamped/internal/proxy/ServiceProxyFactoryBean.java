@@ -64,8 +64,8 @@ public final class ServiceProxyFactoryBean<T> implements FactoryBean<T> {
 	}
 
 	/**
-	 * Return whether a bean is such a proxy, which has the annotations but handles
-	 * nothing.
+	 * Return whether a bean is a service proxy, whose annotated methods only send calls
+	 * and must not be registered as handlers.
 	 */
 	public static boolean isProxy(CandidateBean bean) {
 		return bean.name().startsWith(BEAN_NAME_PREFIX);
@@ -80,7 +80,7 @@ public final class ServiceProxyFactoryBean<T> implements FactoryBean<T> {
 		if (ReflectionUtils.isToStringMethod(method)) {
 			return "Replicated service proxy for " + this.type.getName();
 		}
-		// InvocationHandler.invokeDefault would require a public interface
+		// Call the default method by handle, since invokeDefault needs a public interface
 		return MethodHandles.privateLookupIn(method.getDeclaringClass(), MethodHandles.lookup())
 			.unreflectSpecial(method, method.getDeclaringClass())
 			.asFixedArity()

@@ -46,7 +46,7 @@ final class ClientLoop implements EventLoop.Handler {
 
 	private long publishedNanos;
 
-	/** Whether the last tick has published a report. */
+	/** Whether the last tick published a status report. The loop idles only then. */
 	private boolean published;
 
 	ClientLoop(String group, ClientSessions sessions, ClientTransport transport, CompletionThreads completions,

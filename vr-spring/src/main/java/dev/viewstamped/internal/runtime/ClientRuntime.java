@@ -63,7 +63,7 @@ public final class ClientRuntime implements NodeRuntime {
 	 * @param clientOptions the client options
 	 * @param transportSettings the connection settings
 	 * @param addresses the member addresses
-	 * @param kinds returns the kind of a command
+	 * @param kinds returns the name of an encoded command
 	 * @param gapNanos how long the loop may pause before the messages that have arrived
 	 * meanwhile are outdated
 	 * @param time the clocks

@@ -25,7 +25,7 @@ final class CompletionThreads {
 
 	static final int MAX_THREADS = 64;
 
-	/** The time for which a thread collects calls before it wakes the loop. */
+	/** How long continuations may queue new calls before the event loop is woken. */
 	static final long BATCH_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
 	private final Queue<Runnable> pending = new ConcurrentLinkedQueue<>();
@@ -59,9 +59,9 @@ final class CompletionThreads {
 	}
 
 	/**
-	 * Return whether the current thread is about to run more completions and will wake
-	 * the loop afterwards. If it blocks first, the loop finds the call at its next tick.
-	 * Unlike the other methods, this one can be called on any thread.
+	 * Return whether the current thread has more completions to run and wakes the event
+	 * loop afterwards, so that a new call need not wake it. If the thread blocks first,
+	 * the loop finds the call at its next tick. May be called on any thread.
 	 */
 	boolean wakesLoopLater() {
 		return Thread.currentThread() == this.latestRunner && !this.pending.isEmpty();

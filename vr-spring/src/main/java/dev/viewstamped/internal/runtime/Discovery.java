@@ -73,17 +73,17 @@ final class Discovery {
 
 	private final ThreadPoolExecutor probers;
 
-	/** The other groups that the latest round has found. */
+	/** The IDs of other groups of the same name that the latest probes found. */
 	private Set<UUID> otherGroups = Set.of();
 
-	/** The latest group whose loss has been reported. */
+	/** The ID of the group last logged as lost, so that it is logged only once. */
 	private @Nullable UUID lostGroup;
 
 	private volatile String ownAddress;
 
 	private volatile boolean started;
 
-	/** Whether the first rollout has been confirmed or reported as over. */
+	/** Whether the one-time check for a leftover first-rollout setting has run. */
 	private boolean rolloutChecked;
 
 	Discovery(DiscoverySettings settings, ReplicaOptions options, ReplicaTransport transport,
@@ -116,8 +116,8 @@ final class Discovery {
 	}
 
 	/**
-	 * Adopt the address of the member on disk if it still leads here. This needs no
-	 * lookup, so a durable group restarts while DNS is down.
+	 * Adopt the member address that is stored on disk, if it still refers to this
+	 * instance. That needs no lookup, so a durable group can restart while DNS is down.
 	 */
 	boolean adoptAddress(String stored) {
 		if (this.ownAddress.isEmpty() && this.settings.isOwn().test(stored)) {
@@ -127,7 +127,7 @@ final class Discovery {
 	}
 
 	/**
-	 * Start probing and answering, once the first report shows what the disk holds.
+	 * Start sending and answering probes. Called after the stored state has been loaded.
 	 */
 	void start() {
 		this.started = true;
@@ -176,7 +176,8 @@ final class Discovery {
 	}
 
 	/**
-	 * Replace the answer of a round that has found no group with the platform's list.
+	 * Probe all instances that the platform lists, and use that list instead of the DNS
+	 * answer. Called if no running group was found, because DNS may omit instances.
 	 */
 	private Round withAllInstances(Round round, Platform platform) throws InterruptedException {
 		List<String> instances;
@@ -197,7 +198,8 @@ final class Discovery {
 	}
 
 	/**
-	 * Let every address block that may hide the group that the platform has recorded.
+	 * Turn a probe result into one that prevents a bootstrap, if the address could belong
+	 * to the earlier group that the platform has recorded.
 	 */
 	private ProbeResult besideRecordedGroup(ProbeResult result) {
 		if (result instanceof ProbeResult.Unknown it && it.cause() == ProbeResult.Unknown.Cause.REFUSED) {
@@ -209,7 +211,8 @@ final class Discovery {
 	}
 
 	/**
-	 * Add an inventory to the options, if there is a platform whose proof is accepted.
+	 * Let the replica use the platform's list of instances to prove that a member is
+	 * gone, if there is a platform and the settings allow that.
 	 */
 	ReplicaOptions withInventory(ReplicaOptions options) {
 		Platform platform = this.settings.platform();
@@ -256,7 +259,7 @@ final class Discovery {
 	}
 
 	/**
-	 * Pass a round to the node. Called on the event loop.
+	 * Pass the results of a discovery round to the node. Called on the event loop.
 	 */
 	private void decide(Node node, Round round, boolean allowed) {
 		ReplicaReport replica = replica();
@@ -280,7 +283,8 @@ final class Discovery {
 	}
 
 	/**
-	 * Warn if the first answers show a group, and no release without this library.
+	 * Warn if {@code vr.bootstrap=first-rollout} is still set, although the first probes
+	 * find a group and no instance that runs a release without this library.
 	 */
 	private void checkFirstRollout(Round round) {
 		if (!this.settings.options().firstRollout() || this.rolloutChecked) {

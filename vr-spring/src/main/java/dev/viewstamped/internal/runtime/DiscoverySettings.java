@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param lookup returns the addresses of all instances as host:port, and may block
  * @param address the configured address of this instance, if any
  * @param isOwn whether an address leads to this instance's port
- * @param options when the instances form a group
- * @param acceptsProof whether the platform's word that an instance is gone counts as its
- * consent to a recovery
+ * @param options the rules for when the instances may form a new group
+ * @param acceptsProof whether a recovery after a lost majority may proceed without an
+ * instance that the platform reports as gone
  * @param guards the guards that can prevent a new group
  */
 public record DiscoverySettings(Callable<DnsLookup.Answer> lookup, @Nullable String address, Predicate<String> isOwn,

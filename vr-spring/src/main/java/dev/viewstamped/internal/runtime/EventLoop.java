@@ -31,7 +31,7 @@ final class EventLoop {
 	 */
 	static final int MAX_BATCH_SIZE = 1024;
 
-	/** A sleep counts towards a gap, so it lasts for at most this fraction of one. */
+	/** Limits a sleep to 1/8 of gapNanos, so that it is not mistaken for a pause. */
 	private static final int SLEEPS_PER_GAP = 8;
 
 	private final Mailbox mailbox;
@@ -51,7 +51,7 @@ final class EventLoop {
 	/** How long the loop has been allowed to sleep since it last read the clock. */
 	private long plannedSleepNanos;
 
-	/** Whether the last round has ticked after its events. */
+	/** Whether the loop's last iteration called the handler's tick method. */
 	private boolean ticked;
 
 	/** Whether the last round left work that does not depend on further events. */
@@ -63,7 +63,7 @@ final class EventLoop {
 	 * @param mailbox the source of events
 	 * @param handler handles the events
 	 * @param time the clock
-	 * @param gapNanos the shortest pause of the loop that counts as a gap
+	 * @param gapNanos the pause of the loop after which queued messages are outdated
 	 * @param threads creates the thread
 	 */
 	EventLoop(String name, Mailbox mailbox, Handler handler, CachedTime time, long gapNanos, GroupThreads threads) {
@@ -97,7 +97,7 @@ final class EventLoop {
 	 */
 	void requestStop() {
 		this.running = false;
-		// Unlike a wake-up, this is not lost if the loop is just about to sleep
+		// Queue an empty task: unlike a wake-up, a loop about to sleep cannot miss it
 		this.mailbox.selector().execute(() -> {
 		});
 	}
@@ -126,8 +126,8 @@ final class EventLoop {
 		try {
 			this.time.readClock();
 			this.handler.start();
-			// Count the first flush as part of startup, not as a gap. It performs the
-			// work of a round for the first time, on whatever state was loaded from disk
+			// Flush before reading the clock, so that the first flush does not count as a
+			// pause. It can be slow, because it runs cold code on the state from disk
 			boolean more = this.handler.flush();
 			this.lastTickNanos = this.time.readClock();
 			while (this.running) {
@@ -151,8 +151,8 @@ final class EventLoop {
 	}
 
 	/**
-	 * Return how long the loop may sleep after a round. A tick follows all input soon,
-	 * and only then is the handler asked for its next deadline.
+	 * Return how long the loop may sleep. It sleeps for longer than one tick interval
+	 * only if the handler has ticked since the last event, and is idle.
 	 */
 	long sleepNanos() {
 		long idleNanos = this.ticked ? this.handler.idleNanos() : 0;
@@ -185,8 +185,8 @@ final class EventLoop {
 	}
 
 	/**
-	 * Read the clock for the next event, and report a gap if there was one.
-	 * @return {@code false} after a gap, since the next event may then have been dropped
+	 * Read the clock, and notify the handler if the loop has paused since the last read.
+	 * @return {@code false} after a long pause, which may have dropped queued events
 	 */
 	private boolean readClock() {
 		long lastNanos = this.time.inputNanos();
@@ -214,9 +214,6 @@ final class EventLoop {
 		 */
 		void start();
 
-		/**
-		 * Handle an event.
-		 */
 		void handle(LoopEvent event);
 
 		/**
@@ -238,13 +235,13 @@ final class EventLoop {
 		boolean flush();
 
 		/**
-		 * Called when the loop has not run for a noticeable time.
+		 * Called when the loop has stalled, even briefly, for example in a GC pause.
 		 */
 		default void onStall(long nanos) {
 		}
 
 		/**
-		 * Called when the loop has not run for a long time.
+		 * Called when the loop has paused for so long that queued messages are outdated.
 		 * @param mailbox the events that were queued in the meantime
 		 * @param nanos how long the loop has certainly been paused
 		 */

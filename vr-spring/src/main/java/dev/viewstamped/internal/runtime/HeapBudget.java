@@ -18,8 +18,8 @@ public record HeapBudget(long bytes) {
 	private static final int HEAP_PER_RETAINED_LOG_IF_SMALL = 12;
 
 	/**
-	 * The limit for the whole log is a multiple of this, and must cover two checkpoint
-	 * intervals.
+	 * The minimum size of the retained log, unless the heap is small. The limit for the
+	 * whole log is a multiple of this size, and must cover two checkpoint intervals.
 	 */
 	private static final long MIN_RETAINED_LOG_BYTES = 8L << 20;
 

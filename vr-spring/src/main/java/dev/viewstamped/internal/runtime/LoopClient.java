@@ -73,7 +73,8 @@ final class LoopClient implements VrClient {
 	}
 
 	/**
-	 * Create a client that uses the second of the loop's {@link ClientSessions}.
+	 * Create a client that uses the second of the {@link ClientSessions}, so that its
+	 * calls do not queue behind the application's.
 	 */
 	LoopClient withSecondSession() {
 		return new LoopClient(this.loop, this.completions, this.time, this.mailbox, true);

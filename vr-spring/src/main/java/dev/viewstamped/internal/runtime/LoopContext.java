@@ -18,8 +18,8 @@ import dev.viewstamped.internal.transport.ReplicaTransport;
  * @param random the source of identities
  * @param stopRequest stops the loop
  * @param tickListener called at each tick of a running replica, and returns whether it
- * needs the next one soon
- * @param awaitsReadiness whether the application will say when it has been ready
+ * needs the next tick soon
+ * @param awaitsReadiness whether to wait for the application to report readiness
  * @param threads creates the threads
  */
 record LoopContext(ReplicaTransport transport, Mailbox mailbox, ReplicaDisk disk, NodePublisher publisher, Time time,

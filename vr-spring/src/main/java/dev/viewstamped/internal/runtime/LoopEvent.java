@@ -260,7 +260,7 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * A finished round of discovery. A pause of the loop makes it outdated.
+	 * The results of a round of discovery probes. Dropped after a long pause of the loop.
 	 *
 	 * @param task passes the round to the node
 	 */

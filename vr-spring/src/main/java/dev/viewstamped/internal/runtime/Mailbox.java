@@ -36,7 +36,7 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 
 	private static final int SMALL_CALL_BYTES = 64 * 1024;
 
-	/** Enough to empty the buffers of a socket. A sender of more than that is alive. */
+	/** Enough polls to empty a socket's buffers, unless its peer is still sending. */
 	private static final int MAX_DRAINING_POLLS = 64;
 
 	private final Queue<LoopEvent> events = new ConcurrentLinkedQueue<>();
@@ -77,7 +77,7 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	 * @return {@code false} if the mailbox is full
 	 */
 	boolean onCall(LoopEvent.Call call) {
-		// Large commands must not crowd out the reads and logins of this application
+		// Allow small calls more bytes, so that large commands cannot crowd them out
 		boolean small = call.bytes() < SMALL_CALL_BYTES;
 		return add(call, MAX_EVENTS / 2, small ? this.maxBytes + this.maxBytes / 4 : this.maxBytes / 2);
 	}
@@ -127,7 +127,7 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	}
 
 	void wakeIfNotEmpty() {
-		// The loop may already have taken all events and gone back to sleep
+		// Skip the wake-up if the loop has already taken all events
 		if (!isEmpty()) {
 			wake();
 		}
@@ -185,8 +185,8 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	}
 
 	/**
-	 * Drop the events that can no longer be trusted after a gap or in a new incarnation.
-	 * The others keep their order.
+	 * Drop the events that are outdated after a long pause of the loop or in a new
+	 * incarnation, such as received messages. The other events keep their order.
 	 */
 	void dropOutdated() {
 		removeIf((event) -> !event.survivesGap());

@@ -34,8 +34,8 @@ final class NodePublisher {
 	private static final long PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
 	/**
-	 * The interval while nothing is wrong, because a report takes as long as many
-	 * commands.
+	 * The interval between status reports while the replica is healthy. It is longer,
+	 * because building a report costs as much as executing many commands.
 	 */
 	private static final long HEALTHY_PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -69,7 +69,7 @@ final class NodePublisher {
 	 * @param time the clock
 	 * @param viewChangeTimeoutNanos the time without a message after which a member
 	 * counts as out of contact
-	 * @param commands the commands that conditions offer
+	 * @param commands the shell commands that condition messages suggest to operators
 	 * @param initial the replica's report before it has started
 	 * @param publisher the consumer of the reports
 	 */
@@ -97,15 +97,12 @@ final class NodePublisher {
 		return NodeWatch.name(this.group, this.last);
 	}
 
-	/**
-	 * Return the most recently published report.
-	 */
 	ReplicaReport last() {
 		return this.last;
 	}
 
 	/**
-	 * Return whether the last report is too old.
+	 * Return whether it is time to publish the next status report.
 	 */
 	boolean isDue() {
 		return this.time.monotonicNanos()
@@ -119,9 +116,6 @@ final class NodePublisher {
 		return this.healthy;
 	}
 
-	/**
-	 * Record that the replica is starting a new incarnation.
-	 */
 	void newIncarnation() {
 		this.watch.newIncarnation();
 	}

@@ -16,8 +16,8 @@ public interface NodeRuntime extends VrNode {
 	VrClient client();
 
 	/**
-	 * Return a client with a session of its own on the same connections. Its calls do not
-	 * wait for a place in the window of {@link #client()}.
+	 * Return a client with its own session on the same connections. Its calls do not
+	 * count towards the limit of in-flight calls of {@link #client()}.
 	 */
 	VrClient secondClient();
 

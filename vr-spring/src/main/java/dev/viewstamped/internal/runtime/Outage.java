@@ -43,8 +43,8 @@ public final class Outage implements Consumer<NodeReport> {
 	}
 
 	/**
-	 * A replica that reads or fetches its state, or is about to enter an epoch, is only
-	 * busy.
+	 * Return whether a replica lacks a quorum. A replica that is loading or fetching its
+	 * state, or is about to enter an epoch, does not count as lacking one.
 	 */
 	private static boolean lacksQuorum(ReplicaReport replica) {
 		Condition condition = replica.condition();

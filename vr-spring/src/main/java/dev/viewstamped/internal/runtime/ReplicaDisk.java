@@ -105,7 +105,7 @@ final class ReplicaDisk implements NodeDisk {
 	}
 
 	/**
-	 * Record how to capture the state with which the loop has stopped, if there is one.
+	 * Set the supplier of the replica's last state, for the final checkpoint.
 	 */
 	void onLoopStopped(Supplier<@Nullable CapturedState> state) {
 		this.finalState = state;

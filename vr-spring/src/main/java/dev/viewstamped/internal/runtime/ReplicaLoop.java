@@ -57,12 +57,12 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 
 	private final Node node;
 
-	/** The latest incarnation, which may have ended. */
+	/** The most recently opened replica, which may already be closed. */
 	private @Nullable RunningReplica running;
 
 	private @Nullable ClientTransport joining;
 
-	/** Whether the listener of ticks needs the next one soon. */
+	/** Whether the tick listener needs another tick soon, so the loop cannot idle. */
 	private boolean needsTicks;
 
 	/**
@@ -151,7 +151,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 			this.needsTicks = this.context.tickListener().getAsBoolean();
 		}
 		else if (this.node.state() == Node.State.AWAITING_REPAIR) {
-			// The calls of a suspended replica end by their timeouts
+			// Keep ticking the client sessions, so that pending calls time out
 			running().sessions().tick();
 		}
 		proceed();
@@ -225,7 +225,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 			}
 		}
 		finally {
-			// Close even if onFatalError has thrown, possibly for the second time
+			// Always close, because publishing runs onFatalError, which may throw
 			close(mailbox, failure);
 		}
 	}
@@ -309,7 +309,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	@Override
 	public void disconnect() {
 		if (this.joining != null) {
-			// Closing may wait for the peers
+			// Close on another thread, because closing may wait for the peers
 			this.context.threads().newThread("join-closer", this.joining::close).start();
 			this.joining = null;
 		}

@@ -119,9 +119,6 @@ final class ReplicaNetwork implements Network, ClientNetwork {
 		}
 	}
 
-	/**
-	 * Return whether there is nothing to deliver.
-	 */
 	boolean isEmpty() {
 		return this.toSession.isEmpty() && this.toReplica.isEmpty();
 	}

@@ -143,7 +143,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		}
 		this.disk = new ReplicaDisk(storageSettings, events, threads);
 		this.storage = this.disk.storageOf(memberId);
-		// The transport schedules a task, so nothing that can fail may follow it
+		// Nothing below may throw, or the transport's periodic task would leak
 		this.transport = new ReplicaTransport(transportSettings, addresses, events, events.selector(), random,
 				time::monotonicNanos, threads);
 		ReplicaReport initial = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
@@ -268,8 +268,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * Set the task that the loop runs at each tick, under the same conditions as those of
-	 * {@link #execute}.
+	 * Set a task that the event loop runs at each tick while the replica is running in
+	 * its group. As with {@link #execute}, the task must not block.
 	 * @param listener returns whether it needs the next tick within a few milliseconds,
 	 * even if the replica is idle
 	 */
@@ -278,22 +278,22 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * Keep the replica ineligible until {@link #onApplicationReady()}. Call this before
-	 * the start.
+	 * Keep the replica from getting a vote or becoming the primary until
+	 * {@link #onApplicationReady()}. Call this before the start.
 	 */
 	public void awaitApplicationReadiness() {
 		this.awaitsReadiness = true;
 	}
 
 	/**
-	 * Make the replica eligible for a vote and for the leadership. Never blocks.
+	 * Allow the replica to get a vote and to become the primary. Never blocks.
 	 */
 	public void onApplicationReady() {
 		this.mailbox.put((LoopEvent.ForNode) Node::onReady);
 	}
 
 	/**
-	 * Stop the replica for good. Does not wait for it.
+	 * Stop the replica permanently, without waiting for it to stop.
 	 * @param condition the reason, which the replica reports from then on
 	 */
 	public void fail(Condition condition) {
@@ -323,7 +323,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		}
 		if (this.disk.report() != null) {
 			this.publisher.publish(this.publisher.last().withCondition(new Condition.Recovering(Phase.READING_DISK)));
-			// Not on the loop, so that an error fails the start of the application
+			// Read on this thread, so that a disk error fails application startup
 			this.storage.current().readAhead();
 		}
 		this.started = true;
@@ -363,7 +363,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 */
 	public void transferLeadership() {
 		if (!this.managesMembers) {
-			// Otherwise a fault would shrink the group, although no exit may follow
+			// Do not announce a stop to a self-managing group, which would remove this
+			// member although the process may keep running
 			this.mailbox.put((LoopEvent.ForNode) Node::onStopping);
 		}
 		this.mailbox.put((LoopEvent.ForReplica) Replica::transferLeadership);
@@ -417,9 +418,6 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		stop(CLOSE_TIMEOUT);
 	}
 
-	/**
-	 * Return whether the loop is running.
-	 */
 	public synchronized boolean isRunning() {
 		return this.started && this.loop.isRunning();
 	}

@@ -73,7 +73,7 @@ public interface VrNode {
 	}
 
 	/**
-	 * Send an operator command that leaves the limit of the replication quorum as it is.
+	 * Send an operator command without changing the maximum replication quorum.
 	 * @see #operate(OperatorCommand, long, List, int, Duration)
 	 */
 	default CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,

@@ -69,16 +69,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * A replica's part in an application that may have several groups. It creates the parts
- * that coordinate, participate, move slots and register, and passes each message to the
- * right one. Everything runs on the replica's loop.
+ * Handles a replica's share of the work between several groups. It creates the components
+ * for transactions, slot moves and the directory, and dispatches each message to one of
+ * them. Everything runs on the replica's loop.
  */
 public final class ShardMember implements Transactions {
 
 	/** The interval at which {@link #tick()} should be called. */
 	public static final Duration TICK_INTERVAL = Duration.ofMillis(10);
 
-	/** The number of bits that the IDs of scheduled commands have for an op-number. */
+	/** The number of bits that hold the op-number in the ID of a scheduled command. */
 	private static final int OP_NUMBER_BITS = 48;
 
 	private static final Log logger = NonBlockingLog.of(ShardMember.class);
@@ -118,11 +118,11 @@ public final class ShardMember implements Transactions {
 	private @Nullable Directory cachedDirectory;
 
 	/**
-	 * Create the parts, and connect them to a service that has not started.
+	 * Create the components, and register them with a service that has not started.
 	 * @param service the service of the local replica
 	 * @param local the group of the local replica
 	 * @param links the links to all groups
-	 * @param topology where the slots probably are
+	 * @param topology the estimate of which group owns each slot
 	 * @param mac computes a MAC with the members' secret, on any thread
 	 * @param commandTimeout the value of {@code vr.limits.command-time}
 	 * @param nanoTime the monotonic clock
@@ -149,7 +149,7 @@ public final class ShardMember implements Transactions {
 	}
 
 	/**
-	 * Let a feature answer each {@link FeatureQuery}, on a query thread.
+	 * Set the function that answers each {@link FeatureQuery}, on a query thread.
 	 * @param answers returns the bytes of the reply, or a {@link Deferral}
 	 */
 	public void answerFeatureQueriesWith(BiFunction<byte[], ShardState, Object> answers) {
@@ -162,8 +162,8 @@ public final class ShardMember implements Transactions {
 
 	/**
 	 * Enforce the time limits, and continue the background work.
-	 * @return whether this is a primary with work in progress, which has short timers.
-	 * All other work follows an input, or can wait for the loop's longest sleep
+	 * @return whether the next tick is needed soon, because this replica is a primary
+	 * with transactions or moves in progress
 	 */
 	public boolean tick() {
 		ShardState applied = applied();
@@ -334,8 +334,9 @@ public final class ShardMember implements Transactions {
 	}
 
 	/**
-	 * The answer comes from the head, and leaves only after its own entry is committed.
-	 * It therefore follows the entry of any attempt that is no longer alive.
+	 * Return whether a participant may release an attempt's lock: the attempt has ended,
+	 * and the log, including uncommitted entries, holds no decision for the participant.
+	 * The reply is sent only after all of those entries are committed.
 	 */
 	private boolean mayRelease(Resolve resolve, ShardState head) {
 		return !this.coordinator.isAlive(resolve.attempt()) && !this.mover.isAlive(resolve.attempt())
@@ -377,7 +378,7 @@ public final class ShardMember implements Transactions {
 	}
 
 	/**
-	 * No request may stop the replicas one after the other, whatever it contains.
+	 * Log a failed request and reject it, so that it cannot crash each replica in turn.
 	 */
 	private Deferral unserved(String name, Exception ex) {
 		String reason = "group %s cannot serve '%s': %s".formatted(this.context.local().number(), name,

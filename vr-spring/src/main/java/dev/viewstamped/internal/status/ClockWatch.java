@@ -50,7 +50,7 @@ final class ClockWatch {
 	 * Log what has changed since the previous report.
 	 * @param node the name of the replica
 	 * @param clocks the report on the clocks
-	 * @param serving whether the replica can serve. If not, its condition says more.
+	 * @param serving whether the replica can serve. If not, disagreement is not logged
 	 * @param now the monotonic time
 	 */
 	void accept(String node, ClockReport clocks, boolean serving, long now) {

@@ -76,7 +76,7 @@ final class ConditionWatch {
 			write(severity, node, report, progress, now);
 		}
 		else if (!changed && !progress.equals(this.progress) && now - this.writtenNanos >= PROGRESS_NANOS) {
-			// The command that ends a loss of the quorum is known only later
+			// Keep the severity for no-quorum, whose remedy appears only in an update
 			write((diagnosis.code() == Code.NO_QUORUM) ? this.announcedSeverity : Severity.INFO, node, report, progress,
 					now);
 		}

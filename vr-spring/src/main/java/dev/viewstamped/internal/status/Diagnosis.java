@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param condition the condition
  * @param unreachable the connections that keep the condition from being resolved
- * @param commands the commands that the description offers
+ * @param commands the shell commands that the description suggests to operators
  */
 public record Diagnosis(Condition condition, List<ConnectionReport> unreachable, OperatorCommands commands) {
 
@@ -46,7 +46,8 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable,
 	}
 
 	/**
-	 * Return whether enough silent members for a quorum still have open connections.
+	 * Return whether a lost quorum may be due only to busy or paused members, because
+	 * enough of the silent members still have open connections.
 	 */
 	boolean missingMayBeAlive() {
 		return this.condition instanceof Condition.NoQuorum it

@@ -43,7 +43,7 @@ public final class NodeWatch {
 
 	private @Nullable NodeReport last;
 
-	/** The member whose storage mode has been logged. */
+	/** The member ID for which the storage mode was last logged, or -1. */
 	private int loggedMemberId = -1;
 
 	private UUID group = Header.NO_GROUP;
@@ -165,7 +165,7 @@ public final class NodeWatch {
 					+ " had any state. This is expected on the first start. If the group existed before, its data is lost"
 					+ (GroupAge.isProvisional(replica.groupId())
 							? ". The group is provisional, and yields to any older one" : "");
-			// A single member without storage starts empty every time
+			// No warning for a single member without storage, which always starts empty
 			if (replica.configuration().size() == 1 && report.storage() == null) {
 				this.log.info(message);
 			}

@@ -24,7 +24,7 @@ final class OverloadWatch {
 	}
 
 	void accept(String node, QueueReport queue, long now) {
-		// A new incarnation counts from 0
+		// Follow the refusal counter down, since it restarts at 0 in a new incarnation
 		this.loggedRefusals = Math.min(this.loggedRefusals, queue.refusals());
 		if (queue.refusals() > this.loggedRefusals
 				&& (this.loggedNanos == null || now - this.loggedNanos >= INTERVAL_NANOS)) {

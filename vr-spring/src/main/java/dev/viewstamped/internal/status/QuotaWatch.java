@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class QuotaWatch {
 
 	/**
-	 * Lower than the warning threshold, so that usage hovering around that threshold is
-	 * logged only once.
+	 * The usage below which a warning is cleared. It is lower than the warning threshold,
+	 * so that usage hovering around that threshold is logged only once.
 	 */
 	private static final int RECOVERED_PERCENT = 70;
 

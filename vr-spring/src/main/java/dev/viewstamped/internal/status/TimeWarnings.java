@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TimeWarnings {
 
-	/** The alert rule {@code VrTimeAhead} has the same limit. */
+	/** Warn if the group's time is this far ahead, as the alert VrTimeAhead does. */
 	private static final Duration FAR_AHEAD = Duration.ofMinutes(1);
 
 	private TimeWarnings() {
 	}
 
 	/**
-	 * Describe the step of the clocks that the group holds back, if any.
+	 * Describe a jump of the wall clocks that the group's time has not followed yet.
 	 */
 	public static @Nullable String step(ClockReport clocks) {
 		return (clocks.stepNanos() == 0) ? null

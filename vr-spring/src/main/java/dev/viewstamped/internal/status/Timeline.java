@@ -40,7 +40,7 @@ public final class Timeline {
 
 	private final Deque<TimelineEvent> events = new ConcurrentLinkedDeque<>();
 
-	/** The members that took part in the group, and have been out of contact since. */
+	/** The IDs of members that were up earlier, but are now unreachable or recovering. */
 	private final Set<Integer> down = new HashSet<>();
 
 	private final Set<Integer> up = new HashSet<>();
@@ -160,8 +160,8 @@ public final class Timeline {
 		if (before.configuration().epoch() != replica.configuration().epoch()) {
 			add(Type.RECONFIGURATION, replica, describeChange(before, replica));
 		}
-		// Neither the first entry of a new group nor the replay of an old entry is an
-		// upgrade
+		// Record a change of versions as an upgrade, unless it comes from a new group's
+		// first entry or from replaying an old entry
 		Versions versions = replica.membership().versions();
 		if (before.available() && before.appliedNumber() > 0 && !before.membership().versions().equals(versions)) {
 			add(Type.UPGRADE, replica, "The group upgraded to " + versions + ".");

@@ -9,8 +9,8 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages about what the voters of a group would not survive, or have not survived. Each
- * is {@code null} if there is nothing to say.
+ * Builds warnings about too few voters, badly spread voters and a past loss of the
+ * majority. Each method returns {@code null} if its warning does not apply.
  */
 public final class VoterWarnings {
 

@@ -7,7 +7,7 @@ import java.lang.reflect.Type;
  */
 public final class LibraryNames {
 
-	/** The prefix of their names. */
+	/** The name prefix of the library's own commands, queries and maps. */
 	public static final String PREFIX = "vr.";
 
 	private LibraryNames() {

@@ -24,13 +24,13 @@ public record Listing<T>(List<T> items, @Nullable String next) {
 	private static final int MAX_ITEMS = 100;
 
 	/**
-	 * Query results are limited in size, so a page ends with the item that reaches this
-	 * length.
+	 * The total JSON length at which a page ends, because query results are limited in
+	 * size.
 	 */
 	private static final int MAX_CHARACTERS = 1 << 20;
 
 	/**
-	 * Fill a page.
+	 * Create a page from as many of the given entries as fit.
 	 * @param entries the entries from the start of the page
 	 * @param position converts a key to a position
 	 * @param item converts an entry to an item

@@ -4,7 +4,7 @@ import dev.viewstamped.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query of the library that a process with a replica runs as a read: a blocking caller
+ * A library query that runs locally if the process has a replica: a blocking caller
  * invokes the handler on its own thread, against a snapshot, without JSON. The handler
  * must therefore use nothing but the replicated maps.
  *

@@ -21,7 +21,7 @@ public final class NonBlockingThreads {
 	}
 
 	/**
-	 * Refuse a blocking call on such a thread, before it has any effect.
+	 * Throw if the current thread must not block. Call this before a blocking call.
 	 * @param kind the kind of call, such as {@code command}
 	 * @param name the name of what is called
 	 */

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.support;
 
 /**
- * Thrown when a transaction changes more at a participant than one command can carry.
+ * Thrown when a transaction's changes to one group exceed the size limit of a command.
  */
 @SuppressWarnings("serial")
 public final class OversizedChangesException extends RuntimeException {

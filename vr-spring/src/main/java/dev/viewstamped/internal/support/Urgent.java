@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.support;
 
 /**
- * Marks a command of the library that no replica should receive late to save messages.
+ * Marks a library command that standbys receive at once, not with their next batch.
  */
 public interface Urgent {
 

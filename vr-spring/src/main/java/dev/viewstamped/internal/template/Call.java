@@ -7,7 +7,7 @@ import dev.viewstamped.internal.handler.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a command or query, in either style.
+ * One call of a command or query, made with a message object or a handler method.
  *
  * @param name the wire name
  * @param type the codecs

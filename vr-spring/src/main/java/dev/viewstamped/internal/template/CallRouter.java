@@ -97,13 +97,13 @@ public final class CallRouter {
 	}
 
 	/**
-	 * The other groups that the application may have. A process learns of them only once
-	 * it follows them.
+	 * Access to the other groups that the application may have. A process knows of them
+	 * only after {@link #follow()} has been called.
 	 */
 	public interface OtherGroups {
 
 		/**
-		 * Return whether this process follows the groups, and knows of several.
+		 * Return whether this process tracks the groups, and has found more than one.
 		 */
 		boolean exist();
 

@@ -41,8 +41,8 @@ final class GroupClient {
 
 	/**
 	 * Send a query.
-	 * @param name the name of the query. The library's own queries follow one group, and
-	 * must learn if it is replaced
+	 * @param name the name of the query. A library query with another group's token
+	 * fails, so that its caller learns that the group was replaced
 	 * @param after the position that the replica must have reached, if any
 	 * @param blocking whether the caller only blocks on the future
 	 */

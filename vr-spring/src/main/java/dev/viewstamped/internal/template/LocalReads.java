@@ -110,7 +110,7 @@ final class LocalReads {
 		Answer answer = request(NAME, consistency, after, this.timeout);
 		ReadToken required = answer.token();
 		while ((snapshot = answer.snapshot()) == null) {
-			// Only stale queries are never forwarded
+			// Wait locally with a STALE query, the only kind that is never forwarded
 			answer = request(NAME, Consistency.STALE, required,
 					this.timeout.minusNanos(System.nanoTime() - startNanos));
 		}
@@ -121,7 +121,7 @@ final class LocalReads {
 	}
 
 	/**
-	 * Return the snapshot that is at hand, if it is good enough.
+	 * Return the latest local snapshot if it is recent enough for the read, or null.
 	 */
 	private @Nullable LocalSnapshot latest(Consistency consistency, @Nullable ReadToken after) {
 		LocalSnapshot latest = this.snapshots.latest();

@@ -176,7 +176,7 @@ final class PendingCall<A, T> {
 	}
 
 	/**
-	 * Add the name of the size limit property, which the protocol client does not know.
+	 * Add advice to a rejection for size, naming the property that raises the limit.
 	 */
 	private static Throwable withRemedy(Throwable failure) {
 		if (failure instanceof CommandRejectedException rejection && rejection.getReason() == Reason.TOO_LARGE) {

@@ -57,11 +57,11 @@ public final class ReactiveVrTemplate implements ReactiveVrOperations {
 	}
 
 	/**
-	 * Finds the user of a subscription.
+	 * Propagates a subscriber's authenticated user to the thread that makes the call.
 	 */
 	public interface ReactiveCaller {
 
-		/** For an application without a security framework. */
+		/** Propagates no user, for an application without a security framework. */
 		ReactiveCaller NONE = new ReactiveCaller() {
 
 			@Override
@@ -72,8 +72,8 @@ public final class ReactiveVrTemplate implements ReactiveVrOperations {
 		};
 
 		/**
-		 * Run a task with the subscriber's user as the user of its thread.
-		 * @param runner chooses the thread
+		 * Run a task with the subscriber's security context set on the task's thread.
+		 * @param runner wraps the task in a {@code Mono}, and so chooses its thread
 		 */
 		<T> Mono<T> asUser(Callable<T> task, Function<Callable<T>, Mono<T>> runner);
 

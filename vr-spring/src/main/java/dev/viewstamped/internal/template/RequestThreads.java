@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * see that overload: the few hundred calls that reach it fit into their timeouts, while
  * all other requests wait in the server's queue. Thread-safe.
  * <p>
- * Once blocked calls hold three quarters of the threads, a slow one is refused if it and
- * the time that it may have waited for its thread would exceed the timeout.
+ * Once blocked calls hold three quarters of the threads, a slow call is refused if its
+ * latest latency plus the time since the threads became scarce exceeds the timeout.
  */
 public final class RequestThreads {
 
-	/** A call is slow if it takes more than this fraction of the timeout. */
+	/** A call counts as slow if it takes longer than the timeout divided by this. */
 	private static final int SLOW_DIVISOR = 5;
 
 	private final long timeoutNanos;
@@ -40,7 +40,7 @@ public final class RequestThreads {
 
 	private volatile BooleanSupplier isRequestThread = () -> false;
 
-	/** Since when the threads have been scarce. */
+	/** When blocked calls reached the thread limit, or null if threads are not scarce. */
 	private volatile @Nullable Long scarceNanos;
 
 	RequestThreads(Duration timeout, LongSupplier nanoTime) {
@@ -49,7 +49,7 @@ public final class RequestThreads {
 	}
 
 	/**
-	 * Start to protect a pool.
+	 * Start limiting how many threads of a web server's pool slow calls may block.
 	 * @param size the number of its threads
 	 * @param isRequestThread returns whether the calling thread belongs to it
 	 */

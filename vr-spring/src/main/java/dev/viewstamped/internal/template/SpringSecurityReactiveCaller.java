@@ -11,8 +11,8 @@ import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
 
 /**
- * Takes the user from Spring Security's reactive context. Without one, the user of the
- * thread remains.
+ * Propagates Spring Security's reactive context to the calling thread. If there is none,
+ * the thread keeps its own security context.
  *
  * @param strategy supplies the application's strategy, which it may replace at any time
  */

@@ -58,8 +58,8 @@ import org.springframework.util.Assert;
 public class VrTemplate implements VrOperations {
 
 	/**
-	 * The client enforces each call's timeout itself, so a blocked caller waits slightly
-	 * longer.
+	 * The extra time that a blocked caller waits, so that the client's own timeout for
+	 * the call fires first.
 	 */
 	private static final Duration MARGIN = Duration.ofSeconds(1);
 
@@ -186,7 +186,7 @@ public class VrTemplate implements VrOperations {
 				return true;
 			}
 
-			/** A parallel stream would otherwise read all pages into memory. */
+			/** Never split, or a parallel stream would read all pages into memory. */
 			@Override
 			public @Nullable Spliterator<R> trySplit() {
 				return null;
@@ -196,7 +196,7 @@ public class VrTemplate implements VrOperations {
 	}
 
 	/**
-	 * Read some of the slots, and clear them unless that fails.
+	 * Query the next page of partition slots, and on success remove them from the set.
 	 */
 	private <R extends @Nullable Object> R nextPage(Call call, BitSet unread) {
 		NonBlockingThreads.refuse(call.kind(), call.name());
@@ -270,7 +270,7 @@ public class VrTemplate implements VrOperations {
 	 * @param target the bean on which the method was called
 	 * @param arguments the arguments of the method
 	 * @return the handler's return value
-	 * @throws Throwable what the caller of the method is to catch
+	 * @throws Throwable the handler's exception, as the method's caller should see it
 	 */
 	public @Nullable Object invoke(HandlerSignature signature, Object target, @Nullable Object[] arguments)
 			throws Throwable {
@@ -285,7 +285,7 @@ public class VrTemplate implements VrOperations {
 	}
 
 	/**
-	 * Validate a call that joins the running handler or read, and so is not sent.
+	 * Validate a nested call, which runs directly inside the current handler or read.
 	 */
 	public void validate(HandlerSignature signature, Object target, @Nullable Object[] arguments) {
 		RuntimeException invalid = this.validator.findViolations(callOf(signature, target, arguments));
@@ -305,7 +305,7 @@ public class VrTemplate implements VrOperations {
 		String name = this.registry.nameOf(messageClass);
 		MessageType type = this.mapper.typeOf(kind, messageClass, name);
 		if (type.partitions().hasKeys()) {
-			// The handler's method may declare that it uses the global state
+			// Prefer the handler's type, which also says if it uses the global state
 			Handler handler = (kind == HandlerKind.COMMAND) ? this.registry.commandOf(messageClass)
 					: this.registry.queryOf(messageClass);
 			type = (handler != null) ? handler.type() : type;
@@ -411,7 +411,7 @@ public class VrTemplate implements VrOperations {
 	}
 
 	/**
-	 * The cast is safe because the message class declares the result type.
+	 * Decode a result. The cast is safe because the message class declares its type.
 	 */
 	@SuppressWarnings({ "unchecked", "NullAway" })
 	private <R extends @Nullable Object> R value(MessageType type, byte[] result) {
@@ -441,7 +441,7 @@ public class VrTemplate implements VrOperations {
 			return;
 		}
 		if (this.validator.isValidating()) {
-			// A validator may cause the HTTP session to be loaded, to find the locale
+			// Allow library calls: a validator may load the HTTP session for its locale
 			Assert.state(name.startsWith(LibraryNames.PREFIX),
 					() -> "A validator cannot send '%s'. Check the state in the handler instead".formatted(name));
 			return;

@@ -7,12 +7,12 @@ package dev.viewstamped.internal.transport;
 public interface Backlog {
 
 	/**
-	 * Return the position of the latest event, which counts all events so far.
+	 * Return the position of the newest event, which is the number of events so far.
 	 */
 	long latestPosition();
 
 	/**
-	 * Return whether the loop needs more than one round to reach a position.
+	 * Return whether more than one batch of events is queued before the given position.
 	 */
 	boolean isFarBehind(long position);
 

@@ -100,7 +100,7 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	}
 
 	/**
-	 * Refuse connections with replicas of any other installation.
+	 * Refuse connections with replicas that use a different DNS name for discovery.
 	 * @param name the fully qualified name under which a joining replica discovers the
 	 * others
 	 */
@@ -108,9 +108,6 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 		this.context.addressBook().setInstallation(name);
 	}
 
-	/**
-	 * Start connecting.
-	 */
 	public synchronized void start() {
 		this.started = true;
 		this.targets.forEach(ClientTarget::start);
@@ -123,7 +120,7 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 
 	@Override
 	public boolean isConnected(int target) {
-		// A process that has yet to join the group answers nothing
+		// Ignore a process without a member ID, because it answers no requests yet
 		return this.targets.get(target).sender() != null && memberId(target) != TransportSettings.NO_MEMBER;
 	}
 

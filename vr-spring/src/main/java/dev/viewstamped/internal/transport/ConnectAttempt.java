@@ -33,8 +33,8 @@ final class ConnectAttempt {
 
 	/**
 	 * Start the attempt.
-	 * @param timeout the time for the TCP connection. The rest takes until it is
-	 * abandoned
+	 * @param timeout the timeout for the TCP connect only. The handshakes can block until
+	 * the attempt is abandoned
 	 */
 	void start(Duration timeout) {
 		this.context.thread("connect", () -> {

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The successive attempts to open a WebSocket to one replica. If all request threads of
  * its server are busy, an attempt waits in that server's queue, possibly for longer than
- * its timeout. The oldest such attempt keeps its place, while new ones go on, because the
- * silence may as well be that of a proxy or of a machine that is gone.
+ * its timeout. The oldest such attempt stays open to keep its place in the queue. New
+ * attempts are still made, because the silence may also be due to a proxy or a failed
+ * machine.
  */
 final class ConnectAttempts implements AutoCloseable {
 
@@ -26,14 +27,14 @@ final class ConnectAttempts implements AutoCloseable {
 
 	private final String path;
 
-	/** The attempt that keeps its place. */
+	/** A timed-out attempt that stays open to keep its place in the server's queue. */
 	private @Nullable ConnectAttempt queued;
 
 	private volatile @Nullable ConnectAttempt latest;
 
 	private final AtomicBoolean outdated = new AtomicBoolean();
 
-	/** Whether the attempt before the latest one was accepted, but not answered. */
+	/** Whether the last attempt got a TCP connection, but no HTTP response in time. */
 	private volatile boolean unanswered;
 
 	ConnectAttempts(TransportContext context, ConnectionRole role) {
@@ -42,7 +43,7 @@ final class ConnectAttempts implements AutoCloseable {
 	}
 
 	/**
-	 * Make an attempt, and wait until it or the queued one has an answer.
+	 * Start a connect attempt, and wait until it or an older, open attempt completes.
 	 * @param cancelled ends the wait early
 	 * @return the attempt that has succeeded
 	 */
@@ -108,15 +109,15 @@ final class ConnectAttempts implements AutoCloseable {
 	}
 
 	/**
-	 * Do not use the attempts so far, because the address may lead elsewhere now. May be
-	 * called on any thread.
+	 * Discard all earlier connect attempts, because the address may now refer to another
+	 * process. May be called on any thread.
 	 */
 	void startOver() {
 		this.outdated.set(true);
 	}
 
 	/**
-	 * Abandon the queued attempt.
+	 * Abort the attempt that is still waiting in the server's queue, if there is one.
 	 */
 	@Override
 	public void close() {

@@ -58,7 +58,7 @@ final class ConnectionHandler implements WebSocketHandler {
 	 * Run a connection directly on its socket, bypassing the web server.
 	 */
 	void open(Connection connection, ByteSocket socket) {
-		// The web server's thread must finish the upgrade before the socket can be closed
+		// Start on another thread: the socket cannot be closed until the upgrade is done
 		this.context.after(Duration.ZERO,
 				new DirectFrameSocket(this.context, connection, socket, null, "an inbound connection")::start);
 	}
@@ -90,8 +90,8 @@ final class ConnectionHandler implements WebSocketHandler {
 	}
 
 	/**
-	 * Browsers send an Origin header with every WebSocket handshake, but replicas and
-	 * clients do not.
+	 * Return whether a WebSocket handshake comes from a browser. Browsers always send an
+	 * Origin header, but replicas and clients do not.
 	 */
 	static boolean isFromBrowser(HttpHeaders request) {
 		return request.getOrigin() != null;
@@ -132,7 +132,7 @@ final class ConnectionHandler implements WebSocketHandler {
 	}
 
 	private static boolean isViolation(CloseStatus status) {
-		// Excludes 1007, which the remote end sends about data that it received
+		// Ignore close code 1007, with which the remote end rejects data that it received
 		return status.equalsCode(CloseStatus.PROTOCOL_ERROR) || status.equalsCode(CloseStatus.TOO_BIG_TO_PROCESS);
 	}
 

@@ -29,8 +29,8 @@ final class Connector {
 	private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(2).toNanos();
 
 	/**
-	 * Kept short, because a member that restarts without state may learn of the group
-	 * only from an inbound connection, and does not wait long for one.
+	 * The maximum reconnect delay for a peer. It is short, because a member that restarts
+	 * without state waits only briefly for the existing group to connect to it.
 	 */
 	private static final long MAX_PEER_BACKOFF_NANOS = Duration.ofMillis(500).toNanos();
 

@@ -22,7 +22,7 @@ import org.springframework.web.socket.CloseStatus;
 
 /**
  * One end of a connection in this library's own low-latency WebSocket implementation. The
- * event loop reads it, and writes what a full socket did not take at once.
+ * event loop reads from the socket, and completes writes that found the socket full.
  * <p>
  * General-purpose WebSocket implementations are too slow. Tomcat's client leaves Nagle's
  * algorithm on, so with several requests in flight each one waits up to 40 ms for the
@@ -34,14 +34,14 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	private static final Log logger = NonBlockingLog.of(DirectFrameSocket.class);
 
 	/**
-	 * How often one round of the loop reads from a member, which may send a whole state.
+	 * The maximum consecutive reads from a member. High, because it may send a snapshot.
 	 */
 	private static final int READS_FROM_SERVER = 64;
 
-	/** How often it reads from each client, so that none delays the others. */
+	/** The maximum consecutive reads from a client, so that it cannot starve others. */
 	private static final int READS_FROM_CLIENT = 4;
 
-	/** The limit of what the loop reads from a sender that has not authenticated. */
+	/** The maximum number of bytes read from a peer before it has authenticated. */
 	private static final int MAX_HANDSHAKE_BYTES = 4 * HandshakeFrames.MAX_BYTES;
 
 	private final TransportContext context;
@@ -65,10 +65,10 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	/** Whether a close frame has been added to the output. */
 	private boolean closing;
 
-	/** Whether the output waits for the socket. */
+	/** Whether there is unsent output because the socket's send buffer is full. */
 	private boolean blocked;
 
-	/** When the socket last took something from a blocked output. */
+	/** When the blocked output last made progress, to detect a stuck connection. */
 	private long progressNanos;
 
 	private long progressBytes;
@@ -77,7 +77,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	private boolean readScheduled;
 
-	/** The position in the loop's backlog when this connection was last read. */
+	/** The position of the newest queued loop event after this socket's last read. */
 	private long readPosition;
 
 	/** The content of the latest ping that has not been answered. */
@@ -178,8 +178,8 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	}
 
 	/**
-	 * Deliver what has arrived. A connection that is cut only waits for the end of the
-	 * stream, because closing it with unread bytes could destroy its last frames.
+	 * Parse and deliver the received frames. A closing connection discards its input
+	 * until the stream ends, because a close with unread bytes could lose sent frames.
 	 */
 	private void parse() {
 		try {
@@ -197,7 +197,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	}
 
 	/**
-	 * Run an operation whose failure must end this connection, and nothing else.
+	 * Run an operation. If it fails, close this connection instead of failing the loop.
 	 */
 	private void guarded(Operation operation) {
 		try {
@@ -275,7 +275,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	}
 
 	/**
-	 * Send what the socket takes, and have the loop continue when it takes more.
+	 * Write as much output as possible. The loop resumes once the socket is writable.
 	 */
 	private synchronized void flush() throws IOException {
 		boolean wasBlocked = this.blocked;
@@ -319,7 +319,7 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 		this.socket.close();
 		this.context.remove(this.connection);
 		this.closed.countDown();
-		// The selector releases the channel
+		// Wake the selector, which releases a closed channel only when it next selects
 		this.context.selector().wake();
 	}
 

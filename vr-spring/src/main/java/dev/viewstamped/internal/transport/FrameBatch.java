@@ -92,7 +92,7 @@ final class FrameBatch<M extends Message> {
 			return true;
 		}
 		catch (SizeLimitException ex) {
-			// The message may still fit into a frame of its own
+			// The last frame is too full, but the message may fit into a new frame
 			return false;
 		}
 	}

@@ -97,7 +97,7 @@ final class InboundConnection extends Connection {
 
 	@Override
 	void onOpen() {
-		// The initiator sends the first frame
+		// Nothing to do, because the connecting side sends the first frame
 	}
 
 	@Override

@@ -179,7 +179,7 @@ final class InboundConnections {
 			connection.refuse(refusal);
 			if (role == ConnectionRole.PEER && refusal.reason() == Refusal.Reason.MEMBER_MISMATCH
 					&& own.memberCount() > 0 && introduction.expectedMemberId() >= own.memberCount()) {
-				// The group knows this address under a later member ID
+				// Report the refused peer, which knows this address by a newer member ID
 				this.onPeer.accept(new Member(other.memberId(), other.address()));
 			}
 			return;

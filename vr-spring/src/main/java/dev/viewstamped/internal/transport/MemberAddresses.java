@@ -59,11 +59,11 @@ public interface MemberAddresses {
 	}
 
 	/**
-	 * Return where an instance would have its endpoints if it shared its application's
-	 * port.
-	 * @param address the address of the instance's own port
-	 * @param refused whether that port is closed. Otherwise it may be the application's
-	 * @return the base URI, or {@code null} if there is no such other place
+	 * Return the base URI that an instance would have if it served the group on its web
+	 * server's port instead of a dedicated port.
+	 * @param address the address with the instance's dedicated port
+	 * @param refused whether that port is closed. If not, it may be the web server's
+	 * @return the base URI, or {@code null} if there is no such alternative
 	 */
 	default @Nullable URI applicationBase(String address, boolean refused) {
 		return null;

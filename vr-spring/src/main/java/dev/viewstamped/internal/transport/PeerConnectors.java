@@ -18,7 +18,7 @@ import dev.viewstamped.internal.protocol.model.Member;
  */
 final class PeerConnectors {
 
-	/** A few suffice, since any of them can report the group's location. */
+	/** Few such connections are needed, since any peer can tell where the group is. */
 	private static final int MAX_UNKNOWN_PEERS = 8;
 
 	private static final long UNKNOWN_PEER_TTL_NANOS = Duration.ofSeconds(12).toNanos();
@@ -79,7 +79,7 @@ final class PeerConnectors {
 	}
 
 	/**
-	 * Connect to an unknown peer, or extend its connection. The connection lasts until
+	 * Connect to an unknown peer, or keep its connection open. The connection lasts until
 	 * the address book changes or this method has not been called for that peer for
 	 * several seconds.
 	 */

@@ -26,7 +26,7 @@ import dev.viewstamped.internal.transport.websocket.ByteSocket;
  */
 public final class Probes {
 
-	/** The endpoint, below the transport's path. */
+	/** The path of the probe endpoint, relative to the transport's base path. */
 	public static final String PATH = "/probe";
 
 	/** The request header that holds a probe. */
@@ -48,9 +48,9 @@ public final class Probes {
 	}
 
 	/**
-	 * Probe an address. A replica with its own port takes an instance for a release
-	 * without this library only if there is no mark at the application's port and path.
-	 * Once the host is resolved, this blocks for at most the given time for each port.
+	 * Ask the instance at an address whether it has a group. If its port is closed or
+	 * this library does not answer there, also try the web server's port and path. After
+	 * resolving the host, this blocks for at most the timeout for each port.
 	 */
 	public ProbeResult ask(String address, Probe probe, Duration timeout) {
 		MemberAddresses addresses = this.context.addressBook().addresses();
@@ -67,7 +67,7 @@ public final class Probes {
 		if (first.refused() == second.refused() || second.result() instanceof ProbeResult.Unmarked) {
 			return second.result();
 		}
-		// One of the ports is closed, but something may run behind the other
+		// One port is closed, but the other may still belong to a replica
 		return new ProbeResult.Unknown(((ProbeResult.Unknown) (first.refused() ? first : second).result()).problem());
 	}
 
@@ -134,8 +134,7 @@ public final class Probes {
 	/**
 	 * Answer a probe.
 	 * @param header the value of {@link #REQUEST_HEADER}
-	 * @param instance gets an authenticated probe, and returns what this instance has to
-	 * say
+	 * @param instance computes this instance's answer to an authenticated probe
 	 */
 	public Response answer(String header, Function<Probe, ProbeResult> instance) {
 		try {
@@ -151,7 +150,7 @@ public final class Probes {
 			}
 			String caller = ModelCodec.readAddress(fields);
 			if (!caller.isEmpty()) {
-				// Rejects an address that could not be probed in return
+				// Throws if the caller's address is invalid, since it is probed later
 				this.context.addressBook().addresses().base(caller);
 			}
 			ByteWriter out = new ByteWriter(512);
@@ -209,9 +208,9 @@ public final class Probes {
 	}
 
 	/**
-	 * The outcome of asking one port.
+	 * The outcome of probing one port.
 	 *
-	 * @param marked whether this library has answered
+	 * @param marked whether the response has the header that identifies this library
 	 */
 	private record Attempt(ProbeResult result, boolean marked) {
 

@@ -71,8 +71,8 @@ record Refusal(Reason reason, String message) {
 		}
 
 		/**
-		 * Return whether this reason is given only after the other end's proof has been
-		 * verified.
+		 * Return whether a refusal for this reason is sent only after authentication, and
+		 * must therefore be signed.
 		 */
 		boolean needsProof() {
 			return this == GROUP_MISMATCH || this == MEMBER_MISMATCH || this == DUPLICATE_MEMBER || this == NOT_THERE;

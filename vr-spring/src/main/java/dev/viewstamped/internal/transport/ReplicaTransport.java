@@ -49,7 +49,7 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	private final InboundConnections inbound;
 
-	/** Whether peers most recently accepted this process as the member. */
+	/** Whether a peer has accepted this process under its current member ID. */
 	private final AtomicBoolean member = new AtomicBoolean();
 
 	private final MessageCodec<PeerMessage> codec = new MessageCodec<>(PeerMessageCodec.types());
@@ -105,7 +105,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Serve a request for one of those two endpoints on the replica's own port.
+	 * Upgrade a request for the peer or client endpoint on the replica's own port.
 	 */
 	public void upgrade(SocketExchange exchange, boolean clientEndpoint) throws IOException {
 		handler(clientEndpoint).upgrade(exchange);
@@ -120,7 +120,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Refuse connections with replicas of any other installation from now on.
+	 * Refuse connections with replicas that use a different DNS name for discovery.
 	 * @param name the fully qualified name under which this replica discovers the others
 	 */
 	public void setInstallation(String name) {

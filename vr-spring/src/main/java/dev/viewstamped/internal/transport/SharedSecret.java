@@ -83,8 +83,8 @@ public final class SharedSecret {
 	}
 
 	/**
-	 * Return the accepted secret that has made a signature, and with which its sender can
-	 * therefore verify an answer.
+	 * Find the accepted secret that produced a signature. The reply must be signed with
+	 * the same secret, so that the sender can verify it.
 	 * @return the secret, or {@code null} if the signature is not valid
 	 */
 	@Nullable SharedSecret signerOf(byte[] signature, String purpose, byte[]... parts) {

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sockets of one event loop. The loop sleeps in {@link #select}, and reads and writes
- * them there, so that a message changes no thread between the network and the protocol.
+ * The NIO selector of one event loop. The loop sleeps in {@link #select}, and reads and
+ * writes its sockets there, so that messages need no hand-off between threads.
  */
 public final class SocketSelector {
 
@@ -34,7 +34,7 @@ public final class SocketSelector {
 		((Runnable) key.attachment()).run();
 	};
 
-	/** Opened by the loop, so that a loop that never starts has nothing to release. */
+	/** Opened lazily, so that a loop that never starts has nothing to release. */
 	private volatile @Nullable Selector selector;
 
 	private volatile @Nullable Thread loop;
@@ -61,7 +61,7 @@ public final class SocketSelector {
 	public void select(long timeoutNanos, BooleanSupplier hasWork) {
 		try {
 			Selector open = open();
-			// A task may add itself again, for the next call
+			// Run only the tasks queued so far, because a task may queue itself again
 			for (int left = this.tasks.size(); left > 0; left--) {
 				this.tasks.remove().run();
 			}
@@ -81,7 +81,7 @@ public final class SocketSelector {
 
 	/**
 	 * Serve the sockets that are ready, without sleeping. Must be called on the loop.
-	 * @return whether any was, or has more to read
+	 * @return whether any socket was ready, or has more data to read
 	 */
 	public boolean poll() {
 		this.served = false;
@@ -118,15 +118,15 @@ public final class SocketSelector {
 	}
 
 	/**
-	 * Have the loop run a handler whenever a channel is ready. Must be called from a
-	 * task.
+	 * Register a handler that the event loop runs whenever the channel is ready. Must be
+	 * called from a task passed to {@link #execute}.
 	 */
 	SelectionKey register(SocketChannel channel, Runnable handler) throws IOException {
 		return channel.register(open(), SelectionKey.OP_READ, handler);
 	}
 
 	/**
-	 * Let some time pass in which the sockets are served, even if the caller is the loop.
+	 * Sleep for up to the given time. The event loop serves its sockets meanwhile.
 	 */
 	void pause(Duration time) throws InterruptedException {
 		if (Thread.currentThread() == this.loop) {

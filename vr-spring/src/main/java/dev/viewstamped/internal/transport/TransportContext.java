@@ -24,7 +24,7 @@ import org.springframework.web.socket.CloseStatus;
  */
 final class TransportContext {
 
-	/** Exceeds the limits for established connections and pending handshakes combined. */
+	/** The cap on open sockets, above the peer, client and handshake limits combined. */
 	private static final int MAX_CONNECTIONS = 640;
 
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
@@ -138,7 +138,7 @@ final class TransportContext {
 	}
 
 	/**
-	 * Return the threads that send on the sockets which the web server has kept.
+	 * Return the executor for blocking sends through the web server's WebSocket API.
 	 */
 	Executor writers() {
 		return this.writers;
@@ -213,7 +213,7 @@ final class TransportContext {
 		this.periodicTasks.forEach((task) -> task.cancel(false));
 		cutAll("closed");
 		try {
-			// The injected clock may be paused
+			// Use the system clock, because the injected clock may be paused
 			long deadlineNanos = System.nanoTime() + Connection.CLOSE_TIMEOUT.toNanos();
 			while (!this.connections.isEmpty() && System.nanoTime() - deadlineNanos < 0) {
 				this.selector.pause(POLL_INTERVAL);

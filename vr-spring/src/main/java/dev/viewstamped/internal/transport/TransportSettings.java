@@ -39,8 +39,8 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	public static final int NO_MEMBER = -1;
 
 	/**
-	 * The longest pause of a process that costs no connection. After a longer one, its
-	 * machine may have been suspended or moved, and it reconnects.
+	 * The longest pause after which a process keeps its connections. After a longer pause
+	 * it reconnects, because its machine may have been suspended or moved.
 	 */
 	public static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 

@@ -16,8 +16,8 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.util.StringUtils;
 
 /**
- * The opening handshake of a WebSocket connection (RFC 6455 §4). An instance is the side
- * of the client.
+ * The opening handshake of a WebSocket connection (RFC 6455 §4). An instance performs the
+ * client side, and static methods support the server side.
  */
 final class WebSocketUpgrade {
 
@@ -31,9 +31,6 @@ final class WebSocketUpgrade {
 
 	private final String key;
 
-	/**
-	 * Prepare a handshake.
-	 */
 	WebSocketUpgrade(URI endpoint, RandomGenerator random) {
 		this.endpoint = endpoint;
 		byte[] nonce = new byte[KEY_BYTES];

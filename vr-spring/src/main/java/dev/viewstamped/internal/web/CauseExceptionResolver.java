@@ -33,7 +33,7 @@ public final class CauseExceptionResolver implements HandlerExceptionResolver {
 	 * Insert a resolver between the application's {@code @ExceptionHandler} methods and
 	 * the resolver that looks only at the status.
 	 * @param resolvers the resolvers of Spring MVC
-	 * @param problems writes the problem detail of an exception that was not rebuilt
+	 * @param problems writes the problem detail if the cause's class was not recreated
 	 */
 	public static void addTo(List<HandlerExceptionResolver> resolvers, ProblemExceptionResolver problems) {
 		int index = 0;

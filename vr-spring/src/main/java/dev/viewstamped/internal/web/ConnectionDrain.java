@@ -12,9 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class ConnectionDrain {
 
-	/**
-	 * An active client sends its next request within this time of receiving a response.
-	 */
+	/** The time without requests after which all clients are considered idle. */
 	private static final long QUIET_NANOS = Duration.ofMillis(100).toNanos();
 
 	private static final long TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();
@@ -43,8 +41,8 @@ public final class ConnectionDrain {
 	/**
 	 * Count a request.
 	 * @param upgrade whether the request asks to keep its connection for another protocol
-	 * @param closeConnection adds the header to the response
-	 * @return what to call once when the request has ended
+	 * @param closeConnection adds {@code Connection: close} to the response
+	 * @return the callback to run once when the request has ended
 	 */
 	Runnable onRequest(boolean upgrade, Runnable closeConnection) {
 		if (this.draining && !upgrade) {

@@ -29,7 +29,7 @@ final class ErrorResponses {
 	}
 
 	/**
-	 * Remove what {@code join()} or {@code get()} of a future has added.
+	 * Unwrap the exception that {@code join()} or {@code get()} of a future has thrown.
 	 */
 	static Throwable unwrap(Throwable ex) {
 		return ((ex instanceof CompletionException || ex instanceof ExecutionException) && ex.getCause() != null)
@@ -63,7 +63,7 @@ final class ErrorResponses {
 
 	static void log(ErrorResponse error, Throwable failure) {
 		String message = "Responding with %s: %s".formatted(error.getStatusCode().value(), failure);
-		// Every request is refused while an index is being built, and health reports that
+		// Avoid a warning per request during an index build, which health reports
 		if (failure instanceof CommandRejectedException rejected
 				&& rejected.getReason() == CommandRejectedException.Reason.INDEX_INCOMPLETE) {
 			logger.debug(message);

@@ -28,7 +28,7 @@ import org.springframework.web.ErrorResponse;
 /**
  * A problem detail (RFC 9457) for one of the library's exceptions. Its text is fixed,
  * because the message of an exception may name the keys of a map or internal addresses.
- * It is written directly, because an error page may need the unavailable group again.
+ * It bypasses the error page, which might itself need the unavailable group.
  *
  * @param status the HTTP status
  * @param code a machine-readable code
@@ -127,7 +127,7 @@ public record Problem(HttpStatus status, String code, String detail) {
 	}
 
 	/**
-	 * Return whether a header must go if a problem replaces the content of a response.
+	 * Return whether a header must be removed when a problem replaces a response's body.
 	 */
 	static boolean describesContent(String header) {
 		return HEADERS_OF_REPLACED_CONTENT.matcher(header).matches();

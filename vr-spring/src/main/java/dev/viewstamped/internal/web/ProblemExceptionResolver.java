@@ -65,7 +65,7 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 	}
 
 	private static boolean isForAFilter(HttpServletRequest request, Throwable failure) {
-		// Spring Security decides between 401, 403 and a login page
+		// Leave denials to Spring Security, and session failures to the session filter
 		return Denial.of(failure) != Denial.NONE
 				|| (request.getAttribute(SessionFailures.ATTRIBUTE) instanceof SessionFailures session
 						&& session.findGroupFailure(failure) != null);

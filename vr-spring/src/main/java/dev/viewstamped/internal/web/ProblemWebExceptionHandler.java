@@ -29,7 +29,7 @@ import org.springframework.web.server.WebExceptionHandler;
  */
 public final class ProblemWebExceptionHandler implements WebExceptionHandler, Ordered {
 
-	/** Before Spring Boot's handler, which answers every exception. */
+	/** Orders this handler before Spring Boot's, which answers every exception. */
 	private static final int ORDER = -2;
 
 	private final Supplier<@Nullable String> traceId;
@@ -52,7 +52,7 @@ public final class ProblemWebExceptionHandler implements WebExceptionHandler, Or
 		Throwable failure = ErrorResponses.unwrap(thrown);
 		Throwable cause = (failure instanceof CommandFailedException) ? failure.getCause() : null;
 		if (cause != null && AnnotatedElementUtils.hasAnnotation(cause.getClass(), ResponseStatus.class)) {
-			// Spring Boot looks for the annotation only on the outermost exception
+			// Rethrow the cause: Spring Boot sees @ResponseStatus only at the top level
 			return Mono.error(cause);
 		}
 		ErrorResponse error = (cause instanceof ErrorResponse own) ? own : responseTo(failure, exchange);
@@ -74,7 +74,7 @@ public final class ProblemWebExceptionHandler implements WebExceptionHandler, Or
 			return session.problemOf(ofSession).toResponse(ofSession);
 		}
 		if (failure instanceof CommandFailedException && Denial.of(failure) != Denial.NONE) {
-			// Spring Security's filter does not look at causes
+			// Answer a wrapped denial here, as Spring Security's filter ignores causes
 			HttpStatus status = (Denial.of(failure) == Denial.ACCESS) ? HttpStatus.FORBIDDEN : HttpStatus.UNAUTHORIZED;
 			return new Problem(status, "access-denied", "Access is denied.").toResponse(failure);
 		}

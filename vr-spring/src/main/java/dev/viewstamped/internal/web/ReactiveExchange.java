@@ -101,7 +101,7 @@ public final class ReactiveExchange implements Exchange {
 	}
 
 	/**
-	 * WebFlux may have taken the address from a header.
+	 * Return {@code false}, because WebFlux may have taken the address from a header.
 	 */
 	@Override
 	public boolean isAddressTrusted() {
@@ -134,7 +134,7 @@ public final class ReactiveExchange implements Exchange {
 	}
 
 	/**
-	 * The reading end, which is closed even if the client is gone before the response.
+	 * Closes the pipe's reading end, even if the client disconnects before the response.
 	 */
 	private record Reader(Pipe pipe) implements AutoCloseable {
 

@@ -36,8 +36,8 @@ public record ServletExchange(HttpServletRequest request, HttpServletResponse re
 	}
 
 	/**
-	 * Return the request as the web server received it. Wrappers may hide the headers of
-	 * a proxy, and report what those say as the truth.
+	 * Return the request as the web server received it. Wrappers may hide a proxy's
+	 * forwarding headers, and substitute their unverified values for the real ones.
 	 */
 	public HttpServletRequest received() {
 		HttpServletRequest received = this.request;

@@ -19,7 +19,7 @@ public interface SessionFailures {
 	@Nullable VrException findGroupFailure(Throwable thrown);
 
 	/**
-	 * Return the problem that reports such a failure to the client.
+	 * Return the problem that reports a failure to load or save the session.
 	 */
 	Problem problemOf(VrException failure);
 

@@ -14,9 +14,6 @@ import dev.viewstamped.internal.protocol.model.Member;
  */
 public interface ClientNetwork {
 
-	/**
-	 * Return the number of targets.
-	 */
 	int targets();
 
 	/**

@@ -225,7 +225,7 @@ public final class ClientSession {
 
 	/**
 	 * Fail operations that are past their deadline and retransmit unanswered requests.
-	 * Must be called every few milliseconds, except for {@link #idleNanos()}.
+	 * Must be called every few milliseconds, unless {@link #idleNanos()} allows a pause.
 	 */
 	public void tick() {
 		if (this.closed) {
@@ -286,7 +286,8 @@ public final class ClientSession {
 	}
 
 	/**
-	 * Return the command that keeps the window from moving on, if that is filling up.
+	 * Return the slow command that blocks the window of in-flight commands, or
+	 * {@code null} unless the window is filling up.
 	 */
 	byte @Nullable [] crowdingCommand() {
 		return this.commands.crowding(this.time.inputNanos());
@@ -370,8 +371,8 @@ public final class ClientSession {
 			moveTo(reply.groupId(), now);
 		}
 		else {
-			// A leftover replica of an earlier group may answer such a query, so this
-			// does not prove that there is a new group
+			// Retry instead of switching groups, because a leftover replica of an earlier
+			// group may answer a query that needs no primary
 			this.queries.scheduleRetry(query, Reason.NO_PRIMARY, now);
 		}
 	}
@@ -392,8 +393,8 @@ public final class ClientSession {
 
 	private void onPrimaryLocation(int target, PrimaryLocation location, long now) {
 		if (location.epoch() > 0 && this.routing.groupId().equals(Header.NO_GROUP)) {
-			// All members that this client knows may have been replaced. They can point
-			// to the new configuration, but know no primary
+			// Adopt the group even without a primary: the known members may all have been
+			// replaced, and can then only point to the new configuration
 			this.routing.bind(location.groupId());
 		}
 		if (location.groupId().equals(this.routing.groupId())) {

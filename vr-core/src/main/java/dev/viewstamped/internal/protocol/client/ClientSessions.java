@@ -29,7 +29,7 @@ public final class ClientSessions {
 
 	private final ClientSession first;
 
-	/** The sessions that each serve one kind, until they have no commands. */
+	/** Sessions reserved for one kind of command, by kind, until they become idle. */
 	private final Map<String, ClientSession> dedicated = new LinkedHashMap<>();
 
 	private final Deque<ClientSession> spare = new ArrayDeque<>();
@@ -61,7 +61,7 @@ public final class ClientSessions {
 	}
 
 	/**
-	 * Return a session for calls that must never wait behind those of the others.
+	 * Return a separate session for calls that must not wait behind ordinary commands.
 	 */
 	public ClientSession second() {
 		if (this.second == null) {

@@ -33,7 +33,7 @@ final class CommandWindow {
 
 	private static final byte[] NO_PAYLOAD = {};
 
-	/** Until a command has waited this long, later ones are not sent past it. */
+	/** How long a command may block the window before others move to another session. */
 	private static final long OVERDUE_NANOS = 100_000_000;
 
 	private final ClientOptions options;
@@ -98,8 +98,8 @@ final class CommandWindow {
 	}
 
 	/**
-	 * Return the oldest command if it is overdue, and it and the later ones take more
-	 * than half of the window. The window cannot move on before that command completes.
+	 * Return the oldest command if it is overdue and more than half of the window is in
+	 * use, or else {@code null}. The window cannot advance until that command completes.
 	 */
 	byte @Nullable [] crowding(long now) {
 		long taken = this.lastNumber - acknowledged() + this.queue.size();

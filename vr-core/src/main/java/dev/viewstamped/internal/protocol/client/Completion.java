@@ -11,9 +11,6 @@ import dev.viewstamped.VrException;
  */
 public interface Completion<T> {
 
-	/**
-	 * Called when the reply arrives.
-	 */
 	void succeeded(T reply);
 
 	/**

@@ -23,7 +23,7 @@ final class PendingRequest extends PendingOperation<Reply> {
 
 	private final byte[] payload;
 
-	/** All attempts up to and including this one were refused. */
+	/** The attempt number up to which all attempts were refused. */
 	private int refusedUpTo;
 
 	/** Bit set of the refused attempts after {@code refusedUpTo}, starting at bit 0. */

@@ -25,8 +25,8 @@ final class QueryTable extends PendingTable<PendingQuery> {
 	}
 
 	/**
-	 * Stale reads must still work during a network partition, when the other queries fill
-	 * the table because they wait for a quorum.
+	 * Give stale reads extra capacity, so that they still work during a network
+	 * partition, when other queries fill the table while they wait for a quorum.
 	 */
 	@Override
 	int reserve(PendingQuery query) {

@@ -57,9 +57,6 @@ abstract class RetransmittedMessage {
 		return true;
 	}
 
-	/**
-	 * Return the number of transmissions so far.
-	 */
 	int attempts() {
 		return this.attempts;
 	}

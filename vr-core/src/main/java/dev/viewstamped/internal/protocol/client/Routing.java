@@ -45,7 +45,7 @@ final class Routing {
 
 	private int preferred;
 
-	/** The target that has refused a request since the primary was last named, or -1. */
+	/** The target that refused a request since the primary was last reported, or -1. */
 	private int refusedBy = -1;
 
 	private int locateTarget = -1;
@@ -53,8 +53,8 @@ final class Routing {
 	private long locateAtNanos;
 
 	/**
-	 * The latest epoch whose members are known. The members of the first epoch are
-	 * configured. It is -1 while those have proved insufficient.
+	 * The latest epoch whose members are known. It starts at 0, for the configured
+	 * addresses, and is -1 if those do not lead to the primary, which forces a lookup.
 	 */
 	private long locatedEpoch;
 
@@ -286,7 +286,7 @@ final class Routing {
 	boolean onLocation(int target, PrimaryLocation location, long now) {
 		boolean newer = isNewer(location.epoch(), location.view());
 		if (target == this.refusedBy && !newer && this.locatedEpoch == 0 && primaryTarget() < 0) {
-			// The target knew the primary when it refused, so it will never forward
+			// The target refused although it knows the primary, so look up all members
 			this.locatedEpoch = -1;
 		}
 		this.refusedBy = -1;

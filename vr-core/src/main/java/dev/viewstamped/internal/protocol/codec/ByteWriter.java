@@ -89,9 +89,6 @@ public class ByteWriter {
 		this.position = earlier;
 	}
 
-	/**
-	 * Discard all bytes written.
-	 */
 	public void clear() {
 		this.position = 0;
 	}

@@ -3,8 +3,8 @@ package dev.viewstamped.internal.protocol.codec;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
- * Bytes that outlive the process that wrote them, such as the payload of a membership
- * entry. No connection tells a reader their protocol version, so they start with it.
+ * Reads and writes data that starts with its protocol version, such as the payload of a
+ * membership entry. Such data is stored, so no connection can supply the version.
  */
 public final class VersionedBytes {
 

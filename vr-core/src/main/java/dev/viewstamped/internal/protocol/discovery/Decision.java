@@ -7,8 +7,8 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 
 /**
- * What an instance does after a {@link Round}. All decisions but {@link Yield} and
- * {@link Resume} end its current incarnation, if it has one.
+ * The action that an instance takes after a {@link Round} of discovery. All but
+ * {@link Yield} and {@link Resume} end its current incarnation, if it has one.
  */
 public sealed interface Decision {
 
@@ -31,19 +31,19 @@ public sealed interface Decision {
 	}
 
 	/**
-	 * Start a group from the state that this process has retained.
+	 * Start a new group from the state that an earlier incarnation left in memory.
 	 */
 	record Continue() implements Decision {
 	}
 
 	/**
-	 * Stop the replica, and keep its state.
+	 * Stop the replica in favor of another group of the same name, but keep its state.
 	 */
 	record Yield(Condition.Yielded condition) implements Decision {
 	}
 
 	/**
-	 * Run the replica again that has yielded.
+	 * Resume a replica that had stopped in favor of another group.
 	 */
 	record Resume() implements Decision {
 	}

@@ -22,22 +22,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides from rounds of probes whether an instance waits, forms a group, joins a group
  * or yields to one. Not in the paper. It never changes the members of a group, and a
- * replica gives up its state only on what another replica has said, never on silence or a
- * missing address.
+ * replica discards its state only because of another replica's answer, never because of
+ * silence or a missing address.
  * <p>
- * There is one for each process. It is deterministic, and thread-safe because probes are
- * sent and answered off the loop. Where a method takes a report, {@code null} stands for
- * a process that runs no replica.
+ * Each process has one discoverer. It is deterministic, and thread-safe because probes
+ * are sent and answered off the loop. Where a method takes a report, {@code null} stands
+ * for a process that runs no replica.
  */
 public final class Discoverer {
 
-	/** How long the protocol gets to resolve a situation before discovery does. */
+	/** How long discovery leaves a problem to the replication protocol before acting. */
 	static final long PATIENCE_NANOS = 5_000_000_000L;
 
 	/** The interval between lookups at a process without state. */
 	public static final Duration SEARCH_INTERVAL = Duration.ofMillis(500);
 
-	/** The interval at a replica with state, which only watches for a second group. */
+	/** The lookup interval once a replica has state and only watches for other groups. */
 	private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
 
 	private static final Duration MIN_PROBE_TIMEOUT = Duration.ofSeconds(2);
@@ -64,15 +64,15 @@ public final class Discoverer {
 
 	private final Set<String> callers = new TreeSet<>();
 
-	/** The replicas that the groups of the latest round have named. */
+	/** The addresses of the replicas listed by the groups found in the latest round. */
 	private List<String> named = List.of();
 
-	/** The replicas that the automatic recovery of this process asks, if it tries one. */
+	/** The replicas asked to consent to this process's automatic recovery, if any. */
 	private List<Member> voters = List.of();
 
 	private Findings findings = new Findings(Set.of(), List.of(), List.of());
 
-	/** How recent the state is that this process has retained, if it has any. */
+	/** The log position of the state kept from an earlier incarnation, if any. */
 	private @Nullable Viewstamp retained;
 
 	/**
@@ -95,17 +95,17 @@ public final class Discoverer {
 	private boolean roundFollowsStop;
 
 	/**
-	 * Whether a lookup has succeeded, or this process has had state. Until then, a group
-	 * that has probed it may be another installation's.
+	 * Whether a lookup has succeeded or this process has had state. Until then, it joins
+	 * no group, because one that has probed it may belong to another deployment.
 	 */
 	private boolean knowsInstallation;
 
-	/** The addresses in the answer at which this group has had a replica. */
+	/** The discovered addresses at which this group has had a replica. */
 	private final Set<String> used = new TreeSet<>();
 
 	private String installation = "";
 
-	/** How many rounds without a group have had a probe that timed out. */
+	/** How many rounds had a probe time out while no group was found. */
 	private int slowRounds;
 
 	public Discoverer(DiscoveryOptions options, AutopilotOptions autopilot, UUID processId) {
@@ -117,15 +117,16 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Return whether the process goes on with what it has if the others are gone. It then
-	 * keeps its state until it has another, and may resume after it has yielded.
+	 * Return whether this process continues by itself if the other replicas lose their
+	 * state. If so, it keeps its old state until it has fetched a new one, and may resume
+	 * after it has yielded to another group.
 	 */
 	public boolean continues() {
 		return this.options.continues();
 	}
 
 	/**
-	 * Record how recent the state is that this process has retained, or that it has none.
+	 * Record the log position of the state kept from an earlier incarnation, if any.
 	 */
 	public synchronized void onRetained(@Nullable Viewstamp position) {
 		this.retained = position;
@@ -139,7 +140,7 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Record that an operator has discarded the state, and with it the group.
+	 * Forget the known group, because an operator has discarded this replica's state.
 	 */
 	public synchronized void onRepaired() {
 		this.known.forget();
@@ -166,8 +167,8 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Record that this process or its disk has had state, so that it forms no empty
-	 * group, unless the settings say to continue.
+	 * Record that this process or its disk has had state. It then refuses to form an
+	 * empty group, unless it is configured to continue after a loss of state.
 	 */
 	public synchronized void onState() {
 		this.hadState = true;
@@ -202,8 +203,8 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Record the fully qualified name that has resolved. It is kept while the lookup
-	 * fails, and for good once this process has state.
+	 * Record the fully qualified DNS name that identifies this installation. It is kept
+	 * while lookups fail, and no longer changes once this process has had state.
 	 * @param name the name, or an empty string if it is not known
 	 */
 	public synchronized void onResolved(String name) {
@@ -213,22 +214,19 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Return the name of this installation, or an empty string if it is not known.
+	 * Return the DNS name that identifies this deployment, or an empty string if unknown.
 	 */
 	public synchronized String installation() {
 		return this.installation;
 	}
 
-	/**
-	 * Return the probe to send.
-	 */
 	public synchronized Probe probe(String ownAddress, @Nullable ReplicaReport report) {
 		return new Probe((summary(report) != null) ? ownAddress : "", this.installation);
 	}
 
 	/**
 	 * Return how long to wait for an answer once an address has accepted the connection.
-	 * It doubles while slow answers may be all that keeps this instance from a group.
+	 * The timeout doubles after each round that had a slow probe and found no group.
 	 */
 	public synchronized Duration probeTimeout() {
 		return MIN_PROBE_TIMEOUT.multipliedBy(1L << this.slowRounds);
@@ -243,7 +241,8 @@ public final class Discoverer {
 
 	/**
 	 * Return whether an instance may be starting that could take over. Its port may not
-	 * be open yet. A round that has failed, or began before the stop, rules out none.
+	 * be open yet. Also true if the lookup failed, or the round began before the
+	 * shutdown.
 	 */
 	public synchronized boolean mayHaveStartingInstance(Round round) {
 		return !this.roundFollowsStop || round.lookupProblem() != null || round.answer()
@@ -254,7 +253,7 @@ public final class Discoverer {
 
 	/**
 	 * Return this instance's answer to a probe. A caller with state is probed in return,
-	 * so two groups find each other even if only one is in the other's answer.
+	 * so two groups find each other even if DNS lists only one of them.
 	 */
 	public synchronized ProbeResult answer(Probe probe, String ownAddress, @Nullable ReplicaReport report) {
 		if (Probe.differ(this.installation, probe.installation())) {
@@ -349,17 +348,18 @@ public final class Discoverer {
 			.toList();
 		List<Member> gone = (own != null && this.options.continues() && hasStalled(round, own))
 				? this.known.vanished(round, nowNanos) : List.of();
-		// The probes of one round are not simultaneous, so a state could have moved
-		// between them
+		// Trust the result only once it has lasted, because state could have moved
+		// between the probes of a single round
 		Set<Integer> vanished = this.stall.hasLasted(gone, nowNanos)
 				? gone.stream().map(Member::memberId).collect(Collectors.toSet()) : Set.of();
 		this.findings = new Findings(vanished, this.known.remaining(round, nowNanos), ahead);
 	}
 
 	/**
-	 * Return whether a group has no quorum, no replica is fetching its state, and every
-	 * listed instance is accounted for. None may have a more recent log, because a
-	 * recovery asks only those that this replica knows.
+	 * Return whether this replica's group is stuck: it has no quorum, no replica is
+	 * fetching state, and every discovered instance has answered or refused the
+	 * connection. No replica may have a more recent log, because a recovery might not ask
+	 * it.
 	 */
 	private boolean hasStalled(Round round, GroupSummary own) {
 		boolean answered = round.lookupProblem() == null && round.answer()
@@ -385,7 +385,7 @@ public final class Discoverer {
 		for (GroupSummary other : round.groups().values()) {
 			if (this.options.continues() && other.hasQuorum()
 					&& other.ancestry().hasInherited(local.id(), local.logPosition())) {
-				// This replica has nothing that the successor lacks
+				// Join the successor group, because it has this replica's whole log
 				return join(round, other);
 			}
 		}
@@ -397,7 +397,7 @@ public final class Discoverer {
 		for (GroupSummary other : round.groups().values()) {
 			Condition.Yielded.Reason reason = own.yieldsTo(other);
 			if (reason != null) {
-				// After a brief loss of the quorum, both groups could yield
+				// Wait if there is no quorum, or a brief outage could stop both groups
 				return (own.hasQuorum() || this.patience.hasLasted(other.id(), nowNanos))
 						? new Decision.Yield(
 								new Condition.Yielded(own.id(), other.id(), round.addressesOf(other.id()), reason))
@@ -433,7 +433,7 @@ public final class Discoverer {
 		if (report == null && this.attempt == null) {
 			return wanted;
 		}
-		// A group connects to the replicas that it lists
+		// Keep waiting if the group lists this replica, because it will then connect
 		boolean promising = (report != null && found != null)
 				? found.replicas().contains(new Member(report.memberId(), round.ownAddress()))
 				: wanted.equals(this.attempt);
@@ -445,15 +445,15 @@ public final class Discoverer {
 	}
 
 	/**
-	 * A founder gives up only on evidence that another one has, never on silence. Once it
-	 * has consented, the coordinator may form the group at any moment, so only that one
-	 * counts.
+	 * Decide whether a founder abandons its bootstrap. It does so only on evidence that
+	 * another founder has, never on silence. Once it has consented, only the coordinator
+	 * counts, because that member may form the group at any moment.
 	 */
 	private @Nullable Decision asFounder(Round round, Decision.Form form, ReplicaReport report, long nowNanos) {
 		boolean consented = form.memberId() > 0 && report.condition() instanceof Condition.Recovering it
 				&& it.phase() == Condition.Recovering.Phase.FORMING;
-		// A replica refuses once it has heard of a later epoch, even from one without
-		// state
+		// Start over if this replica itself refuses to bootstrap, which it does once it
+		// has heard of a later epoch, even from a replica without state
 		boolean refusing = this.options.continues() && report.condition() instanceof Condition.BootstrapRefused it
 				&& it.refusing().contains(form.memberId());
 		List<String> gone = refusing ? List.of(round.ownAddress())

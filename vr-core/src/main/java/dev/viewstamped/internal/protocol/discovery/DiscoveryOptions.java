@@ -9,8 +9,8 @@ package dev.viewstamped.internal.protocol.discovery;
  * library
  * @param formsSmallGroups whether fewer instances form a provisional group if there seem
  * to be no others
- * @param continues whether the state is only in memory, and the instances go on with what
- * is left of it, or else without it
+ * @param continues whether the state is only in memory and, if a majority loses it, the
+ * instances continue automatically with a survivor's state or an empty one
  */
 public record DiscoveryOptions(int minInstances, boolean firstRollout, boolean formsSmallGroups, boolean continues) {
 }

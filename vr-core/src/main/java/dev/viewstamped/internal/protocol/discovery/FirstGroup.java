@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the founders of the first group, much as Akka Cluster Bootstrap does. Every
- * address in the answer must have said that it has no group, and all participants must
- * have seen the same answer for some seconds. The founders are those that spread the
+ * discovered address must have reported that it has no group, and all participants must
+ * have seen the same addresses for some seconds. The founders are those that spread the
  * votes best, and among equals the lowest addresses. They then run the bootstrap
  * protocol, which asks each of them again.
  * <p>
@@ -36,7 +36,7 @@ final class FirstGroup {
 
 	static final long STABLE_NANOS = 3_000_000_000L;
 
-	/** How long a few instances wait for others. */
+	/** How long instances wait for more to appear before forming a smaller group. */
 	static final long SMALL_GROUP_NANOS = 15_000_000_000L;
 
 	/** How long addresses that refuse connections block a provisional group. */
@@ -66,7 +66,7 @@ final class FirstGroup {
 	}
 
 	/**
-	 * Record that there is a group. The answer is not watched meanwhile.
+	 * Record that a group exists, and reset the timers for forming a new one.
 	 */
 	void onGroup() {
 		this.lastingAnswer.reset();
@@ -94,8 +94,8 @@ final class FirstGroup {
 		List<String> vacant = vacant(round, nowNanos);
 		Discovering blocked = blocked(round, vacant, installation);
 		if (blocked != null) {
-			// The plan stays, or slow probes could keep the participants from ever
-			// agreeing
+			// Keep the plan of founders, or else slow probes could keep the participants
+			// from ever agreeing on one
 			return new Decision.Wait(blocked);
 		}
 		SortedMap<String, ProbeResult.NoGroup> participants = new TreeMap<>();
@@ -109,8 +109,8 @@ final class FirstGroup {
 			.filter((it) -> it.retained() != null)
 			.max(Comparator.comparing(ProbeResult.NoGroup::retained))
 			.orElse(null);
-		// A refusal is enough for a group that yields, but not for one that makes its
-		// predecessor yield
+		// A closed port counts as gone only when forming an empty group, which would
+		// yield to the old one. A group from retained state would replace the old one
 		List<String> silent = awaited.stream()
 			.map(Member::address)
 			.filter((address) -> heir != null || !vacant.contains(address))
@@ -129,7 +129,7 @@ final class FirstGroup {
 		if (awaitsOthers) {
 			return soon(Reason.AWAITING_OTHERS, founders);
 		}
-		// The founders of an earlier plan may still complete their bootstrap
+		// Wait until all agree on the founders, as earlier ones may still form a group
 		List<String> unsettled = addresses(participants, (it) -> (it.hasMemberId() && !founders.contains(it.address()))
 				|| !seen.equals(it.address().equals(round.ownAddress()) ? this.plan : it.plan()));
 		if (!unsettled.isEmpty()) {
@@ -149,9 +149,9 @@ final class FirstGroup {
 
 	/**
 	 * Return the addresses that are taken to have no process, such as that of a pod whose
-	 * image cannot be pulled. An earlier release with other ports refuses connections
-	 * too, so two thirds of the answer must take part. The surge of a rollout alone does
-	 * not reach that.
+	 * image cannot be pulled. An earlier release with other ports also refuses
+	 * connections, so two thirds of the addresses must have answered, which the extra
+	 * pods of a rolling update alone cannot achieve.
 	 */
 	private List<String> vacant(Round round, long nowNanos) {
 		boolean lasting = this.lastingAnswer.hasLasted(round.answer(), nowNanos);
@@ -168,15 +168,16 @@ final class FirstGroup {
 	}
 
 	/**
-	 * Wait for a group that is about to form. Only a first rollout needs the instance to
-	 * be ready before that.
+	 * Return the decision to wait for a group that is about to form. The instance reports
+	 * readiness meanwhile only with {@code vr.bootstrap=first-rollout}.
 	 */
 	private Decision soon(Reason reason, List<String> subjects) {
 		return new Decision.Wait(new Discovering(this.options.firstRollout(), reason, subjects));
 	}
 
 	/**
-	 * Return the addresses that may hide a group, if any.
+	 * Return why no group may form yet if the lookup is unusable or an address may belong
+	 * to an existing group, or else {@code null}.
 	 */
 	private @Nullable Discovering blocked(Round round, List<String> vacant, String installation) {
 		if (round.lookupProblem() != null) {
@@ -230,8 +231,8 @@ final class FirstGroup {
 	}
 
 	/**
-	 * Return why there are too few participants, if there are. A few may be all that they
-	 * can see of a group.
+	 * Return why no group may form with fewer than the minimum number of instances, or
+	 * {@code null} if one may. The other instances may be unreachable and have a group.
 	 */
 	private @Nullable Discovering beforeForming(Round round, Map<String, ProbeResult.NoGroup> participants,
 			boolean hasSeenGroup, List<String> silent) {
@@ -247,7 +248,8 @@ final class FirstGroup {
 	}
 
 	/**
-	 * Choose one founder after the other, each as far from the earlier ones as possible.
+	 * Choose the founders greedily, to spread them over as many failure domains as
+	 * possible.
 	 */
 	private List<String> founders(Collection<ProbeResult.NoGroup> participants) {
 		List<Placement> remaining = new ArrayList<>(

@@ -22,12 +22,12 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica with state says about its group.
+ * A replica's description of its group, sent in response to a discovery probe.
  *
  * @param id the group ID
  * @param ancestry the groups that it has replaced in forced recoveries
  * @param epoch the replica's epoch
- * @param checked whether the epoch is known to need no member of an earlier one
+ * @param checked whether the reconfiguration that started the epoch is complete
  * @param replicas the members, and the standbys that are not leaving
  * @param hasQuorum whether the replica is in contact with a quorum
  * @param stopped whether the replica has stopped, and only keeps its state
@@ -83,7 +83,7 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 			return Condition.Yielded.Reason.PREDECESSOR;
 		}
 		boolean younger = GroupAge.OLDEST_FIRST.compare(this.id, other.id) > 0;
-		// The quorum of a provisional group is no reason to give up an older state
+		// The group with a quorum wins, unless the younger group is only provisional
 		if (this.hasQuorum != other.hasQuorum && !GroupAge.isProvisional(younger ? this.id : other.id)) {
 			return this.hasQuorum ? null : Condition.Yielded.Reason.NO_QUORUM;
 		}

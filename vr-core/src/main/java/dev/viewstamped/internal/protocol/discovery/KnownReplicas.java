@@ -15,12 +15,12 @@ import dev.viewstamped.internal.protocol.model.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas of the latest group that a process has been in or has seen, and the
- * decision which of them may still serve or hold state.
+ * Tracks the replicas of the latest group that this process has been in or has seen, and
+ * decides which of them may still serve or hold state.
  * <p>
- * A replica holds none once another process answers at its address, or once its address
- * refuses connections or has left DNS after it has either said that it has no state, or
- * announced a stop whose drain must be over. An answer without that address is more
+ * A replica is gone once another process answers at its address. It is also gone if it
+ * has reported having no state, or its announced shutdown must be over, and its address
+ * now refuses connections or has left DNS. A DNS answer without that address is more
  * recent than the exit, so it lists any instance that has taken over. Nothing else proves
  * that a silent replica is gone.
  */
@@ -35,10 +35,10 @@ final class KnownReplicas {
 
 	private final Set<Member> replicas = new LinkedHashSet<>();
 
-	/** When each of those that are stopping was first known to be. */
+	/** For each stopping replica, when this process first learned that it is stopping. */
 	private final Map<Member, Long> stopping = new HashMap<>();
 
-	/** Those that have said that they have no state since the group last had a quorum. */
+	/** The replicas that reported having no state since the group last had a quorum. */
 	private final Set<Member> stateless = new HashSet<>();
 
 	KnownReplicas(long drainTimeoutNanos) {
@@ -66,8 +66,8 @@ final class KnownReplicas {
 
 	/**
 	 * Adopt the replicas that this process's own replica knows.
-	 * @param voters those that its recovery asks, which may include some that only the
-	 * end of its log names
+	 * @param voters the replicas that its forced recovery asks, which may include some
+	 * that only unapplied log entries name
 	 */
 	void onOwn(GroupSummary own, Collection<Member> voters) {
 		adopt(own);
@@ -85,8 +85,8 @@ final class KnownReplicas {
 	}
 
 	/**
-	 * Record which replicas are stopping. One witness suffices, because the others may
-	 * have been cut off.
+	 * Record which replicas are stopping. One report suffices, because the other
+	 * reporters may have been cut off.
 	 */
 	void onLifecycles(List<GroupSummary> summaries, long nowNanos) {
 		this.stopping.keySet().retainAll(this.replicas);
@@ -105,8 +105,8 @@ final class KnownReplicas {
 	}
 
 	/**
-	 * Record which replicas have no state. Only a quorum could give them one that no
-	 * other replica has.
+	 * Record which replicas have reported having no state. The record is cleared whenever
+	 * the group has a quorum, because they could then obtain newer state.
 	 */
 	void onAnswers(Round round, boolean hasQuorum) {
 		this.stateless

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.protocol.discovery;
 
 /**
- * The question whether an instance has a group.
+ * Discovery request that asks another instance whether it belongs to a group.
  *
  * @param caller the address to probe in return, or an empty string if the caller has no
  * state

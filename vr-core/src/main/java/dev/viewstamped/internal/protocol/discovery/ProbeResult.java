@@ -34,7 +34,7 @@ public sealed interface ProbeResult {
 	 * @param plan a digest of the addresses that it has seen for some seconds and of the
 	 * founders among them, or {@code null} if it is not ready to form a group
 	 * @param location its failure domains, or an empty string
-	 * @param retained how recent the state is that it has retained from an earlier
+	 * @param retained the log position of the state that it has kept from an earlier
 	 * incarnation, or {@code null} if there is none
 	 */
 	record NoGroup(String address, UUID processId, boolean hasMemberId, boolean fetching, boolean moved,
@@ -51,15 +51,15 @@ public sealed interface ProbeResult {
 	}
 
 	/**
-	 * An HTTP response below 500 without this library's mark. It comes from a release
-	 * without the library, but equally from a proxy or from another path.
+	 * An HTTP response with a status below 500 that this library did not produce. It may
+	 * come from a release without the library, from a proxy, or from another path.
 	 */
 	record Unmarked(int status) implements ProbeResult {
 	}
 
 	/**
-	 * Silence, a closed port or any other answer. It may hide a group, and blocks a new
-	 * one.
+	 * No usable answer, such as a timeout or a closed port. The address may belong to a
+	 * group, so it prevents a new group from forming.
 	 *
 	 * @param problem a description for operators
 	 * @param cause what the attempt to connect has shown
@@ -75,12 +75,12 @@ public sealed interface ProbeResult {
 		 */
 		public enum Cause {
 
-			/** It has accepted the connection, but has not answered in time. */
+			/** The address accepted the connection, but did not answer in time. */
 			SLOW,
 
 			/**
-			 * It has refused connections at the ports of both the replica and the
-			 * application.
+			 * The address refused connections at both the replica's and the application's
+			 * port.
 			 */
 			REFUSED,
 

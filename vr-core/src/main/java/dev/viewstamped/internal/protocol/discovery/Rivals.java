@@ -9,14 +9,15 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups to which a replica has yielded, and the decision when it resumes.
+ * Tracks the groups in whose favor this replica has stopped (yielded), and decides when
+ * it may resume.
  */
 final class Rivals {
 
-	/** How long the other group must have been silent. */
+	/** How long the other group must be silent before a replica that yielded resumes. */
 	private static final long RESUME_NANOS = 60_000_000_000L;
 
-	/** Their addresses, which DNS may not list. They are probed while they are silent. */
+	/** The other groups' addresses. They keep being probed, even if DNS omits them. */
 	private final Set<String> addresses = new TreeSet<>();
 
 	private final Debounce<Boolean> silence = new Debounce<>(RESUME_NANOS);
@@ -36,8 +37,9 @@ final class Rivals {
 	}
 
 	/**
-	 * Decide for a replica that has yielded. A group that a recovery has replaced never
-	 * resumes, because its successor may have served.
+	 * Decide whether a replica that has yielded to another group resumes. It never does
+	 * if a forced recovery has replaced its group, because the new group may have served
+	 * requests.
 	 * @return the decision, or {@code null} to keep waiting
 	 */
 	@Nullable Decision afterYield(Round round, Condition.Yielded yielded, long nowNanos) {

@@ -39,8 +39,8 @@ public record Round(List<String> answer, @Nullable String lookupProblem, String 
 	}
 
 	/**
-	 * Return whether the lookup has succeeded without returning an address, and nothing
-	 * has accepted a connection there.
+	 * Return whether an address has disappeared: a successful lookup did not return it,
+	 * and no probe of it timed out after connecting.
 	 */
 	boolean hasDropped(String address) {
 		return this.lookupProblem == null && !this.answer.contains(address)
@@ -71,7 +71,7 @@ public record Round(List<String> answer, @Nullable String lookupProblem, String 
 			.stream()
 			.filter(ProbeResult.InGroup.class::isInstance)
 			.map(ProbeResult.InGroup.class::cast)
-			// This instance may have left its group since it answered itself
+			// Skip this instance's own answer, as it may have left its group since
 			.filter((it) -> !it.address().equals(this.ownAddress));
 	}
 

@@ -6,13 +6,12 @@ package dev.viewstamped.internal.protocol.message;
  *
  * @param header the sender
  * @param fromOpNumber the first requested op-number
- * @param skipBytes the size of the missing entries above which the sender, a witness that
- * keeps only the log, wants a {@link NewBase} instead. {@link #NEVER_SKIP} if the sender
- * keeps the state
+ * @param skipBytes set by a log-only witness: if the missing entries exceed this size, it
+ * wants a {@link NewBase} instead. Other replicas send {@link #NEVER_SKIP}
  */
 public record GetState(Header header, long fromOpNumber, long skipBytes) implements PeerMessage {
 
-	/** The sender needs every entry, or a checkpoint that covers it. */
+	/** The {@code skipBytes} of a sender that needs every entry, or else a checkpoint. */
 	public static final long NEVER_SKIP = -1;
 
 	/**

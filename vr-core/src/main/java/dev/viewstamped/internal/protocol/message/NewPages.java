@@ -22,9 +22,6 @@ public record NewPages(Header header, CheckpointId checkpoint, long requestNumbe
 		pages = List.copyOf(pages);
 	}
 
-	/**
-	 * Return the total size of the pages.
-	 */
 	public long bytes() {
 		long bytes = 0;
 		for (byte[] page : this.pages) {

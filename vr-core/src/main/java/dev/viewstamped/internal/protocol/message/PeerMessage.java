@@ -9,9 +9,6 @@ public sealed interface PeerMessage extends Message permits Ping, Pong, Prepare,
 		GetPages, NewPages, NewCheckpoint, NewBase, CheckpointTaken, StartEpoch, EpochStarted, GetEpoch, GetReadIndex,
 		ReadIndex, ProposeSuccessor, SuccessorVote, Rejoin {
 
-	/**
-	 * Return the header, which identifies the sender.
-	 */
 	Header header();
 
 	/**

@@ -14,7 +14,7 @@ import dev.viewstamped.internal.protocol.model.Obstacle;
  * @param lifecycle the stage of the sender's application
  * @param location the sender's failure domains, or an empty string
  * @param obstacle why the sender does not acknowledge entries
- * @param stalling whether the sender's process has stalled a lot recently
+ * @param stalling whether the sender's process has often been paused recently
  * @param build the software that the sender runs
  * @param stateQuotaBytes the maximum state size that the sender can hold, or
  * {@link Long#MAX_VALUE} if its release has no quota

@@ -18,14 +18,14 @@ import dev.viewstamped.internal.protocol.model.Entry;
  * @param commitNumber the op-number up to which a backup may commit the entries that it
  * has
  * @param entries the entries, with consecutive ascending op-numbers
- * @param replier the backup that replies to the commands of all entries, or
- * {@link #NO_REPLIER}. Only the primary then waits for an acknowledgement, and that
- * backup's is enough, so the others may send theirs later
+ * @param replier the backup that forwarded all commands of the batch and replies to their
+ * clients, or {@link #NO_REPLIER}. Its acknowledgement completes the quorum, so the other
+ * backups may delay theirs
  */
 public record Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,
 		List<Entry> entries, int replier) implements PeerMessage {
 
-	/** Asks every backup to acknowledge at once. */
+	/** The {@code replier} value that makes every backup acknowledge immediately. */
 	public static final int NO_REPLIER = -1;
 
 	public Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,

@@ -12,7 +12,7 @@ import dev.viewstamped.Viewstamp;
  * @param successor the ID of the new group, which also identifies this proposal
  * @param position how recent the survivor's log is, as in
  * {@link SuccessorVote#position()}
- * @param automatic whether no operator has asked for the recovery
+ * @param automatic whether the recovery was started without an operator's request
  */
 public record ProposeSuccessor(Header header, UUID successor, Viewstamp position,
 		boolean automatic) implements PeerMessage {

@@ -3,11 +3,11 @@ package dev.viewstamped.internal.protocol.message;
 import java.util.UUID;
 
 /**
- * Asks the primary of a recovered group to admit a process of an
+ * After a forced recovery, asks the new group's primary to admit an
  * {@linkplain dev.viewstamped.internal.protocol.model.GroupAncestry#absent() absent}
  * member as a standby. Not in the paper.
  *
- * @param header the sender, with the ID that it had in the predecessor
+ * @param header the sender, with the ID that it had in the old group
  * @param processId the ID of its process
  * @param replaced the process that the group lists under that ID, or
  * {@link Join#NO_PROCESS}. A delayed request therefore replaces no later process

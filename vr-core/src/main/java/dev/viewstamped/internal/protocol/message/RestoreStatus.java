@@ -4,13 +4,13 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a member that is configured to restore a backup has got with its file. Part of
- * a {@link HelloResponse}.
+ * A member's progress in verifying the backup file that it is configured to restore. Part
+ * of a {@link HelloResponse}.
  *
  * @param verified the checkpoint in the file, once the member has read and verified it
  * @param problem why the member cannot use its file, and the remedy
  * @param wallClockNanos the member's wall clock, in nanoseconds since the Unix epoch
- * @param resetsTime whether the member is configured to set the time back to the clocks
+ * @param resetsTime whether {@code vr.restore.reset-time} is set on the member
  */
 public record RestoreStatus(@Nullable CheckpointId verified, @Nullable String problem, long wallClockNanos,
 		boolean resetsTime) {

@@ -10,7 +10,7 @@ import dev.viewstamped.Viewstamp;
  *
  * @param header the sender
  * @param successor the proposal
- * @param voterState what the sender has
+ * @param voterState whether the sender has a log, and whether it is serving
  * @param position the epoch and the view whose log the sender has, and the op-number at
  * which it ends. Logs are ordered by this, as in a view change (§4.2)
  * @param knownEpoch the latest epoch that the sender has heard of
@@ -24,26 +24,26 @@ public record SuccessorVote(Header header, UUID successor, VoterState voterState
 	}
 
 	/**
-	 * What a replica can contribute to its group.
+	 * The state of a replica that votes on a forced recovery.
 	 */
 	public enum VoterState {
 
-		/** It has no state. */
+		/** The replica has no state. */
 		NO_STATE,
 
-		/** It has no state, but a part of the log on its disk is readable. */
+		/** The replica has no state, but part of the log on its disk is readable. */
 		DAMAGED,
 
-		/** It has a log, but takes no part in the latest epoch that it knows. */
+		/** The replica has a log, but takes no part in the latest epoch it knows. */
 		INACTIVE,
 
-		/** It has a log and takes part in its epoch, without a quorum. */
+		/** The replica has a log and takes part in its epoch, but lacks a quorum. */
 		ACTIVE,
 
-		/** It is in contact with a quorum, or is already forming a successor. */
+		/** The replica reaches a quorum, or is already forming a new group itself. */
 		SERVING,
 
-		/** It is about to obtain state, or to learn what it has. */
+		/** The replica cannot consent yet, for example while it fetches state. */
 		BUSY
 
 	}

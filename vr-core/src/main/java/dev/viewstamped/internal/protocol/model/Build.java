@@ -13,8 +13,8 @@ public record Build(Versions newest, String release) {
 	public static final Build OLDEST = new Build(Versions.FIRST, "");
 
 	/**
-	 * Return what a witness with this software declares. It has no release and supports
-	 * every application level, because it is not deployed with the application.
+	 * Return the build that a witness advertises. It has no release and supports every
+	 * application level, because a witness is not deployed with the application.
 	 */
 	public Build ofWitness() {
 		return new Build(new Versions(this.newest.protocol(), Versions.EVERY_LEVEL), "");

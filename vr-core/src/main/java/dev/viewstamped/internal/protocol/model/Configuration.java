@@ -23,7 +23,7 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 	/** The {@link #replicationQuorumMax()} of a group whose quorums are majorities. */
 	public static final int MAJORITIES = 0;
 
-	/** The lowest limit with which a command survives the loss of a member. */
+	/** The smallest replication quorum with which a command survives a member's loss. */
 	public static final int MIN_REPLICATION_QUORUM = 2;
 
 	public Configuration {
@@ -115,9 +115,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 		return this.members.get((int) (view % this.members.size())).memberId();
 	}
 
-	/**
-	 * Return whether the given ID belongs to a member.
-	 */
 	public boolean contains(int memberId) {
 		return member(memberId) != null;
 	}
@@ -135,9 +132,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 		return null;
 	}
 
-	/**
-	 * Return the highest member ID.
-	 */
 	public int maxMemberId() {
 		return this.members.get(this.members.size() - 1).memberId();
 	}

@@ -54,7 +54,7 @@ public final class CrashVector {
 	}
 
 	/**
-	 * Return the ID of one of those members.
+	 * Return the ID of a member that is known to have restarted.
 	 * @param index its position, in ascending order of ID
 	 */
 	public int memberId(int index) {

@@ -32,9 +32,6 @@ public record Entry(long epoch, long view, long opNumber, long timestampNanos, O
 	 */
 	public static final int MAX_PAYLOAD_BYTES = 16 * 1024 * 1024;
 
-	/**
-	 * Return the viewstamp that identifies this entry.
-	 */
 	public Viewstamp viewstamp() {
 		return new Viewstamp(this.epoch, this.view, this.opNumber);
 	}

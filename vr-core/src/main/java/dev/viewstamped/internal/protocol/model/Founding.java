@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.protocol.model;
 
 /**
- * The point at which a group that is restored from a backup starts. Every founder builds
- * the same founding checkpoint from this and from its own copy of the backup.
+ * The point at which a group that is restored from a backup starts. Every founding member
+ * builds the same first checkpoint from these values and from its own copy of the backup.
  *
  * @param backup the checkpoint in the backup
  * @param opNumber the op-number of the founding checkpoint

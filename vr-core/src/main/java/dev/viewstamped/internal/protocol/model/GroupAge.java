@@ -4,9 +4,9 @@ import java.util.Comparator;
 import java.util.UUID;
 
 /**
- * The time at which a group that uses discovery was formed, kept in the last 44 bits of
- * its ID. Every replica that knows the ID therefore agrees on which of two groups is
- * older. The bit before them marks a provisional group.
+ * Stores the time at which a group that uses discovery was formed in the last 44 bits of
+ * its ID, so that all replicas agree on which of two groups is older. The next higher bit
+ * marks a provisional group.
  */
 public final class GroupAge {
 
@@ -24,7 +24,7 @@ public final class GroupAge {
 	}
 
 	/**
-	 * Return a group ID that records the given time since the Unix epoch.
+	 * Return a group ID that combines random bits with the time of the group's formation.
 	 */
 	public static UUID stamp(UUID random, long formedMillis) {
 		return new UUID(random.getMostSignificantBits(),
@@ -36,8 +36,8 @@ public final class GroupAge {
 	}
 
 	/**
-	 * Mark a group as provisional: it has too few founders, or has formed beside
-	 * addresses that refused connections.
+	 * Mark a group as provisional, which means that it formed with fewer members than
+	 * configured, or while some discovered addresses refused connections.
 	 */
 	public static UUID markProvisional(UUID groupId) {
 		return new UUID(groupId.getMostSignificantBits(), groupId.getLeastSignificantBits() | PROVISIONAL);

@@ -47,8 +47,8 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable 
 	}
 
 	/**
-	 * Return whether the group has begun with everything that a log of the given group
-	 * can have committed.
+	 * Return whether this group directly replaced the given group in a forced recovery,
+	 * and started from a log that is at least as recent as the given position.
 	 */
 	public boolean hasInherited(UUID groupId, Viewstamp logPosition) {
 		return this.succession != null && predecessors().indexOf(groupId) == 0
@@ -60,9 +60,9 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable 
 	}
 
 	/**
-	 * Return the ancestry after a reconfiguration. Any change but the return of absent
-	 * members is an operator's choice of members, so the group stops waiting for the
-	 * rest.
+	 * Return the ancestry after a reconfiguration. If it only added absent members back,
+	 * the others remain absent. After any other change, an operator has chosen the
+	 * members, so the list of absent members is cleared.
 	 */
 	public GroupAncestry after(Configuration before, Configuration next) {
 		List<Member> remaining = this.absent.stream().filter((member) -> !next.contains(member.memberId())).toList();

@@ -7,8 +7,8 @@ package dev.viewstamped.internal.protocol.model;
  * @param heldOpNumber for a replica with state, its commit-number, but in durable mode no
  * more than is on its disk. For a witness that keeps only the log, the op-number up to
  * which it knows a replication quorum of full members to hold all entries
- * @param baseOpNumber the last op-number that a witness that keeps only the log has
- * dropped, or 0 for a replica with state
+ * @param baseOpNumber the last op-number that a log-only witness has dropped from its
+ * log, or 0 for a replica with state
  * @param maxLogBytes the limit of such a witness's log, or 0 for a replica with state
  */
 public record Holdings(MemberKind kind, long heldOpNumber, long baseOpNumber, long maxLogBytes) {

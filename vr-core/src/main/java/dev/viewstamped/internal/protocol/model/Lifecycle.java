@@ -18,7 +18,7 @@ public enum Lifecycle {
 	/** The application is about to stop. */
 	STOPPING,
 
-	/** It is about to stop, and has found no starting instance that could take over. */
+	/** The application is about to stop, and no starting instance can take over. */
 	STOPPING_LAST;
 
 	public boolean isStopping() {

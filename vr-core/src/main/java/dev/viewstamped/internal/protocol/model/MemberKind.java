@@ -14,7 +14,7 @@ public enum MemberKind {
 	/** A witness that keeps the log and the state, but runs no application code. */
 	STATE_WITNESS,
 
-	/** A witness that keeps only the entries that too few full members hold. */
+	/** A witness that stores no state, only entries that too few full members have. */
 	LOG_WITNESS;
 
 	/**

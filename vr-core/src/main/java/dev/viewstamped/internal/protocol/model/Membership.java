@@ -67,9 +67,6 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 				this.nextMemberId, this.checkedEpoch, this.versions, this.ancestry);
 	}
 
-	/**
-	 * Return the current epoch.
-	 */
 	public long epoch() {
 		return this.configuration.epoch();
 	}

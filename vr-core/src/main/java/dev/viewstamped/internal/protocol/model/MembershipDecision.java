@@ -21,58 +21,58 @@ public record MembershipDecision(Reason reason, @Nullable Member subject, List<M
 	public enum Reason {
 
 		/**
-		 * An operator, the size of a StatefulSet or a forced recovery has asked for it.
+		 * An operator, a scaled StatefulSet or a forced recovery requested the change.
 		 */
 		REQUESTED,
 
-		/** The subject has asked to join, and becomes a standby. */
+		/** A process has asked to join, and becomes a standby. */
 		JOINED,
 
 		/** The group has too few members. */
 		TOO_FEW,
 
-		/** The group has too many members, so the subject becomes a standby. */
+		/** The group has too many members, so one of them becomes a standby. */
 		TOO_MANY,
 
-		/** The subject is a member that is about to stop, and becomes a standby. */
+		/** A member is about to stop, and becomes a standby. */
 		STOPPING,
 
-		/** The subject changes places with a standby that runs a newer release. */
+		/** A member swaps roles with a standby that runs a newer release. */
 		NEWER_RELEASE,
 
 		/**
-		 * The subject has never been ready, and changes places with a standby that has.
+		 * A member whose application has never been ready swaps roles with a ready
+		 * standby.
 		 */
 		NOT_READY,
 
 		/**
-		 * The subject changes places with a standby that is further from the other
-		 * members.
+		 * A member swaps roles with a standby, to spread the votes over more failure
+		 * domains.
 		 */
 		SPREAD,
 
-		/** The subject is a silent member, and leaves the group. */
+		/** A member has stopped responding, and is removed. */
 		SILENT_MEMBER,
 
-		/** The subject is a silent standby, and leaves the group. */
+		/** A standby has stopped responding, and is removed. */
 		SILENT_STANDBY,
 
-		/** The subject is a standby that has stopped, and leaves the group. */
+		/** A standby has stopped, and is removed. */
 		STOPPED_STANDBY,
 
-		/** The subject is a standby that is about to stop, and may now exit. */
+		/** A standby is about to stop, and is marked as leaving so that it may exit. */
 		LEAVING_STANDBY;
 
 		/**
-		 * Return whether the subject is a member that stays as a standby.
+		 * Return whether this reason turns a member into a standby.
 		 */
 		public boolean demotes() {
 			return this == TOO_MANY || this == STOPPING || this == NEWER_RELEASE || this == NOT_READY || this == SPREAD;
 		}
 
 		/**
-		 * Return whether the subject is a standby, which leaves without a change of the
-		 * members.
+		 * Return whether this reason makes a standby leave, without a change of members.
 		 */
 		public boolean dismisses() {
 			return this == SILENT_STANDBY || this == STOPPED_STANDBY || this == LEAVING_STANDBY;

@@ -9,13 +9,13 @@ public enum Obstacle {
 	/** The member acknowledges entries. */
 	NONE,
 
-	/** Its disk is slow, or its files are gone. */
+	/** The member's disk is slow, or its files are gone. */
 	DISK,
 
-	/** It is fetching a checkpoint, or is a standby that has yet to apply its log. */
+	/** The replica is fetching a checkpoint, or is a standby still applying its log. */
 	STATE_TRANSFER,
 
-	/** It does not follow the primary. */
+	/** The member is not following the current primary. */
 	NO_PRIMARY
 
 }

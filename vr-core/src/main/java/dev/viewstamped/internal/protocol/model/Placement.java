@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an instance runs, as far as that tells which others may fail with it.
+ * The location of an instance, used to judge which instances may fail together.
  *
  * @param location its failure domains from the widest to the narrowest, such as
  * {@code zone/node}. Any of them may be empty if it is not known
@@ -27,7 +27,7 @@ public record Placement(String location, String address) {
 		.compile("((?:(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)\\b\\.?){4}|\\[[\\p{XDigit}:.]+]):\\d+");
 
 	/**
-	 * Return the name of a failure domain, with those around it.
+	 * Return the path of the failure domain at a depth, such as {@code zone/node} for 2.
 	 * @param depth 1 for the widest
 	 * @return the name, or {@code null} if it is not known
 	 */
@@ -43,7 +43,7 @@ public record Placement(String location, String address) {
 	byte[] ip() {
 		Matcher matcher = IP_ADDRESS.matcher(this.address);
 		try {
-			// A literal needs no lookup
+			// An IP literal causes no DNS lookup, so this call does not block
 			return matcher.matches() ? InetAddress.getByName(matcher.group(1)).getAddress() : new byte[0];
 		}
 		catch (UnknownHostException ex) {

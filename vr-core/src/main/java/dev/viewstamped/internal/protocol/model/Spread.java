@@ -20,7 +20,7 @@ public final class Spread implements Comparable<Spread> {
 
 	private static final int MAX_PREFIX_BITS = 128;
 
-	/** For each level, how many voters each one shares its domain with, largest first. */
+	/** Per failure-domain level, how many others share each voter's domain, sorted. */
 	private final int[] crowding;
 
 	private Spread(int[] crowding) {

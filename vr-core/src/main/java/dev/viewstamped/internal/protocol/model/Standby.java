@@ -12,8 +12,8 @@ import java.util.UUID;
  * @param address the address of the standby
  * @param processId the ID of its process
  * @param incarnation its incarnation number, starting at 0
- * @param leaving whether the group has committed that it is about to exit. It then gets
- * no vote, and no recovery waits for it
+ * @param leaving whether the log records that the standby is about to exit. It is then
+ * never promoted, and no forced recovery waits for it
  */
 public record Standby(int memberId, String address, UUID processId, long incarnation, boolean leaving) {
 

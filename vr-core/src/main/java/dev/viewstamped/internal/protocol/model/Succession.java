@@ -7,7 +7,7 @@ import dev.viewstamped.Viewstamp;
  *
  * @param position how recent the survivor's log was
  * @param complete whether that log is known to have every acknowledged command
- * @param outOfContactNanos for how long the predecessor may have gone on without the
+ * @param outOfContactNanos how long the old group may have kept running without the
  * survivor, or 0 if the log is complete
  * @param sessionsEnded whether HTTP sessions and login tokens were removed, because they
  * may have been revoked in that time

@@ -90,8 +90,9 @@ final class Conditions {
 
 	/**
 	 * Return whether the pending reconfiguration lists an earlier incarnation of this
-	 * member. This one helps to commit it, but is down in the next epoch until it has
-	 * recovered again. A rollout must wait for that before it restarts another member.
+	 * member. This incarnation helps to commit it, but is down in the next epoch until it
+	 * has recovered again. A rollout must wait for that recovery before it restarts
+	 * another member.
 	 */
 	private boolean isUnlistedInNextEpoch() {
 		if (!this.state.participants().endsEpoch()) {
@@ -103,8 +104,8 @@ final class Conditions {
 	}
 
 	/**
-	 * With discovery, the members for which a replica between epochs waits may never
-	 * return. It can then be the only survivor.
+	 * Return a no-quorum condition if this replica is between epochs and a majority of
+	 * the latest epoch has long been silent. With discovery, they may never return.
 	 */
 	private @Nullable Condition lostMajorityOfLatestEpoch() {
 		if (!this.state.hasAutopilot() || this.state.status() == Status.RETIRED) {
@@ -229,8 +230,8 @@ final class Conditions {
 
 	/**
 	 * Return how many members must have state for the group to continue. With a primary,
-	 * they must be enough to commit, or to let the others recover. Without one, they must
-	 * be enough to start a new view.
+	 * there must be enough to commit, or to let the others recover. Without a primary,
+	 * there must be enough to start a new view.
 	 */
 	private int neededWithState(boolean hasPrimary) {
 		Quorums quorums = this.state.quorums();

@@ -184,7 +184,7 @@ final class Dispatch {
 	}
 
 	/**
-	 * React to the epoch and view in a header, whether or not the message is handled.
+	 * React to the sender's epoch and view, even if its message is then ignored.
 	 */
 	private void noteEpoch(PeerMessage message, Sender sender) {
 		Header header = message.header();
@@ -192,7 +192,7 @@ final class Dispatch {
 		if (message instanceof Ping ping) {
 			this.protocols.failureDetector.recordBuild(ping);
 			if (sender == Sender.REPLACED && this.state.hasAutopilot()) {
-				// It may have stayed as a standby, and have missed its dismissal
+				// The sender may have stayed as a standby and missed its dismissal
 				this.protocols.epochs.announceTo(header.from());
 			}
 		}
@@ -272,8 +272,8 @@ final class Dispatch {
 			this.protocols.joinRequests.on(origin, locate);
 		}
 		else if (message instanceof LocatePrimary) {
-			// Without a quorum, there may be a later view or no primary at all. A client
-			// that reaches only this replica must not take the primary for reachable
+			// Name the primary only if it and a quorum are in contact. Otherwise there
+			// may be a later view, or no primary at all, and the client would be misled
 			boolean known = this.state.isNormal() && this.protocols.failureDetector.quorum().hasQuorum()
 					&& !this.protocols.primaryLink.isBroken();
 			int primary = known ? this.state.primary() : -1;

@@ -5,8 +5,8 @@ import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 
 /**
- * The service of a witness that keeps only the log. It knows no commands, and has no
- * state to take a snapshot of.
+ * The empty state machine of a witness that keeps only the log. It knows no commands, and
+ * has no state to take a snapshot of.
  */
 final class NoState implements StateMachine {
 

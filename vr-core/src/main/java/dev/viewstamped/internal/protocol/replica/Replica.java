@@ -106,11 +106,11 @@ public final class Replica {
 	}
 
 	/**
-	 * Start the replica as the only member of the group that its previous incarnation has
-	 * built. The storage must be that incarnation's, still open. One atomic write
-	 * replaces its contents, so a crash leaves either group.
-	 * @param successor what the previous incarnation has {@linkplain Ending.Recovered
-	 * built}
+	 * Start the replica as the only member of the group that its previous incarnation
+	 * built in a forced recovery. The storage must be that incarnation's, still open. One
+	 * atomic write replaces its contents, so a crash leaves the old group or the new one.
+	 * @param successor the group that the previous incarnation
+	 * {@linkplain Ending.Recovered built}
 	 */
 	public void start(Successor successor) {
 		this.state.readClock();
@@ -126,9 +126,9 @@ public final class Replica {
 	}
 
 	/**
-	 * Start a replica whose only task is to build a successor from the state of an
-	 * earlier incarnation.
-	 * @param automatic whether no operator has asked for it
+	 * Start a replica whose only task is a forced recovery: it builds a new group from
+	 * the state that an earlier incarnation retained.
+	 * @param automatic whether the recovery starts without an operator's request
 	 * @param requester receives the outcome
 	 */
 	public void start(Retained retained, boolean automatic, Consumer<RecoveryOutcome> requester) {
@@ -182,7 +182,7 @@ public final class Replica {
 	 * its address any more. The hint speeds up failover: if the member is the primary,
 	 * this replica votes for a view change without waiting for the timeout, unless it
 	 * receives another message from the primary. A group that manages its own members
-	 * replaces it sooner.
+	 * also replaces the lost member sooner.
 	 */
 	public void onPeerGone(int memberId) {
 		if (isRunning()) {
@@ -193,8 +193,8 @@ public final class Replica {
 	}
 
 	/**
-	 * Handle a hint that another replica has closed its connection. If silence follows, a
-	 * group that manages its own members replaces it sooner.
+	 * Handle a hint that another replica has closed its connection. If that replica then
+	 * stays silent, a group that manages its own members replaces it sooner.
 	 */
 	public void onPeerClosed(int memberId) {
 		this.state.readClock();
@@ -202,8 +202,8 @@ public final class Replica {
 	}
 
 	/**
-	 * Return the replicas that an automatic recovery asks, or none if this replica does
-	 * not try one.
+	 * Return the replicas whose consent an automatic forced recovery asks for, or an
+	 * empty list if this replica is not attempting such a recovery.
 	 */
 	public List<Member> recoveryVoters() {
 		return this.protocols.forcedRecovery.voters();
@@ -211,7 +211,7 @@ public final class Replica {
 
 	/**
 	 * Handle discovery's finding that some replicas have no state any more, and cannot
-	 * consent to a recovery. It holds until the next call.
+	 * consent to a forced recovery. The finding holds until the next call.
 	 */
 	public void onVanished(Set<Integer> replicas) {
 		this.protocols.forcedRecovery.onVanished(replicas);
@@ -236,9 +236,9 @@ public final class Replica {
 	}
 
 	/**
-	 * Run the timers of the sub-protocols. Call this every few milliseconds, except for
-	 * {@link #idleNanos()}. Each timer checks the status itself, and their order matters
-	 * only where a comment says so.
+	 * Run the timers of the sub-protocols. Call this every few milliseconds, or after
+	 * {@link #idleNanos()} if the replica is idle. Each timer checks the status itself,
+	 * and their order matters only where a comment says so.
 	 */
 	public void tick() {
 		if (!isRunning()) {
@@ -259,7 +259,7 @@ public final class Replica {
 		this.protocols.stateTransfer.tick();
 		this.protocols.stateServer.tick();
 		this.protocols.viewChange.tick();
-		// The disk comes first, because the pings report on it
+		// Check the disk before the failure detector, whose pings report its status
 		this.state.durability().tick();
 		this.protocols.checkpoints.tick();
 		this.protocols.failureDetector.obstructedBy(this.protocols.obstacle());
@@ -270,7 +270,7 @@ public final class Replica {
 		this.protocols.reads.tick();
 		this.protocols.clientReads.tick();
 		this.protocols.epochs.tick();
-		// The upgrade comes first: proceed() appends it once its timer finds it due
+		// Tick the upgrade before operators.proceed(), which appends it if it is due
 		this.protocols.upgrade.tick();
 		this.protocols.operators.proceed();
 		this.protocols.succession.tick(this.protocols.reconfiguration.warmUp() == null);
@@ -283,9 +283,9 @@ public final class Replica {
 
 	/**
 	 * Return for how long {@link #tick()} need not be called if there is no input. That
-	 * is until the next heartbeat, until a silent member counts as failed, or until a
+	 * time ends at the next heartbeat, when a silent member counts as failed, or when a
 	 * long poll ends. Other timers of an idle replica are no shorter than a heartbeat,
-	 * and may be late by one.
+	 * and may fire one heartbeat late.
 	 * @return the time, which is not positive if the replica is not idle
 	 */
 	public long idleNanos() {
@@ -333,15 +333,15 @@ public final class Replica {
 		long epoch = this.state.epoch();
 		boolean more = this.protocols.applier.applyCommitted(EXECUTION_BUDGET);
 		this.protocols.checkpoints.flush();
-		// Announce again, because the announced commit-number may be only slightly ahead
-		// of the applied entries
+		// Announce the commit-number again, because an announcement may be only slightly
+		// ahead of the applied entries, which have now advanced
 		this.protocols.normalCase.announceCommit();
 		this.state.participants().updatePeersIfChanged();
 		// Reads come after applying, because they wait for entries to be applied
 		this.protocols.reads.flush();
 
 		checkInvariants();
-		// A new epoch starts with messages that the next call sends
+		// After an epoch change, another call must send the new epoch's first messages
 		return more || this.protocols.sequencer.canResume() || epoch != this.state.epoch() || canAdvanceTime();
 	}
 
@@ -391,8 +391,8 @@ public final class Replica {
 	}
 
 	/**
-	 * Handle a time in which the event loop should have run, but did not.
-	 * @param nanos its length
+	 * Record a stall: a period in which the event loop should have run, but did not.
+	 * @param nanos the length of the stall
 	 */
 	public void onStall(long nanos) {
 		this.state.readClock();
@@ -414,7 +414,7 @@ public final class Replica {
 	}
 
 	/**
-	 * Return why this incarnation has to give way to another one.
+	 * Return why the process must replace this replica with a new incarnation.
 	 * @return the ending, or {@code null} if this incarnation can continue
 	 */
 	public @Nullable Ending ending() {
@@ -434,7 +434,7 @@ public final class Replica {
 	}
 
 	/**
-	 * Return the status in the protocol, which costs less than a {@link #report()}.
+	 * Return the protocol status. This is cheaper than building a {@link #report()}.
 	 */
 	public Status status() {
 		return isSuspended() ? Status.STOPPED : this.state.status();
@@ -483,17 +483,17 @@ public final class Replica {
 	}
 
 	/**
-	 * Tell the other replicas which stage the application has reached. Without this call,
-	 * it is {@link Lifecycle#ELIGIBLE}. Members that stop at the same time do not wait
-	 * for each other, and a group that manages its own members takes the vote from one
-	 * that stops.
+	 * Tell the other replicas the application's lifecycle stage, which is
+	 * {@link Lifecycle#ELIGIBLE} by default. Members that stop at the same time then do
+	 * not wait for each other, and a self-managing group takes the vote from a stopping
+	 * member.
 	 */
 	public void announce(Lifecycle lifecycle) {
 		this.state.readClock();
 		this.protocols.leaving.on(lifecycle);
 		this.protocols.failureDetector.announce(lifecycle);
 		if (isRunning()) {
-			// The ping must precede the commands that the application sends from now on
+			// Ping now, so that the others learn the stage before any later command
 			this.protocols.failureDetector.tick();
 		}
 	}
@@ -554,9 +554,6 @@ public final class Replica {
 		return (hasIntactState() && current) ? this.protocols.checkpoints.capture() : null;
 	}
 
-	/**
-	 * Return a report of the replica's current state.
-	 */
 	public ReplicaReport report() {
 		this.state.readClock();
 		ReplicaReport report = this.reports.report(this.conditions.current());
@@ -574,7 +571,7 @@ public final class Replica {
 	}
 
 	/**
-	 * The state of an incarnation that has ended, which only a later one can read.
+	 * The state of an ended incarnation, from which a later one can force a recovery.
 	 */
 	public static final class Retained {
 
@@ -585,7 +582,7 @@ public final class Replica {
 		}
 
 		/**
-		 * Return how recent the log is.
+		 * Return the position of the retained log, for comparison with other logs.
 		 */
 		public Viewstamp position() {
 			return this.state.position();

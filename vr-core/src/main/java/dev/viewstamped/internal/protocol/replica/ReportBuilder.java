@@ -31,10 +31,6 @@ final class ReportBuilder {
 		this.protocols = protocols;
 	}
 
-	/**
-	 * Build a report of the replica's current state.
-	 * @param condition the condition that prevents the replica from serving, if any
-	 */
 	ReplicaReport report(@Nullable Condition condition) {
 		List<PeerReport> peers = new ArrayList<>();
 		for (Member member : this.state.configuration().members()) {

@@ -86,10 +86,10 @@ final class RoutingTable {
 
 	private static final Set<Status> NORMAL = EnumSet.of(Status.NORMAL);
 
-	/** The replica takes part in its epoch, as a member or as a standby. */
+	/** The statuses of a member or standby that takes part in its epoch. */
 	private static final Set<Status> ACTIVE = EnumSet.of(Status.NORMAL, Status.VIEW_CHANGE);
 
-	/** The replica has state, but takes no part in its epoch. */
+	/** The statuses of a replica that has state, but takes no part in its epoch. */
 	private static final Set<Status> INACTIVE = EnumSet.of(Status.TRANSITIONING, Status.RETIRED);
 
 	private static final Set<Status> WITH_STATE = EnumSet.of(Status.NORMAL, Status.VIEW_CHANGE, Status.TRANSITIONING,
@@ -297,8 +297,7 @@ final class RoutingTable {
 		UNKNOWN,
 
 		/**
-		 * A replica that the last reconfiguration removed, and that has not learned of
-		 * it.
+		 * A replica that the last reconfiguration removed, still in an earlier epoch.
 		 */
 		REPLACED_IN_EARLIER_EPOCH,
 
@@ -318,7 +317,7 @@ final class RoutingTable {
 	 */
 	enum Shows {
 
-		/** Nothing. For example, replicas with and without state both request state. */
+		/** The message shows nothing, for example because any replica may send it. */
 		NOTHING,
 
 		/** The sender has no state. */
@@ -328,8 +327,8 @@ final class RoutingTable {
 		CONTACT,
 
 		/**
-		 * The sender is in contact, and is normal in its view. If that view is a later
-		 * one, this replica requests its log (§5.2).
+		 * The sender is in contact, and is in normal status. If its view is later than
+		 * this replica's, this replica requests the log of that view (§5.2).
 		 */
 		ITS_VIEW
 
@@ -344,16 +343,16 @@ final class RoutingTable {
 		/** The handler compares the views itself, if they matter. */
 		ANY_VIEW(""),
 
-		/** From the primary of this replica's view to a normal backup (§4.1). */
+		/** Accept the message only at a normal backup, from its primary (§4.1). */
 		FROM_PRIMARY("this replica is not a backup in the sender's view"),
 
-		/** To the normal primary of the sender's view (§4.1). */
+		/** Accept the message only at the normal primary of the sender's view (§4.1). */
 		TO_PRIMARY("this replica is not the primary of the sender's view"),
 
-		/** From the primary of the view that the message names. */
+		/** Accept the message only from the primary of the view that it names. */
 		ITS_PRIMARY("the sender is not the primary of its view"),
 
-		/** To a member in any view, but not to a standby (§7.5). */
+		/** Accept the message at a member in any view, but not at a standby (§7.5). */
 		TO_VOTER("a standby takes no part in view changes");
 
 		final String refusal;

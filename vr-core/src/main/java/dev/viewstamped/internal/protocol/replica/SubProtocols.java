@@ -252,7 +252,7 @@ final class SubProtocols implements Transitions.Listener {
 		// so they run after the resets, which would undo that work
 		this.upgrade.enteredView(this.bootstrap.initialVersions());
 		this.epochs.enteredView();
-		// Announce the view last, so that STARTVIEW includes such an entry
+		// Announce the view last, so that STARTVIEW includes any entry appended above
 		this.viewChange.becameNormal();
 		if (!this.viewChange.passOwnView()) {
 			this.ineligiblePrimary.proceed();

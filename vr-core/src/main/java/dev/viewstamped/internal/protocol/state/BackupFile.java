@@ -46,7 +46,7 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 
 	private static final byte[] MAGIC = "VRBKFILE".getBytes(StandardCharsets.US_ASCII);
 
-	/** What development builds wrote before the first release. */
+	/** The magic bytes of backups taken by pre-release development builds. */
 	private static final byte[] PRERELEASE_MAGIC = "VRBACKUP".getBytes(StandardCharsets.US_ASCII);
 
 	private static final int FORMAT = 1;
@@ -100,7 +100,7 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 	}
 
 	/**
-	 * Write a file that combines the backups of all groups, and verify each on the way.
+	 * Write a file that combines the backups of all groups, verifying each backup.
 	 * @param header the {@linkplain BackupHeader#combining header} of the file
 	 * @param parts the backup of each group, in the order of their numbers
 	 * @param out the target, which is not closed
@@ -342,7 +342,7 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 	}
 
 	/**
-	 * Writes what is read from it to a target.
+	 * Input stream that also writes every byte it reads to an output stream.
 	 */
 	private static final class CopyingStream extends InputStream {
 

@@ -131,8 +131,8 @@ final class Branch extends Page {
 		Page joined = right.isEmpty() ? left
 				: (left.isEmpty() && left instanceof Leaf) ? right : left.join(right, owner);
 		if (left.isEmpty() && joined instanceof Branch branch && !right.isEmpty()) {
-			// The empty page remains one level down, where it holds the slot of the first
-			// key
+			// Joining the branches kept the empty page as the first child, so merge that
+			// page too
 			joined = branch.joinSmall(0, owner);
 		}
 		return splice(index, 2, new Page[] { joined }, new byte[0][], owner);

@@ -7,14 +7,11 @@ package dev.viewstamped.internal.protocol.state;
 public interface ChangeSignal {
 
 	/**
-	 * Register a listener that is called whenever the result may have changed.
+	 * Register a listener that is called whenever the query's result may have changed.
 	 * @param listener the listener, which should do no more than record the notification
 	 */
 	void subscribe(Runnable listener);
 
-	/**
-	 * Remove a listener.
-	 */
 	void unsubscribe(Runnable listener);
 
 }

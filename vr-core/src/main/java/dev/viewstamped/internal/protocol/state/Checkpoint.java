@@ -30,8 +30,9 @@ public final class Checkpoint {
 	private static final int ROOT_HEIGHT = 0xFF;
 
 	/**
-	 * Members compare the digests of their checkpoints. A release that changes the format
-	 * must not be mistaken for diverged while other members run the previous release.
+	 * The format marker, which is part of the checkpoint's digest. Members compare
+	 * digests, so a release that changes the format must avoid being reported as diverged
+	 * by members that run the previous release.
 	 */
 	private static final String FORMAT = "vr checkpoint 1";
 
@@ -140,9 +141,6 @@ public final class Checkpoint {
 		return Objects.requireNonNull(this.root.digest());
 	}
 
-	/**
-	 * Return the state.
-	 */
 	public Snapshot snapshot() {
 		return this.snapshot;
 	}

@@ -25,16 +25,16 @@ public final class CheckpointAssembly {
 	/** Complete subtrees from other checkpoints, by digest. */
 	private final Map<Digest, Page> available = new HashMap<>();
 
-	/** The artificial family whose only child is the root page. */
+	/** A synthetic set of sibling pages that contains only the root page. */
 	private final Family top;
 
-	/** Families with missing children, in the order in which those are requested. */
+	/** The sets of sibling pages that still have missing pages, in request order. */
 	private final Queue<Family> families = new ArrayDeque<>();
 
-	/** The index of the next missing child in the first family. */
+	/** The index of the next missing page within the first of the {@code families}. */
 	private int next;
 
-	/** The bytes of that child received so far, if it arrives in parts. */
+	/** The bytes received so far of the next missing page, if it arrives in parts. */
 	private final ByteArrayOutputStream partialPage = new ByteArrayOutputStream();
 
 	private @Nullable Checkpoint checkpoint;
@@ -155,8 +155,8 @@ public final class CheckpointAssembly {
 	}
 
 	/**
-	 * Return the progress of the fetch, for operators. It is 0 until the branches, which
-	 * arrive first, have revealed the number of pages.
+	 * Return the progress of the state transfer, for operators. It is 0 until all branch
+	 * pages have arrived, because only they reveal the number of leaves.
 	 * @return the approximate fraction of the missing pages that has been received, from
 	 * 0 to 1
 	 */

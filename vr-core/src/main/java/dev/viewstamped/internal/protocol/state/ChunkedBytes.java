@@ -9,10 +9,10 @@ import java.util.Arrays;
  */
 final class ChunkedBytes {
 
-	/** Smaller arrays waste little of a region. */
+	/** The minimum size to split. Smaller arrays waste little of a G1 region. */
 	static final int MIN_BYTES = 256 * 1024;
 
-	/** Larger arrays also waste little, and are expensive to join. */
+	/** The maximum size to split. Larger arrays waste little and are slow to rejoin. */
 	private static final int MAX_BYTES = 4 * 1024 * 1024;
 
 	private static final int CHUNK_BYTES = 32 * 1024;

@@ -11,9 +11,6 @@ public interface Cursor {
 	 */
 	boolean next();
 
-	/**
-	 * Return the key of the current entry.
-	 */
 	byte[] key();
 
 	/**

@@ -56,7 +56,7 @@ public final class HandlerResult {
 	/**
 	 * Create the result for a command that cannot be executed yet. Nothing is appended to
 	 * the log, and the command is passed to the service again after the signal.
-	 * @param signal signals, within a bounded time, that the command may have an outcome
+	 * @param signal fires, within a bounded time, when the command should be tried again
 	 */
 	public static HandlerResult parked(ChangeSignal signal) {
 		return new HandlerResult(null, null, signal, 0);

@@ -21,8 +21,8 @@ import java.util.UUID;
  * @param stateQuotaBytes the smallest state quota among the members
  * @param newerElsewhere whether another member runs a newer release of the service and is
  * about to become the primary
- * @param late whether the command has waited for its signal until its caller is about to
- * give up. It should then end without an effect
+ * @param late whether the command has been waiting for so long that its caller is about
+ * to time out. The command should then end without an effect
  */
 public record Invocation(long opNumber, long timestampNanos, UUID client, long session, long requestNumber,
 		boolean repeated, int level, int protocol, long stateQuotaBytes, boolean newerElsewhere, boolean late) {

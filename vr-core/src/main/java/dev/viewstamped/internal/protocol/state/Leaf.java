@@ -8,17 +8,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A leaf page of a B+tree, which holds entries. Entries that were put since the page was
  * encoded are held in a separate {@link LeafBuffer}, so that a put copies very little.
- * {@link #pack} merges them into the page. A leaf that has paid for that copy, and has
- * not been shared since, overwrites values of the same length in place.
+ * {@link #pack} merges them into the page. After a full buffer has been merged, and until
+ * the leaf is shared, a put overwrites a value of the same length in place.
  */
 final class Leaf extends Page {
 
 	static final Leaf EMPTY = new Leaf(PageBytes.of(0, new byte[0][], new byte[0][]), null, null);
 
 	/**
-	 * The write buffer, which references its base page. It is read before the bytes and
-	 * cleared after they are written, so a reader that finds no buffer finds all entries
-	 * in the bytes.
+	 * The write buffer, or {@code null} if the page's bytes hold all entries. Readers
+	 * must read this field before the bytes. It is cleared only after the merged bytes
+	 * are set, so a concurrent reader misses no entry.
 	 */
 	private volatile @Nullable LeafBuffer buffer;
 
@@ -69,7 +69,7 @@ final class Leaf extends Page {
 			changed = null;
 		}
 		if (isOrBecomesLarge(key, value.length)) {
-			// A write buffer would retain large arrays
+			// Encode a large leaf at once, as a write buffer would retain large arrays
 			LeafBuffer merged = (changed != null) ? changed.copy() : new LeafBuffer(bytes());
 			boolean grownAtEnd = put(merged, key, value, owner);
 			return new Leaf(merged.encode(), null, owner).fit(grownAtEnd, owner);
@@ -93,7 +93,8 @@ final class Leaf extends Page {
 	}
 
 	/**
-	 * {@inheritDoc} A large value has a leaf of its own, which only records the delta.
+	 * {@inheritDoc} If the value is alone in this leaf, the delta is only buffered, and
+	 * is applied when the value is needed.
 	 */
 	@Override
 	Page put(byte[] key, ValueDelta delta, PageOwner owner) {
@@ -118,7 +119,8 @@ final class Leaf extends Page {
 	}
 
 	/**
-	 * Bound the memory of the buffer, because the next checkpoint may be minutes away.
+	 * Merge the write buffer into the page if the buffer is full. This bounds its memory,
+	 * because the next checkpoint, which also merges it, may be minutes away.
 	 */
 	private Leaf packedIfFull(LeafBuffer changed) {
 		if (changed.isFull()) {
@@ -130,8 +132,8 @@ final class Leaf extends Page {
 
 	/**
 	 * Return whether this page, or a page with only the given entry, is too large for a
-	 * write buffer. The page counts and not the value, because a buffer on chunks would
-	 * be lost.
+	 * write buffer. The test uses the size of the page, not of the value, because a page
+	 * of that size is stored as chunks, which ignore a buffer.
 	 */
 	private boolean isOrBecomesLarge(byte[] key, int valueLength) {
 		long alone = (long) PageBytes.EMPTY_LENGTH + PageBytes.ENTRY_LENGTH + key.length + valueLength;

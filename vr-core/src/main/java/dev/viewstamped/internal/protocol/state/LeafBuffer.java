@@ -59,8 +59,8 @@ final class LeafBuffer {
 	}
 
 	/**
-	 * Return a buffer in which the only value of a page has a further change. The value
-	 * is not assembled until it is needed, which on a backup is rarely.
+	 * Return a buffer that adds a delta to the value of a single-entry page. The new
+	 * value is computed only when it is needed, which is rare on a backup.
 	 * @param buffer the page's current buffer, which has no changes other than a delta
 	 */
 	static LeafBuffer withDelta(byte[] page, @Nullable LeafBuffer buffer, ValueDelta next) {
@@ -99,7 +99,7 @@ final class LeafBuffer {
 	}
 
 	/**
-	 * Return the number of entries.
+	 * Return the number of entries in the page, including the buffered ones.
 	 */
 	int width() {
 		return PageBytes.width(this.page) + this.added;

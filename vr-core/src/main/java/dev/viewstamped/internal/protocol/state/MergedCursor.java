@@ -19,7 +19,7 @@ public final class MergedCursor<T> {
 
 	private final int direction;
 
-	/** Whether the stored cursor stands at an entry. */
+	/** Whether the cursor over the stored entries is positioned at an entry. */
 	private boolean hasStored;
 
 	private Map.@Nullable Entry<byte[], @Nullable T> nextChange;

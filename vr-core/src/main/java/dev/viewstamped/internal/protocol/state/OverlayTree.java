@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One map of the {@link SpeculativeState}: the applied entries, overlaid with the changes
- * that are not applied yet. The changes are hashed until a range is read, and sorted from
- * then on.
+ * that are not applied yet. The changes are kept in a hash map until the first range
+ * read, and in a sorted map from then on.
  */
 final class OverlayTree implements Tree {
 
 	private final Supplier<PageTree> applied;
 
-	/** The area that counts the map, if any. */
+	/** The quota area to which this map's size is charged, if any. */
 	private final @Nullable StateArea area;
 
 	/** The last change to each key. */
@@ -54,7 +54,7 @@ final class OverlayTree implements Tree {
 	}
 
 	/**
-	 * Add the growth by the changes to the sizes of the areas.
+	 * Add the size of the pending changes to the total of this map's quota area.
 	 */
 	void addSizeTo(long[] areaBytes) {
 		if (this.area != null) {
@@ -66,7 +66,8 @@ final class OverlayTree implements Tree {
 	 * Add a change.
 	 * @param before the current value of the key
 	 * @param after the new value, or {@code null} to remove the entry
-	 * @return removes the change again, once it and all earlier ones have been applied
+	 * @return a callback that removes the change from this overlay, to be run once this
+	 * change and all earlier ones have been applied
 	 */
 	Runnable change(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
 		int entries = ((after != null) ? 1 : 0) - ((before != null) ? 1 : 0);

@@ -77,18 +77,18 @@ abstract sealed class Page permits Leaf, Branch {
 	abstract long entryBytes();
 
 	/**
-	 * Return a new page with a range of this page's slots.
+	 * Return a new page with a range of this page's entries or children.
 	 */
 	abstract Page part(int from, int to, PageOwner owner);
 
 	/**
-	 * Return a key that is greater than all keys before a slot, and not greater than any
-	 * key from that slot on.
+	 * Return a key that is greater than all keys before the given index, and not greater
+	 * than any key from that index on.
 	 */
 	abstract byte[] separator(int index);
 
 	/**
-	 * Return a new page with the slots of this page and its right sibling.
+	 * Return a new page with the entries or children of this page and its right sibling.
 	 */
 	abstract Page join(Page right, PageOwner owner);
 
@@ -165,8 +165,8 @@ abstract sealed class Page permits Leaf, Branch {
 	}
 
 	/**
-	 * Return the minimum number of slots. A branch with a single child would add a
-	 * useless level.
+	 * Return the minimum number of entries or children. A branch with a single child
+	 * would add a useless level.
 	 */
 	private int minWidth() {
 		return (this instanceof Branch) ? 2 : 1;

@@ -15,8 +15,7 @@ final class PageCursor implements Cursor {
 	private final int step;
 
 	/**
-	 * The branches above the current leaf, indexed by height, and the index of the
-	 * current child in each.
+	 * The branches on the path from the root to the current leaf, indexed by height.
 	 */
 	private final Branch[] path;
 

@@ -16,14 +16,14 @@ final class PageOwner {
 	}
 
 	/**
-	 * Return the number of entries after the changes.
+	 * Return the current number of entries in the map that holds this token.
 	 */
 	long size() {
 		return this.size;
 	}
 
 	/**
-	 * Return the encoded length of the entries after the changes.
+	 * Return the current encoded length of all entries in the map that holds this token.
 	 */
 	long bytes() {
 		return this.bytes;

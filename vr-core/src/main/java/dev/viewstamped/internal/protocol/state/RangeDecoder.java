@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.protocol.state;
 
 /**
- * Decodes a key or a value where it is stored, which saves extracting its bytes.
+ * Decodes a key or a value directly from its page, without first copying its bytes.
  *
  * @param <T> the decoded type
  */

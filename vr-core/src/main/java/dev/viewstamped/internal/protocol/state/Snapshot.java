@@ -75,8 +75,8 @@ public final class Snapshot {
 	}
 
 	/**
-	 * Return a copy of this snapshot without its sections and without the maps that a
-	 * restore discards.
+	 * Return a copy of this snapshot with only the maps that survive a restore from a
+	 * backup. The copy has no sections, which hold data outside the maps.
 	 * @return the state that a restored group starts with
 	 */
 	public Snapshot forRestore(StateLayout layout) {
@@ -84,7 +84,8 @@ public final class Snapshot {
 	}
 
 	/**
-	 * Return a copy of this snapshot without its sections and without some maps.
+	 * Return a copy of this snapshot with only the maps whose names do not match the
+	 * predicate. The copy has no sections, which hold data outside the maps.
 	 */
 	public Snapshot without(Predicate<String> maps) {
 		SortedMap<String, PageTree> kept = new TreeMap<>();
@@ -104,7 +105,8 @@ public final class Snapshot {
 	}
 
 	/**
-	 * Return a copy of this snapshot with an additional section.
+	 * Return a copy of this snapshot with an additional section, which is a named byte
+	 * array that is stored beside the maps.
 	 * @param name the name of the section
 	 * @param bytes the contents of the section
 	 * @throws IllegalArgumentException if a section with that name already exists
@@ -124,7 +126,7 @@ public final class Snapshot {
 	}
 
 	/**
-	 * Return the contents of a section.
+	 * Return the contents of a section, which is a named byte array beside the maps.
 	 * @return the contents, or {@code null} if there is no such section
 	 */
 	public byte @Nullable [] section(String name) {

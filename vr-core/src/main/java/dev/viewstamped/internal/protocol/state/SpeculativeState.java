@@ -27,9 +27,9 @@ public final class SpeculativeState {
 	private final Map<String, OverlayTree> overlays = new HashMap<>();
 
 	/**
-	 * Whether the overlays have the pending changes. They are built at the first read,
-	 * because a new primary may have a whole journal to apply before it executes a
-	 * command.
+	 * Whether the changes of the unapplied entries have been added to the overlays. The
+	 * overlays are built on the first read, because a new primary may have a whole
+	 * journal to apply before it executes a command.
 	 */
 	private boolean overlaid;
 
@@ -70,7 +70,9 @@ public final class SpeculativeState {
 	}
 
 	/**
-	 * Return the maps by name, for one other thread. Later entries do not affect them.
+	 * Return a snapshot of the speculative state as a lookup of maps by name. Later log
+	 * entries do not affect it. It may be passed to another thread, but is not
+	 * thread-safe.
 	 */
 	public Function<String, Tree> snapshot() {
 		overlayPending();

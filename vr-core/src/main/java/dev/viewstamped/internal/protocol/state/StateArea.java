@@ -7,12 +7,13 @@ package dev.viewstamped.internal.protocol.state;
  * @param label the name for messages, meters and properties
  * @param percent the share of the quota that the area may use
  * @param reserve when the area may grow although the quota is full
- * @param auxiliary whether the area is exempt in a command that changes an area with its
- * {@linkplain Reserve#ALWAYS own reserve}, because that already bounds its growth
+ * @param auxiliary whether the area's growth goes unchecked in a command that also
+ * changes an area with {@link Reserve#ALWAYS}, whose limit already bounds that growth
  * @param consequence what happens once the share is full, as a clause
  * @param remedy what an operator can do about a full share, as the start of a sentence
- * @param leavesRoom whether the area stops growing one reserve below the quota, or half
- * of one if it may use the reserve, so that the application can still write
+ * @param leavesRoom whether the area stops growing before the quota is full, so that the
+ * application can still write. The margin is the size of the reserve, or half of that for
+ * a command that may use the reserve
  */
 public record StateArea(int index, String label, int percent, Reserve reserve, boolean auxiliary, String consequence,
 		String remedy, boolean leavesRoom) {
@@ -22,12 +23,12 @@ public record StateArea(int index, String label, int percent, Reserve reserve, b
 		this(index, label, percent, reserve, auxiliary, consequence, remedy, false);
 	}
 
-	/** The usual consequence of a full share. */
+	/** The default text that tells operators what happens when an area is full. */
 	public static final String REJECTED = "commands that add to this share are rejected";
 
 	/**
-	 * When an area that is smaller than the reserve may grow, even if the rest of the
-	 * state has filled the quota.
+	 * Specifies when an area may still grow after the rest of the state has filled the
+	 * quota. It can then grow up to a small allowance, called the reserve.
 	 */
 	public enum Reserve {
 

@@ -5,9 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the maps of a service mean to the quota and to a restore. The answers depend only
- * on the name of a map, so they are the same at a witness, and at a replica whose release
- * does not declare the map. Implementations are immutable.
+ * Classifies the maps of a service: which quota area each map is charged to, and whether
+ * it survives a restore. The answers depend only on the name of a map, so they are the
+ * same at a witness, and at a replica whose release does not declare the map.
+ * Implementations are immutable.
  */
 public interface StateLayout {
 
@@ -16,8 +17,8 @@ public interface StateLayout {
 			"commands are rejected", "Remove entries");
 
 	/**
-	 * The value that holds the op-number at which the latest forced recovery continued
-	 * whose log may have been incomplete.
+	 * The name of the replicated value that holds the starting op-number of the latest
+	 * forced recovery that may have lost commands.
 	 */
 	String RECOVERY = "vr.recovery";
 
@@ -45,37 +46,37 @@ public interface StateLayout {
 	}
 
 	/**
-	 * Return whether the entries of a map grant access, so that an outdated copy could
-	 * undo a logout.
+	 * Return whether a map holds login state, such as HTTP sessions. Continuing from an
+	 * outdated copy of such a map could undo a logout.
 	 */
 	default boolean grantsAccess(String map) {
 		return false;
 	}
 
 	/**
-	 * Advance the counters that a new group must not repeat, although it does not know
-	 * how far the old group got.
+	 * Advance counters such as the fencing token beyond any value that the old group may
+	 * have issued, so that a new group that continues from its state repeats none.
 	 * @param maps the maps that the new group takes over
 	 * @param timestampNanos the replicated time of those maps
 	 * @param skipped how many op-numbers the new group skips. That is more than the
 	 * microseconds for which the old group can have continued.
-	 * @return the maps of the founding checkpoint
+	 * @return the maps of the new group's first checkpoint
 	 */
 	default Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
 		return maps;
 	}
 
 	/**
-	 * Return for how long the counters of an empty group, which follow the clock, would
-	 * be lower than those in the given maps.
+	 * Return how far the counters in the given maps, such as the fencing token, are ahead
+	 * of the clock. For that long, a new empty group would issue lower values.
 	 */
 	default long countersAheadNanos(Snapshot maps, long nowNanos) {
 		return 0;
 	}
 
 	/**
-	 * Return whether a state can continue by itself after a forced recovery, because no
-	 * other group has to agree with it.
+	 * Return whether the state is independent of other groups, so that a forced recovery
+	 * can continue from it without their agreement.
 	 */
 	default boolean isSelfContained(Snapshot maps) {
 		return true;

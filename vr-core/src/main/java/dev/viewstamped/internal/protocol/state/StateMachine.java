@@ -37,8 +37,9 @@ public interface StateMachine {
 	}
 
 	/**
-	 * Return the kind of a command or query. Kinds get equal shares of an overloaded
-	 * replica's time, so calls of one kind should cost about the same.
+	 * Return the kind of a command or query, normally its name. An overloaded replica
+	 * shares its time equally among kinds, so calls of one kind should cost about the
+	 * same.
 	 * @param call the command or query, which must not be modified
 	 */
 	default String kindOf(byte[] call) {
@@ -46,8 +47,8 @@ public interface StateMachine {
 	}
 
 	/**
-	 * Return whether the commands of a kind free something that others wait for. They are
-	 * not shed, however long they have to wait.
+	 * Return whether commands of the given kind release a resource, such as a lock, that
+	 * other callers wait for. Load shedding never drops such commands.
 	 */
 	default boolean isEssential(String kind) {
 		return false;
@@ -164,11 +165,11 @@ public interface StateMachine {
 	}
 
 	/**
-	 * Variant of {@link #answer(byte[])} for a service whose entries can leave an outcome
-	 * open, such as the lock of a transaction. A query that has to wait for an outcome is
+	 * Variant of {@link #answer(byte[])} for a service in which a query may have to wait,
+	 * for example until a transaction releases its lock. After the wait, the query is
 	 * passed to this method again.
 	 * @param query the query
-	 * @param sinceOpNumber the last entry whose outcome the query must reflect, which is
+	 * @param sinceOpNumber the last entry whose lock the query must wait for, which is
 	 * the same in each call, or 0 for a stale read
 	 */
 	default HandlerResult answer(byte[] query, long sinceOpNumber) {
@@ -176,8 +177,7 @@ public interface StateMachine {
 	}
 
 	/**
-	 * Called when the replica starts, which a joining one does only once it has a member
-	 * ID.
+	 * Called when the replica starts. A joining replica starts once it has a member ID.
 	 */
 	default void started(int memberId) {
 	}
@@ -190,7 +190,7 @@ public interface StateMachine {
 	}
 
 	/**
-	 * Return what the service's maps mean to the quota and to a restore.
+	 * Return the layout that says how the state quota and a restore treat each map.
 	 */
 	default StateLayout layout() {
 		return StateLayout.UNDIVIDED;

@@ -40,9 +40,6 @@ public final class StateMap {
 		setRoot(this.root.put(key, delta, this.owner));
 	}
 
-	/**
-	 * Remove a key if it is present.
-	 */
 	public void remove(byte[] key) {
 		setRoot(this.root.remove(key, this.owner));
 	}

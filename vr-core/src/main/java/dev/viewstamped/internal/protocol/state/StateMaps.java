@@ -21,7 +21,7 @@ public final class StateMaps {
 	private final StateLayout layout;
 
 	/**
-	 * Create a state without maps, all of which will belong to the application.
+	 * Create an empty state in which every map counts as an application map.
 	 */
 	public StateMaps() {
 		this(StateLayout.UNDIVIDED);

@@ -106,8 +106,8 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 		if (withinReserve) {
 			return worst;
 		}
-		// Only the application can take the last quarter of the room, and then it is full
-		// anyway
+		// Stop short of the quota to leave room for the application, unless the command
+		// may use the reserve and the application has taken most of that room already
 		if (leavesRoom && (!reserved || this.used.totalBytes() <= this.quotaBytes - reserveBytes() / 4)) {
 			return worse(worst, null, excessBytes(this.used.totalBytes(), size.totalBytes(),
 					this.quotaBytes - reserveBytes(), extraBytes / 2));
@@ -122,8 +122,9 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 	}
 
 	/**
-	 * An area exceeds its share plus the reserve only if the quota was lowered. That must
-	 * not prevent the application from freeing space.
+	 * Return whether the command shrinks the state while the area exceeds its share plus
+	 * the reserve. That happens only after the quota was lowered, and the share must not
+	 * then prevent the application from freeing space.
 	 */
 	private boolean shrinksOversizedState(StateGrowth growth, StateArea area) {
 		return growth.removesEntries() && growth.size().totalBytes() < 0
@@ -131,7 +132,9 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 	}
 
 	/**
-	 * Areas with their own reserves must not consume the reserve for removals.
+	 * Return the used bytes that count against the quota. For a command that may use the
+	 * reserve, this omits what areas hold in their own reserves, so that they cannot
+	 * block removals.
 	 */
 	private long countedBytes(boolean reserved) {
 		long bytes = this.used.totalBytes();
@@ -143,7 +146,10 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 		return bytes;
 	}
 
-	/** Any excess that existed before the command does not count against it. */
+	/**
+	 * Return by how much a command's growth exceeds a limit plus the extra allowance. Any
+	 * excess that existed before the command is not counted.
+	 */
 	private static long excessBytes(long usedBytes, long growthBytes, long limitBytes, long extraBytes) {
 		long overBytes = Math.max(0, usedBytes + growthBytes - limitBytes) - extraBytes;
 		return Math.min(overBytes, growthBytes);

@@ -3,8 +3,9 @@ package dev.viewstamped.internal.protocol.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read-only entries of one map, whose keys are ordered as unsigned bytes. They are a
- * {@link PageTree}, unless they belong to another group.
+ * Read-only entries of one map, whose keys are ordered as unsigned bytes. The main
+ * implementation is {@link PageTree}. Others add pending changes, or read from another
+ * group.
  */
 public interface Tree {
 
@@ -14,14 +15,8 @@ public interface Tree {
 	 */
 	byte @Nullable [] get(byte[] key);
 
-	/**
-	 * Return whether the tree contains a key.
-	 */
 	boolean contains(byte[] key);
 
-	/**
-	 * Return the number of entries.
-	 */
 	long size();
 
 	/**

@@ -56,7 +56,7 @@ record ValueDelta(int prefix, byte[] middle, int suffix) {
 	}
 
 	/**
-	 * Return the one delta that has the effect of this one and then another.
+	 * Combine this delta and the next one into a single delta with the same effect.
 	 * @param bytes an array that ends with the value before this delta
 	 * @param start where that value starts
 	 */
@@ -70,7 +70,8 @@ record ValueDelta(int prefix, byte[] middle, int suffix) {
 	}
 
 	/**
-	 * Return the same change to a value that lacks some leading and trailing bytes.
+	 * Return this delta adjusted for a value from which the given numbers of leading and
+	 * trailing bytes have been cut off.
 	 */
 	private ValueDelta within(int leading, int trailing) {
 		return new ValueDelta(this.prefix - leading, this.middle, this.suffix - trailing);

@@ -29,7 +29,7 @@ public final class WriteSet {
 
 	private final byte[] reply;
 
-	/** Decoded lazily. */
+	/** The changes in the payload, or {@code null} until they are first decoded. */
 	private @Nullable List<Change> changes;
 
 	private WriteSet(byte[] payload) throws MalformedDataException {
@@ -62,9 +62,6 @@ public final class WriteSet {
 		return Arrays.equals(this.payload, other);
 	}
 
-	/**
-	 * Return the name of the command.
-	 */
 	public String command() {
 		return new String(this.payload, this.commandStart, this.commandLength, StandardCharsets.UTF_8);
 	}
@@ -146,8 +143,8 @@ public final class WriteSet {
 			case WriteSetWriter.VALUE -> new Change(map, key, in.readBytes(), null);
 			case WriteSetWriter.DELTA -> {
 				ValueDelta delta = readDelta(in);
-				// A small value is assembled once, for both the speculative and the
-				// applied state
+				// Apply the delta now if the value is small, so that the speculative and
+				// the applied state share the result
 				yield (delta.length() > Page.MAX_LENGTH) ? new Change(map, key, null, delta)
 						: new Change(map, key, delta.applyTo(maps.apply(map).get(key)), null);
 			}

@@ -18,7 +18,7 @@ public final class WriteSetWriter {
 
 	static final int VALUE = 1;
 
-	/** A value that shares a prefix and a suffix with the previous value. */
+	/** The type code of a change that holds only the differing middle of a value. */
 	static final int DELTA = 2;
 
 	/** The minimum value size for which delta encoding is attempted. */
@@ -91,7 +91,7 @@ public final class WriteSetWriter {
 		if (this.observer != null) {
 			this.observer.onChange(mapName, key, before, null);
 		}
-		// An update also removes entries from indexes, but frees no space
+		// Ignore the library's own maps, because a mere update also removes index entries
 		this.removesEntries |= !mapName.startsWith("vr.");
 		this.out.writeNumber(REMOVED);
 	}
@@ -146,9 +146,6 @@ public final class WriteSetWriter {
 		return this.out.position();
 	}
 
-	/**
-	 * Return the number of changes in the record.
-	 */
 	public int changes() {
 		return this.changes;
 	}
@@ -196,7 +193,7 @@ public final class WriteSetWriter {
 	}
 
 	/**
-	 * Consecutive changes to one map, of which only the first names it.
+	 * A run of consecutive changes to one map. Only the first encodes the map's name.
 	 */
 	private static final class Run {
 

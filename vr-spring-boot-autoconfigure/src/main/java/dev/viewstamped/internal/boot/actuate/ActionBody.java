@@ -17,9 +17,9 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  * because Spring Boot reads an endpoint's request body as a map of strings. That map
  * cannot hold the member list, so arrays become comma-separated strings, which Spring
  * Boot converts back. Spring Boot also does not distinguish {@code null} from an absent
- * value, so {@code replicationQuorumMax} is passed as its JSON text. It would ignore a
- * misspelled field and carry out the rest of the request, so such a request is refused
- * here.
+ * value, so {@code replicationQuorumMax} is passed as its JSON text. Unknown fields are
+ * rejected here, because Spring Boot would ignore a misspelled field and carry out the
+ * rest of the request.
  */
 public final class ActionBody {
 
@@ -38,14 +38,14 @@ public final class ActionBody {
 	}
 
 	/**
-	 * Return the body of an action, or {@code null} if it has none.
+	 * Return the converter for an action's body, or {@code null} if it takes no body.
 	 */
 	public static @Nullable ActionBody of(String action) {
 		return BY_ACTION.get(action);
 	}
 
 	/**
-	 * Convert a body.
+	 * Convert the values of a JSON request body to strings.
 	 * @throws RefusedException if it is too large or not valid
 	 */
 	public byte[] convert(byte[] body) {
@@ -101,7 +101,7 @@ public final class ActionBody {
 	}
 
 	/**
-	 * Thrown for a body that is refused.
+	 * Thrown if a request body is too large or invalid. Holds the HTTP status to send.
 	 */
 	@SuppressWarnings("serial")
 	public static final class RefusedException extends RuntimeException {

@@ -17,12 +17,12 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timers and events that wait in the state of the local replica, for meters and
- * health checks.
+ * Reports the pending and parked timers and outbox events in the local replica's state,
+ * for meters and health checks.
  */
 public final class Backlog {
 
-	/** The delay at which waiting work is mentioned in the health details. */
+	/** How late a timer or an event must be to cause a warning in the health details. */
 	private static final Duration WARNING_DELAY = Duration.ofMinutes(1);
 
 	private final ReplicaGroup group;
@@ -42,7 +42,7 @@ public final class Backlog {
 	}
 
 	/**
-	 * Return a figure about the timers, or {@code NaN} if it is unknown.
+	 * Return a statistic of the timers, or {@code NaN} if it is unknown.
 	 */
 	double timers(ToDoubleFunction<TimerCounts> figure) {
 		TimerCounts counts = this.timers.get();
@@ -50,7 +50,7 @@ public final class Backlog {
 	}
 
 	/**
-	 * Return a figure about the events of a listener, or {@code NaN} if it is unknown.
+	 * Return a statistic of a listener's outbox events, or {@code NaN} if it is unknown.
 	 */
 	double events(String listener, ToDoubleFunction<EventCounts> figure) {
 		List<EventCounts> all = this.events.get();
@@ -62,7 +62,7 @@ public final class Backlog {
 
 	/**
 	 * Return how long ago a moment was by the group's clock.
-	 * @return the duration, which is zero for a moment in the future or none
+	 * @return the duration, which is zero if the moment is in the future or {@code null}
 	 */
 	Duration since(@Nullable Instant moment) {
 		Instant now = Instant.ofEpochSecond(0, this.group.groupTimeNanos());

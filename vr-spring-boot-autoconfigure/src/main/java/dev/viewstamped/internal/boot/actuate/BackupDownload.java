@@ -41,7 +41,7 @@ final class BackupDownload {
 
 	private final Exchange exchange;
 
-	/** The body, once the response has begun. */
+	/** The response body, or {@code null} until the response headers have been sent. */
 	private @Nullable Body body;
 
 	BackupDownload(Exchange exchange) {

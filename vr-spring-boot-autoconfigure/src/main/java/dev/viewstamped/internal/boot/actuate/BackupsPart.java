@@ -19,7 +19,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
- * The part {@code backups} of the {@link VrEndpoint}, and its action {@code backup}.
+ * Implements {@code /actuator/vr/backups} and the {@link VrEndpoint}'s backup download.
  */
 final class BackupsPart implements EndpointPart {
 

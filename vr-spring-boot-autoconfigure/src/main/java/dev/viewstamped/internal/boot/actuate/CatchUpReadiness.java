@@ -16,13 +16,13 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
 
 /**
- * The {@code readinessState} of an application that stays ready without its group. A new
- * instance becomes ready only once it has caught up, or has found that there is nothing
- * to catch up with. Otherwise a rollout would stop the replicas that have the state.
+ * A {@code readinessState} indicator that stays up during an outage of the group, but
+ * keeps a new instance unready until it has caught up or found no state to fetch.
+ * Otherwise a rollout would stop the replicas that have the state.
  */
 public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 
-	/** The time that fixed members get to respond, in view-change timeouts. */
+	/** How many view-change timeouts a new instance waits for configured members. */
 	private static final int RESPONSE_TIMEOUTS = 3;
 
 	private final ReplicaGroup group;
@@ -51,7 +51,10 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 		return this.passed ? ReadinessState.ACCEPTING_TRAFFIC : ReadinessState.REFUSING_TRAFFIC;
 	}
 
-	/** Unlike an outage, this does not pass, and other instances can serve instead. */
+	/**
+	 * Return whether the replica has stopped, or cannot join because the group is full.
+	 * Unlike an outage, this persists and affects only this instance.
+	 */
 	private boolean isOutOfTheGroup() {
 		ReplicaReport replica = this.group.node().report().replica();
 		return replica != null
@@ -70,7 +73,7 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 			return false;
 		}
 		if (condition instanceof Condition.Recovering it && it.phase() == Condition.Recovering.Phase.PROBING) {
-			// A member that is silent may have a group
+			// Wait for every member that may be running, because it may have state
 			return it.done() >= report.connections().stream().filter(CatchUpReadiness::mayRunReplica).count();
 		}
 		boolean restartedFromDisk = condition instanceof Condition.NoQuorum && report.storage() != null

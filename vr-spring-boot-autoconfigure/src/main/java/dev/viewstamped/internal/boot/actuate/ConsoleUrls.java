@@ -69,8 +69,8 @@ public final class ConsoleUrls {
 	 * @return the URL, or {@code null} if it cannot be derived
 	 */
 	public @Nullable String of(int memberId, String address, Collection<String> addresses) {
-		// Members that are given as URLs may be behind proxies, or have paths of their
-		// own
+		// Derive no URL for members configured as URLs, which may be behind proxies or
+		// have different paths
 		if (address.contains("/") || this.details.getMembers().stream().anyMatch((member) -> member.contains("/"))) {
 			return null;
 		}
@@ -85,7 +85,7 @@ public final class ConsoleUrls {
 					: this.managementAddress;
 			return (anyAddress ? host : bound) + ":" + ports.managementPort(memberId);
 		}
-		// Members on one host cannot have the same management port
+		// Assume that members use our management port only if each has its own host
 		boolean ownHosts = addresses.stream().map(ConsoleUrls::host).distinct().count() == addresses.size();
 		return (anyAddress && ownHosts && this.managementPort > 0) ? host + ":" + this.managementPort : null;
 	}

@@ -45,7 +45,7 @@ public final class LocalOperations {
 					"There is no operation '%s'. Use 'backup', 'recovery' or 'repair'"
 						.formatted(GroupOperations.truncate(operation)));
 		};
-		// A download has sent its own response
+		// The body is null after a backup download, which has sent its own response
 		if (result.getBody() != null) {
 			exchange.sendJson(result.getStatus(), new HttpHeaders(), result.getBody());
 		}

@@ -40,8 +40,8 @@ final class LockOperations implements EndpointPart {
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
 		String from = request.from();
-		// As a position, a name would reveal itself, and would let a caller search for
-		// others
+		// If lock names are masked, page by offset. A name in 'next' would be revealed,
+		// and a name in 'from' would let the caller search for other names
 		if (!request.showValues() && from != null && !from.matches("\\d{1,9}")) {
 			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"'from' is malformed. Use the value of 'next' from the previous page");
@@ -70,7 +70,7 @@ final class LockOperations implements EndpointPart {
 	}
 
 	/**
-	 * Return the name of the lock that a fencing token holds, or {@code null}.
+	 * Return the name of the lock that is held with a fencing token, or {@code null}.
 	 */
 	private @Nullable String nameOf(long fencingToken) {
 		for (String from = "";;) {

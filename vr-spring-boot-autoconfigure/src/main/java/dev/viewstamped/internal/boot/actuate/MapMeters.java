@@ -17,8 +17,8 @@ import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
- * Binds the meters of maps, indexes and migrations. Only what this release declares has a
- * tag, so the number of meters is fixed.
+ * Binds the meters of maps, indexes and migrations. Only the maps and indexes that this
+ * release declares are used as tags, so the number of meters is fixed.
  */
 public final class MapMeters implements MeterBinder {
 
@@ -77,8 +77,8 @@ public final class MapMeters implements MeterBinder {
 	}
 
 	/**
-	 * Return a value that adds up a figure, and is {@code NaN} while the state cannot be
-	 * read.
+	 * Return a gauge value that sums a statistic over items of the inventory, or is
+	 * {@code NaN} while the state cannot be read.
 	 */
 	private <T> Supplier<Number> sum(Function<Inventory, Stream<T>> items, ToDoubleFunction<T> figure) {
 		return () -> {

@@ -62,7 +62,7 @@ final class MigrationsPart implements EndpointPart {
 			}
 		}
 		catch (CommandFailedException ex) {
-			// The message names a key, so it is shown only where values are
+			// Record the message rather than return it, because it contains a map key
 			this.operations.execute(new RecordFailure(job, String.valueOf(ex.getMessage())));
 			return refuse(job, "has failed again. See /actuator/vr/migrations, or the log of the primary");
 		}

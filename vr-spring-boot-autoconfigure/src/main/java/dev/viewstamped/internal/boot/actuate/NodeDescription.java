@@ -198,8 +198,8 @@ final class NodeDescription {
 	}
 
 	/**
-	 * Omit the level if it is 0, because most applications do not use levels, and for a
-	 * witness, which supports all of them.
+	 * Describe the protocol version and the application level. The level is omitted if it
+	 * is 0 (unused), and for a witness, which supports all levels.
 	 */
 	private static JsonObject versions(Versions versions) {
 		return new JsonObject().with("protocol", versions.protocol())
@@ -312,7 +312,7 @@ final class NodeDescription {
 	}
 
 	/**
-	 * Describe a connection. It is all that a member knows of a standby.
+	 * Describe the connection to a peer. For a standby, nothing else is known.
 	 */
 	private static JsonObject peer(int memberId, boolean connected) {
 		return new JsonObject().with("memberId", memberId).with("connected", connected).with("reachable", connected);

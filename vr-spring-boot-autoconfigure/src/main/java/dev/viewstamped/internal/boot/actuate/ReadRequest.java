@@ -21,7 +21,7 @@ record ReadRequest(@Nullable String from, @Nullable Integer size, boolean showVa
 		.build();
 
 	/**
-	 * Return a text of the application, or a mask if the caller may not see it.
+	 * Return a string of application data, or a mask if the caller may not see it.
 	 * @param text the text, or {@code null} if it was withheld
 	 */
 	String text(@Nullable String text) {
@@ -39,8 +39,8 @@ record ReadRequest(@Nullable String from, @Nullable Integer size, boolean showVa
 	}
 
 	/**
-	 * Return a failure that names keys of the application, or where to find it if the
-	 * caller may not see it.
+	 * Return a failure message, which may contain map keys. If the caller may not see
+	 * application data, return a mask and a reference to the primary's log.
 	 */
 	String loggedFailure(String failure) {
 		return this.showValues ? failure : SanitizableData.SANITIZED_VALUE + " (see the log of the primary)";

@@ -7,7 +7,7 @@ package dev.viewstamped.internal.boot.actuate;
 public interface ReadinessCheck {
 
 	/**
-	 * Ask the indicators. May block.
+	 * Return whether the health indicators allow the application to be ready. May block.
 	 */
 	boolean passes();
 

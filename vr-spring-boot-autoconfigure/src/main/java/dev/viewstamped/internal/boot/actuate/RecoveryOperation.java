@@ -103,7 +103,8 @@ final class RecoveryOperation {
 	}
 
 	/**
-	 * Describe the group's predecessor, and why an automatic recovery waits.
+	 * Describe the group that a forced recovery replaced, and the outcome of that
+	 * recovery or the reason why an automatic one is waiting.
 	 * @return the description, or {@code null} if there is neither
 	 */
 	static @Nullable JsonObject describe(RecoveryReport report) {

@@ -32,13 +32,13 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * What the groups of an application say about themselves. They are asked at the same
- * time, and each answers from the state of any one replica, so it needs no quorum.
+ * Collects the status of all groups of an application. The groups are queried in
+ * parallel, and any one replica of each can respond, so no quorum is needed.
  */
 final class ShardOverview {
 
 	/**
-	 * The limit for an answer that a stalled event loop would otherwise never time out.
+	 * How long to wait for a group, in case a stalled event loop misses its own timeout.
 	 */
 	private static final long TIMEOUT_SECONDS = 3;
 
@@ -59,7 +59,7 @@ final class ShardOverview {
 	private final int[] owners = new int[Partition.SLOTS];
 
 	/**
-	 * Ask the groups, and wait for their answers.
+	 * Query all groups for their status, and wait for the responses.
 	 */
 	ShardOverview(ReplicaGroup group, Clock clock) {
 		this.partitioning = group.partitioning();
@@ -79,7 +79,8 @@ final class ShardOverview {
 	}
 
 	/**
-	 * A client follows the groups only once it has needed to.
+	 * Return the directory of groups. A client tracks it only on demand, so fall back to
+	 * the directory that its own group reported, and start tracking.
 	 */
 	private @Nullable Directory directory(@Nullable ShardDescription own) {
 		Directory known = this.partitioning.topology().directory();
@@ -114,8 +115,8 @@ final class ShardOverview {
 	}
 
 	/**
-	 * Return the group with the highest version of a slot, or else the silent group that
-	 * had it last.
+	 * Return the owner of a slot: the group that reports its highest version, or else its
+	 * last known owner if that group did not respond.
 	 */
 	private int findOwner(int slot) {
 		int owner = UNKNOWN_OWNER;
@@ -260,9 +261,9 @@ final class ShardOverview {
 	/**
 	 * The outcome of asking one group.
 	 *
-	 * @param entry its entry, or {@code null} if the directory does not list it
-	 * @param description its answer, or {@code null} if there is none
-	 * @param failure why there is none
+	 * @param entry the group's directory entry, or {@code null} if it is not listed
+	 * @param description the group's response, or {@code null} if it did not respond
+	 * @param failure why the group did not respond
 	 */
 	private record Answer(int number, @Nullable ShardEntry entry, @Nullable ShardDescription description,
 			@Nullable String failure) {

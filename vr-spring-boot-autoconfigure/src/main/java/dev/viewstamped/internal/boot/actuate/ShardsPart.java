@@ -29,7 +29,8 @@ final class ShardsPart implements EndpointPart {
 	private static final Log logger = NonBlockingLog.of(ShardsPart.class);
 
 	/**
-	 * Exceeds the timeout of the request, which a stalled event loop would not enforce.
+	 * How long to wait for a drain request, in case a stalled event loop misses the
+	 * request's own, shorter timeout.
 	 */
 	private static final long TIMEOUT_SECONDS = 10;
 
@@ -44,7 +45,7 @@ final class ShardsPart implements EndpointPart {
 
 	/**
 	 * Return the number of this process's group.
-	 * @return the number, or {@code null} if the process has no use for partitions
+	 * @return the number, or {@code null} if the process does not use partitions
 	 */
 	@Nullable Integer ownNumber() {
 		return this.group.partitioning().isActive() ? this.group.settings().links().number() : null;
@@ -56,7 +57,8 @@ final class ShardsPart implements EndpointPart {
 	}
 
 	/**
-	 * Locate a partition. Its map gives the type of the key, on which the slot depends.
+	 * Return the slot and the group of a partition, given as {@code map/key}. The map
+	 * determines the type of the key, on which the slot depends.
 	 */
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(String item, ReadRequest request) {
@@ -106,7 +108,7 @@ final class ShardsPart implements EndpointPart {
 
 	private WebEndpointResponse<OperationResponseBody> drain(int number) {
 		Partitioning partitioning = this.group.partitioning();
-		// A drain cannot be canceled, and is no way to get rid of a group that is lost
+		// Refuse an unreachable group: its drain could neither finish nor be canceled
 		if (partitioning.topology()
 			.groups()
 			.stream()

@@ -119,8 +119,7 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * Add the part about all groups of the application. Call this before the endpoint is
-	 * in use.
+	 * Add {@code /actuator/vr/groups}. Call this before the endpoint is in use.
 	 * @param own the group of this process
 	 */
 	public void addGroups(ReplicaGroup own) {
@@ -129,7 +128,7 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * Add what only the console needs. Call this before the endpoint is in use.
+	 * Add the data that only the console needs. Call this before the endpoint is in use.
 	 * @param activity the samples for the charts
 	 * @param urls derives the URLs of the members' consoles
 	 */
@@ -213,8 +212,8 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * The part has no selector of its own, because Spring MVC's endpoint mapping would
-	 * repeat it in the remaining segments.
+	 * Split a path into a part and an item, and call that part. A separate selector for
+	 * the part does not work, because Spring MVC repeats it in the remaining segments.
 	 */
 	private WebEndpointResponse<OperationResponseBody> callItem(String[] path,
 			BiFunction<EndpointPart, String, WebEndpointResponse<OperationResponseBody>> operation) {
@@ -243,7 +242,7 @@ public class VrEndpoint {
 	/**
 	 * Force-release a lock. The holder is notified of the loss.
 	 * @param part must be {@code locks}
-	 * @param name the name of the lock, which a caller from whom it is masked omits
+	 * @param name the name of the lock, or {@code null} to find it by its fencing token
 	 * @param fencingToken the fencing token of the expected holder, so that a later
 	 * holder is not affected
 	 * @return 200 if the lock was released, 409 if that holder does not have the lock,
@@ -273,7 +272,7 @@ public class VrEndpoint {
 	@WriteOperation(produces = MimeTypeUtils.ALL_VALUE)
 	public WebEndpointResponse<OperationResponseBody> act(@Selector String action) {
 		WebEndpointResponse<OperationResponseBody> response = actWith(action, null, null, null, null);
-		// The client need not accept JSON, and the action has happened by now
+		// Respond with JSON whatever the client accepts, as the action has already run
 		return new WebEndpointResponse<>(response.getBody(), response.getStatus(), MimeTypeUtils.APPLICATION_JSON);
 	}
 

@@ -98,8 +98,8 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 	}
 
 	/**
-	 * An exhausted quota does not affect the status, because the replica still serves
-	 * reads and commands that free space.
+	 * Add the details of the state quota. An exhausted quota does not affect the status,
+	 * because the replica still serves reads and commands that free space.
 	 */
 	private static void describe(Health.Builder builder, StateQuota quota) {
 		if (!quota.isEnforced()) {
@@ -118,8 +118,8 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 	}
 
 	/**
-	 * Nor does a wrong time affect the status. It is the same on all replicas, so the
-	 * application would be out of service everywhere.
+	 * Add a warning if the replicated time is wrong. That does not affect the status,
+	 * because all replicas share that time and would go out of service together.
 	 */
 	private static void describe(Health.Builder builder, ClockReport clocks) {
 		String warning = Stream.of(TimeWarnings.step(clocks), TimeWarnings.ahead(clocks))

@@ -20,7 +20,7 @@ record WitnessDescription(ReplicaReport replica) {
 	}
 
 	/**
-	 * Describe the part that witnesses play in the group.
+	 * Describe the group's witnesses and how much of the log they retain.
 	 * @return the description, or {@code null} if no witness is known
 	 */
 	@Nullable JsonObject describe() {

@@ -35,8 +35,8 @@ class ConnectionAddresses implements MemberAddresses {
 	}
 
 	/**
-	 * Return the member list as configured. Addresses that are discovered at runtime may
-	 * differ between members, so only their count is compared.
+	 * Describe the member list for comparison between members. Addresses that are
+	 * supplied at runtime may differ between members, so only their count is included.
 	 */
 	@Override
 	public String describe() {

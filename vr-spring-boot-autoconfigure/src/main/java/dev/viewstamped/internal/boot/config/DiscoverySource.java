@@ -95,10 +95,10 @@ final class DiscoverySource {
 	}
 
 	/**
-	 * Return the name that a certificate may have instead of an instance's address.
+	 * Return the DNS name that certificates may contain instead of an instance's address.
 	 */
 	@Nullable String sharedName() {
-		// TLS allows neither an underscore nor a final dot
+		// A TLS host name may contain neither an underscore nor a trailing dot
 		return (this.dns != null && !this.dns.host().contains("_"))
 				? StringUtils.trimTrailingCharacter(this.dns.host(), '.') : null;
 	}
@@ -159,8 +159,8 @@ final class DiscoverySource {
 	}
 
 	/**
-	 * Return where the instance at an address would have its endpoints on the port of its
-	 * application, if this replica has a port of its own.
+	 * Return the URI at which to probe an instance again, in case it serves the transport
+	 * on its web server's port while this replica uses a dedicated port.
 	 */
 	@Nullable URI applicationBase(String address, boolean refused, WebStack stack) {
 		MemberEntry entry = MemberEntry.parse("vr.address", address, false);

@@ -28,7 +28,7 @@ public final class FrozenSettings implements BeanFactoryPostProcessor {
 	}
 
 	/**
-	 * Return what the conditions of this library decide in an environment.
+	 * Return the current values of the settings that select this library's beans.
 	 */
 	public static Map<String, String> of(Environment environment) {
 		Map<String, String> settings = new LinkedHashMap<>();

@@ -63,7 +63,7 @@ public final class GroupSettingsFactory {
 
 	/**
 	 * Create the settings of an application that may use discovery. As elsewhere in
-	 * Spring Boot, a bean with connection details takes precedence.
+	 * Spring Boot, a connection details bean takes precedence over the properties.
 	 * @throws StartupException if the properties cannot work in this application
 	 */
 	public GroupSettings create(ApplicationContext context) {
@@ -187,9 +187,9 @@ public final class GroupSettingsFactory {
 	}
 
 	/**
-	 * A pod that was removed from the group comes back with unchanged settings, so it has
-	 * to rejoin as a new replica. Outside Kubernetes, the operator decides what becomes
-	 * of a removed member.
+	 * Return the settings with which a removed member rejoins as a new replica, or
+	 * {@code null} outside a StatefulSet, where an operator decides. A removed pod must
+	 * rejoin by itself, because it restarts with unchanged settings.
 	 */
 	private @Nullable JoinSettings rejoin(MemberEntry own) {
 		boolean pod = StatefulSetPod.find(this.environment) != null;

@@ -76,12 +76,12 @@ class NodeSettings {
 
 	private static final Duration CHECKPOINT_PAUSE = Duration.ofMillis(200);
 
-	/** Encoding and digesting this much takes about a millisecond. */
+	/** The largest state that is checkpointed at every interval, taking about 1 ms. */
 	private static final long SMALL_STATE_BYTES = 1024 * 1024;
 
 	/**
-	 * Members compare their digests within ten minutes even if one comparison is omitted
-	 * while replicated time runs at half speed.
+	 * How often members compare their state digests. This ensures a comparison every ten
+	 * minutes, even if one is skipped while replicated time runs at half speed.
 	 */
 	private static final Duration COMPARISON_PERIOD = Duration.ofMinutes(2);
 
@@ -92,8 +92,8 @@ class NodeSettings {
 	private static final int MAX_LOG_TO_RETAINED_RATIO = 5;
 
 	/**
-	 * A page must fit into a connection's 128 KB read buffer, because a larger message
-	 * needs a new buffer.
+	 * The maximum size of a checkpoint page. A page must fit into a connection's 128 KB
+	 * read buffer, because a larger message needs a new buffer.
 	 */
 	private static final int PAGE_BYTES = 120 * 1024;
 
@@ -180,9 +180,6 @@ class NodeSettings {
 		return new ConnectionAddresses(details, sslBundle() != null, path());
 	}
 
-	/**
-	 * Return whether this replica joins a running group.
-	 */
 	boolean joins() {
 		return !this.properties.join().isEmpty();
 	}
@@ -231,9 +228,6 @@ class NodeSettings {
 					: inMemory && this.properties.bootstrap() != Bootstrap.NEVER);
 	}
 
-	/**
-	 * Return the settings for joining a running group.
-	 */
 	JoinSettings join() {
 		List<MemberEntry> seeds = MemberEntry.parseAll("vr.join", this.properties.join(), false);
 		return new JoinSettings(
@@ -386,9 +380,6 @@ class NodeSettings {
 				commandBytes(), queueBytes, ioTimeout);
 	}
 
-	/**
-	 * Return the name of this process's group.
-	 */
 	String group() {
 		return LinkSettings.nameOf(firstGroupName(), this.properties.groups().number());
 	}

@@ -13,9 +13,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Condition that matches when a group with discovery is told to use the Kubernetes API.
- * The client on the class path is not enough, because the pods may have no permissions,
- * and an API that is merely down must not count as absent.
+ * Condition that matches when a group with discovery is configured to use the Kubernetes
+ * API. This is opt-in rather than detected, because the pods may have no permissions, and
+ * an API that is temporarily down must not be mistaken for an absent one.
  */
 public class OnDeploymentCondition extends SpringBootCondition {
 
@@ -29,7 +29,7 @@ public class OnDeploymentCondition extends SpringBootCondition {
 	}
 
 	/**
-	 * Fail the start of a replica with discovery that would ignore its marker.
+	 * Fail startup if a bootstrap marker is configured but discovery cannot use it.
 	 */
 	static void check(Environment environment, @Nullable ClassLoader classLoader) {
 		if (isSet(environment, MARKER) && environment.getProperty("vr.kubernetes.enabled", Boolean.class, true)

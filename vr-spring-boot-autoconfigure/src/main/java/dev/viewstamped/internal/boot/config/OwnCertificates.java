@@ -24,7 +24,7 @@ public final class OwnCertificates implements Supplier<List<X509Certificate>> {
 	private final List<Supplier<SslBundle>> bundles = new ArrayList<>();
 
 	/**
-	 * Find the bundles.
+	 * Find the SSL bundles of the outbound connections and of the listening port.
 	 * @param outbound the name of the bundle for outbound connections, if there is one
 	 * @param listening whether members connect to this application
 	 */

@@ -19,9 +19,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The TLS settings of the port at which the other instances reach this replica. A port of
- * its own uses {@code vr.transport.ssl-bundle} if that has a key, and else those of the
- * web server.
+ * The TLS settings of the port at which the other instances reach this replica. A
+ * dedicated port uses {@code vr.transport.ssl-bundle} if that bundle has a key. Otherwise
+ * the web server's settings apply.
  */
 public final class PortTls {
 

@@ -67,7 +67,7 @@ public record StatefulSetPod(PodName name, List<String> initialMembers) {
 		if (addresses == null) {
 			return this.name.ordinal() >= this.initialMembers.size();
 		}
-		// The index that equals this pod's ordinal may be that of the witness
+		// Compare addresses, because the entry at this pod's ordinal may be a witness
 		return !this.initialMembers.contains(addresses.of(this.name.ordinal()));
 	}
 

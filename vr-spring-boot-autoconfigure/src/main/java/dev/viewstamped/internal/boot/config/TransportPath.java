@@ -6,7 +6,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * The path below which a replica has the endpoints of the library.
+ * The URL path prefix of a replica's transport and operator endpoints.
  *
  * @param context the context path, which may be empty
  * @param withinContext the path of the dispatcher servlet and {@code vr.transport.path}

@@ -18,7 +18,7 @@ public record TransportPort(int number, boolean own) {
 
 	public static final String PROPERTY = "vr.transport.port";
 
-	/** Set if the replica has its own port, like {@code local.management.port}. */
+	/** The property that holds the replica's dedicated port, if it has one. */
 	public static final String LOCAL_PROPERTY = "local.vr.port";
 
 	public static TransportPort of(Environment environment) {
@@ -26,16 +26,13 @@ public record TransportPort(int number, boolean own) {
 		return (own != null) ? new TransportPort(own, true) : new TransportPort(serverPort(environment), false);
 	}
 
-	/**
-	 * Return the port of the application's web server.
-	 */
 	public static int serverPort(Environment environment) {
 		return environment.getProperty("local.server.port", Integer.class,
 				environment.getProperty("server.port", Integer.class, 8080));
 	}
 
 	/**
-	 * Record that the replica has this port for itself.
+	 * Publish the number of the replica's dedicated port in the environment.
 	 */
 	public static void publish(ConfigurableEnvironment environment, int number) {
 		environment.getPropertySources()

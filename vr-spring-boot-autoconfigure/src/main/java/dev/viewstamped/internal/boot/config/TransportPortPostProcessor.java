@@ -14,9 +14,9 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Decides whether a replica listens on a {@link TransportPort} of its own. That is no
- * condition of a bean, so it can change after ahead-of-time processing. A client does not
- * listen, but takes a configured port for that of the replicas.
+ * Decides whether a replica listens on a {@link TransportPort} of its own. This is not a
+ * bean condition, so that the decision can change after ahead-of-time processing. A
+ * client does not listen, but assumes that the replicas use the configured port.
  */
 public final class TransportPortPostProcessor implements BeanFactoryPostProcessor {
 

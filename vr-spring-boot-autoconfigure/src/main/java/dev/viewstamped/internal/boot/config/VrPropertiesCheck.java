@@ -41,7 +41,7 @@ public final class VrPropertiesCheck {
 
 	private static final DataSize MAX_COMMAND_SIZE = DataSize.ofMegabytes(64);
 
-	/** The commands between groups carry up to half of this in entries. */
+	/** The lowest command size limit that fits the commands sent between groups. */
 	private static final DataSize MIN_COMMAND_SIZE_OF_GROUPS = DataSize.ofMegabytes(1);
 
 	private static final DataSize MAX_LOG_SIZE = DataSize.ofTerabytes(1);
@@ -62,7 +62,7 @@ public final class VrPropertiesCheck {
 
 	private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._~-]+)+");
 
-	/** Spring Boot binds a placeholder that it cannot resolve as literal text. */
+	/** Matches an unresolved placeholder, which Spring Boot binds as literal text. */
 	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]+}");
 
 	private static final String DURATION_ACTION = "Use a positive duration such as '100ms' or '5s'.";
@@ -337,8 +337,8 @@ public final class VrPropertiesCheck {
 	}
 
 	/**
-	 * An empty value counts as unset, so that a deployment can keep the property between
-	 * rotations.
+	 * Validate the additional secret that is accepted during a rotation. An empty value
+	 * counts as unset, so that a deployment can keep the property between rotations.
 	 */
 	private static void checkAcceptedSecret(String prefix, @Nullable String accepted, boolean hasSecret) {
 		if (!StringUtils.hasText(accepted)) {

@@ -7,7 +7,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.web.context.WebApplicationContext;
 
 /**
- * What serves the HTTP requests of an application.
+ * The kind of web server that serves an application's HTTP requests.
  */
 public enum WebStack {
 
@@ -20,7 +20,7 @@ public enum WebStack {
 	/** The mock web environment of a test, which has no port. */
 	MOCK,
 
-	/** Nothing. */
+	/** No web server, because the application is not a web application. */
 	NONE;
 
 	static final boolean SERVER_PRESENT = ClassUtils.isPresent(
@@ -30,8 +30,8 @@ public enum WebStack {
 
 	public static WebStack of(ApplicationContext context) {
 		if (context instanceof WebApplicationContext servlet) {
-			// The lack of an embedded server proves nothing, because a WAR file has none
-			// either
+			// Detect a mock environment by its servlet context, because a WAR deployment
+			// has no embedded server either
 			ClassLoader loader = context.getClassLoader();
 			return (ClassUtils.isPresent(MOCK_CONTEXT, loader)
 					&& ClassUtils.resolveClassName(MOCK_CONTEXT, loader).isInstance(servlet.getServletContext())) ? MOCK

@@ -23,9 +23,9 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebHandler;
 
 /**
- * Streams the backup of the {@code vr} endpoint on WebFlux, where an operation of the
- * Actuator cannot reach its response. It is no filter, because all filters of the
- * application must run first.
+ * Streams the backup download of the {@code vr} endpoint on WebFlux, where an Actuator
+ * operation cannot access the HTTP response. This is a handler mapping rather than a
+ * filter, so that all of the application's filters run first.
  */
 public final class BackupHandlerMapping implements HandlerMapping, Ordered {
 
@@ -44,7 +44,7 @@ public final class BackupHandlerMapping implements HandlerMapping, Ordered {
 		this.endpoint = endpoint;
 		this.authorization = authorization;
 		this.group = group;
-		// Only one backup runs at a time, and other requests are refused at once
+		// The pool needs no limit, because concurrent backups are refused immediately
 		this.downloads = group.threads().cachedPool("download");
 		this.order = order;
 	}

@@ -20,7 +20,7 @@ import org.springframework.web.util.ServletRequestPathUtils;
 
 /**
  * Serves {@code settings.json}, which tells the console's pages how to call the endpoint.
- * It has no data of the group.
+ * The file contains none of the group's data.
  */
 public final class ConsoleSettings implements HttpRequestHandler {
 

@@ -38,8 +38,8 @@ public final class CrossSiteWriteInterceptor implements HandlerInterceptor {
 	}
 
 	/**
-	 * Check the pattern under which the handler is mapped, which does not depend on how
-	 * the request spells its path.
+	 * Return whether a request is for the {@code vr} endpoint. This checks the handler's
+	 * mapping pattern, which does not depend on how the request spells its path.
 	 */
 	private boolean isForEndpoint(HttpServletRequest request) {
 		return request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE) instanceof String pattern

@@ -40,12 +40,12 @@ final class CrossSiteWritePolicy {
 		HttpHeaders headers = request.getHeaders();
 		String site = headers.getFirst("Sec-Fetch-Site");
 		if (site != null) {
-			// "same-site" includes other ports and sibling domains, and "none" is the
-			// user's own action
+			// Refuse "same-site", which includes other ports and sibling domains. Accept
+			// "none", which means that the user initiated the request
 			return site.equals("same-origin") || site.equals("none");
 		}
-		// Browsers send Fetch Metadata only over HTTPS and to localhost. A proxy may have
-		// terminated TLS.
+		// Fall back to Origin, because browsers send Fetch Metadata only over HTTPS and
+		// to localhost. Also accept https, because a proxy may have terminated TLS
 		String origin = headers.getOrigin();
 		return origin == null || origin.equalsIgnoreCase("https://" + headers.getFirst(HttpHeaders.HOST))
 				|| origin.equalsIgnoreCase(request.getURI().getScheme() + "://" + request.getURI().getRawAuthority());

@@ -110,8 +110,8 @@ public final class DemoHandler implements HttpRequestHandler {
 	}
 
 	/**
-	 * Return whether a request comes from a user of this machine. One that a local proxy
-	 * forwarded does not, and neither does one from a page whose host name merely
+	 * Return whether a request comes from a user of this machine. This excludes requests
+	 * that a local proxy forwarded, and requests from a page whose host name merely
 	 * resolves to this machine.
 	 */
 	static boolean isFromLoopback(ServletExchange exchange) {
@@ -165,8 +165,8 @@ public final class DemoHandler implements HttpRequestHandler {
 	}
 
 	/**
-	 * Lets a crash happen once its request has ended, so that the application's filters,
-	 * such as one that writes an audit log, still have their replica.
+	 * Delays a demo crash until the request for it has ended, so that the application's
+	 * filters, such as one that writes an audit log, can still use the replica.
 	 */
 	public static final class CrashTrigger implements ServletRequestListener {
 

@@ -23,9 +23,9 @@ import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
 /**
- * Completes the {@code vr} endpoint on WebFlux, which has no interceptors: it applies the
- * {@link CrossSiteWritePolicy}, and converts each {@link ActionBody}. It matches the
- * parsed path as the Actuator's mapping does.
+ * Applies the {@link CrossSiteWritePolicy} and the {@link ActionBody} conversion to the
+ * {@code vr} endpoint on WebFlux, which has no interceptors. It matches the parsed path
+ * as the Actuator's mapping does.
  */
 public final class EndpointWebFilter implements WebFilter {
 

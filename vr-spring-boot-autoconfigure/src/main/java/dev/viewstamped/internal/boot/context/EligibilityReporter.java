@@ -23,9 +23,10 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Tells the replica once the application has been ready, apart from the {@code vr} health
- * component and the {@link dev.viewstamped.GroupInitializer} beans. Those wait for the
- * group, which may in turn have to make this replica its primary.
+ * Marks the replica as eligible to vote and to be the primary once the application is
+ * ready. Ignores the {@code vr} health component and
+ * {@link dev.viewstamped.GroupInitializer} beans, because they may be waiting for this
+ * replica to become the primary.
  */
 public final class EligibilityReporter
 		implements GroupExtension, ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
@@ -58,7 +59,7 @@ public final class EligibilityReporter
 		this.replica = replica;
 		this.context = context;
 		this.worker = new Worker(threads, "eligibility");
-		// Only a SpringApplication publishes that it is ready
+		// Wait for readiness only in a SpringApplication, as nothing else publishes it
 		if (replica != null && context instanceof ConfigurableApplicationContext configurable
 				&& context.containsLocalBean("springApplicationArguments")) {
 			replica.awaitApplicationReadiness();
@@ -87,8 +88,8 @@ public final class EligibilityReporter
 		this.accepting = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
 		this.worker.unpark();
 		try {
-			// What follows the start of the application may send a command of the new
-			// release
+			// Wait briefly for eligibility, because code that runs right after startup
+			// may send a command that only a primary of the new release knows
 			if (this.accepting && !this.eligible.await(CHECK_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
 				logger.info(
 						"This instance becomes eligible for a vote and the leadership once the health indicators of its readiness group are up");

@@ -6,7 +6,7 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 /**
  * Makes a shutdown wait for running {@code @Async} and {@code @Scheduled} methods while
  * they can still call the group. In their default phase, Spring's executors stop after
- * the web server, which the replica cannot outlast.
+ * the web server, and therefore after the replica.
  */
 public final class ExecutorPhasePostProcessor implements BeanPostProcessor {
 

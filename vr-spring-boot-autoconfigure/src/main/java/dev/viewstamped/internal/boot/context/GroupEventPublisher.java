@@ -43,7 +43,7 @@ public final class GroupEventPublisher implements SmartLifecycle {
 	}
 
 	/**
-	 * The group keeps running while a test framework pauses the context.
+	 * Keep publishing while a test framework pauses the context, as the group still runs.
 	 */
 	@Override
 	public boolean isPauseable() {

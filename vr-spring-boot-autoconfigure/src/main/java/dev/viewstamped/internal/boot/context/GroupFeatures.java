@@ -53,7 +53,7 @@ public final class GroupFeatures {
 	public void addTo(ReplicaGroupBuilder builder, GroupSettings settings) {
 		GroupSettings.LocalReplica replica = settings.replica();
 		if (settings.isWitness()) {
-			// The application's beans may inject the locks
+			// Even a witness needs this extension, because beans may inject the locks
 			builder.extension(this::locks);
 		}
 		else {

@@ -12,8 +12,8 @@ import org.springframework.context.SmartLifecycle;
 public class GroupLifecycle implements SmartLifecycle {
 
 	/**
-	 * Starts once the web server is listening, and stops after the server has completed
-	 * its in-flight requests.
+	 * The phase of the service stage, which starts once the web server is listening, and
+	 * stops after the server has completed its in-flight requests.
 	 */
 	static final int SERVICE_PHASE = WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE - 512;
 
@@ -30,9 +30,9 @@ public class GroupLifecycle implements SmartLifecycle {
 	public int getPhase() {
 		return switch (this.stage) {
 			case SERVICE -> SERVICE_PHASE;
-			// Stops before the web server refuses requests
+			// The traffic stage stops before the web server refuses requests
 			case TRAFFIC -> WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE + 512;
-			// Starts last and stops first
+			// The application stage starts last and stops first
 			case APPLICATION -> DEFAULT_PHASE;
 		};
 	}
@@ -58,8 +58,8 @@ public class GroupLifecycle implements SmartLifecycle {
 	}
 
 	/**
-	 * A replica cannot be restarted, so it keeps running while a test framework pauses
-	 * the context.
+	 * Let a test framework pause only the application stage, because a replica cannot be
+	 * restarted.
 	 */
 	@Override
 	public boolean isPauseable() {

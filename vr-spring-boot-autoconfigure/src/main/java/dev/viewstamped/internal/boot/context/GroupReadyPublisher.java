@@ -110,7 +110,7 @@ public final class GroupReadyPublisher implements GroupExtension {
 				return;
 			}
 			catch (Exception | Error ex) {
-				// The initializer may have consumed the interrupt
+				// Check the flag, because the initializer may have swallowed an interrupt
 				if (this.stopped) {
 					throw new InterruptedException();
 				}

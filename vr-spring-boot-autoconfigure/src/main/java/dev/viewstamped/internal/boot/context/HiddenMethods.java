@@ -37,13 +37,13 @@ import org.springframework.core.io.support.ResourcePatternResolver;
 import org.springframework.core.type.classreading.MetadataReaderFactory;
 
 /**
- * Deals with handlers and listeners that the declared type of a bean does not show. It
- * creates the singletons that are likely to have some, and refuses any other such bean
- * when it is created.
+ * Finds handlers and listeners that are not visible in a bean's declared type, by eagerly
+ * creating the singletons that are likely to have them. If any other bean turns out to
+ * have such methods, its creation fails.
  */
 public final class HiddenMethods implements BeanPostProcessor {
 
-	/** The attribute of a bean definition that must not be created to find its class. */
+	/** Marks a bean definition whose bean must not be created just to find its class. */
 	public static final String KEEP_LAZY = HiddenMethods.class.getName() + ".keepLazy";
 
 	private static final List<Class<? extends Annotation>> ANNOTATIONS = List.of(ReplicatedCommand.class,
@@ -54,10 +54,10 @@ public final class HiddenMethods implements BeanPostProcessor {
 	/** The classes with annotated methods that have been instantiated, by bean name. */
 	private final Map<String, Class<?>> created = new ConcurrentHashMap<>();
 
-	/** The names of the classes that those of a package extend, by its name. */
+	/** Caches, by package name, the names of the superclasses of its classes. */
 	private final Map<String, Set<String>> superclasses = new HashMap<>();
 
-	/** The names of the beans whose methods are registered, once they are. */
+	/** The names of the beans with registered methods; null before registration. */
 	private volatile @Nullable Set<String> registered;
 
 	public HiddenMethods(ConfigurableListableBeanFactory beanFactory) {
@@ -65,8 +65,8 @@ public final class HiddenMethods implements BeanPostProcessor {
 	}
 
 	/**
-	 * Return a bean with its actual class, for which it may have to be created.
-	 * @param packages those of the application
+	 * Return the candidate with the bean's actual class, creating the bean if necessary.
+	 * @param packages the application's base packages
 	 */
 	CandidateBean reveal(CandidateBean bean, List<String> packages) {
 		if (!this.beanFactory.containsBeanDefinition(bean.name())
@@ -98,7 +98,8 @@ public final class HiddenMethods implements BeanPostProcessor {
 	}
 
 	/**
-	 * Return the class whose code decides what the bean is.
+	 * Return the class that defines a bean: that of its factory method or instance
+	 * supplier, or else the bean's own class.
 	 */
 	private Class<?> definerOf(CandidateBean bean, FrameworkClasses frameworks) {
 		RootBeanDefinition definition = (RootBeanDefinition) this.beanFactory.getMergedBeanDefinition(bean.name());
@@ -129,7 +130,7 @@ public final class HiddenMethods implements BeanPostProcessor {
 	}
 
 	/**
-	 * Refuse all beans with annotated methods but the given ones, from now on too.
+	 * Fail if any bean but the given ones has annotated methods, now or when created.
 	 */
 	void allowOnly(List<CandidateBean> beans) {
 		this.registered = beans.stream()
@@ -150,7 +151,7 @@ public final class HiddenMethods implements BeanPostProcessor {
 	}
 
 	/**
-	 * The product of a {@link FactoryBean} passes only this method.
+	 * Check the products of a {@link FactoryBean}, which get only this callback.
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {

@@ -13,8 +13,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Failure analyzer for an application that needs the cache manager which Spring Boot
- * would have provided without this library's.
+ * Failure analyzer for an application that needs Spring Boot's auto-configured cache
+ * manager, which {@code vr.cache.enabled} has replaced.
  */
 public final class DisplacedCacheFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException>
 		implements Ordered {

@@ -13,8 +13,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds the stores of Spring Security that are in one instance's memory, although a login
- * spans instances. A store counts only if a filter of its feature is in a filter chain.
+ * Finds Spring Security stores that keep login state in memory, where other instances
+ * cannot see it. A store is reported only if a filter that uses it is in a filter chain.
  */
 public final class LocalLoginStores {
 
@@ -59,9 +59,9 @@ public final class LocalLoginStores {
 	}
 
 	/**
-	 * Log one warning that names each such store and its fix, if there are any.
+	 * Log one warning that names each in-memory store and its fix, if there are any.
 	 * @param filters the filters of all chains
-	 * @param reactive whether they are those of WebFlux
+	 * @param reactive whether the filters are WebFlux filters
 	 */
 	public static void report(ApplicationContext context, List<?> filters, boolean reactive) {
 		List<String> findings = STORES.stream()
@@ -78,7 +78,7 @@ public final class LocalLoginStores {
 	}
 
 	/**
-	 * A kind of store.
+	 * A Spring Security store that may keep login state in memory.
 	 *
 	 * @param filter a pattern for the simple name of a filter that uses it
 	 * @param type the name of its interface within Spring Security
@@ -106,8 +106,8 @@ public final class LocalLoginStores {
 		}
 
 		/**
-		 * Only the default repository, whose name starts alike on both stacks, uses the
-		 * service.
+		 * Return whether the application has replaced the default authorized client
+		 * repository, which is the only one that uses the authorized client service.
 		 */
 		private boolean hasOwnClientRepository(ApplicationContext context) {
 			return beansOf(context,

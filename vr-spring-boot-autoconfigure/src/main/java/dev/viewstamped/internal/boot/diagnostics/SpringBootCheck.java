@@ -10,7 +10,7 @@ import org.springframework.context.ApplicationListener;
  */
 class SpringBootCheck implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
-	/** The first release that manages Jackson 3.1. */
+	/** The oldest supported Spring Boot version, the first to manage Jackson 3.1. */
 	private static final Runtime.Version OLDEST = Runtime.Version.parse("4.0.4");
 
 	@Override
@@ -19,7 +19,7 @@ class SpringBootCheck implements ApplicationListener<ApplicationEnvironmentPrepa
 	}
 
 	static void check(String version) {
-		// A version of the JDK's kind has neither a qualifier nor trailing zeros
+		// Strip the qualifier and trailing zeros, which Runtime.Version cannot parse
 		if (Runtime.Version.parse(version.replaceFirst("(\\.0)*([-.][A-Za-z].*)?$", "")).compareTo(OLDEST) < 0) {
 			throw new IllegalStateException("vr-spring-boot-starter requires Spring Boot " + OLDEST
 					+ " or later, but this application uses " + version + ". Upgrade spring-boot-starter-parent or "

@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * The commands that reach the {@link OperatorEndpoint} of this application.
+ * Builds the curl commands that messages suggest for the {@link OperatorEndpoint}.
  */
 public final class CurlCommands implements OperatorCommands {
 
@@ -30,7 +30,7 @@ public final class CurlCommands implements OperatorCommands {
 	public CurlCommands(OperatorSecret secret, TransportPath path, @Nullable PortTls tls, Environment environment) {
 		this.secret = secret;
 		this.environment = environment;
-		// The certificate need not name this machine's own address
+		// Use -k, because the certificate may not name this machine's local address
 		this.options = (tls == null) ? ""
 				: " -k" + (tls.needsClientCertificate() ? " --cert tls.crt --key tls.key" : "");
 		this.schemeAndHost = ((tls != null) ? "https://" : "http://")

@@ -16,19 +16,19 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 
 /**
- * Tells a platform the status of a health group, for an application that has no web
- * server to do so. The callers are anonymous, so there are no details.
+ * Serves liveness and readiness probes on the replica's dedicated port, for applications
+ * without a web server. Responses have no details, because the callers are anonymous.
  */
 public final class HealthProbes implements OwnPort.Route {
 
-	/** An indicator that hangs must not take the threads that accept peers. */
+	/** Limits concurrent checks, so that hung ones leave threads for peer connections. */
 	private static final int MAX_CONCURRENT = 8;
 
 	private final Supplier<@Nullable HealthEndpoint> endpoint;
 
 	private final Supplier<@Nullable HealthEndpointGroups> groups;
 
-	/** Separate, so that a readiness check that hangs does not fail liveness. */
+	/** Permits per health group, so that hung readiness checks do not fail liveness. */
 	private final Map<String, Semaphore> running = Map.of("readiness", new Semaphore(MAX_CONCURRENT), "liveness",
 			new Semaphore(MAX_CONCURRENT));
 

@@ -30,7 +30,7 @@ public final class LocalConnections {
 	}
 
 	boolean permits(Exchange exchange) {
-		// A browser on this machine connects for a page from anywhere
+		// Refuse an Origin header, as any website can make a local browser connect
 		if (!this.localOnly || (isFromThisMachine(exchange) && exchange.headers().getOrigin() == null)) {
 			return true;
 		}
@@ -43,8 +43,8 @@ public final class LocalConnections {
 	}
 
 	/**
-	 * Return whether a process on this machine has sent a request, and does not say that
-	 * it forwards it for someone else.
+	 * Return whether a request comes from a process on this machine and has no proxy
+	 * headers.
 	 */
 	public static boolean isFromThisMachine(Exchange exchange) {
 		try {

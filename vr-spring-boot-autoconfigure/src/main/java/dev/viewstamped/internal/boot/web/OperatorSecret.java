@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * What an operator on this machine must know. That is {@code vr.transport.secret}. A
- * replica without one writes a random secret to a file that only its own user can read,
- * because a request from this machine may also come from a proxy that does not say so.
+ * The secret that an operator on this machine must send: {@code vr.transport.secret}, or
+ * else a random one, written to a file that only this process's user can read. A local
+ * address is not enough, because a local proxy may forward requests without marking them.
  */
 public final class OperatorSecret implements AutoCloseable {
 
@@ -86,15 +86,15 @@ public final class OperatorSecret implements AutoCloseable {
 	 * Check the value of the header, in constant time.
 	 */
 	boolean matches(@Nullable String header) {
-		// The web server has decoded each byte as one character
+		// Use ISO-8859-1 to recover the header's bytes as the web server received them
 		return header != null && this.accepted.stream()
 			.anyMatch((secret) -> MessageDigest.isEqual(withoutWhitespace(header, StandardCharsets.ISO_8859_1),
 					withoutWhitespace(secret, StandardCharsets.UTF_8)));
 	}
 
 	/**
-	 * Neither the shell nor a header preserves whitespace, such as the line breaks of a
-	 * generated secret.
+	 * Encode a secret without its whitespace, such as the line breaks of a generated
+	 * secret, because neither the shell nor an HTTP header preserves it.
 	 */
 	private static byte[] withoutWhitespace(String text, Charset charset) {
 		return text.replaceAll("\\s", "").getBytes(charset);

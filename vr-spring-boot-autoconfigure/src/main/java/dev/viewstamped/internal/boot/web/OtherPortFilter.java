@@ -12,9 +12,9 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Tells a probe at the application's port that the replica has a port of its own.
- * Otherwise an instance with another {@code vr.transport.port} could take this one for a
- * release without the library, and form a second group.
+ * Responds to discovery probes on the application's port that the replica uses a
+ * dedicated port. Otherwise an instance with a different {@code vr.transport.port} could
+ * conclude that this one does not run the library, and form a second group.
  */
 public final class OtherPortFilter extends OncePerRequestFilter {
 

@@ -60,7 +60,7 @@ public final class OwnPort implements SmartLifecycle {
 	}
 
 	/**
-	 * Open before the web server, and close after it.
+	 * Open the port before the web server starts, and close it after the server stops.
 	 */
 	@Override
 	public int getPhase() {
@@ -139,7 +139,7 @@ public final class OwnPort implements SmartLifecycle {
 	}
 
 	/**
-	 * Further endpoints of the port.
+	 * Serves additional endpoints on the replica's dedicated port, such as health probes.
 	 */
 	@FunctionalInterface
 	public interface Route {

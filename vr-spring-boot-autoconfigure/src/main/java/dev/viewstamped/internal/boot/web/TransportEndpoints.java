@@ -16,8 +16,8 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 
 /**
- * The endpoints that other instances use, on whichever port. Each authenticates its
- * callers with the shared secret.
+ * The peer, client and probe endpoints that other instances call, on the dedicated or the
+ * application's port. Each authenticates its callers with the shared secret.
  */
 public final class TransportEndpoints {
 
@@ -47,7 +47,7 @@ public final class TransportEndpoints {
 	}
 
 	/**
-	 * Answer a probe, or refuse a connection.
+	 * Respond to a discovery probe, or accept or refuse a WebSocket connection.
 	 * @param endpoint the path of the request, below {@code vr.transport.path}
 	 * @param upgrade opens a WebSocket connection that is permitted
 	 * @return whether there is such an endpoint

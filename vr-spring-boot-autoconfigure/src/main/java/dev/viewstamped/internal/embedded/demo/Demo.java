@@ -142,8 +142,8 @@ public final class Demo {
 		if (others.isEmpty()) {
 			return "Member " + memberId + " is the last replica that can serve the console. Restart another one first.";
 		}
-		// A replica without a disk recovers from the others, who may have to change the
-		// view
+		// In memory mode, a view-change quorum of the other members must have the state,
+		// because the crashed replica recovers from them
 		int needed = configuration().map(Configuration::viewChangeQuorum).orElse(members.size());
 		long withState = others.stream().filter(Demo::hasState).count();
 		if (others.get(0).storage() == null && withState < needed) {

@@ -41,7 +41,7 @@ public final class DemoLoad {
 
 	private volatile long deadlineNanos;
 
-	/** Confined to the scheduler's thread. */
+	/** The number of writes submitted. Accessed only by the scheduler's thread. */
 	private long writes;
 
 	DemoLoad(Supplier<List<VrOperations>> replicas, ScheduledExecutorService scheduler, LongSupplier nanoTime) {
@@ -51,7 +51,7 @@ public final class DemoLoad {
 	}
 
 	/**
-	 * Start the load. If it is running, its time restarts.
+	 * Start the load. If it is already running, reset its deadline.
 	 */
 	public synchronized void start() {
 		this.deadlineNanos = this.nanoTime.getAsLong() + DURATION.toNanos();

@@ -55,15 +55,12 @@ public final class Activity implements CommandObserver {
 		}
 	}
 
-	/**
-	 * Return the extension that takes the samples.
-	 */
 	public GroupExtension sampler(VrNode node, HandlerRegistry handlers, Time time, GroupThreads threads) {
 		return new GroupExtension() {
 
 			@Override
 			public void start() {
-				// Ends when the group closes its threads
+				// The sampling ends when the group closes its threads
 				threads.repeat(INTERVAL, () -> sample(node.report().replica(), totals(handlers),
 						TimeUnit.NANOSECONDS.toMillis(time.wallClockNanos()), time.monotonicNanos()));
 			}
@@ -83,8 +80,8 @@ public final class Activity implements CommandObserver {
 			commands = Math
 				.round((replica.appliedNumber() - before.appliedNumber()) * 1e9 / (nowNanos - this.previousNanos));
 		}
-		// Without a quorum the rate is known to be 0, but a replica that starts must
-		// catch up first
+		// Keep the baseline when the quorum is lost, because the rate is then known to be
+		// 0. A starting replica gets no baseline until it has caught up
 		this.previous = (replica != null && (replica.available() || commands != null)) ? replica : null;
 		Load load = (replica != null)
 				? this.loadMeter.sample(replica.statistics().queue(), executedNanos, nowNanos - this.previousNanos)

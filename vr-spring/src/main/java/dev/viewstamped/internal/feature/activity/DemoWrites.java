@@ -38,7 +38,7 @@ public final class DemoWrites implements GroupExtension {
 	}
 
 	/**
-	 * One write of the load.
+	 * Command that performs one write of the demo load.
 	 *
 	 * @param number its position in the load
 	 */

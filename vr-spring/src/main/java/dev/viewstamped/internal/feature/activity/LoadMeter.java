@@ -6,7 +6,7 @@ import java.util.Map;
 import dev.viewstamped.internal.protocol.replica.port.QueueReport;
 
 /**
- * Derives the load on the primary from the totals that grow between two samples.
+ * Derives the load on the primary from the increase of counters between two samples.
  */
 final class LoadMeter {
 
@@ -31,7 +31,7 @@ final class LoadMeter {
 			.sorted(Map.Entry.<String, Long>comparingByValue().reversed())
 			.limit(MAX_COMMANDS)
 			.forEach((time) -> shares.put(time.getKey(), (double) time.getValue() / Math.max(1, elapsedNanos)));
-		// A new incarnation counts from 0
+		// The counter restarts at 0 when the replica restarts
 		long refused = Math.max(0, queue.refusals() - this.refusals);
 		this.executedNanos = totals;
 		this.refusals = queue.refusals();

@@ -55,7 +55,7 @@ public final class BackupDirectory {
 	private static final int ID_DIGITS = 8;
 
 	/**
-	 * A draft that has not changed for this long was left by a process that has ended.
+	 * The age at which an unchanged partial backup file counts as abandoned.
 	 */
 	private static final Duration ABANDONED = Duration.ofMinutes(10);
 
@@ -139,7 +139,7 @@ public final class BackupDirectory {
 			return files;
 		}
 		catch (NoSuchFileException ex) {
-			// The next draft creates the directory again
+			// The directory is missing, and the next backup creates it again
 			return List.of();
 		}
 		catch (DirectoryIteratorException ex) {
@@ -176,9 +176,9 @@ public final class BackupDirectory {
 	}
 
 	/**
-	 * Delete the oldest backups with the ID of a new backup, and abandoned drafts. The
-	 * backups of other group IDs stay, because they hold what the present group has lost.
-	 * The order is that of the log, so a wrong clock cannot make a newer state go first.
+	 * Delete abandoned drafts, and the oldest backups with the group ID of a new backup.
+	 * Backups with other group IDs are kept, because they hold state that this group has
+	 * lost. Age is by op-number, so a wrong clock cannot delete a newer state first.
 	 * @param latest the backup that has just succeeded, which is never deleted
 	 * @param retain the number of backups to keep
 	 * @throws IOException if a file cannot be deleted
@@ -199,7 +199,7 @@ public final class BackupDirectory {
 	}
 
 	/**
-	 * The bytes of a backup.
+	 * Callback that writes the content of a backup file.
 	 */
 	@FunctionalInterface
 	public interface Content {

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Adds backups to a group that has a local replica. They end before the web server stops,
- * so that a download does not hold up a graceful shutdown.
+ * Adds backups to a group that has a local replica. Running backups are ended before the
+ * web server stops, so that a download does not hold up a graceful shutdown.
  */
 public final class BackupExtension implements GroupExtension {
 
@@ -113,7 +113,7 @@ public final class BackupExtension implements GroupExtension {
 		}
 		this.backups.close();
 		this.export.close();
-		// The thread deletes its draft
+		// Wait for the backup thread, so that it can delete its partial file
 		this.worker.stop(STOP_TIMEOUT);
 	}
 

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.feature.backup;
 
 /**
- * Thrown if the requested kind of backup could not be restored.
+ * Thrown to refuse a kind of backup that would be impossible to restore.
  */
 @SuppressWarnings("serial")
 public final class BackupRefusedException extends IllegalStateException {

@@ -29,12 +29,12 @@ public final class BackupSchedule {
 
 	private static final Log logger = NonBlockingLog.of(BackupSchedule.class);
 
-	/** The longest time between two looks at the directory. */
+	/** The longest time between two scans of the backup directory. */
 	private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
 	private static final Duration SHORT_WAIT = Duration.ofMillis(100);
 
-	/** The number of different waits after which replicas that have met try again. */
+	/** The number of distinct retry delays for replicas whose backups collided. */
 	private static final int TURNS = 7;
 
 	private static final Duration MAX_RETRY_WAIT = Duration.ofSeconds(30);
@@ -118,8 +118,8 @@ public final class BackupSchedule {
 	}
 
 	/**
-	 * Leave out the files that are dated in the future, which would suspend the schedule
-	 * and hide that from the age.
+	 * Return the backups that are not dated in the future. A future date would suspend
+	 * the schedule, while the reported age would look healthy.
 	 */
 	private Stream<BackupHeader> credibleFiles(Instant now) {
 		return this.files.stream().filter((header) -> header.takenAt().isBefore(now.plus(TOLERANCE)));
@@ -127,8 +127,7 @@ public final class BackupSchedule {
 
 	/**
 	 * Take a backup, unless another replica is doing so or has just done so. Each replica
-	 * creates its draft before it looks for those of others, so two never overlook each
-	 * other.
+	 * creates its partial file before it looks for others, so two cannot miss each other.
 	 */
 	private boolean tryBackup(GroupStatus.Replica replica) throws IOException {
 		BackupHeader header;
@@ -185,7 +184,7 @@ public final class BackupSchedule {
 	}
 
 	/**
-	 * Return the backups that the latest look at the directory found. Never blocks.
+	 * Return the backups that the latest scan of the directory found. Never blocks.
 	 * @return their headers, the newest first
 	 */
 	public List<BackupHeader> files() {

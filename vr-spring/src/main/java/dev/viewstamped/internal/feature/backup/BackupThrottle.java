@@ -19,8 +19,8 @@ final class BackupThrottle {
 	private static final long PAUSE_NANOS_PER_ENTRY = TimeUnit.MILLISECONDS.toNanos(4);
 
 	/**
-	 * Pauses carry over to later slices, because a busy replica applies its entries in
-	 * bursts.
+	 * The most pause time that carries over to later slices of the backup. It carries
+	 * over because a busy replica applies its entries in bursts.
 	 */
 	private static final long MAX_OWED_NANOS = 8 * MAX_PAUSE_NANOS;
 

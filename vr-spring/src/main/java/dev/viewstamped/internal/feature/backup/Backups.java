@@ -99,7 +99,7 @@ public final class Backups {
 			}
 			else {
 				List<ShardEntry> groups = groupsOfCut(stale, directory, state.groupId());
-				// The snapshot would retain pages for as long as the backup takes
+				// Drop the snapshot, which would retain memory for the whole backup
 				state = null;
 				header = new Cut(this.partitioning.admin(), groups, this.settings.requestTimeout(), this.time,
 						claim::renew)
@@ -124,7 +124,7 @@ public final class Backups {
 			throw new BackupBusyException("Not all groups have registered with group 0 yet");
 		}
 		try {
-			// This group's copy of the directory may lag
+			// Ask group 0 for the list of groups, because the local copy may lag
 			Directory latest = Cut.await(this.partitioning.topology().describe(own.entry(0))).directory();
 			return ((latest != null && latest.complete() && latest.firstId().equals(own.firstId())) ? latest : own)
 				.groups();
@@ -204,7 +204,7 @@ public final class Backups {
 	}
 
 	/**
-	 * Ask the runtime's own client, because the template of a witness rejects all calls.
+	 * Get a linearizable read position. Bypasses the template, to work on a witness.
 	 */
 	private ReadToken readIndex() {
 		try {

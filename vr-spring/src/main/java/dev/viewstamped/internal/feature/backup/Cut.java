@@ -29,10 +29,9 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One backup of all groups. It pauses their transactions and moves, has each group
- * capture its state once it has no lock and no decision left, and resumes them. It then
- * reads the parts one after the other, and writes them as one file. This process holds
- * only one chunk of each part.
+ * Takes one consistent backup of all groups. It pauses their transactions and slot moves,
+ * has each group capture its state once no transaction is unfinished, and resumes them.
+ * It then streams each group's part into one file, holding only one chunk of each part.
  */
 final class Cut {
 
@@ -104,7 +103,7 @@ final class Cut {
 	}
 
 	/**
-	 * No group is paused for a backup that another group is known to be unable to join.
+	 * Reserve every group before pausing any, so that a refusal causes no pause.
 	 */
 	private void reserve() {
 		for (ShardEntry group : this.groups) {
@@ -116,9 +115,9 @@ final class Cut {
 	}
 
 	/**
-	 * A group whose pause has ended by itself may have decided a transaction that its own
-	 * part lacks, and that a participant has applied before its capture. So every pause
-	 * must outlast every capture, which the replies to the resumptions confirm.
+	 * Pause all groups, capture their states, and resume them. Fails unless each group
+	 * confirms that its pause lasted until then. A group whose pause timed out may have
+	 * committed a transaction that is in another group's part but not in its own.
 	 */
 	private void capture() {
 		List<ShardEntry> paused = new ArrayList<>();
@@ -160,7 +159,7 @@ final class Cut {
 	}
 
 	/**
-	 * Send a last request to some groups, whose effect a time limit would also have.
+	 * Send a cleanup request to some groups, which would otherwise wait for a timeout.
 	 * @return the groups that have not answered with {@code true}
 	 */
 	private List<ShardEntry> end(List<ShardEntry> targets, Function<ShardEntry, CompletableFuture<Boolean>> request) {
@@ -200,8 +199,8 @@ final class Cut {
 	}
 
 	/**
-	 * Extend the reservations of the groups that wait for their turn. If that fails, so
-	 * does the reading of their parts.
+	 * Periodically extend each group's reservation for this backup. A failure is ignored
+	 * here, because reading that group's part then fails too.
 	 */
 	private void keepAlive() {
 		if (this.time.monotonicNanos() - this.keptAliveNanos > KEEP_ALIVE_NANOS) {
@@ -249,7 +248,7 @@ final class Cut {
 	}
 
 	/**
-	 * The backup of one group, as it arrives from there.
+	 * Stream that fetches one group's part of the backup, chunk by chunk.
 	 */
 	private final class Part extends InputStream {
 

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * encodes it, and stays one chunk ahead of the reader. It gives up if the reader has not
  * been in contact for {@link BackupSlot#STALL_TIMEOUT}.
  * <p>
- * The methods never block, and any call may be repeated. They throw a {@link VrException}
- * if this replica cannot serve it, which is a retryable {@link CommandRejectedException}
- * if another replica may be able to.
+ * The methods never block, and any call may be repeated. If this replica cannot serve a
+ * call, it throws a {@link VrException}, which is a retryable
+ * {@link CommandRejectedException} if another replica may be able to.
  */
 final class PartExport {
 
@@ -81,8 +81,8 @@ final class PartExport {
 	}
 
 	/**
-	 * Begin to capture the applied state, which is {@linkplain ShardAdmin#cutOf part of
-	 * the cut}.
+	 * Start capturing the applied state for a {@linkplain ShardAdmin#cutOf backup of all
+	 * groups}, unless that has already started.
 	 * @return whether the state has been captured
 	 */
 	synchronized boolean capture(UUID cut) {
@@ -182,8 +182,8 @@ final class PartExport {
 	}
 
 	/**
-	 * The progress of one backup, and the stream that its part is written to. The fields
-	 * are guarded by the export.
+	 * The progress of one backup, and the stream that its part is written to. The
+	 * enclosing instance guards the fields.
 	 */
 	private final class Reservation extends OutputStream {
 

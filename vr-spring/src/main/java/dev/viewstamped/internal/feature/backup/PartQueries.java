@@ -27,8 +27,8 @@ record PartQueries(ShardAdmin admin, UUID cut) {
 	}
 
 	/**
-	 * Capture the state of a paused group. The rejection is retryable as long as the
-	 * pause lasts.
+	 * Capture the state of a paused group. Until that is done, the query is rejected, and
+	 * may be retried as long as the pause lasts.
 	 * @return the group's directory, once its state has been captured
 	 */
 	CompletableFuture<Directory> capture(ShardEntry group) {

@@ -13,7 +13,7 @@ import dev.viewstamped.internal.runtime.HeapBudget;
  * The file from which a new group is restored. Its header shows whether this process can
  * use it, before the state is loaded into the heap.
  * <p>
- * The state quota is no obstacle. The backup of a full group can exceed it, and a group
+ * The state quota is not checked. The backup of a full group can exceed it, and a group
  * that is over its quota still serves reads and accepts commands that free space.
  *
  * @param file the file
@@ -25,7 +25,7 @@ import dev.viewstamped.internal.runtime.HeapBudget;
 public record RestoreFile(Path file, int number, Versions supported, HeapBudget heap,
 		boolean resetsTime) implements BackupSource {
 
-	/** The other half is for the log, the connections and the application. */
+	/** A backup may fill half of the heap. The log and the application need the rest. */
 	private static final int HEAP_PER_BACKUP = 2;
 
 	private static final long MEGABYTE = 1 << 20;

@@ -9,8 +9,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * Repeats an invalidation when the caller's transaction has completed. Until then, other
- * callers can still load the old value, and the transaction one that it then rolls back.
+ * Repeats a cache invalidation when the caller's transaction has completed. Until then,
+ * other callers may cache the old value, or the transaction a value that it rolls back.
  */
 final class AfterTransaction {
 
@@ -49,7 +49,7 @@ final class AfterTransaction {
 			TransactionSynchronizationManager.registerSynchronization(this);
 		}
 
-		/** Comes before the listeners of the transaction, which may read the cache. */
+		/** Run before the transaction's other listeners, which may read the cache. */
 		@Override
 		public int getOrder() {
 			return HIGHEST_PRECEDENCE;

@@ -13,7 +13,7 @@ import org.springframework.cache.interceptor.CacheErrorHandler;
 
 /**
  * Adds {@link ReplicatedCaches} to a group, with the thread that keeps them current. A
- * witness sends no calls, so it always bypasses them.
+ * witness sends no calls, so it always bypasses the caches.
  */
 public final class CacheExtension implements GroupExtension {
 
@@ -34,7 +34,7 @@ public final class CacheExtension implements GroupExtension {
 		return this.caches;
 	}
 
-	/** For callers that must load without Caffeine. */
+	/** Return the statistics, for callers that must not reference Caffeine's classes. */
 	public ReplicatedCaches.Statistics statistics() {
 		return this.caches.statistics();
 	}

@@ -29,8 +29,8 @@ final class CacheHandle extends CaffeineCache {
 	private static final StackWalker STACK = StackWalker.getInstance();
 
 	/**
-	 * The frames between a put of Spring's annotations and this class, with room for
-	 * decorators.
+	 * How many stack frames to search to tell whether a put comes from Spring's cache
+	 * annotations. It leaves room for cache decorators.
 	 */
 	private static final int CALLER_FRAMES = 8;
 
@@ -44,12 +44,12 @@ final class CacheHandle extends CaffeineCache {
 
 	private volatile boolean used;
 
-	/** The first operation, if it was a miss and none has followed. */
+	/** The cache miss, if that is the only operation on this handle so far. */
 	private volatile @Nullable Miss firstMiss;
 
 	/**
-	 * Each thread's last miss, for an application that keeps and shares the handle. Most
-	 * handles have one hit, and never need it.
+	 * Each thread's last cache miss, in case the application shares this handle between
+	 * threads. Created lazily, because most handles serve a single hit.
 	 */
 	private volatile @Nullable ThreadLocal<@Nullable Miss> lastMiss;
 
@@ -97,7 +97,7 @@ final class CacheHandle extends CaffeineCache {
 		return new SimpleValueWrapper(value);
 	}
 
-	/** Serves the methods of the superclass, whose native cache is only a view. */
+	/** Look up through {@code get}, because the superclass's native cache is a view. */
 	@Override
 	protected @Nullable Object lookup(Object key) {
 		ValueWrapper found = get(key);
@@ -141,7 +141,7 @@ final class CacheHandle extends CaffeineCache {
 	}
 
 	/**
-	 * Wait for a load in progress. Its failure concerns only its own caller.
+	 * Return the key's cached or loading value, or else register the caller's load.
 	 */
 	private @Nullable ValueWrapper awaitOrAdd(Key key, CompletableFuture<ValueWrapper> own) {
 		for (CompletableFuture<ValueWrapper> other = this.local.addIfAbsent(key, own); other != null; other = this.local
@@ -267,7 +267,7 @@ final class CacheHandle extends CaffeineCache {
 		return hadEntries;
 	}
 
-	/** Forget the miss before this operation, and return whether it is the first. */
+	/** Forget any earlier miss, and return whether this is the first operation. */
 	private boolean startOperation() {
 		ThreadLocal<@Nullable Miss> misses = this.lastMiss;
 		if (misses != null) {

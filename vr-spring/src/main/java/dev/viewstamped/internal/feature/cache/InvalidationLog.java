@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The latest invalidations of all caches, numbered without gaps so that a reader knows
- * whether it has missed one. Every replica has this log, so that a client or a newer
- * release can enable the cache by itself.
+ * whether it has missed one. Every replica has this log, even with caching disabled, so
+ * that a client or a newer release can use it.
  */
 public final class InvalidationLog implements GroupExtension {
 

@@ -36,12 +36,12 @@ final class Invalidations {
 
 	private static final Log logger = NonBlockingLog.of(Invalidations.class);
 
-	/** Two polls and a failover must fit into the maximum staleness. */
+	/** Polls are kept short, so that two and a failover fit in the maximum staleness. */
 	private static final int POLLS_PER_STALENESS = 5;
 
 	private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
-	/** How many puts of another instance must replace this one's before a warning. */
+	/** How often other instances must evict local puts before a warning is logged. */
 	private static final int CONTESTED_PUTS = 20;
 
 	private final VrOperations operations;
@@ -87,7 +87,7 @@ final class Invalidations {
 	}
 
 	/**
-	 * Start with empty caches, which have missed nothing.
+	 * Clear the caches and mark them as current, since empty caches cannot be stale.
 	 */
 	void start() {
 		this.confirmedNanos = this.nanoTime.getAsLong();
@@ -134,7 +134,7 @@ final class Invalidations {
 		}
 		Invalidation invalidation = new Invalidation(this.origin, cache.hashCode(), key, direct);
 		if (NonBlockingThreads.isCurrent()) {
-			// Spring evicts for a reactive method on the thread that completes it
+			// Do not block, because Spring may evict for a reactive method on this thread
 			this.operations.submit(invalidation).whenComplete((result, failure) -> {
 				if (failure != null) {
 					onSendFailed();
@@ -192,7 +192,7 @@ final class Invalidations {
 		Page page = result.value();
 		UUID responding = ReadToken.parse(result.token()).groupId();
 		boolean otherGroup = this.groupId != null && !this.groupId.equals(responding);
-		// During an outage, evictions have failed on instances that may be gone by now
+		// Also clear after an outage, in which other instances may have lost evictions
 		if (page.missed() || otherGroup || !isCurrent()) {
 			this.caches.values().forEach(LocalCache::clear);
 		}

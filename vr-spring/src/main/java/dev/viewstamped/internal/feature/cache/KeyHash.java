@@ -31,7 +31,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class KeyHash {
 
-	/** The types whose equal values have equal text. */
+	/** The types for which equal values have the same {@code toString()}. */
 	private static final Set<Class<?>> SCALARS = Set.of(String.class, Boolean.class, Character.class, Byte.class,
 			Short.class, Integer.class, Long.class, BigInteger.class, BigDecimal.class, UUID.class, Locale.class,
 			Instant.class, LocalDate.class, LocalDateTime.class);

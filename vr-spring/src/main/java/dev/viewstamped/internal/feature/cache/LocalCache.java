@@ -26,7 +26,7 @@ import org.springframework.cache.caffeine.CaffeineCache;
  */
 final class LocalCache {
 
-	/** A version that is before every invalidation. */
+	/** A version that precedes every invalidation, so that no value is stored with it. */
 	private static final long OUTDATED = -1;
 
 	private static final int STRIPES = 1024;
@@ -37,25 +37,25 @@ final class LocalCache {
 
 	private final LongPredicate current;
 
-	/** The limits for a Caffeine cache that has none of its own. */
+	/** The time to live, which applies only if the Caffeine cache has none. */
 	private final long timeToLiveNanos;
 
 	private final long maxEntries;
 
 	/**
-	 * The stored keys by their slots, oldest first. Caffeine may have dropped some of
-	 * them.
+	 * The stored keys by their hash, or by themselves if they have none, oldest first.
+	 * Caffeine may have dropped some of them.
 	 */
 	private final Map<Object, Stored> index = new LinkedHashMap<>();
 
 	private final Map<Key, CompletableFuture<ValueWrapper>> loading = new HashMap<>();
 
-	/** The version of the last invalidation in each stripe of keys. */
+	/** The version of the last invalidation in each hash bucket of keys. */
 	private final long[] invalidated = new long[STRIPES];
 
 	private volatile long version;
 
-	/** No value is older than this. */
+	/** A lower bound for the time at which the oldest cached value was stored. */
 	private volatile long oldestNanos;
 
 	/**
@@ -103,8 +103,8 @@ final class LocalCache {
 	}
 
 	/**
-	 * Add a value that is being loaded, unless the key has one. An invalidation removes
-	 * it like any other, so later callers neither find nor wait for it.
+	 * Register a load for a key, unless the key is cached or already being loaded. An
+	 * invalidation unregisters the load, so later callers do not wait for a stale value.
 	 * @return the value that the key already has
 	 */
 	synchronized @Nullable CompletableFuture<ValueWrapper> addIfAbsent(Key key, CompletableFuture<ValueWrapper> value) {
@@ -120,14 +120,14 @@ final class LocalCache {
 		return null;
 	}
 
-	/** End a load. Its value is {@code null} if it has failed. */
+	/** Finish a load, and cache its value unless it failed or was invalidated. */
 	synchronized void loaded(Key key, CompletableFuture<ValueWrapper> load, @Nullable ValueWrapper value) {
 		if (this.loading.remove(key, load) && value != null) {
 			put(key, value.get(), false);
 		}
 	}
 
-	/** Store a value that was loaded. */
+	/** Store a loaded value, unless its key was invalidated after the given version. */
 	synchronized void store(Key key, @Nullable Object value, long sinceVersion) {
 		if (isUnchanged(key, sinceVersion)) {
 			put(key, value, false);
@@ -135,8 +135,8 @@ final class LocalCache {
 	}
 
 	/**
-	 * Invalidate a key, and store its new value. If another write has overlapped, nobody
-	 * knows which was the last, so the key stays empty.
+	 * Invalidate a key, and store its new value. If another write has overlapped, their
+	 * order is unknown, so nothing is stored.
 	 * @param direct whether the application has called {@code put} itself
 	 * @return the version with which to repeat the write
 	 */
@@ -221,7 +221,7 @@ final class LocalCache {
 			this(value, KeyHash.of(value));
 		}
 
-		/** A key is indexed under its hash, which is all that an invalidation has. */
+		/** Return the index key: the hash that invalidations carry, or else the key. */
 		Object slot() {
 			return (this.hash != null) ? this.hash : this.value;
 		}

@@ -22,8 +22,8 @@ import org.springframework.cache.Cache.ValueWrapper;
 import org.springframework.cache.support.NullValue;
 
 /**
- * What the application gets as the native cache. Each change is replicated like one
- * through Spring's interface, or is refused.
+ * The Caffeine cache that the application gets from {@code getNativeCache()}. Each change
+ * is either replicated, like a change through Spring's interface, or refused.
  */
 @NullUnmarked
 final class NativeCacheView implements Cache<Object, Object> {
@@ -128,7 +128,7 @@ final class NativeCacheView implements Cache<Object, Object> {
 		this.local.caffeine().cleanUp();
 	}
 
-	/** The policy of a variable expiry can store values. */
+	/** Return the policy, but refuse {@code expireVariably}, which can store values. */
 	@Override
 	@SuppressWarnings("unchecked")
 	public Policy<Object, Object> policy() {

@@ -78,7 +78,7 @@ public final class ReplicatedCaches extends CaffeineCacheManager {
 		return registered;
 	}
 
-	/** Every cache supports asynchronous loads. */
+	/** Use the synchronous view, because the cache handles load asynchronously anyway. */
 	@Override
 	protected Cache adaptCaffeineCache(String name, AsyncCache<Object, Object> cache) {
 		return adaptCaffeineCache(name, cache.synchronous());
@@ -89,7 +89,7 @@ public final class ReplicatedCaches extends CaffeineCacheManager {
 		getCacheNames().forEach(this::removeCache);
 	}
 
-	/** A removed cache would miss the invalidations for the handles that still use it. */
+	/** Clear the cache instead of removing it, so that it still gets invalidations. */
 	@Override
 	public void removeCache(String name) {
 		Cache cache = getCache(name);
@@ -117,7 +117,7 @@ public final class ReplicatedCaches extends CaffeineCacheManager {
 	public record Statistics(long entries, long hits, long misses, long failedInvalidations, boolean bypassed) {
 	}
 
-	/** What the superclass keeps for a name. Callers get a handle instead. */
+	/** The cache that the superclass stores for a name. Callers get a handle instead. */
 	private final class Registered extends CaffeineCache {
 
 		private final LocalCache local;

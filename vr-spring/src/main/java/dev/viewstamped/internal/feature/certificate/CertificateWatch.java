@@ -28,7 +28,7 @@ public final class CertificateWatch implements GroupExtension {
 
 	private static final Duration MAX_NOTICE = Duration.ofDays(14);
 
-	/** Automatic renewals usually leave a third of a certificate's lifetime. */
+	/** Warn only in the last fifth of the lifetime. Renewals usually leave a third. */
 	private static final int NOTICE_DIVISOR = 5;
 
 	private final Supplier<List<X509Certificate>> certificates;
@@ -58,7 +58,7 @@ public final class CertificateWatch implements GroupExtension {
 	}
 
 	/**
-	 * Log a warning if one is due.
+	 * Log a warning if a certificate is about to expire, or has expired.
 	 */
 	public void check() {
 		Instant now = this.clock.get();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs {@link RemoteChanges} for each group of which this process is not a member, on one
- * thread per group. A replica of the only group therefore has none.
+ * thread per group. With a single group, only clients have such a thread.
  */
 final class ChangePollers {
 
@@ -60,8 +60,8 @@ final class ChangePollers {
 	}
 
 	/**
-	 * Poll the groups that have a number one after the other, because their ring must
-	 * have a single writer.
+	 * Poll the group with the given number, and then any later group that reuses it. One
+	 * thread does both, because their ring buffer must have a single writer.
 	 */
 	private void follow(int number) throws InterruptedException {
 		for (ShardEntry entry = nextGroup(number); entry != null; entry = nextGroup(number)) {
@@ -72,7 +72,7 @@ final class ChangePollers {
 	}
 
 	/**
-	 * Return the group that now has a number, or else give up the thread for it.
+	 * Return the group with a number. If there is none, unregister its thread.
 	 */
 	private synchronized @Nullable ShardEntry nextGroup(int number) {
 		ShardEntry entry = Objects.requireNonNull(this.calls.topology().directory()).entry(number);
@@ -83,8 +83,8 @@ final class ChangePollers {
 	}
 
 	/**
-	 * A client that only listens learns from the changes that it has to look for further
-	 * groups.
+	 * Create the polling loop for a group. The loop also triggers the discovery of other
+	 * groups, which a client that only listens would otherwise never learn of.
 	 */
 	private RemoteChanges changesOf(int number, VrOperations operations) {
 		return new RemoteChanges(this.recent.rings().of(number), this.recent.observed(), this.maps, operations,

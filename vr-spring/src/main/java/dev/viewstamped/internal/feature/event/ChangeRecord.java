@@ -16,7 +16,7 @@ final class ChangeRecord {
 
 	private final Change<?, ?> change;
 
-	/** Repeated here, so that dispatching and dropping a change need not load it. */
+	/** The name of the map, copied from the change to save a memory access. */
 	private final String map;
 
 	private final int bytes;

@@ -77,8 +77,8 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Record that the group has given up slots. A reader may already have seen later
-	 * changes of their new owner.
+	 * Record that slots have moved to another group. A reader may already have seen that
+	 * group's later changes to them.
 	 * @param opNumber the op-number up to which the ring has the group's changes to them
 	 */
 	void slotsMovedAway(long opNumber) {

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The {@link ChangeRing} of each group that listeners hear. The rings of the other groups
- * together have the same size limit as the own one. Thread-safe.
+ * Holds a {@link ChangeRing} for each group whose changes listeners receive. The rings of
+ * the other groups share a size limit equal to that of the local ring. Thread-safe.
  */
 final class ChangeRings {
 
-	/** Enough for a few seconds of changes in a busy group. */
+	/** The capacity of a ring, which is a few seconds of changes in a busy group. */
 	private static final int MAX_CHANGES = 1 << 16;
 
 	private final Signal signal = new Signal();

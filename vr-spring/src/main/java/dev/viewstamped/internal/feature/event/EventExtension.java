@@ -47,7 +47,7 @@ public final class EventExtension implements GroupExtension {
 	private final Duration stopTimeout;
 
 	/**
-	 * The consumers that wait for the listeners, or {@code null} once these are known.
+	 * The callbacks to run once the listeners are registered, or null after that.
 	 */
 	private @Nullable List<BiConsumer<String, Number>> listenerConsumers = new ArrayList<>();
 
@@ -110,8 +110,8 @@ public final class EventExtension implements GroupExtension {
 	}
 
 	/**
-	 * A removed replica applies no further commands, even while its status is still
-	 * {@code transitioning}. The later change to {@code retired} causes no event.
+	 * Return whether the replica has stopped following the group. A removed replica has,
+	 * even while it is {@code transitioning}. No event reports when it then retires.
 	 */
 	private static boolean isDetached(@Nullable ReplicaReport replica) {
 		if (replica == null) {
@@ -146,7 +146,7 @@ public final class EventExtension implements GroupExtension {
 
 	/**
 	 * Check that this release can deliver a stored event.
-	 * @param key the key of an entry of any map; others than the outbox are ignored
+	 * @param key the key of an entry of any map; only outbox keys are checked
 	 * @param value the value of the entry
 	 * @throws IllegalArgumentException if it cannot
 	 */

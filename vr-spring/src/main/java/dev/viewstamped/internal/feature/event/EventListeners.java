@@ -200,9 +200,6 @@ final class EventListeners {
 		});
 	}
 
-	/**
-	 * Make the outbox listeners check for pending events.
-	 */
 	void wakeDeliveries() {
 		this.deliveries.values().forEach(OutboxDelivery::wake);
 	}
@@ -219,7 +216,7 @@ final class EventListeners {
 	}
 
 	/**
-	 * Hurry the listeners, and return those that still have work.
+	 * Dispatch pending changes now, and return the listeners that still have work.
 	 */
 	List<String> flush() {
 		List<String> busy = new ArrayList<>();
@@ -284,9 +281,6 @@ final class EventListeners {
 		return !this.subscribers.isEmpty();
 	}
 
-	/**
-	 * Start invoking listeners.
-	 */
 	void start() {
 		if (!this.subscribers.isEmpty()) {
 			this.listenerThreads = new ListenerThreads(List.copyOf(this.subscribers.values()), this.recent.rings(),

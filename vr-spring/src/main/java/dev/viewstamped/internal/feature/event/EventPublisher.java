@@ -51,7 +51,7 @@ public final class EventPublisher implements Publisher {
 	}
 
 	/**
-	 * Let the commands of a service that has not started publish events.
+	 * Install a publisher in a service, which must not have started yet.
 	 */
 	public static EventPublisher plugInto(ServiceStateMachine service) {
 		EventPublisher publisher = new EventPublisher(service.maps(), service.mapper());

@@ -30,7 +30,7 @@ final class EventTypes {
 
 	private final List<Class<?>> openTypes = new CopyOnWriteArrayList<>();
 
-	/** Bounded by the number of event classes in the application's releases. */
+	/** Caches resolved classes. The application's event classes bound its size. */
 	private final Map<Key, Optional<Class<?>>> resolved = new ConcurrentHashMap<>();
 
 	private volatile @Nullable ClassLoader classLoader = ClassUtils.getDefaultClassLoader();
@@ -118,9 +118,8 @@ final class EventTypes {
 	}
 
 	/**
-	 * A class in a different package may have been moved, or may be a client's duplicate.
-	 * A class with the same simple name in a different enclosing class is a different
-	 * event.
+	 * Return whether the published class has the candidate's simple name, but another
+	 * enclosing class, and is thus a different event. The package alone may differ.
 	 */
 	private static boolean isNestedElsewhere(String published, Class<?> candidate) {
 		return published.contains("$") && candidate.isMemberClass() && TypeNames.explicit(candidate) == null

@@ -148,9 +148,6 @@ final class ListenerMethod {
 				: this.method.owner().type().getSimpleName() + "." + this.method.method().getName();
 	}
 
-	/**
-	 * Return the type of the method's first parameter.
-	 */
 	ResolvableType type() {
 		return this.type;
 	}

@@ -58,7 +58,7 @@ final class ListenerThreads {
 
 	private void dispatch() {
 		while (!this.stopped) {
-			// Time alone can make a notification about a move due
+			// Stay awake for a pending slot move, which is reported after a delay
 			this.rings.signal()
 				.await(() -> this.stopped || !this.due.isEmpty()
 						|| this.subscribers.stream().anyMatch(Subscriber::isDueSoon), Long.MAX_VALUE);

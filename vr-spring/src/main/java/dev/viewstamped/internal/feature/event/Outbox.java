@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
-import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
@@ -36,8 +35,8 @@ final class Outbox {
 	private static final int MAX_BATCH_SIZE = 100;
 
 	/**
-	 * Query results are limited in size, so a batch ends with the event that reaches this
-	 * length.
+	 * The size at which a batch of events ends, measured in characters of JSON, because
+	 * query results are limited in size.
 	 */
 	private static final int MAX_BATCH_CHARACTERS = 1 << 20;
 
@@ -112,7 +111,7 @@ final class Outbox {
 		if (event == null) {
 			return this.parked.containsKey(key) ? Consequence.PARKED : Consequence.GONE;
 		}
-		// Only one pending event for each listener and the parked ones have failures
+		// Safe to exempt: only parked events and one event per listener hold a failure
 		InternalCommandContext.of(context).exemptFromQuota();
 		StoredEvent failed = event.with(new Attempts(event.opNumber(key), command.attempt(),
 				new FailedAttempt(context.time(), command.code(), command.message())));
@@ -265,18 +264,18 @@ final class Outbox {
 	 */
 	enum Consequence {
 
-		/** It waits for its next attempt. */
+		/** The event waits for its next attempt. */
 		WAITING,
 
-		/** It is parked. */
+		/** The event is parked until an operator retries or discards it. */
 		PARKED,
 
 		/**
-		 * It waits for another attempt, because the limit of parked events is reached.
+		 * The event is retried, because the limit of parked events is reached.
 		 */
 		TOO_MANY_PARKED,
 
-		/** It was removed during the attempt. */
+		/** The event was removed during the attempt. */
 		GONE
 
 	}

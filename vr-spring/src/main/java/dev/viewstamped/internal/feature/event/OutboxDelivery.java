@@ -87,20 +87,20 @@ final class OutboxDelivery implements Runnable {
 	private CompletableFuture<?> acknowledgement = CompletableFuture.completedFuture(null);
 
 	/**
-	 * Whether a request for the lock has exceeded the state quota since the last request
-	 * that did not fail.
+	 * Whether the state quota has rejected the listener's lock. Cleared once a lock
+	 * request succeeds, so that each episode is logged once.
 	 */
 	private boolean quotaRejected;
 
 	/** The event whose attempt failed last on this instance. */
 	private @Nullable Key failed;
 
-	/** When that event may be attempted again. */
+	/** When the event that failed last may be attempted again. */
 	private long retryNanos;
 
 	private final AtomicLong failures = new AtomicLong();
 
-	/** Whether an event that has not been handled has changed since it was read. */
+	/** Whether a pending event has changed, so that the batch must be read again. */
 	private volatile boolean outdated;
 
 	/** Whether the next attempt is to be made without a back-off. */
@@ -167,16 +167,10 @@ final class OutboxDelivery implements Runnable {
 		}
 	}
 
-	/**
-	 * Return the counter of the attempts that failed on this instance.
-	 */
 	Number failures() {
 		return this.failures;
 	}
 
-	/**
-	 * Make the next attempt without a back-off.
-	 */
 	void retryNow() {
 		this.retryRequested = true;
 		this.signal.raise();
@@ -186,8 +180,8 @@ final class OutboxDelivery implements Runnable {
 	 * Return whether the listener has handled all its events, or waits for a retry.
 	 */
 	boolean isSettled() {
-		// Read the flags first, because the relay resets them after it has stopped
-		// waiting
+		// Read the flags before the activity, because the delivery thread resets them
+		// after it leaves the back-off
 		boolean interrupted = isBackoffInterrupted();
 		return switch (this.activity) {
 			case IDLE -> !this.primary.getAsBoolean() || !hasPending();
@@ -260,7 +254,7 @@ final class OutboxDelivery implements Runnable {
 		this.lastSent = this.first;
 		this.activity = Activity.DELIVERING;
 		try {
-			// This replica may not have applied the previous holder's acknowledgement yet
+			// Read linearizably, to see the previous lock holder's acknowledgement
 			this.outdated = true;
 			for (List<Next> events = read(); !events.isEmpty(); events = read()) {
 				for (Next event : events) {
@@ -340,8 +334,8 @@ final class OutboxDelivery implements Runnable {
 	}
 
 	/**
-	 * An application's exception may itself throw from {@code getMessage()}, which must
-	 * not end the delivery.
+	 * Return the failure or, if its {@code getMessage()} throws, that exception instead.
+	 * A faulty exception class must not end the delivery.
 	 */
 	@SuppressWarnings("ReturnValueIgnored") // The call only has to succeed
 	private static Throwable describable(Throwable failure) {
@@ -365,7 +359,7 @@ final class OutboxDelivery implements Runnable {
 			.formatted(TimeUnit.NANOSECONDS.toMillis(backoffNanos));
 		logger.error("%s failed to handle an event of op %s in attempt %s. %s".formatted(this.listener,
 				event.kept().opNumber(event.key()), attempt, outlook), failure);
-		// The shutdown may have caused the failure
+		// Do not count the attempt during a shutdown, which may have caused the failure
 		if (!this.stopped) {
 			record(new Failed(event.key(), attempt, last, failure.getClass().getName(),
 					FailedAttempt.abbreviate(failure.getMessage())), lock);

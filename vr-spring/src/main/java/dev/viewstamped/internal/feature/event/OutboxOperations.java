@@ -85,9 +85,9 @@ public final class OutboxOperations {
 	}
 
 	/**
-	 * Give an event that has failed all of its attempts again. A parked event goes to the
-	 * end of its listener's queue, because an acknowledgement removes all events up to a
-	 * key.
+	 * Reset the attempts of a failed event, so that it is retried. A parked event goes to
+	 * the end of its listener's queue, because an acknowledgement removes all events up
+	 * to a key.
 	 */
 	@ReplicatedCommand
 	OperatorOutcome retry(RetryEvent command, CommandContext context) {

@@ -161,7 +161,7 @@ final class RecentChanges {
 		}
 		List<EncodedChange> changes = new ArrayList<>();
 		long last = read(query, upTo, changes);
-		// Check this last, because changes may have been dropped during the read
+		// Check for dropped changes last, because some may be dropped during the read
 		incomplete = Math.max(incomplete, this.ring.droppedNumber());
 		boolean missed = query.after() < incomplete;
 		EventsMissed move = this.ring.lastMove();

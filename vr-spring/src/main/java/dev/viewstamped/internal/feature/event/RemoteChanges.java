@@ -39,7 +39,7 @@ final class RemoteChanges {
 	private static final long RETRY_MILLIS = 100;
 
 	/**
-	 * Kept short, because a command that stays pending blocks later commands.
+	 * The timeout for subscribing. It is short, since it holds up later commands.
 	 */
 	private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofMillis(250);
 
@@ -96,8 +96,9 @@ final class RemoteChanges {
 	}
 
 	/**
-	 * Poll until the group has retired and has no further changes. It may have been
-	 * stopped before its last changes were fetched, so the listeners then reload.
+	 * Poll until the group has retired and has no further changes. Then tell the
+	 * listeners to reload, because the group may have stopped before its last changes
+	 * were fetched.
 	 * @param listed whether the group still belongs to the application
 	 */
 	void pollWhile(BooleanSupplier listed) throws InterruptedException {

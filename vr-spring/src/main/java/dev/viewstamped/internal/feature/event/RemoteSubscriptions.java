@@ -52,7 +52,7 @@ final class RemoteSubscriptions {
 
 	@ReplicatedCommand("vr.subscribe")
 	void subscribe(Subscribe command, CommandContext context) {
-		// Safe to exempt, because the size is bounded by the number of maps
+		// Safe to exempt, because there is at most one subscription for each map
 		InternalCommandContext.of(context).exemptFromQuota();
 		// The value has no meaning. It alternates so that replicas see each renewal as a
 		// change

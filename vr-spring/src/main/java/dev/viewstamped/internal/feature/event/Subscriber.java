@@ -35,7 +35,7 @@ final class Subscriber implements Runnable {
 
 	private static final long MAX_BACKOFF_MILLIS = 10_000;
 
-	/** The pause between the reloads that a long series of moves causes. */
+	/** The minimum time between two notifications that slots have moved. */
 	static final long MOVE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final Signal stopping = new Signal();
@@ -125,7 +125,7 @@ final class Subscriber implements Runnable {
 	}
 
 	/**
-	 * Return whether this subscriber is due, or becomes due without a signal.
+	 * Return whether there is something to deliver, now or after a delay.
 	 */
 	boolean isDueSoon() {
 		return this.state == State.IDLE && (this.detached || hasPending(true));
@@ -161,9 +161,6 @@ final class Subscriber implements Runnable {
 		this.rings.signal().raise();
 	}
 
-	/**
-	 * Mark this subscriber as queued for execution.
-	 */
 	void markQueued() {
 		this.state = State.QUEUED;
 	}

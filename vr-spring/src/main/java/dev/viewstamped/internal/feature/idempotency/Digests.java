@@ -12,7 +12,6 @@ import java.util.List;
  */
 final class Digests {
 
-	/** The size of a digest. */
 	static final int BYTES = 32;
 
 	private final MessageDigest sha256;
@@ -29,9 +28,6 @@ final class Digests {
 		}
 	}
 
-	/**
-	 * Return the digest of a sequence of strings.
-	 */
 	byte[] ofStrings(List<String> parts) {
 		return of(parts.stream().map(Digests::bytesOf).toList());
 	}
@@ -49,7 +45,7 @@ final class Digests {
 	}
 
 	/**
-	 * Unlike a charset, this does not replace unpaired surrogates.
+	 * Encode text as UTF-16. Unlike a charset, this keeps unpaired surrogates.
 	 */
 	static byte[] bytesOf(String text) {
 		ByteBuffer bytes = ByteBuffer.allocate(text.length() * Character.BYTES);

@@ -59,7 +59,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class Fingerprints {
 
-	/** Bounds the work for a graph in which many paths lead to the same objects. */
+	/** How often a traversal may revisit objects, which bounds the work for a graph. */
 	private static final int MAX_REVISITS = 100_000;
 
 	private static final JavaType UNKNOWN = TypeFactory.unknownType();
@@ -287,7 +287,7 @@ final class Fingerprints {
 			List<byte[]> parts = new ArrayList<>();
 			for (Property property : all) {
 				Object part = ReflectionUtils.getField(property.field(), value);
-				// Only a class can tell an absent Optional from an empty one
+				// In a record, treat an empty Optional like an absent property
 				addProperty(parts, property.names(), type.isRecordType() ? nullIfEmpty(part) : part, property.type(),
 						place);
 			}

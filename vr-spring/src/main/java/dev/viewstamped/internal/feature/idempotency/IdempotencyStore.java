@@ -50,10 +50,9 @@ import org.springframework.util.Assert;
  */
 public final class IdempotencyStore implements Deduplicator {
 
-	/** The name of the replicated map. */
 	public static final String MAP = "vr.idempotency";
 
-	/** The calls that have partition keys, which belong to their first partition. */
+	/** The map for calls with partition keys, each stored in its first partition. */
 	private static final String PARTITIONED_MAP = MAP + ".partitioned";
 
 	private static final List<String> TREES = List.of(MAP, ExpiryTimes.treeName(MAP), PARTITIONED_MAP,
@@ -121,7 +120,7 @@ public final class IdempotencyStore implements Deduplicator {
 			return replay(first, handler, message, context);
 		}
 		checkCapacity(view, owner, context);
-		// The handler may modify its arguments
+		// Compute the fingerprint first, because the handler may modify its arguments
 		byte[] fingerprint = this.fingerprints.of(handler.type().message(), message);
 		context.identifyBy(id);
 		byte[] reply = invoke(handler, message, context);
@@ -172,7 +171,7 @@ public final class IdempotencyStore implements Deduplicator {
 	private UUID idOf(String command, String key, KeyDeclaration declaration, CallerContext caller,
 			@Nullable Partition owner) {
 		CallerPrincipal principal = caller.principal();
-		// A remembered user who logs in is still the same user
+		// Remember-me and a full login count as the same user
 		String kind = principal.isAuthenticated() ? "USER" : principal.kind().name();
 		List<String> parts = new ArrayList<>(List.of(command, key, kind, principal.name()));
 		new TreeMap<>(caller.headers()).forEach((name, value) -> {
@@ -181,7 +180,7 @@ public final class IdempotencyStore implements Deduplicator {
 			}
 		});
 		if (owner != null) {
-			// The same key is another call in another partition, so it needs another ID
+			// The same key in another partition is a different call
 			parts.add(HexFormat.of().formatHex(owner.prefix()));
 		}
 		ByteBuffer digest = ByteBuffer.wrap(new Digests().ofStrings(parts));

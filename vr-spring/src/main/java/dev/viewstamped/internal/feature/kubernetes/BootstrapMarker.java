@@ -36,12 +36,12 @@ public final class BootstrapMarker implements BootstrapGuard {
 
 	private final ReconcilerStatus status = new ReconcilerStatus("bootstrap-marker");
 
-	/** The group for which the marker needs no further change. */
+	/** The ID of the group for which the marker needs no further update. */
 	private volatile @Nullable UUID settled;
 
 	private volatile @Nullable String refusal;
 
-	/** The marker that was read before all pods said that they have no group. */
+	/** The marker that a new group may overwrite, as read before the bootstrap. */
 	private volatile @Nullable Marker replaceable;
 
 	/**
@@ -89,8 +89,8 @@ public final class BootstrapMarker implements BootstrapGuard {
 	}
 
 	/**
-	 * Let a group that is formed from now on replace the present record, but no later
-	 * one.
+	 * Read the marker, and allow a newly formed group to overwrite the group that it
+	 * records now, but not a group that is recorded later.
 	 */
 	void allowReplacement() {
 		this.replaceable = this.store.readMarker();
@@ -153,7 +153,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 	}
 
 	/**
-	 * Advance the marker, and record the outcome.
+	 * Update the marker if necessary, and record the outcome in the status.
 	 */
 	void reconcile(NodeReport node) {
 		try {

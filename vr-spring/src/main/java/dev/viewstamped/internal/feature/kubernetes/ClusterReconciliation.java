@@ -107,9 +107,6 @@ final class ClusterReconciliation implements GroupControllers {
 		this.notBeforeNanos = this.nanoTime.getAsLong() + RETRY_DELAY.toNanos();
 	}
 
-	/**
-	 * Return whether a request to the primary is still in flight.
-	 */
 	private boolean isRequestInFlight() {
 		PendingRequest current = this.pendingRequest;
 		if (current == null) {

@@ -69,8 +69,8 @@ public final class DeploymentPods implements Platform {
 	}
 
 	/**
-	 * A container can run before the status of its pod has an address. Its name then
-	 * stands in, and does not answer.
+	 * Return a pod's address. A running pod may have no IP in its status yet. Its name is
+	 * then used as the host, so that it counts as an instance that does not answer.
 	 */
 	private static String address(Pod pod, String ownAddress) {
 		boolean ipv6 = ownAddress.startsWith("[");
@@ -91,8 +91,8 @@ public final class DeploymentPods implements Platform {
 	}
 
 	/**
-	 * {@inheritDoc} If no pod of a Deployment has the state, none can return with it, so
-	 * the record of an earlier group is no reason to wait.
+	 * {@inheritDoc} Always {@code true}, even if the marker records an earlier group,
+	 * because the pods of a Deployment cannot come back with lost state.
 	 */
 	@Override
 	public boolean mayBootstrap() {

@@ -43,8 +43,8 @@ public final class KubernetesExtension implements GroupExtension {
 	}
 
 	/**
-	 * Create the extension for a Deployment. Its group manages its own members, which
-	 * leaves only the marker.
+	 * Create the extension for a Deployment. Such a group manages its own members, so the
+	 * extension only maintains the bootstrap marker.
 	 */
 	public KubernetesExtension(VrNode node, GroupThreads threads, DeploymentPods pods) {
 		this.pass = () -> pods.marker().reconcile(node.report());

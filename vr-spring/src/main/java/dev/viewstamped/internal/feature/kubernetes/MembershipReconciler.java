@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * members, which leaves a replication quorum of the old group for any odd size of five or
  * more. With the target annotation, the group shrinks first and the StatefulSet follows.
  * <p>
- * A group with a witness has a fixed size, so this reconciler rests.
+ * A group with a witness has a fixed size, so this reconciler does not resize it.
  */
 final class MembershipReconciler {
 
@@ -56,7 +56,7 @@ final class MembershipReconciler {
 					+ set.firstOrdinal() + ", but its first pod must be member 0. Remove 'spec.ordinals'");
 		}
 		for (Member member : view.members()) {
-			// A restarted primary does not know the kind of a member that is down
+			// Check the address too: a restarted primary may not know an offline witness
 			if (view.witness().isWitness(member.memberId()) || this.addresses.isWitness(member.address())) {
 				return rest(set, view, member);
 			}

@@ -43,8 +43,8 @@ record MembershipView(ReplicaReport report) {
 	}
 
 	/**
-	 * Return the size of a view-change quorum after the group is resized. It inherits the
-	 * limit of the replication quorum.
+	 * Return the size of a view-change quorum after the group is resized, given that the
+	 * maximum size of the replication quorum stays the same.
 	 */
 	int viewChangeQuorum(int size) {
 		return Configuration.viewChangeQuorum(size, this.report.configuration().replicationQuorumMax());

@@ -67,7 +67,7 @@ public final class PodAddresses {
 	}
 
 	/**
-	 * Return whether an address follows the pods in the initial configuration.
+	 * Return whether an address is the witness's, listed after the initial pods.
 	 * @param address an address as host:port
 	 */
 	public boolean isWitness(String address) {

@@ -33,7 +33,7 @@ final class Candidate implements Runnable {
 	/** How long a bean's start method may run before the next bean is started. */
 	private static final Duration START_WAIT = Duration.ofSeconds(1);
 
-	/** The lease is polled because it also expires by the wall clock, which may jump. */
+	/** How often to check the lease, which a jump of the wall clock can expire. */
 	private static final Duration LEASE_CHECK_INTERVAL = Duration.ofMillis(250);
 
 	private final String role;
@@ -51,7 +51,7 @@ final class Candidate implements Runnable {
 
 	private volatile boolean stopped;
 
-	/** This candidate's thread, or {@code null} while it is stopping beans. */
+	/** The thread to interrupt on stop, or {@code null} while it is stopping beans. */
 	private @Nullable Thread interruptible;
 
 	Candidate(String role, List<LeaderLifecycle> beans, ReplicatedLocks locks, Duration lease, ThreadFactory threads) {

@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 import dev.viewstamped.LeaderLifecycle;
 
 /**
- * Delegates to a leader bean until the election is detached from its beans.
+ * Delegates to a leader bean, but skips its start and stop once the group is killed.
  */
 record DetachableLeader(LeaderLifecycle bean, BooleanSupplier detached) implements LeaderLifecycle {
 

@@ -125,9 +125,6 @@ final class CurrentSession {
 		return this.stopped;
 	}
 
-	/**
-	 * Reject all further lock requests.
-	 */
 	void rejectNewRequests() {
 		this.rejecting = true;
 	}

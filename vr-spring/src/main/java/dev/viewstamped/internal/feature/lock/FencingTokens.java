@@ -38,7 +38,8 @@ public final class FencingTokens {
 	}
 
 	/**
-	 * The last token in the maps that a restored or recovered group takes over.
+	 * Reads and raises the last fencing token in the state that a restored or recovered
+	 * group takes over.
 	 */
 	public static final class Stored implements FeatureLayout.Counters {
 
@@ -58,7 +59,7 @@ public final class FencingTokens {
 		}
 
 		private static long last(Snapshot maps) {
-			// A witness has no JSON mapper for the value, a number that may be in quotes
+			// Parse the number by hand, because a witness has no JSON mapper
 			byte[] stored = maps.map(VALUE).get(KEY);
 			return (stored != null) ? Long.parseLong(new String(stored, StandardCharsets.US_ASCII).replace("\"", ""))
 					: 0;

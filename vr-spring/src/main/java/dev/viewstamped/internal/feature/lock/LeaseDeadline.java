@@ -44,7 +44,7 @@ record LeaseDeadline(long sinceNanos, long sinceWallNanos, long usableNanos) {
 
 	/**
 	 * Return the lease length that makes the replicas expire the lease after the given
-	 * delay. No holder relies on such a lease.
+	 * delay. It is used only for a delayed release.
 	 */
 	static long leaseMillisForDelay(Duration delay) {
 		long millis = delay.toMillis();

@@ -41,7 +41,7 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	/** How long to wait for an expiry command to take effect before resending it. */
 	private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/** Limits how long a clock that has nearly stopped can delay all expiries. */
+	/** The largest factor by which another member's slow clock can prolong a lease. */
 	private static final double MAX_LEAD = 2;
 
 	private final VrOperations operations;

@@ -35,10 +35,10 @@ final class LeasedLocks implements ReplicatedLocks {
 
 	private static final long FOREVER = Long.MAX_VALUE / 2;
 
-	/** How long a process may take to report whether it is using a cached lock. */
+	/** How long to wait for another process to report whether it uses a cached lock. */
 	private static final long RESPONSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/** The polling interval once the wait time has elapsed. */
+	/** How often to poll for a lock holder's answer after the wait time has elapsed. */
 	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
 	/** How long a timed acquisition waits for the group beyond its timeout. */
@@ -142,8 +142,8 @@ final class LeasedLocks implements ReplicatedLocks {
 	}
 
 	/**
-	 * Report that the lock was not acquired. This holds whatever the outcome of the
-	 * request, because the request is withdrawn.
+	 * Create the exception for a lock that was not acquired. That is certain even if the
+	 * request's outcome is unknown, because the request is withdrawn.
 	 */
 	private static ReplicaUnavailableException unavailable(String lock, VrException cause) {
 		ReplicaUnavailableException unavailable = new ReplicaUnavailableException(

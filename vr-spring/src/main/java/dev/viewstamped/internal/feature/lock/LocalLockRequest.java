@@ -47,7 +47,7 @@ final class LocalLockRequest {
 	private volatile @Nullable LeaseDeadline leaseDeadline;
 
 	/**
-	 * Whether another request must ask this process if it still uses the lock.
+	 * Whether the group asks this process to give up the lock when it is contended.
 	 */
 	private volatile boolean recallable;
 
@@ -205,8 +205,8 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Adopt the given deadline if it is earlier, because the group may already have
-	 * applied a pending renewal.
+	 * Adopt the deadline of a pending renewal if it is earlier than the current one,
+	 * because the group may already have applied that renewal.
 	 */
 	synchronized void shorten(LeaseDeadline other) {
 		if (other.remainingNanos(this.time) < remainingNanos()) {
@@ -243,7 +243,10 @@ final class LocalLockRequest {
 		this.contended = true;
 	}
 
-	/** Return whether a request that overtakes the release would wait for it. */
+	/**
+	 * Return whether the release need not wait for the group, because a request that
+	 * arrives before it would wait for this holder instead of being refused.
+	 */
 	boolean isReleasedWithoutWaiting() {
 		return this.recallable && !this.repeated && !this.contended;
 	}
@@ -264,9 +267,6 @@ final class LocalLockRequest {
 		return next;
 	}
 
-	/**
-	 * Record that the lock is no longer in use.
-	 */
 	void markUnused() {
 		this.user = null;
 	}
@@ -308,9 +308,6 @@ final class LocalLockRequest {
 		markUnused();
 	}
 
-	/**
-	 * Schedule the release for after the given delay.
-	 */
 	void scheduleRelease(Duration delay) {
 		this.releaseAtNanos = this.time.monotonicNanos() + delay.toNanos();
 	}
@@ -359,9 +356,6 @@ final class LocalLockRequest {
 		notifyLoss();
 	}
 
-	/**
-	 * Return whether this request has been lost or abandoned.
-	 */
 	boolean isFinished() {
 		return this.lost || this.abandoned;
 	}

@@ -237,8 +237,8 @@ final class LocalLockRequests {
 		for (int first = 0; first < unused.size(); first += LockCache.BATCH_SIZE) {
 			List<LocalLockRequest> batch = unused.subList(first, Math.min(unused.size(), first + LockCache.BATCH_SIZE));
 			batch.forEach(LocalLockRequest::abandon);
-			// A call that throws, for example inside a handler, is retried like any other
-			// failure
+			// Submit within a future, so that an exception (for example inside a handler)
+			// is retried like any other failure
 			CompletableFuture.completedFuture(new ReleaseLocks(batch.stream().map(LocalLockRequest::id).toList()))
 				.thenCompose(this.operations::submit)
 				.whenComplete((released, failure) -> batch.forEach((request) -> onReleaseCompleted(request, failure)));
@@ -274,8 +274,8 @@ final class LocalLockRequests {
 			return false;
 		}
 		CompletableFuture<Boolean> released = sendRelease(request, held);
-		// Either this thread sees the contention, or onContended sees the release. On a
-		// thread that must not block, a refusal would leave the lock held
+		// Skip the wait if contenders recall the lock: this thread sees the contention,
+		// or onContended sees the release. Also skip it on threads that must not block
 		if (request.isReleasedWithoutWaiting() || NonBlockingThreads.isCurrent()) {
 			return held;
 		}
@@ -361,8 +361,8 @@ final class LocalLockRequests {
 	}
 
 	/**
-	 * Synchronized with new requests, so that none is registered with a session that is
-	 * ending.
+	 * Renew the lock session, or end it if it is idle. Synchronized so that no new
+	 * request is registered with a session that is ending.
 	 */
 	private synchronized void maintainSession() {
 		this.session.maintain(!this.requests.isEmpty());
@@ -379,7 +379,7 @@ final class LocalLockRequests {
 			lose(request);
 		}
 		else if (request.hasExpiredInUse()) {
-			// The user may still renew or release it
+			// Only report the loss, because the holder may still renew or release
 			this.requests.remove(request.id());
 			request.notifyLoss();
 		}

@@ -20,7 +20,8 @@ final class LockCache {
 	static final int CAPACITY = 10_000;
 
 	/**
-	 * Small enough that releasing a batch in one command does not hold up other commands.
+	 * How many locks one command releases. It is small, so that the command does not hold
+	 * up others.
 	 */
 	static final int BATCH_SIZE = 32;
 

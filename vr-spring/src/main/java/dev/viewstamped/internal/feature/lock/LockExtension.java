@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Adds {@link ReplicatedLocks} to a group, in every mode. On a witness, each request for
  * a lock is rejected.
  * <p>
- * The application's locks are those of group 0, which any other group uses as a client
- * does. Such a group also has locks of its own, for work that must go on without group 0.
+ * The application's locks are those of group 0, which the other groups use as clients.
+ * Each of those also has its own locks, for work that must go on without group 0.
  */
 public final class LockExtension implements GroupExtension {
 

@@ -74,7 +74,7 @@ record LockResponse(Outcome outcome, long fencingToken, long grantedAt, boolean 
 		LATE,
 
 		/**
-		 * No lock is granted yet after a forced recovery. The request must be repeated.
+		 * Grants are paused after a forced recovery. The request must be repeated.
 		 */
 		PAUSED,
 

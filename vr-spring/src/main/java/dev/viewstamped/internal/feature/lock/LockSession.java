@@ -21,7 +21,6 @@ final class LockSession {
 
 	private static final Log logger = NonBlockingLog.of(LockSession.class);
 
-	/** The number of renewals per lease period. */
 	private static final int RENEWALS_PER_LEASE = 3;
 
 	private final UUID id;

@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  * {@link LeaseWatch} decides when a lease has expired. Only a lock with a delayed release
  * also expires by replicated time.
  * <p>
- * A forced recovery keeps the table, so locks with an explicit lease last. Unless its log
- * is complete, it ends all sessions, and starts a {@link RecoveryPause}.
+ * A forced recovery keeps the table, so locks with an explicit lease survive. If entries
+ * may be lost, it ends all sessions, and starts a {@link RecoveryPause}.
  * <p>
  * The state quota limits only new requests. The other commands add a bounded amount of
  * state per process or request, and rejecting them would cost holders their locks.
@@ -241,7 +241,7 @@ public final class LockTable {
 			return false;
 		}
 		if (command.reacquires() && this.pause.follows(request.queuePosition())) {
-			// The lost part of the log may have had another holder
+			// Refuse, since the lock may have been regranted in lost log entries
 			return false;
 		}
 		if (command.number() <= request.renewals()) {
@@ -252,8 +252,9 @@ public final class LockTable {
 		this.requests.put(command.id(), renewed);
 		lease(command.id(), renewed, context);
 		if (command.last()) {
-			// A replica that restarts would time the lease from the beginning. A timer is
-			// safe here, because no holder relies on this lease
+			// Also end the lease by a timer, because a restarted replica would time it
+			// from the beginning. An early timer is safe, because the holder has released
+			// the lock
 			context.schedule(context.time().plusNanos(LeaseDeadline.expiryNanos(command.leaseMillis())),
 					new EndLease(command.id(), context.opNumber()));
 		}
@@ -289,7 +290,7 @@ public final class LockTable {
 	boolean end(EndLease command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
 		if (InternalCommandContext.of(context).isScheduled() && this.timeShift.isMoved()) {
-			// The timer may be early. LeaseWatch ends the lease in real time
+			// A test has moved the time, so leave it to LeaseWatch to end the lease
 			return false;
 		}
 		if (command.id().equals(RecoveryPause.ID)) {
@@ -458,7 +459,7 @@ public final class LockTable {
 		}
 		LockRequestId next = holder(request.lock());
 		while (next != null && this.pause.follows(request(next).queuePosition())) {
-			// Its session has ended
+			// Drop a waiter whose session was ended by a forced recovery
 			remove(next, context);
 			next = holder(request.lock());
 		}

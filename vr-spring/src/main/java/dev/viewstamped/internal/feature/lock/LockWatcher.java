@@ -139,7 +139,7 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 		}
 		this.operations.submitQuery(new FindClaim(request.id(), 0), options).whenComplete((found, failure) -> {
 			if (failure != null || found.opNumber() < request.grantOpNumber()) {
-				// The local replica may be cut off from the group
+				// Retry linearizably, because the local replica may be cut off
 				this.background.schedule(() -> query(request, ReadOptions.linearizable()), RETRY_MILLIS,
 						TimeUnit.MILLISECONDS);
 			}

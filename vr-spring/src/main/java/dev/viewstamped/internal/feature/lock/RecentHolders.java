@@ -11,10 +11,10 @@ import java.util.UUID;
  */
 final class RecentHolders {
 
-	/** By the hash code of the lock's name, in the order of their grants. */
+	/** The last holder's session by the hash of the lock's name, oldest grant first. */
 	private final Map<Integer, UUID> sessions = new LinkedHashMap<>();
 
-	/** Record a grant, and return whether the one before it went to the same session. */
+	/** Record a grant, and return whether the same session held the lock last. */
 	boolean granted(String lock, UUID session) {
 		UUID before = this.sessions.remove(lock.hashCode());
 		this.sessions.put(lock.hashCode(), session);

@@ -18,7 +18,7 @@ import dev.viewstamped.internal.protocol.state.StateLayout;
  */
 final class RecoveryPause {
 
-	/** The ID under which the pause is listed. It precedes those of all sessions. */
+	/** The lease ID that represents the pause. It sorts before all session IDs. */
 	static final LockRequestId ID = LockRequestId.ofSession(new UUID(0, 0));
 
 	private final ReplicatedValue<Long> recovered;
@@ -39,7 +39,7 @@ final class RecoveryPause {
 	}
 
 	/**
-	 * Return whether an op-number belongs to a group that a recovery has replaced.
+	 * Return whether the latest forced recovery came after the given op-number.
 	 */
 	boolean follows(long opNumber) {
 		return opNumber < this.recovered.get();

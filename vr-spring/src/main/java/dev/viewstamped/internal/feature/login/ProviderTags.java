@@ -15,8 +15,8 @@ import org.springframework.security.oauth2.client.oidc.authentication.logout.Oid
 import org.springframework.security.oauth2.core.oidc.user.OidcUser;
 
 /**
- * Decides which logins a logout token names: those of its issuer and one of its audiences
- * with its session ID, or with its subject if it has no session ID.
+ * Computes the tags that match an OIDC logout token to logins. A tag is a digest of the
+ * issuer, one audience, and either the provider's session ID or the subject.
  */
 final class ProviderTags {
 

@@ -25,7 +25,7 @@ public final class ReactiveSharedOneTimeTokens implements ReactiveOneTimeTokenSe
 
 	@Override
 	public Mono<OneTimeToken> generate(GenerateOneTimeTokenRequest request) {
-		// A secure random generator may block
+		// Generate the token on another thread, because SecureRandom may block
 		return Mono.fromSupplier(() -> UUID.randomUUID().toString())
 			.subscribeOn(Schedulers.boundedElastic())
 			.flatMap((value) -> WebSessionRequest.execute(this.vr, SharedOneTimeTokens.issue(value, request))

@@ -12,7 +12,7 @@ import org.springframework.security.oauth2.client.OAuth2AuthorizedClientService;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
 
-/** Keeps the OAuth2 tokens of users in the group, and all others in this instance. */
+/** Stores users' OAuth2 tokens in the group, and tokens without a user locally. */
 public final class SharedAuthorizedClients implements OAuth2AuthorizedClientService {
 
 	private final VrOperations vr;

@@ -14,10 +14,10 @@ import org.springframework.security.oauth2.client.oidc.session.OidcSessionRegist
 import org.springframework.util.Assert;
 
 /**
- * Ends the sessions that a back-channel logout names. It deletes them itself and returns
- * none, because Spring Security's handler would post a cookie that Spring Session does
- * not know. A session keeps its link to the provider through changes of its ID, and loses
- * it at a logout.
+ * OIDC session registry that deletes the sessions of a back-channel logout itself and
+ * returns none, because Spring Security's handler would post a cookie that Spring Session
+ * does not know. A session stays linked to the provider until logout, even if its ID
+ * changes.
  */
 public final class SharedOidcSessions implements OidcSessionRegistry {
 

@@ -39,8 +39,8 @@ record StoredTokens(String principal, String type, String accessToken, @Nullable
 	}
 
 	/**
-	 * Another application, or a later release, may use a registration's ID for another
-	 * client.
+	 * Return the key of an OAuth2 client. The registration ID alone is not enough,
+	 * because another application or release may use it for a different client.
 	 */
 	private static UUID clientOf(ClientRegistration registration) {
 		return Digests.of(registration.getRegistrationId(), registration.getProviderDetails().getTokenUri(),

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Batch {
 
-	/** Limits the time that a batch occupies the connections to the backups. */
+	/** The maximum size of a batch, which limits how long its replication takes. */
 	private static final int MAX_BYTES = 256 * 1024;
 
 	private final int maxEntries;
@@ -39,7 +39,7 @@ final class Batch {
 	}
 
 	/**
-	 * Count an entry, if the batch has room for it.
+	 * Add an entry to the batch's totals, and return false if it does not fit.
 	 */
 	boolean tryAdd(int entryBytes) {
 		if (this.entries > 0 && (this.entries >= this.maxEntries || this.bytes + entryBytes > MAX_BYTES

@@ -40,10 +40,10 @@ public final class DropCommands {
 	}
 
 	/**
-	 * Remove one batch. A release that declares the map may return after any batch, so
-	 * each leaves a valid map: its indexes are stale before an entry is removed, an entry
-	 * goes together with its expiry time, and the status goes last, because an index
-	 * without a status is taken to be empty.
+	 * Remove one batch of a map's entries. Each batch leaves a valid map, in case a
+	 * release declares it again: indexes are marked stale first, an entry is removed with
+	 * its expiry time, and the status is removed last, because an index without a status
+	 * counts as empty.
 	 */
 	@ReplicatedCommand
 	DropOutcome dropMap(DropMap command) {
@@ -112,18 +112,17 @@ public final class DropCommands {
 	 */
 	public enum DropOutcome {
 
-		/** No further command is needed. */
+		/** The map or index was dropped, and no further command is needed. */
 		DROPPED,
 
-		/** The command must be sent again. */
+		/** Entries remain, so the command must be sent again. */
 		UNFINISHED,
 
-		/** Nothing was changed, because it is declared. */
+		/** Nothing was changed, because the application declares the map or index. */
 		DECLARED,
 
 		/**
-		 * It does not exist, or it is an index of a map that the primary does not
-		 * declare.
+		 * The map or index does not exist, or the index's map is not declared.
 		 */
 		NOT_FOUND
 

@@ -143,8 +143,8 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	}
 
 	/**
-	 * Return the progress in whole percent, as a fraction. It is an estimate, because
-	 * commands add and remove entries meanwhile.
+	 * Return the progress from 0 to 1, rounded down to a whole percent. It is an
+	 * estimate, because commands add and remove entries meanwhile.
 	 */
 	private static double progress(boolean complete, long processed, Tree entries) {
 		return complete ? 1 : Math.min(99, 100 * processed / Math.max(1, entries.size())) / 100.0;
@@ -172,8 +172,8 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	}
 
 	/**
-	 * Explain each migration of a declared map that has run, but that this release has
-	 * deleted without requiring it.
+	 * Return a warning for each completed migration of a declared map that this release
+	 * has deleted without calling {@code requireMigration}.
 	 */
 	public Stream<String> forgottenMigrations() {
 		return this.migrations.stream()
@@ -185,7 +185,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	}
 
 	/**
-	 * Whom a map belongs to.
+	 * The owner of a map: this release, the library, or another release.
 	 */
 	public enum MapKind {
 
@@ -258,7 +258,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * @param phase the phase
 	 * @param progress the fraction of the entries that it contains
 	 * @param bytes its size
-	 * @param failure why its build has stopped, which names keys
+	 * @param failure why its build has stopped; the text may contain keys
 	 */
 	public record IndexSummary(String map, String name, boolean unique, boolean declared, Phase phase, double progress,
 			long bytes, @Nullable String failure) {
@@ -278,7 +278,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * @param progress the fraction of the entries that were migrated
 	 * @param startedAt the time of its first batch
 	 * @param completedAt the time of its last batch
-	 * @param failure why it has stopped, which names a key
+	 * @param failure why it has stopped; the text may contain a key
 	 */
 	public record MigrationSummary(String map, String name, int level, boolean declared, MigrationState state,
 			@Nullable String waitingFor, long processed, double progress, @Nullable Instant startedAt,

@@ -79,7 +79,7 @@ final class JobRunner {
 			return Long.MAX_VALUE;
 		}
 		if (this.wallClockNanos.getAsLong() < known.lastNanos) {
-			// The clock was set back, which must not prolong the pause
+			// Skip the pause, which a clock that was set back would otherwise prolong
 			return pending.dueNanos();
 		}
 		return Math.max(pending.failed() ? known.lastNanos + RETRY_NANOS : pending.dueNanos(), known.notBeforeNanos);
@@ -137,7 +137,7 @@ final class JobRunner {
 			}
 			recordFailure(job, ex);
 			known.stopped = job.kind() == Job.Kind.MIGRATION;
-			// Each attempt is logged, and may hold up other commands until it times out
+			// Back off, because each attempt is logged and may hold up other commands
 			known.backoffNanos = Math.min(MAX_RETRY_NANOS, Math.max(RETRY_NANOS, 2 * known.backoffNanos));
 			return known.stopped ? RETRY_NANOS : known.backoffNanos;
 		}
@@ -173,7 +173,7 @@ final class JobRunner {
 		/** Whether the last attempt has stopped a migration. */
 		private boolean stopped;
 
-		/** The kind of the last failure, which was logged. */
+		/** The kind of the last failure, kept so that repeats are not logged again. */
 		private @Nullable Object problem;
 
 		boolean isNewProblem(VrException ex) {

@@ -41,7 +41,7 @@ public final class MaintenanceCommands {
 
 	private static final Duration MAX_BATCH_TIME = Duration.ofMillis(10);
 
-	/** Leaves most of the command time limit for serializing the changes. */
+	/** A batch may use a tenth of the command timeout, leaving time to serialize it. */
 	private static final int BATCHES_PER_TIME_LIMIT = 10;
 
 	/**
@@ -59,8 +59,9 @@ public final class MaintenanceCommands {
 	private final LongSupplier nanoTime;
 
 	/**
-	 * The number of entries that each job can afford, judging by its last batch. A batch
-	 * cannot stop by itself in time, because index functions run after it has ended.
+	 * The maximum size of each job's next batch, estimated from its last batch. A batch
+	 * cannot rely on its time limit alone, because index functions run after it has
+	 * ended.
 	 */
 	private final transient Map<Job, Integer> affordableEntries = new ConcurrentHashMap<>();
 
@@ -111,7 +112,7 @@ public final class MaintenanceCommands {
 			if (ownership.isForeign(partition) || ownership.isLocked(partition)) {
 				return true;
 			}
-			// Indexes are updated after the batch, at a cost that grows with the value
+			// Count the value too, because the cost of updating indexes grows with it
 			byte[] indexed = map.indexes().isEmpty() ? null : entries.get(key);
 			boolean added = batch.tryAdd(key.length + ((indexed != null) ? indexed.length : 0));
 			if (added) {
@@ -126,7 +127,7 @@ public final class MaintenanceCommands {
 		MapIndex<?, ?, ?> index = map.indexStoredIn(job.name());
 		IndexStatus status = map.status(work).indexes().get(job.name());
 		if (status == null || status.phase() == Phase.STALE) {
-			// Only a build that has started can report that the quota is full
+			// Let the index build start, so that it can report a full quota
 			InternalCommandContext.of(context).useQuotaReserve();
 			if (removeAll(work, job.name(), map.isPartitioned(), batch)) {
 				setStatus(work, job, (index != null)
@@ -205,7 +206,7 @@ public final class MaintenanceCommands {
 			}
 			last = cursor.key();
 			try {
-				// A slot moves in only from a group that has completed the migration
+				// Skip another group's entries, which that group migrates itself
 				if (!ownership.isForeign(partition)) {
 					migration.apply(work, last);
 				}

@@ -38,7 +38,6 @@ public final class MaintenanceExtension implements GroupExtension {
 
 	private static final Log logger = NonBlockingLog.of(MaintenanceExtension.class);
 
-	/** The longest pause between two batches. */
 	private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	/**
@@ -64,7 +63,7 @@ public final class MaintenanceExtension implements GroupExtension {
 
 	private List<PendingJob> jobs = List.of();
 
-	/** Whether the state may call for other jobs than {@link #jobs}. */
+	/** Whether the state has changed, so that {@link #jobs} must be computed again. */
 	private volatile boolean outdated = true;
 
 	/** The earliest expiry time in {@link #jobs}. */
@@ -125,7 +124,7 @@ public final class MaintenanceExtension implements GroupExtension {
 	public void start() {
 		if (this.replica != null) {
 			this.worker.startRepeating(this::maintain);
-			// A new primary takes over at once
+			// Wake up on status changes, so that a new primary starts the jobs at once
 			this.monitor.addListener((event) -> this.worker.unpark());
 		}
 	}
@@ -138,7 +137,7 @@ public final class MaintenanceExtension implements GroupExtension {
 	private Duration maintain() {
 		long startNanos = System.nanoTime();
 		try {
-			// A read in runDue may have consumed the wake-up for a later change
+			// Do not sleep on outdated jobs, since runDue may have consumed the wake-up
 			if (!runDue() && !(this.outdated && this.monitor.status().isPrimary())) {
 				LockSupport.parkNanos(Math.min(MAX_SLEEP_NANOS, nextAttemptNanos() - this.groupTimeNanos.getAsLong()));
 				startNanos = System.nanoTime();
@@ -152,7 +151,7 @@ public final class MaintenanceExtension implements GroupExtension {
 			logger.error("Failed to maintain the replicated maps. Retrying", ex);
 			return retryLater();
 		}
-		// Also throttles this thread when expiry times change frequently
+		// Pause as long as the work took, which also throttles frequent wake-ups
 		return Duration
 			.ofMillis(1 + TimeUnit.NANOSECONDS.toMillis(Math.min(System.nanoTime() - startNanos, MAX_PAUSE_NANOS)));
 	}
@@ -176,8 +175,7 @@ public final class MaintenanceExtension implements GroupExtension {
 	}
 
 	/**
-	 * Return when the applied state calls for the next batch of a job that has not
-	 * failed.
+	 * Return when the next batch of a job that has not failed is due.
 	 * @return the time in nanoseconds since the Unix epoch, or {@link Long#MAX_VALUE} for
 	 * never
 	 */

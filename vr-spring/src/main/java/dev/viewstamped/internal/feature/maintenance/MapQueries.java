@@ -29,8 +29,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class MapQueries {
 
 	/**
-	 * Query results are limited in size, so a page ends with the entry that reaches this
-	 * size.
+	 * The number of bytes at which a page of entries ends, because query results are
+	 * limited in size.
 	 */
 	private static final int MAX_PAGE_BYTES = 256 * 1024;
 
@@ -58,8 +58,7 @@ public final class MapQueries {
 		if (kind == MapKind.LIBRARY || (kind == MapKind.UNDECLARED && tree.size() == 0)) {
 			return null;
 		}
-		// A position reveals a key, so a caller who may not see keys counts entries
-		// instead
+		// Page by offset if the caller may not see keys, which a position would reveal
 		long offset = query.values() ? 0 : parseOffset(query.from());
 		Cursor cursor = KeyRange.ALL.afterPosition(query.values() ? query.from() : null).cursor(tree);
 		boolean more = cursor.next();
@@ -99,8 +98,7 @@ public final class MapQueries {
 			return (map != null) ? JsonMapper.shared().writeValueAsString(map.keyCodec().decode(key)) : null;
 		}
 		catch (IllegalArgumentException | JacksonException ex) {
-			// A release with another key type has written it, so it is listed in its raw
-			// form
+			// The key has another release's type, so the caller lists its raw bytes
 			return null;
 		}
 	}
@@ -136,8 +134,8 @@ public final class MapQueries {
 			boolean values) implements LocalQuery<@Nullable Listing<ListedEntry>> {
 
 		/**
-		 * Return whether a page with or without values, as requested, may have returned
-		 * the position.
+		 * Return whether {@code from} has the right form: a key position if values are
+		 * requested, or else an offset.
 		 */
 		public boolean hasValidPosition() {
 			return this.from == null || this.from.isEmpty()

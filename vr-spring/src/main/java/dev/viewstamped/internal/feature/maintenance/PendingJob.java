@@ -16,7 +16,7 @@ import dev.viewstamped.internal.map.TypedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job that a state calls for.
+ * A job that has work to do, according to the replicated state.
  *
  * @param job the job
  * @param dueNanos the replicated time from which it has work, in nanoseconds since the

@@ -57,7 +57,7 @@ public final class UndeclaredMapsReporter implements GroupExtension {
 	private boolean tryReport() {
 
 		try {
-			// Unlike a query, a read is never answered by a replica with another release
+			// Read locally, because a replica with another release might answer a query
 			Inventory inventory = this.operations.read(ReadOptions.linearizable(),
 					() -> Inventory.of(this.maps.handlers().forReading(MapStatus.MAP), this.maps));
 			inventory.missingMigrations().forEach(logger::error);

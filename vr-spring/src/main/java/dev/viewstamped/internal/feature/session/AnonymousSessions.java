@@ -27,7 +27,7 @@ final class AnonymousSessions {
 	}
 
 	/**
-	 * Record a change of any session.
+	 * Update the index and the total size after any session has changed.
 	 * @param before its old state, or {@code null} if it is new
 	 * @param after its new state, or {@code null} if it has ended
 	 */

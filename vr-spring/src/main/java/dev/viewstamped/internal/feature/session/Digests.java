@@ -8,7 +8,7 @@ import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.codec.ByteWriter;
 
-/** Turns texts into short keys that do not reveal them. */
+/** Hashes strings into short keys that do not reveal them. */
 public final class Digests {
 
 	private Digests() {

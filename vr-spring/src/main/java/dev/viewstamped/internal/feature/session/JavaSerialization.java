@@ -34,14 +34,14 @@ public final class JavaSerialization extends GenericConversionService {
 
 	private static final int MAX_DEPTH = 300;
 
-	/** A hash table has more slots than its entries have bytes. */
+	/** Limits the array elements in a stream, allowing for sparse hash tables. */
 	private static final int MAX_ARRAY_ELEMENTS_PER_BYTE = 8;
 
 	private static final int MIN_ARRAY_ELEMENTS = 1 << 16;
 
 	/**
-	 * Whether the serialization of a class runs code that may differ each time, for
-	 * example by filling a hash table. That of the JDK and of Spring Security does not.
+	 * Whether a class has custom serialization code, whose output may differ each time.
+	 * The classes of the JDK and of Spring Security are trusted to be repeatable.
 	 */
 	private static final ClassValue<Boolean> RUNS_OWN_CODE = new ClassValue<>() {
 
@@ -58,7 +58,7 @@ public final class JavaSerialization extends GenericConversionService {
 
 	private final @Nullable ClassLoader classLoader;
 
-	/** Asking a class loader costs more than reading a small object. */
+	/** Caches classes, because loading one costs more than reading a small object. */
 	private final Map<String, Class<?>> classes = new ConcurrentHashMap<>();
 
 	public JavaSerialization(@Nullable ClassLoader classLoader) {
@@ -79,8 +79,8 @@ public final class JavaSerialization extends GenericConversionService {
 	/**
 	 * A value that was deserialized.
 	 *
-	 * @param repeatable whether another decoding of the same bytes is known to serialize
-	 * as this one does
+	 * @param repeatable whether every value that is decoded from the same bytes is known
+	 * to serialize identically
 	 */
 	record Decoded(@Nullable Object value, boolean repeatable) {
 	}
@@ -121,7 +121,7 @@ public final class JavaSerialization extends GenericConversionService {
 			return type;
 		}
 
-		/** The order of a hash table can depend on the identity of its keys. */
+		/** Mark unordered sets and maps as not repeatable, since their order can vary. */
 		@Override
 		protected Object resolveObject(Object read) {
 			if (read instanceof Set || read instanceof Map) {

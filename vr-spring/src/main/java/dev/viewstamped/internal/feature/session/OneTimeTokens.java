@@ -14,16 +14,15 @@ import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hashes of one-time tokens. Anonymous callers can create them, so they have small
- * limits.
+ * Stores the hashes of one-time tokens, with low limits since any caller can add them.
  */
 final class OneTimeTokens {
 
-	/** The length of the longest mail address. */
+	/** The limit for a user name, which is the maximum length of an email address. */
 	private static final int MAX_USER_BYTES = 254;
 
 	/**
-	 * A token takes up to about 400 bytes, so all of them take a fortieth of the share.
+	 * One token of up to 400 bytes is allowed per this many bytes of the sessions' quota.
 	 */
 	private static final int SHARE_BYTES_PER_TOKEN = 16 * 1024;
 

@@ -26,7 +26,7 @@ import org.springframework.util.Assert;
 public final class PackedAttribute {
 
 	/**
-	 * Keeps a session small enough for one log entry to carry its content when it ends.
+	 * The size limit of a session, so that its end event fits into one log entry.
 	 */
 	static final int MAX_SESSION_BYTES = 4 * 1024 * 1024;
 

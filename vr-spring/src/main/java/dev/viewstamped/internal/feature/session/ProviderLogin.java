@@ -8,14 +8,14 @@ import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 
 /**
- * The names under which an identity provider can end a session. Set as an attribute, it
- * is saved together with the login, and is no attribute afterwards.
+ * The identifiers by which an identity provider can end a session. It is set as a session
+ * attribute, but is then stored in the session's metadata instead.
  *
  * @param tags a {@link Digests digest} of each name
  */
 public record ProviderLogin(List<UUID> tags) {
 
-	/** The name under which to set it. */
+	/** The name of the session attribute under which to set a provider login. */
 	public static final String ATTRIBUTE = ProviderLogin.class.getName();
 
 	static final ProviderLogin NONE = new ProviderLogin(List.of());

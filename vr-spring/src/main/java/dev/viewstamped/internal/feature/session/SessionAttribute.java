@@ -23,7 +23,7 @@ public final class SessionAttribute {
 	/** The {@link PackedAttribute} in the group, or {@code null} if there is none. */
 	private byte @Nullable [] stored;
 
-	/** Those bytes uncompressed, once the attribute is loaded. */
+	/** The stored bytes after decompression, once the attribute is loaded. */
 	private byte @Nullable [] plain;
 
 	/**
@@ -72,7 +72,7 @@ public final class SessionAttribute {
 		byte[] bytes = this.loaded ? null : unpack();
 		if (bytes != null) {
 			Decoded decoded = this.serializer.read(this.name, bytes);
-			// Later, only a second decoding could show what the value was
+			// Serialize now to detect later changes, unless decoding again is repeatable
 			this.unmodified = decoded.repeatable() ? null : write(decoded.value());
 			this.value = decoded.value();
 		}
@@ -144,7 +144,7 @@ public final class SessionAttribute {
 		if (Arrays.equals(bytes, this.unmodified)) {
 			return false;
 		}
-		// A serializer that encrypts never writes the same bytes twice
+		// If serializing twice gives different bytes, as with encryption, compare objects
 		return this.assigned || Arrays.equals(bytes, write(current))
 				|| !Objects.deepEquals(current, this.serializer.read(this.name, before).value());
 	}

@@ -112,8 +112,9 @@ public final class SessionCommands {
 		}
 
 		/**
-		 * Only one of the requests that have loaded a session can change its ID. The
-		 * others could otherwise get an ID for a login that is not theirs.
+		 * The outcome of a save. Of concurrent requests, only one can change the
+		 * session's ID, because the others could otherwise get an ID for a login that is
+		 * not theirs.
 		 */
 		public enum Outcome {
 
@@ -121,14 +122,14 @@ public final class SessionCommands {
 			SAVED,
 
 			/**
-			 * The session has not taken the sender's ID. It has ended, or has taken the
-			 * other changes at most.
+			 * The new session ID was not saved. The session has ended, or another request
+			 * got ahead. The other changes may have been saved.
 			 */
 			ID_NOT_SAVED,
 
 			/**
-			 * The changes are a login, which needs a new session, because another request
-			 * holds the ID of this one.
+			 * The login must be saved in a new session, because another request has
+			 * already changed this session's ID.
 			 */
 			NEEDS_NEW_SESSION
 

@@ -24,7 +24,7 @@ final class SessionExpiry {
 	 */
 	private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
-	/** A timeout can be longer than a timer can wait. */
+	/** The longest delay of the timer, since a session timeout can exceed its range. */
 	private static final Duration MAX_WAIT = Duration.ofDays(365);
 
 	/**
@@ -45,7 +45,7 @@ final class SessionExpiry {
 	}
 
 	/**
-	 * Make sure that a session that has not expired is examined no later than it does.
+	 * Index a live session, so that the timer examines it by the time it expires.
 	 * @return the session with its time in the index
 	 */
 	StoredSession track(UUID key, StoredSession session, CommandContext context) {
@@ -66,7 +66,7 @@ final class SessionExpiry {
 		this.index.remove(new Key(session.dueMillis(), key));
 	}
 
-	/** Return the first sessions whose time has come. */
+	/** Return the first sessions that are due to be checked for expiry. */
 	List<UUID> due(int limit, CommandContext context) {
 		return this.index.entries()
 			.map(Map.Entry::getKey)

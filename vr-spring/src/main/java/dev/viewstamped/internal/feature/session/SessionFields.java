@@ -19,7 +19,7 @@ final class SessionFields {
 
 	private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-	/** The names that are written as their position. They are part of the format. */
+	/** Common attribute names, which are stored as their index. Do not reorder them. */
 	private static final List<String> COMMON_NAMES = List.of(StoredSession.SECURITY_CONTEXT,
 			"org.springframework.security.web.csrf.HttpSessionCsrfTokenRepository.CSRF_TOKEN",
 			"org.springframework.security.web.server.csrf.WebSessionServerCsrfTokenRepository.CSRF_TOKEN",
@@ -32,7 +32,7 @@ final class SessionFields {
 
 	static void writeText(ByteWriter out, String text) {
 		byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-		// Two names must not become the same one
+		// Reject text that UTF-8 would alter, because two names could then collide
 		Assert.isTrue(text.equals(new String(bytes, StandardCharsets.UTF_8)),
 				() -> "'%s' contains an unpaired surrogate".formatted(text));
 		out.writeBytes(bytes);

@@ -14,8 +14,8 @@ final class SessionProblem {
 	}
 
 	/**
-	 * Variant for a failure that may concern another part of a login, such as a one-time
-	 * token.
+	 * Return the problem for a failure of the session, or of another part of a login,
+	 * such as a one-time token.
 	 */
 	static Problem of(VrException failure, boolean sessionWriteFailed, boolean applicationReached) {
 		Problem general = Problem.of(failure);

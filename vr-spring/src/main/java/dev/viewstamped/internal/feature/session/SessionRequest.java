@@ -30,7 +30,7 @@ public final class SessionRequest implements SessionFailures {
 
 	private static final ThreadLocal<SessionRequest> CURRENT = new ThreadLocal<>();
 
-	/** Unset while the application runs. */
+	/** The framework code that this thread is running, or null in application code. */
 	private static final ThreadLocal<@Nullable Caller> CALLER = new ThreadLocal<>();
 
 	private volatile @Nullable HttpServletRequest request;
@@ -94,8 +94,8 @@ public final class SessionRequest implements SessionFailures {
 	}
 
 	/**
-	 * Record whose code this thread is running, or {@code null} for the application's,
-	 * and return whose it was.
+	 * Set the kind of code that this thread is running ({@code null} for application
+	 * code), and return the previous kind.
 	 */
 	static @Nullable Caller enter(@Nullable Caller caller) {
 		Caller previous = CALLER.get();
@@ -104,8 +104,8 @@ public final class SessionRequest implements SessionFailures {
 	}
 
 	/**
-	 * Run a lookup that every request makes, for which its own copy of its session is
-	 * enough.
+	 * Run a session lookup that may use the request's cached session instead of reading
+	 * from the group.
 	 */
 	public static <T extends @Nullable Object> T usingOwnSession(Supplier<T> lookup) {
 		Caller previous = enter(Caller.LOOKUP);
@@ -134,9 +134,9 @@ public final class SessionRequest implements SessionFailures {
 	}
 
 	/**
-	 * Find a session. The application reads what is stored, but Spring Session gets the
-	 * request's own copy. It looks that session up again on each commit, and would send
-	 * the old ID to the browser if a concurrent login had replaced it.
+	 * Find a session. The application gets the stored session, but Spring Session gets
+	 * the request's cached one. Spring Session repeats the lookup on each commit, and
+	 * would send the old ID to the browser if a concurrent login had replaced it.
 	 */
 	public @Nullable ReplicatedSession find(String id, Function<String, @Nullable ReplicatedSession> loader) {
 		ReplicatedSession own = own(id);
@@ -247,14 +247,14 @@ public final class SessionRequest implements SessionFailures {
 		this.servletReached = true;
 	}
 
-	/** Who looks sessions up, other than the application. */
+	/** The kinds of framework code that look up sessions. */
 	enum Caller {
 
-		/** Finds or creates the request's own session. */
+		/** Spring Session's filter, which finds or creates the request's own session. */
 		SPRING_SESSION,
 
 		/**
-		 * Only needs the copy that the request has, as the registry and an error page do.
+		 * The session registry or an error page, which can use the cached session.
 		 */
 		LOOKUP
 

@@ -81,7 +81,7 @@ public final class SessionRequestFilter implements Filter {
 		Runnable unbind = state.bind();
 		try {
 			if (errorPage) {
-				// Spring Session's own registration would wrap the request a second time
+				// Skip Spring Session's filter, which the container runs for errors
 				Caller outer = SessionRequest.enter(Caller.LOOKUP);
 				try {
 					chain.doFilter(request, response);
@@ -116,8 +116,8 @@ public final class SessionRequestFilter implements Filter {
 		try {
 			this.sessionFilter.get().doFilter(request, response, (wrapped, wrappedResponse) -> {
 				if (state.hasOwnSession()) {
-					// After an asynchronous dispatch, a commit within the application
-					// would ask this
+					// Make Spring Session cache this answer now. After an asynchronous
+					// dispatch, a commit in application code would ask for it
 					((HttpServletRequest) wrapped).isRequestedSessionIdValid();
 				}
 				SessionRequest.enter(null);

@@ -23,7 +23,7 @@ final class SessionRequestWrapper extends HttpServletRequestWrapper {
 			"org.springframework.web.servlet.FrameworkServlet.publishRequestHandledEvent");
 
 	/**
-	 * Requests with any other method must fail before their controller has any effect.
+	 * The HTTP methods whose requests may proceed if the session is unavailable.
 	 */
 	private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 

@@ -58,18 +58,18 @@ import org.springframework.util.Assert;
  */
 public final class SessionStore implements GroupExtension {
 
-	/** Anonymous sessions may use one part in this many of the sessions' share. */
+	/** Anonymous sessions may use a third of the sessions' share of the quota. */
 	private static final int SHARE_PER_ANONYMOUS_SHARE = 3;
 
-	/** Bounds the time for which ending many sessions holds up other commands. */
+	/** The most sessions that one command ends, so that it does not hold up others. */
 	private static final int MAX_BATCH_SESSIONS = 64;
 
-	/** Bounds the size of their events. */
+	/** Limits the attribute bytes, and so the events, of sessions ended together. */
 	private static final int MAX_BATCH_BYTES = 128 * 1024;
 
 	private static final String SESSIONS = "vr.sessions";
 
-	/** Bounds the cost of a lookup for a user who has many sessions. */
+	/** How many of a user's other sessions a lookup compares, which bounds its cost. */
 	private static final int MAX_COMPARED_SESSIONS = 16;
 
 	/** The smallest UUID in key order. */
@@ -158,7 +158,8 @@ public final class SessionStore implements GroupExtension {
 		if (loaded != null && loaded.logouts() != before.logouts()) {
 			return ignored;
 		}
-		// The same ID is no conflict, but the retry of a save with an unknown outcome
+		// Detect a concurrent change of the ID. If the session already has the requested
+		// ID, this is only a retry
 		boolean idConflict = loaded != null && command.id() != null && !before.id().equals(loaded.id())
 				&& !before.id().equals(command.id());
 		if (idConflict && command.setsLogin()) {
@@ -195,7 +196,7 @@ public final class SessionStore implements GroupExtension {
 		return after.logouts();
 	}
 
-	/** Set and remove attributes, and return the stored size of all. */
+	/** Apply the attribute changes, and return the stored size of all attributes. */
 	private int changeAttributes(SaveSession command) {
 		long changeBytes = StoredAttributes.plainBytes(command.attributes());
 		if (changeBytes > this.maxChangeBytes) {
@@ -256,7 +257,7 @@ public final class SessionStore implements GroupExtension {
 		if (context.quotaExcessBytes() == 0) {
 			return;
 		}
-		// The timer may be behind, or may have failed
+		// Remove expired sessions first, because their timer may be late or have failed
 		expireDue(context);
 		for (long left = context.quotaExcessBytes(); left > 0; left = context.quotaExcessBytes()) {
 			for (long freed = 1; left > 0 && freed > 0; left -= freed) {
@@ -331,8 +332,8 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	/**
-	 * Act on as many sessions as one command should end, and return whether others may be
-	 * left.
+	 * Apply an action to sessions until the batch's size limit is reached, and return
+	 * whether more may remain.
 	 */
 	private boolean forBatch(List<UUID> keys, BiConsumer<UUID, StoredSession> action) {
 		Iterator<UUID> left = keys.iterator();
@@ -350,11 +351,11 @@ public final class SessionStore implements GroupExtension {
 		InternalCommandContext internal = InternalCommandContext.of(context);
 		boolean hasSession = hasSession(command.user());
 		if (command.packed() == null || this.tokens.find(command.user(), command.client()) != null) {
-			// The provider may have revoked the tokens that these replace
+			// Never refuse a removal or a refresh, since the old tokens may be revoked
 			internal.exemptFromQuota();
 		}
 		this.tokens.save(command, hasSession, context.time());
-		// The newest anonymous session is probably that of this login
+		// Do not evict the newest anonymous session, which probably belongs to this login
 		UUID newest = this.anonymous.newest();
 		fitIntoQuota(command.user(), (bytes) -> evict(bytes, newest, new ArrayList<>(), context), internal);
 		if (hasSession) {
@@ -372,7 +373,7 @@ public final class SessionStore implements GroupExtension {
 		InternalCommandContext internal = InternalCommandContext.of(context);
 		IssuedToken token = this.oneTimeTokens.issue(command, context.time(), shareBytes(internal));
 		fitIntoQuota("", (bytes) -> false, internal);
-		// They may not evict the anonymous sessions that can fill the share
+		// Use the reserve, because one-time tokens may not evict anonymous sessions
 		internal.useQuotaReserve();
 		return token;
 	}
@@ -450,7 +451,7 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	/**
-	 * Change the entries that differ between two states, either of which may be absent.
+	 * Update the indexes for a session that was created, changed or removed.
 	 */
 	private void updateIndexes(UUID key, @Nullable StoredSession before, @Nullable StoredSession after,
 			CommandContext context) {

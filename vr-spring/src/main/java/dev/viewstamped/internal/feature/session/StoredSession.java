@@ -30,8 +30,7 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 		int attributeBytes, long dueMillis, ProviderLogin provider) implements BinaryValue {
 
 	/**
-	 * An upper bound for the entries of an anonymous session, without its ID and
-	 * attributes.
+	 * The most quota that an anonymous session uses, apart from its ID and attributes.
 	 */
 	private static final int FIXED_BYTES = 312;
 

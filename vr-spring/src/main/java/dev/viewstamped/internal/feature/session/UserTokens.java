@@ -23,12 +23,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class UserTokens {
 
-	/** A login saves its tokens before its session. */
+	/** How long new tokens are safe from eviction, until the login saves its session. */
 	private static final Duration LOGIN_TIME = Duration.ofMinutes(1);
 
 	/**
-	 * Older orphans are removed even if there is room, so that they do not fill the
-	 * share.
+	 * How long the tokens of a user without a session are kept, even if there is room.
 	 */
 	private static final Duration MAX_ORPHAN_AGE = Duration.ofDays(7);
 
@@ -65,7 +64,8 @@ final class UserTokens {
 	}
 
 	/**
-	 * Remove the oldest orphan, if it has been one since a given time.
+	 * Remove the tokens of the user who has been without a session the longest, provided
+	 * that this began no later than the given time.
 	 * @param except the user who needs the space
 	 * @return about how many bytes that frees, or 0 if there is no such orphan
 	 */

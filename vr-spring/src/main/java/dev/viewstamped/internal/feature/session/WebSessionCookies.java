@@ -11,9 +11,8 @@ import org.springframework.web.server.session.DefaultWebSessionManager;
 
 /**
  * Finds the session of a WebFlux request, and maintains its cookie. Unlike its
- * superclass, which Spring Security requires, it sends only IDs that are saved, and
- * deletes the cookie only when the session ends. An unknown ID may be that of a late
- * request, whose browser already has the ID of a new login.
+ * superclass, which Spring Security requires, it sends only saved IDs, and keeps a cookie
+ * with an unknown ID, because the browser may by now have the ID of a new login.
  */
 public final class WebSessionCookies extends DefaultWebSessionManager {
 

@@ -52,8 +52,8 @@ public final class WebSessionRequest implements SessionFailures {
 	}
 
 	/**
-	 * Run a call with the request of its subscriber. Outside a request, each call gets a
-	 * new, empty one.
+	 * Pass the request in the Reactor context to a call. Outside a request, each call
+	 * gets a new, empty instance.
 	 */
 	public static <T> Mono<T> with(Function<WebSessionRequest, Mono<T>> call) {
 		return Mono.deferContextual((context) -> call
@@ -61,7 +61,7 @@ public final class WebSessionRequest implements SessionFailures {
 	}
 
 	/**
-	 * Make this the request of the calls within a {@code Mono}.
+	 * Put this request into the Reactor context of a {@code Mono}.
 	 */
 	<T> Mono<T> around(Mono<T> calls) {
 		return calls.contextWrite((context) -> context.put(WebSessionRequest.class, this));
@@ -82,20 +82,20 @@ public final class WebSessionRequest implements SessionFailures {
 		return send(call).doOnError((ex) -> this.writeFailed = true);
 	}
 
-	/** Execute a command for the subscriber's request. */
+	/** Execute a command on behalf of the request in the Reactor context. */
 	public static <R> Mono<R> execute(VrOperations vr, Command<R> command) {
 		return with((request) -> request.send(call(() -> vr.submit(command)).mapNotNull(CommandResult::value)));
 	}
 
-	/** Run a query for the subscriber's request. */
+	/** Run a query on behalf of the request in the Reactor context. */
 	public static <R> Mono<R> query(VrOperations vr, Query<R> query) {
 		return with((request) -> request
 			.send(call(() -> vr.submitQuery(query, ReadOptions.lease())).mapNotNull(QueryResult::value)));
 	}
 
 	/**
-	 * The application continues on the thread of the signal, which must not be one of the
-	 * library's.
+	 * Adapt a call to a {@code Mono} that signals on Reactor's parallel scheduler,
+	 * because application code must not run on the library's threads.
 	 */
 	public static <T> Mono<T> call(Supplier<CompletableFuture<T>> call) {
 		return Mono.fromFuture(call, true).publishOn(Schedulers.parallel());

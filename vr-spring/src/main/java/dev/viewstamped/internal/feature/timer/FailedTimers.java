@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailedTimers {
 
-	/** Leaves space in the log entry for the reply and the {@link TimerFailure}. */
+	/**
+	 * The size of the largest timer that can be retried or parked. It leaves space in the
+	 * log entry for the reply and the {@link TimerFailure}.
+	 */
 	private static final int MAX_MOVED_BYTES = Entry.MAX_PAYLOAD_BYTES - 64 * 1024;
 
 	private static final Log logger = NonBlockingLog.of(Timers.class);
@@ -77,8 +80,8 @@ final class FailedTimers {
 	}
 
 	/**
-	 * Read what {@link #fail} needs to know, because a command that has failed or was
-	 * aborted can no longer access the state.
+	 * Read a timer's earlier failures for {@link #fail}. This happens before the attempt,
+	 * because a failed or aborted command can no longer access the state.
 	 */
 	History historyOf(UUID position, Function<String, Tree> state) {
 		byte[] stored = state.apply(this.failures.name()).get(failureKey(position));
@@ -87,7 +90,7 @@ final class FailedTimers {
 	}
 
 	/**
-	 * Return the keys that a timer has because it has failed.
+	 * Return the keys of a failed timer's failure record and of its stored command.
 	 */
 	List<StoredKey> keysOf(UUID id, Function<String, Tree> state) {
 		byte[] stored = state.apply(this.failures.name()).get(failureKey(id));
@@ -105,8 +108,8 @@ final class FailedTimers {
 	}
 
 	/**
-	 * Add the consequences of a failure to a record that has no other changes. They are
-	 * exempt from the quota, because the quota has admitted the timer.
+	 * Add the changes that reschedule, park or discard a failed timer to an empty write
+	 * set. They are exempt from the quota, because the timer already counts towards it.
 	 */
 	void fail(DueTimer timer, FailureCause cause, byte[] reply, Invocation invocation, StateQuota quota,
 			WriteSetWriter record) {
@@ -148,7 +151,7 @@ final class FailedTimers {
 
 	private FailedAttempt describe(byte[] reply, Instant now, StateQuota quota) {
 		CommandFailedException failure = Objects.requireNonNull(this.mapper.failureIn(reply));
-		// The messages of very many timers could take several times the timers' share
+		// Omit the error message if the timers' quota is full, to bound its overrun
 		StateArea area = Objects.requireNonNull(quota.layout().areaOf(this.failures.name()));
 		boolean fits = quota.used().bytes(area) < quota.limitBytes(area);
 		return new FailedAttempt(now, failure.getCode(), fits ? FailedAttempt.abbreviate(failure.getMessage()) : "");
@@ -269,7 +272,7 @@ final class FailedTimers {
 	}
 
 	/**
-	 * The state before an attempt.
+	 * A timer's earlier failures and the number of parked timers, read before an attempt.
 	 *
 	 * @param failure the record of the timer, or {@code null} if it has never failed
 	 * @param stored the encoded form of that record

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class TimerDispatcher implements LongConsumer {
 
 	/**
-	 * Bounds each wait, because the wall clock may be adjusted, or the group's time may
-	 * come from other members' clocks.
+	 * The longest sleep. It is limited because the wall clock may be adjusted, or the
+	 * group's time may come from other members' clocks.
 	 */
 	private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -56,7 +56,7 @@ public final class TimerDispatcher implements LongConsumer {
 	/** Whether the timers have changed since the last batch was sent. */
 	private volatile boolean changed;
 
-	/** Whether no timer was left to run at some point of the last batch. */
+	/** Whether the due timers ran out during the last batch of trigger commands. */
 	private volatile boolean exhausted;
 
 	private volatile @Nullable Thread thread;
@@ -187,7 +187,7 @@ public final class TimerDispatcher implements LongConsumer {
 	private int nextSize(long elapsedNanos) {
 		this.commitNanos = (this.size == 1) ? elapsedNanos : Math.min(this.commitNanos, elapsedNanos);
 		if (this.exhausted) {
-			// Each surplus trigger costs a log entry
+			// Shrink the batch, since a trigger without a timer costs a log entry
 			return Math.max(1, this.size / 2);
 		}
 		long allowedNanos = 2 * this.commitNanos + MAX_DELAY_NANOS;

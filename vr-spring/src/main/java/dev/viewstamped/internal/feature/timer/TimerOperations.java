@@ -55,7 +55,7 @@ public final class TimerOperations {
 	}
 
 	private ListedTimer describe(UUID key, ScheduledCommand timer, boolean values) {
-		// The library's own commands contain session IDs, which are credentials
+		// Hide the library's own commands, since their session IDs are credentials
 		boolean shown = values && !isOwn(timer);
 		String command = String.valueOf(PayloadMapper.nameIn(timer.command()));
 		String json = shown ? PayloadMapper.jsonIn(timer.command()) : null;

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TimerOwners {
 
-	/** The name of the replicated map. */
 	static final String MAP = "vr.timer.owners";
 
 	private final TypedMap<Key, Boolean> timers;

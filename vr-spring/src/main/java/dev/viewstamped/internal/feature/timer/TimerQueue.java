@@ -74,7 +74,7 @@ final class TimerQueue implements AttachedEntries {
 
 	/**
 	 * Check that this release can execute a stored timer.
-	 * @param stored a value of any map; others than timers are ignored
+	 * @param stored a value of any map; only timers are checked
 	 * @throws IllegalArgumentException if it cannot
 	 */
 	void checkReadable(Object stored) {
@@ -84,7 +84,7 @@ final class TimerQueue implements AttachedEntries {
 		String name = String.valueOf(PayloadMapper.nameIn(timer.command()));
 		Handler handler = this.registry.command(name);
 		if (handler == null) {
-			// A feature of the library need not be enabled
+			// A library timer may lack a handler, if its feature is disabled
 			Assert.isTrue(name.startsWith(LibraryNames.PREFIX),
 					() -> "No @ReplicatedCommand method handles the scheduled command '%s'".formatted(name));
 			return;
@@ -143,8 +143,8 @@ final class TimerQueue implements AttachedEntries {
 	}
 
 	/**
-	 * Return the view of the group that has the timers of a partition or of the global
-	 * state, provided that the running command has declared it.
+	 * Return the state that holds the timers of a partition, or the global timers. Fails
+	 * unless the running command has declared that partition or the global state.
 	 */
 	private StateView viewOf(@Nullable Partition owner, @Nullable String command) {
 		UnitOfWork work = this.timers.handlers().forWriting(this.timers.name());
@@ -168,8 +168,8 @@ final class TimerQueue implements AttachedEntries {
 	}
 
 	/**
-	 * Return the number that is unique to a timer, and that its ID has in common with all
-	 * of its positions.
+	 * Return a timer's serial number, which its ID and the queue keys of all its retries
+	 * have in common.
 	 */
 	static long serial(UUID timer) {
 		return timer.getLeastSignificantBits();
@@ -204,9 +204,9 @@ final class TimerQueue implements AttachedEntries {
 			return false;
 		}
 		Partition owner = found.owner();
-		// Fails unless the timer is global, or a leftover of a partition that has moved
+		// Decode the partition from the command, so that an error can name its key
 		Partition named = (owner != null) ? firstPartitionOf(found.command()) : null;
-		// Only a partition from the decoded command knows its key, for the message
+		// Throws unless the timer is global, or left over from a partition that has moved
 		viewOf(Objects.equals(named, owner) ? named : owner, PayloadMapper.nameIn(found.command()));
 		return owner == null && remove(timer, null);
 	}

@@ -156,7 +156,7 @@ final class TimerSelector {
 	}
 
 	/**
-	 * Return a due timer, or skip it.
+	 * Prepare a due timer to run, or skip it and return {@code null}.
 	 */
 	private @Nullable DueTimer examine(UUID id, Tree queue, Invocation invocation, StateQuota quota) {
 		long nowNanos = invocation.timestampNanos();
@@ -177,7 +177,7 @@ final class TimerSelector {
 		byte[] command = scheduled.command();
 		Partition owner = scheduled.owner();
 		if (owner != null && Ownership.in(this.service::headTree).isForeign(owner)) {
-			// The timer is on its way in, or is a leftover that will be removed
+			// Skip the timer, because its partition is still moving in or has moved away
 			this.waiting.add(id, owner, 0);
 			skipUntil(key, nowNanos);
 			return null;
@@ -192,12 +192,13 @@ final class TimerSelector {
 			DueTimer timer = new DueTimer(id, scheduled, stored, handler,
 					this.mapper.lossInCommand(command, handler.type()), this.waiting.sinceNanos(id, nowNanos),
 					TimerQueue.dueNanos(id) <= this.viewStartNanos, this.failed.historyOf(id, this.service::headTree));
-			// A timer that would lose a property fails, but is never discarded for that
+			// Run a partly unreadable timer, which then fails, only if it can be parked
+			// and no newer release could read it
 			if (timer.loss() == null || (!invocation.newerElsewhere() && this.failed.canPark(timer))) {
 				return timer;
 			}
-			// Postpone the rescan until all such timers are skipped, because executable
-			// ones may follow them
+			// Postpone the rescan until all unreadable timers are skipped, because
+			// executable timers may follow them
 			this.rescanNanos = nowNanos + RESCAN_NANOS;
 		}
 		this.waiting.remove(id);
@@ -210,7 +211,7 @@ final class TimerSelector {
 	}
 
 	/**
-	 * Let the scan resume after a timer, unless it has passed that.
+	 * Advance the scan past a timer, unless the scan is already further.
 	 */
 	private void pass(byte[] key) {
 		if (this.start == null || Arrays.compareUnsigned(key, this.start) >= 0) {
@@ -265,8 +266,8 @@ final class TimerSelector {
 	}
 
 	/**
-	 * Skip a timer until a rescan, which happens no earlier than the given time requires,
-	 * and at most once a second.
+	 * Skip a timer, and schedule a rescan for the given time, but at least a second from
+	 * now.
 	 */
 	private void skipUntil(byte[] key, long untilNanos) {
 		pass(key);
@@ -275,8 +276,8 @@ final class TimerSelector {
 	}
 
 	/**
-	 * Skip a timer that was not admitted. One that this group cannot run at all must not
-	 * hold back the others of its partition.
+	 * Skip a timer whose command cannot start now. If this group can never run it, let
+	 * the later timers of its partition go ahead.
 	 */
 	void defer(DueTimer timer, Admission admission) {
 		Deferral deferral = admission.deferral();
@@ -312,7 +313,7 @@ final class TimerSelector {
 	}
 
 	/**
-	 * Called when a timer's command is about to run, so that it holds back no others.
+	 * Record that a timer is about to run, so that later timers no longer wait for it.
 	 */
 	void started(DueTimer timer) {
 		this.waiting.remove(timer.position());

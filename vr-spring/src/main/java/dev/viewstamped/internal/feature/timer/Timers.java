@@ -61,8 +61,8 @@ public final class Timers implements CommandScheduler {
 	 * Declare the maps of timers, with their share of the quota.
 	 */
 	public static List<Maps> maps(int percent) {
-		// The library's own timers are bounded by the sessions and leases that they
-		// expire
+		// Timers that session and lock commands add skip the quota check, because the
+		// sessions and leases that they expire bound their number
 		return List.of(new Maps("vr.timer", new StateArea(3, "timers", percent, Reserve.ON_REMOVAL, true,
 				StateArea.REJECTED, "Cancel timers, retry or discard parked ones"), true));
 	}
@@ -96,7 +96,7 @@ public final class Timers implements CommandScheduler {
 
 	/**
 	 * Check that this release can execute a stored timer. May be called on any thread.
-	 * @param stored a value of any map; others than timers are ignored
+	 * @param stored a value of any map; only timers are checked
 	 * @throws IllegalArgumentException if it cannot
 	 */
 	public void checkReadable(Object stored) {

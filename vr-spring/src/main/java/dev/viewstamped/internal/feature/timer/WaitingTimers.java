@@ -16,14 +16,13 @@ import dev.viewstamped.internal.map.key.Partition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The due timers that wait for their partitions in this view, by their positions. Each
- * one holds back the later timers of the partition that it belongs to. Besides, only a
- * few timers ask for the same partition at a time, and the others queue here, where
- * waiting costs no log entry and delays no call.
+ * Tracks the due timers that wait for locked or moving partitions, by their queue keys. A
+ * waiting timer blocks the later timers of its partition. Only a few timers request a
+ * partition's lock at a time. The others queue here, which costs no log entry.
  */
 final class WaitingTimers {
 
-	/** Enough that the next request is always there when a lock is released. */
+	/** How many timers may request a partition's lock at once. A few keep it busy. */
 	private static final int MAX_ASKING = 4;
 
 	private final Map<UUID, Waiting> byPosition = new HashMap<>();
@@ -32,13 +31,13 @@ final class WaitingTimers {
 
 	private final Map<Partition, Turns> turns = new HashMap<>();
 
-	/** The timers whose obstacle may be gone. */
+	/** The waiting timers that may be able to run now, and are to be examined again. */
 	private final NavigableSet<UUID> ready = new TreeSet<>();
 
-	/** The timers that have queued for their turn. */
+	/** The timers that had to queue behind other timers for a partition. */
 	private final Set<UUID> overtaken = new HashSet<>();
 
-	/** When each of those first asked for its partitions. */
+	/** When each timer that had to queue first requested its partitions' locks. */
 	private final Map<UUID, Long> askedNanos = new HashMap<>();
 
 	/**
@@ -63,7 +62,7 @@ final class WaitingTimers {
 	}
 
 	/**
-	 * Let a timer wait for something else than its turn.
+	 * Record that a timer waits for a reason other than a partition's lock.
 	 * @param untilNanos when it may ask again
 	 */
 	void add(UUID position, @Nullable Partition owner, long untilNanos) {
@@ -73,7 +72,7 @@ final class WaitingTimers {
 	}
 
 	/**
-	 * Let a timer wait for the partitions that it has asked for.
+	 * Record that a timer has requested the locks of partitions, and waits for them.
 	 */
 	void asked(UUID position, @Nullable Partition owner, Set<Partition> partitions, long untilNanos) {
 		Waiting waiting = waiting(position, owner);
@@ -92,7 +91,7 @@ final class WaitingTimers {
 	}
 
 	/**
-	 * Let a waiting timer ask again.
+	 * End a timer's wait, so that it is examined again.
 	 */
 	void wake(UUID position) {
 		Waiting waiting = this.byPosition.get(position);
@@ -109,15 +108,12 @@ final class WaitingTimers {
 		return this.ready.isEmpty() ? null : this.ready.first();
 	}
 
-	/**
-	 * Record that a timer is being examined.
-	 */
 	void examined(UUID position) {
 		this.ready.remove(position);
 	}
 
 	/**
-	 * Return whether a timer has to wait for some time.
+	 * Return whether a timer's retry delay is still running.
 	 */
 	boolean isPaused(UUID position, long nowNanos) {
 		Waiting waiting = this.byPosition.get(position);
@@ -125,7 +121,7 @@ final class WaitingTimers {
 	}
 
 	/**
-	 * Queue a timer if other timers go first. It becomes ready when they are done.
+	 * Queue a timer if other timers must run first. It is examined again after them.
 	 * @param partitions supplies the partitions that it needs
 	 * @return whether it has to wait
 	 */
@@ -137,7 +133,7 @@ final class WaitingTimers {
 		}
 		Waiting known = this.byPosition.get(position);
 		if (known != null && !known.partitions.isEmpty()) {
-			// A timer that has its turn for one partition does not queue for another
+			// A timer that already waits for one partition joins no other queue
 			return Objects.requireNonNull(this.turns.get(known.partitions.iterator().next())).queued.contains(position);
 		}
 		for (Partition partition : this.turns.isEmpty() ? Set.<Partition>of() : partitions.get()) {
@@ -153,7 +149,7 @@ final class WaitingTimers {
 	}
 
 	/**
-	 * Forget a timer, and let those that have waited for it go on.
+	 * Remove a timer, and wake the timers that were waiting behind it.
 	 */
 	void remove(UUID position) {
 		Waiting waiting = this.byPosition.remove(position);
@@ -203,7 +199,7 @@ final class WaitingTimers {
 
 		private final @Nullable Partition owner;
 
-		/** The partitions in whose {@link Turns} the timer is. */
+		/** The partitions whose locks the timer requests or queues for. */
 		private final Set<Partition> partitions = new LinkedHashSet<>(2);
 
 		private long untilNanos;
@@ -222,8 +218,7 @@ final class WaitingTimers {
 		private final Set<UUID> asking = new HashSet<>();
 
 		/**
-		 * In the order of their arrival, so that timers which fail again starve no
-		 * others.
+		 * The queued timers in arrival order, so that retries cannot starve others.
 		 */
 		private final Set<UUID> queued = new LinkedHashSet<>();
 

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.handler.context;
 
 /**
- * The extent of a call, at its caller or around its handler.
+ * The tracing and security scope of a call, at its caller or around its handler.
  */
 public interface CallScope extends AutoCloseable {
 

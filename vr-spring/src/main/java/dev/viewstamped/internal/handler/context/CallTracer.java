@@ -26,8 +26,8 @@ public interface CallTracer {
 	CallScope receive(HandlerKind kind, String name, Map<String, String> trace);
 
 	/**
-	 * Start a new trace for work that a command has left for later, and make it current
-	 * on this thread.
+	 * Start a new trace for work that a command has deferred, such as a timer, and make
+	 * it current on this thread.
 	 * @param kind the kind of work, such as {@code timer}
 	 * @param cause the span to link to, from {@link #currentSpan()}
 	 * @return the scope, which this thread must close

@@ -19,8 +19,8 @@ import org.springframework.util.Assert;
 
 /**
  * Takes the principal, the headers and the trace from the thread of a caller, and sets
- * them up on the thread of its handler. The library's own calls have no context, because
- * loading the user's session is one of them.
+ * them up on the thread of its handler. The library's own calls carry no context, because
+ * capturing the user may need such a call to load the session.
  * <p>
  * A tracer that fails is logged and does not affect the call. Closing a scope from this
  * class never throws.
@@ -29,7 +29,7 @@ public final class ContextPropagation {
 
 	private static final Log logger = NonBlockingLog.of(ContextPropagation.class);
 
-	/** Whether this thread is finding out its user and its headers. */
+	/** Set while this thread captures its user and headers, to prevent recursion. */
 	private final ThreadLocal<Boolean> capturing = ThreadLocal.withInitial(() -> false);
 
 	private volatile Sources sources = new Sources(null, List.of(), null);
@@ -64,8 +64,8 @@ public final class ContextPropagation {
 	}
 
 	/**
-	 * Return the user and the headers that a call from this thread carries. Finding them
-	 * out may itself take calls, which carry neither.
+	 * Return the user and the headers that a call from this thread carries. Any nested
+	 * call that is made to look them up carries no user and no headers.
 	 */
 	public CallEnvelope caller() {
 		PrincipalHolder principals = this.sources.principals();
@@ -115,8 +115,8 @@ public final class ContextPropagation {
 	}
 
 	/**
-	 * Set up the context of work that a command has left for later. It has no user, and a
-	 * trace of its own.
+	 * Set up the context for work that a command has deferred, such as a timer. That work
+	 * runs without a user, in a new trace.
 	 * @param kind the kind of work, such as {@code timer}
 	 * @param cause the {@link #cause()} that the command stored, if any
 	 * @return the scope, which this thread must close
@@ -131,7 +131,7 @@ public final class ContextPropagation {
 	}
 
 	/**
-	 * Return what the running command stores with work that it leaves for later.
+	 * Return the trace link that the running command stores with its timers and events.
 	 * @return a reference to the command's span, or {@code null} if it has none
 	 */
 	public @Nullable String cause() {
@@ -167,8 +167,8 @@ public final class ContextPropagation {
 	}
 
 	/**
-	 * Ends a span and removes the user from the thread. It runs code of the application
-	 * where an exception would stop the replica.
+	 * Ends a span and removes the user from the thread. Exceptions from the application's
+	 * tracer or security code are logged, because they would stop the replica.
 	 */
 	private record Scope(CallScope span, @Nullable PrincipalHolder principals) implements CallScope {
 
@@ -178,8 +178,7 @@ public final class ContextPropagation {
 				this.span.failed(failure);
 			}
 			catch (RuntimeException | Error ex) {
-				// The cause may be a failure that cannot be described, so it is not
-				// logged
+				// Log only the class name, because the exception's own methods may throw
 				logger.warn("Failed to record the failure of a call, because of a " + ex.getClass().getName());
 			}
 		}

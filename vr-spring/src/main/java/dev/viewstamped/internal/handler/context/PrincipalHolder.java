@@ -10,12 +10,12 @@ import dev.viewstamped.internal.handler.CallEnvelope;
 public interface PrincipalHolder {
 
 	/**
-	 * Return the user of this thread. May load it, and call the group to do so.
+	 * Return the user of this thread. Loading the user may involve a call to the group.
 	 */
 	CallerPrincipal get();
 
 	/**
-	 * Make the sender of an envelope the user of this thread, which has none.
+	 * Set the envelope's principal as the user of this thread, which has no user yet.
 	 */
 	void set(CallEnvelope envelope);
 

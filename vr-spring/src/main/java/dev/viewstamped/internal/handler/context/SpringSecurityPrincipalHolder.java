@@ -34,7 +34,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class SpringSecurityPrincipalHolder implements PrincipalHolder {
 
-	/** The key of the tokens, which no authentication provider ever sees. */
+	/** A placeholder key for anonymous and remember-me tokens. It is never checked. */
 	private static final String KEY = "vr";
 
 	private final Supplier<SecurityContextHolderStrategy> strategy;
@@ -61,7 +61,7 @@ public final class SpringSecurityPrincipalHolder implements PrincipalHolder {
 		}
 		List<Authority> authorities = new ArrayList<>();
 		for (GrantedAuthority granted : authentication.getAuthorities()) {
-			// An authority that cannot be expressed as a string has none
+			// The name is null if the authority cannot be expressed as a string
 			String name = granted.getAuthority();
 			if (StringUtils.hasText(name)) {
 				authorities.add(new Authority(name,
@@ -86,7 +86,7 @@ public final class SpringSecurityPrincipalHolder implements PrincipalHolder {
 			return;
 		}
 		if (!envelope.hasPrincipal()) {
-			// Not a deferred context, which a custom strategy may resolve immediately
+			// Avoid setDeferredContext, because a custom strategy may resolve it at once
 			holder.setContext(new RefusingContext(envelope));
 		}
 		else if (envelope.principal().kind() != Kind.NONE) {
@@ -107,8 +107,8 @@ public final class SpringSecurityPrincipalHolder implements PrincipalHolder {
 	}
 
 	/**
-	 * Return whether all threads share one user, whom a handler must not replace. The
-	 * class of that strategy is not public.
+	 * Return whether the strategy shares one user among all threads, so that a handler
+	 * must not replace it. The strategy's class is not public, so its name is compared.
 	 */
 	private static boolean isGlobal(SecurityContextHolderStrategy holder) {
 		return holder.getClass()

@@ -4,11 +4,11 @@ import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a call can use its partitions now.
+ * The decision whether a call can use its partitions now, must wait, or is deferred.
  *
  * @param signal what the call must wait for before it asks again, if anything
- * @param deferral the result of a call that cannot run. A query that waits has it too,
- * for the case that its time runs out
+ * @param deferral the reply for a call that cannot run. A waiting query also has one,
+ * which is sent if the wait times out
  * @param transaction the locks of a command that runs with partitions of other groups
  */
 public record Admission(@Nullable ChangeSignal signal, @Nullable Deferral deferral, @Nullable Transaction transaction) {

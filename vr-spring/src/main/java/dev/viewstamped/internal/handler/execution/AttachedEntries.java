@@ -6,8 +6,8 @@ import java.util.function.Function;
 import dev.viewstamped.internal.protocol.state.Tree;
 
 /**
- * Entries whose keys do not reveal the partition that they belong to. Each of them is
- * attached to an entry of a partitioned tree, and is locked, copied and removed with it.
+ * Locates auxiliary entries whose keys do not contain their partition. Each is attached
+ * to an entry of a partitioned tree, and is locked, copied and removed with that entry.
  */
 public interface AttachedEntries {
 
@@ -17,7 +17,7 @@ public interface AttachedEntries {
 	List<String> trees();
 
 	/**
-	 * Return the keys that may be attached to an entry. May be called on any thread.
+	 * Return the possible keys of an entry's attachments. May be called on any thread.
 	 * @param key the key of the entry in the partitioned tree
 	 * @param state returns a tree by its name
 	 */

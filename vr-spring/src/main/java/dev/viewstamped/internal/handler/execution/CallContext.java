@@ -49,7 +49,7 @@ public final class CallContext implements InternalCommandContext {
 
 	private @Nullable Consumer<Object> published;
 
-	/** The ID that follows from the key of the call, if it has one. */
+	/** The ID derived from the call's idempotency key, if it has one. */
 	private @Nullable UUID keyedId;
 
 	private boolean replayed;
@@ -95,7 +95,7 @@ public final class CallContext implements InternalCommandContext {
 	}
 
 	/**
-	 * Return the op-number with an offset, so that IDs which derive from it differ
+	 * Return the op-number plus a per-group offset, so that IDs derived from it differ
 	 * between groups.
 	 */
 	public long offsetOpNumber() {
@@ -177,8 +177,8 @@ public final class CallContext implements InternalCommandContext {
 	}
 
 	/**
-	 * Variant of {@link #checkQuota(WriteSetWriter)} for the state as it is apart from
-	 * the transactions in progress.
+	 * Variant of {@link #checkQuota(WriteSetWriter)} that ignores the space which
+	 * transactions in progress temporarily occupy or reserve.
 	 */
 	@Nullable QuotaRefusal checkSettledQuota(WriteSetWriter changes) {
 		return checkQuota(changes, this.environment.plugins().transactions().settled(this.quota, this.work::tree));
@@ -206,7 +206,7 @@ public final class CallContext implements InternalCommandContext {
 	}
 
 	/**
-	 * Record that the call is answered with a remembered result.
+	 * Record that the call is answered with the result stored for its idempotency key.
 	 */
 	public void markReplayed() {
 		this.replayed = true;
@@ -226,7 +226,7 @@ public final class CallContext implements InternalCommandContext {
 	}
 
 	/**
-	 * Return an ID that no other call has, not even one that reuses an expired key.
+	 * Return an ID that no other call has, not even one that reuses an idempotency key.
 	 */
 	public UUID uniqueId() {
 		return this.origin.firstRequest().callId();

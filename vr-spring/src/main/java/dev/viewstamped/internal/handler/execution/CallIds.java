@@ -17,7 +17,7 @@ public final class CallIds {
 
 	private static final long MASK_62 = (1L << 62) - 1;
 
-	/** Odd, so that multiplying by it maps distinct numbers to distinct numbers. */
+	/** A multiplier for mixing bits. It is odd, so distinct inputs stay distinct. */
 	private static final long SPREAD = 0x9e3779b97f4a7c15L;
 
 	private CallIds() {
@@ -47,7 +47,7 @@ public final class CallIds {
 	 * @param index the index of the item within the call
 	 */
 	public static UUID derive(UUID id, int index) {
-		// Use a different stride than for scheduled commands, requests and sessions
+		// Use SPREAD cubed, so as not to collide with timer, request and session IDs
 		long lower = id.getLeastSignificantBits() + index * SPREAD * SPREAD * SPREAD;
 		return new UUID(id.getMostSignificantBits(), IETF_VARIANT | (lower & MASK_62));
 	}

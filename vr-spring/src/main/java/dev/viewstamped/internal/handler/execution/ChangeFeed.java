@@ -136,8 +136,8 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
-	 * Return whether the current change only adds or removes an entry of a slot that
-	 * moves between groups. May be called only from within a listener.
+	 * Return whether the current change results from moving a slot between groups, and
+	 * not from a command. May be called only from within a listener.
 	 * @return {@code true} if the application's data has not changed
 	 */
 	public boolean isMoving() {
@@ -167,9 +167,6 @@ public final class ChangeFeed implements ChangeObserver {
 		return this.awaited.of(List.of(map), key);
 	}
 
-	/**
-	 * Called before an entry is applied.
-	 */
 	void beforeApply(long opNumber) {
 		this.opNumber = opNumber;
 	}

@@ -65,7 +65,7 @@ public interface ChangeListener<K, V> {
 		}
 
 		/**
-		 * Create a change from one that was received from another process.
+		 * Create a change from its serialized form, as received from another process.
 		 * @param map the local declaration of the map
 		 * @param group the number of the group that made the change
 		 * @param encoded the serialized change

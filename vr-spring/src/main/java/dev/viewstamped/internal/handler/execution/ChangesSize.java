@@ -9,20 +9,20 @@ import dev.viewstamped.internal.support.OversizedChangesException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the changes of a command that may span groups. They travel to another group
- * with their complete values, as one command. Its limit applies to all changes together,
- * so that the outcome does not depend on where the keys are.
+ * Measures the changes of a command that may span groups. Changes for another group are
+ * sent with their complete values in one command, whose size is limited. The limit covers
+ * local changes too, so that the outcome does not depend on key placement.
  */
 public final class ChangesSize implements ChangeObserver {
 
-	/** Fits into the smallest command size that groups may have, once it is in Base64. */
+	/** The limit for all changes. In Base64, it fits the lowest command size limit. */
 	public static final int MAX_BYTES = 700 * 1024;
 
 	private long bytes;
 
 	/**
-	 * Return the size of a change. The status of a map does not count, because it depends
-	 * on what else a group stores.
+	 * Return the size of a change. Changes to map metadata count as zero, because they
+	 * depend on what else a group stores.
 	 */
 	public static long of(String tree, byte[] key, byte @Nullable [] after) {
 		if (PartitionedMaps.describesMaps(tree)) {

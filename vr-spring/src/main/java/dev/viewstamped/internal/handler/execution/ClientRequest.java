@@ -24,7 +24,7 @@ record ClientRequest(Handler handler, byte[] payload, CallEnvelope envelope,
 		Invocation invocation) implements CommandOrigin {
 
 	/**
-	 * {@inheritDoc} A call sends another request if its partitions were not available.
+	 * {@inheritDoc} A retry after a deferral carries these values in its envelope.
 	 */
 	@Override
 	public CallRouting.Retry firstRequest() {

@@ -62,7 +62,7 @@ final class CommandExecution {
 
 	private volatile boolean interrupted;
 
-	/** Kept for the thread that aborts the command. */
+	/** The handler's trace ID, kept so that a thread that aborts it can report it. */
 	private volatile @Nullable String traceId;
 
 	private volatile Outcome outcome = Outcome.COMPLETED;
@@ -97,8 +97,8 @@ final class CommandExecution {
 	}
 
 	/**
-	 * Return whether the command must run on the loop, because it reads the head of the
-	 * state without a snapshot.
+	 * Return whether the command must run on the loop, because it reads the latest,
+	 * uncommitted state directly and not through a snapshot.
 	 */
 	boolean isInline() {
 		return this.inline;
@@ -172,8 +172,8 @@ final class CommandExecution {
 	}
 
 	/**
-	 * The key of a scheduled command does not count, because it has no caller whose scope
-	 * the key could belong to, and runs once anyway.
+	 * Invoke the handler, deduplicating by idempotency key if there is one. A scheduled
+	 * command is not deduplicated, because it has no caller and runs only once anyway.
 	 */
 	private byte[] invoke() throws Throwable {
 		this.context.rollback().begin();
@@ -202,8 +202,8 @@ final class CommandExecution {
 	}
 
 	/**
-	 * Discard changes that would fit but for transactions in progress. Only a call with
-	 * partition keys is sent again by its caller.
+	 * Discard a command whose changes exceed the quota only because of transactions in
+	 * progress. A call with partition keys is deferred for a retry. Others are refused.
 	 */
 	private byte[] awaitRoom() {
 		if (this.call.footprint().partitions().isEmpty()) {
@@ -218,8 +218,8 @@ final class CommandExecution {
 	}
 
 	/**
-	 * Discard the outcome of a handler whose transaction cannot go on, whatever it has
-	 * made of a failed fetch.
+	 * Discard the handler's outcome and return the transaction's deferral, even if the
+	 * handler has caught the exception of a failed fetch from another group.
 	 */
 	private byte[] defer() {
 		return defer(Objects.requireNonNull(Objects.requireNonNull(this.transaction).deferral()));
@@ -262,7 +262,7 @@ final class CommandExecution {
 		if (failure instanceof Error) {
 			return failureRecord(reply, FailureCause.ERROR);
 		}
-		// A command on the loop cannot be aborted, and times out through an interrupt
+		// An interrupt means a timeout, because a command on the loop cannot be aborted
 		return failureRecord(reply, this.interrupted ? FailureCause.TIMEOUT : FailureCause.EXCEPTION);
 	}
 
@@ -287,7 +287,7 @@ final class CommandExecution {
 	}
 
 	/**
-	 * Tell everybody who has a part in this execution that its entry is in the log.
+	 * Notify the command's transaction and origin that its entry is in the log.
 	 * @param head supplies the state after that entry
 	 * @return the outcome that the entry records
 	 */
@@ -295,7 +295,7 @@ final class CommandExecution {
 		if (this.transaction != null) {
 			this.transaction.appended(opNumber);
 		}
-		// Whatever an aborted handler has done since, the entry says that it has failed
+		// The entry of an aborted command records a timeout, so ignore a later outcome
 		Outcome logged = this.aborted ? Outcome.COMPLETED : this.outcome;
 		this.origin.appended(opNumber, entry, logged);
 		Transactions.Claim reservation = this.aborted ? null : this.context.reservation();
@@ -330,7 +330,7 @@ final class CommandExecution {
 
 	private void recordDuration(long nanos) {
 		this.handler.cost().addToTotal(nanos);
-		// Replays must not make a slow handler look fast enough for the loop
+		// Skip deduplicated calls, which would make a slow handler look fast
 		if (!this.context.isReplayed()) {
 			this.handler.cost().record(nanos);
 		}

@@ -12,9 +12,9 @@ import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What makes the primary execute a command: the request of a client, or a command that
- * was scheduled and is now due. An origin describes the command, and learns what becomes
- * of it. Its methods are called on the loop, unless they say otherwise.
+ * The source of a command that the primary executes: a client's request, or a scheduled
+ * command that is due. An origin describes the command and is notified of its outcome.
+ * Its methods are called on the event loop, unless they say otherwise.
  */
 public interface CommandOrigin {
 
@@ -31,8 +31,8 @@ public interface CommandOrigin {
 	CallEnvelope envelope();
 
 	/**
-	 * Return the ID that the handler sees, and the time since which the command has
-	 * waited. May be called on any thread.
+	 * Return the call ID that the handler sees, and the time of the command's first
+	 * attempt. May be called on any thread.
 	 */
 	CallRouting.Retry firstRequest();
 
@@ -52,13 +52,13 @@ public interface CommandOrigin {
 	Footprint footprint(Footprint declared);
 
 	/**
-	 * Return what identifies this origin each time that it asks for its partitions.
+	 * Return a key that identifies the command across its attempts to get partitions.
 	 */
 	Object claimKey();
 
 	/**
 	 * Deal with a command that cannot use its partitions now.
-	 * @return what the state machine answers in place of executing it
+	 * @return the result that the state machine returns instead of executing the command
 	 */
 	HandlerResult defer(Admission admission);
 
@@ -93,7 +93,7 @@ public interface CommandOrigin {
 	}
 
 	/**
-	 * The kinds of failure of a command.
+	 * The ways in which a command can fail.
 	 */
 	enum FailureCause {
 
@@ -102,17 +102,17 @@ public interface CommandOrigin {
 	}
 
 	/**
-	 * Why a command has had no effect, although it has not failed. At most one of the
-	 * reasons applies.
+	 * The outcome of an execution: completed, or else refused or deferred without any
+	 * effect. At most one component is set.
 	 *
 	 * @param quotaRefusal why its changes do not fit, or {@code null}
 	 * @param handlerRefusal why it cannot be served yet, or {@code null}
 	 * @param deferred whether it could not read the partitions of another group, or has
-	 * to wait for room
+	 * to wait for space in the state quota
 	 */
 	record Outcome(@Nullable QuotaRefusal quotaRefusal, @Nullable HandlerRefusal handlerRefusal, boolean deferred) {
 
-		/** The command has succeeded or failed. */
+		/** The command has succeeded or failed, and was neither refused nor deferred. */
 		static final Outcome COMPLETED = new Outcome(null, null, false);
 
 		static final Outcome DEFERRED = new Outcome(null, null, true);

@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 public interface CommandScheduler {
 
 	/**
-	 * Store a command, as part of the one that is running on this thread.
+	 * Schedule a command, within the unit of work of the currently running command.
 	 * @param number how many commands the running one has already scheduled
 	 * @see CommandContext#schedule
 	 */
 	UUID schedule(CallContext context, int number, Instant when, Command<?> command);
 
 	/**
-	 * Remove a command, as part of the one that is running on this thread.
+	 * Cancel a scheduled command, within the unit of work of the running command.
 	 * @see CommandContext#cancel
 	 */
 	boolean cancel(UUID id);
 
 	/**
-	 * Return the name of the trigger command.
+	 * Return the name of the placeholder command that makes a due command run.
 	 */
 	String triggerName();
 
@@ -40,7 +40,7 @@ public interface CommandScheduler {
 	@Nullable CommandOrigin next(Invocation invocation, StateQuota quota);
 
 	/**
-	 * Forget everything that is not in the log, because a view starts.
+	 * Discard in-memory state that the log does not back, because a new view starts.
 	 */
 	void reset();
 

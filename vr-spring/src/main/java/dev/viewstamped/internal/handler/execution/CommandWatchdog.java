@@ -9,8 +9,8 @@ import dev.viewstamped.internal.handler.HandlerFailures;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deals with the commands that cannot be stopped: the one that runs on the loop, and
- * those that go on although they were aborted.
+ * Monitors commands that cannot be stopped: a command that runs on the event loop, and
+ * aborted commands whose handlers keep running.
  */
 public final class CommandWatchdog {
 
@@ -60,7 +60,7 @@ public final class CommandWatchdog {
 	}
 
 	/**
-	 * Have {@link #watch()} called while commands run on the loop, and not otherwise.
+	 * Set the timer that calls {@link #watch()}, only while commands run on the loop.
 	 * @param newTimer runs a task once, after the interval between two checks
 	 */
 	public void start(Consumer<Runnable> newTimer) {
@@ -81,7 +81,7 @@ public final class CommandWatchdog {
 	}
 
 	/**
-	 * Count an aborted command for as long as it is running. Must be called on the loop.
+	 * Track an aborted command while its handler runs. Must be called on the loop.
 	 */
 	void aborted(CommandExecution execution) {
 		this.aborted.removeIf((run) -> !run.isRunning());

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A command or query that has arrived, with the state that it declares. A call with
- * partition keys is decoded on the loop, because they decide whether it can run. Any
- * other call is decoded on the thread of its handler.
+ * partition keys is decoded on the event loop, because the keys decide whether it can
+ * run. Any other call is decoded on the thread of its handler.
  */
 public final class DecodedCall {
 
@@ -22,7 +22,7 @@ public final class DecodedCall {
 
 	private @Nullable Object message;
 
-	/** Why the partition keys are unknown, which is reported as the call's failure. */
+	/** Set if decoding the call or its partition keys failed. The call fails with it. */
 	private @Nullable Throwable failure;
 
 	public DecodedCall(Handler handler, byte[] payload, PayloadMapper mapper) {

@@ -15,10 +15,10 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record Deferral(Kind kind, String reason, CallRouting.@Nullable Retry retry) {
 
-	/** The changes would fit into the quota, but for other transactions. */
+	/** The deferral for changes that fit the quota only once other transactions end. */
 	public static final Deferral NO_ROOM = busy("transactions in progress hold the rest of the state quota");
 
-	/** Follows the status bytes of success and failure. */
+	/** The first byte of an encoded deferral, distinct from success and failure. */
 	private static final byte STATUS = 3;
 
 	public static Deferral busy(String reason) {
@@ -48,7 +48,7 @@ public record Deferral(Kind kind, String reason, CallRouting.@Nullable Retry ret
 	}
 
 	/**
-	 * What the caller should do.
+	 * The action that the caller of a deferred request should take.
 	 */
 	public enum Kind {
 

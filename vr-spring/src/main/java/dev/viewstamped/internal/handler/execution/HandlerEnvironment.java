@@ -12,13 +12,13 @@ import dev.viewstamped.internal.map.CurrentHandler;
 import dev.viewstamped.internal.map.Footprint;
 
 /**
- * What all executions of a replica's commands and queries share.
+ * The collaborators and settings shared by all command and query executions of a replica.
  *
  * @param mapper decodes calls and encodes results
  * @param failures converts exceptions to results
  * @param handlers binds the state to the thread of a handler
  * @param propagation carries the context of calls to the handlers
- * @param plugins what features add to a command
+ * @param plugins the hooks for features such as timers, events and transactions
  * @param nanoTime the clock that measures how long handlers take
  * @param maxPayloadBytes the maximum size of a command's result
  * @param inlineHandlers whether fast handlers may run on the event loop
@@ -33,8 +33,8 @@ record HandlerEnvironment(PayloadMapper mapper, HandlerFailures failures, Curren
 	}
 
 	/**
-	 * Return whether a call can run without asking the {@link Transactions}. The
-	 * library's own calls use the state of the group that receives them.
+	 * Return whether a call can skip the ownership and lock checks of
+	 * {@link Transactions}. The library's own calls use the receiving group's state.
 	 */
 	boolean isUnrestricted(Handler handler, Footprint footprint, CallEnvelope envelope) {
 		return footprint == Footprint.NONE || (footprint == Footprint.GLOBAL && envelope.routing() == CallRouting.NONE

@@ -18,8 +18,8 @@ public interface InternalCommandContext extends CommandContext {
 	boolean isScheduled();
 
 	/**
-	 * Return what to store with work that this command leaves for later, so that the
-	 * trace of that work can link to this command.
+	 * Return the trace link to store with work that this command defers, such as a timer,
+	 * so that the trace of that work can refer to this command.
 	 * @return a reference to the current span, or {@code null} if there is none
 	 */
 	@Nullable String cause();
@@ -46,8 +46,8 @@ public interface InternalCommandContext extends CommandContext {
 	long quotaExcessBytes();
 
 	/**
-	 * Let later calls wait briefly for a locked partition, so that the next command of a
-	 * background job finds it free even if it is in constant demand.
+	 * Reserve a locked partition for a background job. Later calls wait briefly, so that
+	 * the job's next command finds the partition free even under constant demand.
 	 * @param job identifies the job, whose earlier reservation ends
 	 * @param partition the partition, or {@code null} for none
 	 */

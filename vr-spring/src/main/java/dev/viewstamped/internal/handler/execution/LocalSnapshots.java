@@ -52,7 +52,7 @@ public final class LocalSnapshots {
 	}
 
 	/**
-	 * Return the state that the replica has applied, if that needs no request.
+	 * Return the cached snapshot of the applied state, or {@code null} if there is none.
 	 */
 	public @Nullable LocalSnapshot latest() {
 		Captured captured = this.latest;
@@ -88,8 +88,8 @@ public final class LocalSnapshots {
 	}
 
 	/**
-	 * Answer a query on the loop. A request captures the state only once, so that the
-	 * reply to a retransmission cannot be mistaken for the position of that state.
+	 * Answer a query on the loop. Each request captures the state only once, so that the
+	 * snapshot is never paired with the log position of a retransmission's reply.
 	 * @return the result, or {@code null} if the query is not an open request
 	 */
 	byte @Nullable [] answer(byte[] query) {
@@ -107,8 +107,8 @@ public final class LocalSnapshots {
 	}
 
 	/**
-	 * Withdraw the latest snapshot. Must be called on the loop, before anybody can learn
-	 * of a change to the state.
+	 * Drop the cached snapshot. Must be called on the loop, before a change to the state
+	 * becomes visible to any other thread.
 	 */
 	void invalidate() {
 		if (this.latest != null) {
@@ -117,7 +117,7 @@ public final class LocalSnapshots {
 	}
 
 	/**
-	 * The answer to a request.
+	 * The answer to a request for a snapshot.
 	 *
 	 * @param token the position of the state at the replica that answered
 	 * @param snapshot that state, or {@code null} if the reply did not capture it
@@ -128,7 +128,7 @@ public final class LocalSnapshots {
 
 	private static final class Request {
 
-		/** Identifies the reply that belongs to the captured state. */
+		/** A marker, compared by identity, for the reply that captured the state. */
 		private final byte[] result = new byte[0];
 
 		private volatile @Nullable Captured captured;
@@ -136,7 +136,7 @@ public final class LocalSnapshots {
 	}
 
 	/**
-	 * A captured state, whose position is known once a reply has arrived.
+	 * A captured view of the state. Its log position is set when the query reply arrives.
 	 */
 	private static final class Captured {
 

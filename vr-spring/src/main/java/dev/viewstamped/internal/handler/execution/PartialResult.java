@@ -9,15 +9,15 @@ import dev.viewstamped.internal.protocol.message.QueryReply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of one part of {@code queryAll}. It is encoded as a status byte, one bit for
- * each slot, and the handler's result.
+ * One group's result for a {@code queryAll} call. It is encoded as a status byte, one bit
+ * for each slot, and the handler's result.
  *
  * @param slots the slots that the handler has seen
  * @param result the encoded result or failure of the handler
  */
 public record PartialResult(BitSet slots, byte[] result) {
 
-	/** Follows the status byte of a {@link Deferral}. */
+	/** The first byte of the encoding, distinct from that of a {@link Deferral}. */
 	private static final byte STATUS = 4;
 
 	private static final int HEADER_BYTES = 1 + Partition.SLOTS / Byte.SIZE;

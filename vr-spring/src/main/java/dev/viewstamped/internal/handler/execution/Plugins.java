@@ -10,8 +10,8 @@ import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What features have plugged into a {@link ServiceStateMachine}, which they do before the
- * replica starts. A plug-in is called only for the commands that use it.
+ * The hooks that features such as timers register with a {@link ServiceStateMachine}
+ * before the replica starts. A plug-in is called only for the commands that use it.
  */
 public final class Plugins {
 
@@ -47,7 +47,7 @@ public final class Plugins {
 	}
 
 	/**
-	 * Make entries follow those of a partitioned tree.
+	 * Register auxiliary entries that are locked and moved with a partitioned tree.
 	 */
 	public void attach(String tree, AttachedEntries entries) {
 		this.attached.put(tree, entries);
@@ -61,8 +61,8 @@ public final class Plugins {
 	}
 
 	/**
-	 * Declare a tree of work that only this group can do, so that the group does not
-	 * retire until the tree is empty.
+	 * Register a tree of pending work that only this group can process. The group cannot
+	 * be retired until the tree is empty.
 	 */
 	public void addBacklog(String tree) {
 		this.backlogs.add(tree);
@@ -98,7 +98,7 @@ public final class Plugins {
 	}
 
 	/**
-	 * Make the plug-ins forget everything that is not in the log.
+	 * Make the plug-ins discard any in-memory state that the log does not back.
 	 */
 	void reset() {
 		this.transactions.reset();

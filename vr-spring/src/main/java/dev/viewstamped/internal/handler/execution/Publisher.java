@@ -10,7 +10,7 @@ public interface Publisher {
 
 	/**
 	 * Called when a command publishes for the first time.
-	 * @return what takes all objects of that command, as part of its unit of work
+	 * @return a consumer for all events of that command, within its unit of work
 	 */
 	Consumer<Object> open(CallContext command);
 

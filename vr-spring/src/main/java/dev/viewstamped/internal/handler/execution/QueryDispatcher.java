@@ -23,9 +23,9 @@ import dev.viewstamped.internal.support.LongPoll;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who answers a query, when, and on which thread. A query runs on another thread,
- * unless its type is faster to run than to dispatch. A long poll also runs on the loop,
- * so that it cannot miss a change.
+ * Selects the handler, the time and the thread for a query. A query runs on another
+ * thread, unless its type is faster to run than to dispatch. A long poll also runs on the
+ * loop, so that it cannot miss a change.
  *
  * @param registry the handlers
  * @param maps the replicated maps of the handlers

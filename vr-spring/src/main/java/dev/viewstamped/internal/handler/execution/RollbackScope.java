@@ -5,12 +5,12 @@ import org.aopalliance.intercept.Invocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the changes of a failed call out of its command, even if something catches the
- * exception.
+ * Prevents a command from committing the changes of a nested handler call that failed,
+ * even if the exception is caught.
  * <p>
  * A handler modifies values in place, so there are no savepoints. If the command had done
- * nothing before the call, it starts afresh. Otherwise it can only fail as a whole, like
- * a transaction that is marked rollback-only.
+ * nothing before the call, its unit of work is reset. Otherwise it can only fail as a
+ * whole, like a transaction that is marked rollback-only.
  */
 public final class RollbackScope {
 
@@ -18,7 +18,7 @@ public final class RollbackScope {
 
 	private final Runnable prepare;
 
-	/** The exception of a call whose changes are still in the unit of work. */
+	/** Set if a nested call failed and its changes cannot be undone. Prevents commit. */
 	private @Nullable Throwable caught;
 
 	/**
@@ -37,7 +37,7 @@ public final class RollbackScope {
 	}
 
 	/**
-	 * Call a handler method, or advice around it.
+	 * Call a handler method or its advice, and discard its changes if it throws.
 	 */
 	public @Nullable Object run(Invocation call) throws Throwable {
 		checkCommittable();
@@ -84,8 +84,8 @@ public final class RollbackScope {
 	}
 
 	/**
-	 * Replaces whatever an aborted handler throws. Transactional advice would commit
-	 * after a checked exception, or after one that it lists in {@code noRollbackFor}.
+	 * Thrown in place of an aborted handler's exception, to force a rollback. Transaction
+	 * advice would commit after a checked or {@code noRollbackFor} exception.
 	 */
 	@SuppressWarnings("serial")
 	private static final class AbortedException extends RuntimeException {

@@ -44,7 +44,7 @@ final class ServiceReader {
 			scope = this.environment.propagation().receive(HandlerKind.QUERY, handler.name(), this.envelope);
 			traceId = (scope != CallScope.NONE) ? this.environment.propagation().traceId() : null;
 			byte[] result = call(handler, () -> query.invoke(null));
-			// Such a query runs as a command whenever its partitions are apart or locked
+			// Apply the command limit, as a multi-partition query may run as a command
 			int maxBytes = this.environment.maxPayloadBytes();
 			return (result.length > maxBytes && query.footprint().maySpanGroups()) ? this.environment.failures()
 				.resultTooLarge(new FailedCall(handler, true, traceId), result.length, maxBytes) : result;

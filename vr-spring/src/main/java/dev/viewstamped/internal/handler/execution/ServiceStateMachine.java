@@ -74,7 +74,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private volatile int memberId;
 
-	/** The command whose entry is appended next. */
+	/** The current command execution, whose log entry has not been appended yet. */
 	private @Nullable CommandExecution execution;
 
 	/** The op-number of the last transaction that this replica has coordinated. */
@@ -143,9 +143,6 @@ public final class ServiceStateMachine implements StateMachine {
 		return new StateQuota(quotaBytes, layout(), this.applied.size());
 	}
 
-	/**
-	 * Return the feed of committed changes to this replica's state.
-	 */
 	public ChangeFeed changes() {
 		return this.changes;
 	}
@@ -191,16 +188,13 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Variant of {@link #appliedTree} for the state that the whole log produces, which
-	 * the next command sees.
+	 * Variant of {@link #appliedTree} that includes the changes of uncommitted log
+	 * entries, as the next command sees them.
 	 */
 	public Tree headTree(String name) {
 		return this.speculative.entries(name);
 	}
 
-	/**
-	 * Return what carries the context of calls to the handlers.
-	 */
 	public ContextPropagation propagation() {
 		return this.propagation;
 	}
@@ -252,7 +246,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public void reached(long timestampNanos, Versions versions) {
-		// Entries expire by this time, even if no command has changed them
+		// Drop the cached snapshot, because entries may have expired by the new time
 		this.snapshots.invalidate();
 		this.changes.reached(timestampNanos, versions);
 	}
@@ -368,7 +362,7 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Ask whether a command can use the state that it declares.
+	 * Decide whether the partitions that a command declares are available now.
 	 */
 	private Admission admit(CommandOrigin origin, Footprint footprint, Invocation invocation) {
 		if (this.environment.isUnrestricted(origin.handler(), footprint, origin.envelope())) {
@@ -381,7 +375,7 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Return an entry that has a reply, and changes nothing.
+	 * Return the result for a log entry that carries a reply but no changes.
 	 */
 	public static HandlerResult withoutChanges(String name, byte[] reply) {
 		return HandlerResult.of(new WriteSetWriter(name, reply).toByteArray());

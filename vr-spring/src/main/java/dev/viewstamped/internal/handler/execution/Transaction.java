@@ -8,8 +8,8 @@ import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks that a command holds in other groups while its handler runs. From then on,
- * only the log decides whether the command commits.
+ * The locks that a command holds in other groups while its handler runs. Once the handler
+ * has returned, the log alone decides whether the command commits.
  */
 public interface Transaction {
 
@@ -35,9 +35,9 @@ public interface Transaction {
 	@Nullable StateQuota quotaOf(Partition partition, StateLayout layout);
 
 	/**
-	 * Return why the handler's outcome does not count, because a fetch has failed or
-	 * there is no room for its changes yet.
-	 * @return the deferral, or {@code null} if it counts
+	 * Return the deferral that replaces the handler's result if a fetch from another
+	 * group has failed, or if a quota has no space for the changes yet.
+	 * @return the deferral, or {@code null} if the handler's result stands
 	 */
 	@Nullable Deferral deferral();
 

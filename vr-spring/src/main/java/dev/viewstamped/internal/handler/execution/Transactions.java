@@ -14,20 +14,20 @@ import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the {@link ServiceStateMachine} asks of a replica whose application may have
- * several groups. The default methods describe a single group. All methods are called on
- * the loop, unless they say otherwise.
+ * The hooks through which the {@link ServiceStateMachine} supports several groups. The
+ * default methods describe a single group. All methods are called on the loop, unless
+ * they say otherwise.
  */
 public interface Transactions {
 
-	/** The application has only one group. */
+	/** The implementation for an application that has only one group. */
 	Transactions NONE = new Transactions() {
 	};
 
 	/** The name prefix of the commands and queries that groups send each other. */
 	String PREFIX = "vr.group.";
 
-	/** The name of the entries that add or remove the entries of slots that move. */
+	/** The command name of log entries that add or remove the data of a moving slot. */
 	String MOVED_ENTRIES = PREFIX + "move";
 
 	/**
@@ -39,8 +39,8 @@ public interface Transactions {
 	}
 
 	/**
-	 * Return a quota without what transactions occupy or have reserved only until they
-	 * end. May be called on any thread.
+	 * Return the quota without the space that transactions in progress temporarily occupy
+	 * or reserve. May be called on any thread.
 	 * @param state returns a tree of the state to which the quota belongs
 	 */
 	default StateQuota settled(StateQuota quota, Function<String, Tree> state) {
@@ -55,8 +55,8 @@ public interface Transactions {
 	}
 
 	/**
-	 * Return whether a name is that of a command that carries on or ends a transaction, a
-	 * move or a pause, in contrast to one that asks for locks.
+	 * Return whether the named command continues or ends a transaction, a slot move or a
+	 * pause, as opposed to requesting new locks.
 	 */
 	default boolean isEssential(String name) {
 		return false;
@@ -113,8 +113,8 @@ public interface Transactions {
 	}
 
 	/**
-	 * Give a background job the next turn at its partitions, in place of its last
-	 * reservation.
+	 * Reserve partitions for a background job, so that it is the next to use them. This
+	 * replaces the job's previous reservation.
 	 * @param claim the job
 	 * @param head the state that the whole log produces
 	 */
@@ -122,21 +122,21 @@ public interface Transactions {
 	}
 
 	/**
-	 * Called after a command's entry has been applied, as long as the entry of a
-	 * {@link Transaction} may be waiting for that.
+	 * Called after each applied log entry, up to and including the entry of the last
+	 * {@link Transaction} that this replica has coordinated.
 	 */
 	default void applied(long opNumber) {
 	}
 
 	/**
-	 * Forget everything that is not in the log, because a view starts or the state was
-	 * replaced.
+	 * Discard in-memory state that the log does not back, because a new view starts or
+	 * the state was replaced.
 	 */
 	default void reset() {
 	}
 
 	/**
-	 * A command's claim to the state that it declares.
+	 * A command's request for access to the partitions or global state that it declares.
 	 *
 	 * @param key identifies the command each time it asks
 	 * @param command the name of the command

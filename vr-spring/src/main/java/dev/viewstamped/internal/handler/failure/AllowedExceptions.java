@@ -20,8 +20,8 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
- * The list of exception types that this process may rebuild. The process makes the list
- * by itself, and does not even load a class outside the listed packages.
+ * The allowlist of exception types that this process may rebuild from a failure. It is
+ * built locally, and classes outside the listed packages are never even loaded.
  */
 public final class AllowedExceptions implements ExceptionTypes {
 
@@ -35,7 +35,7 @@ public final class AllowedExceptions implements ExceptionTypes {
 
 	private static final String LIBRARY_PACKAGE = VrException.class.getPackageName();
 
-	/** Thrown by a handler, these would misreport the outcome of its own call. */
+	/** Never rebuilt, as callers would mistake them for the outcome of their call. */
 	private static final List<Class<?>> OUTCOMES = List.of(CommandFailedException.class, CommandRejectedException.class,
 			CommandOutcomeUnknownException.class, ReplicaUnavailableException.class);
 
@@ -89,8 +89,8 @@ public final class AllowedExceptions implements ExceptionTypes {
 	}
 
 	/**
-	 * Return whether a type is an exception other than the two that say nothing about a
-	 * failure.
+	 * Return whether a type is an exception class other than {@code Exception} and
+	 * {@code RuntimeException}.
 	 */
 	static boolean isSpecific(Class<?> type) {
 		return Exception.class.isAssignableFrom(type) && type != Exception.class && type != RuntimeException.class;
@@ -109,7 +109,7 @@ public final class AllowedExceptions implements ExceptionTypes {
 	}
 
 	/**
-	 * Find a type on the list.
+	 * Load an exception type if it is on the allowlist.
 	 * @param name the class name that another process sent
 	 * @return the type, or {@code null} if it is not on the list or does not exist here
 	 */

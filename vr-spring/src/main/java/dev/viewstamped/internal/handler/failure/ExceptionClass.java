@@ -51,7 +51,7 @@ final class ExceptionClass {
 	}
 
 	/**
-	 * Fields are sent by name, so that a release may move one to a superclass.
+	 * Collect the fields to send, by name, so that they may move to a superclass later.
 	 */
 	private void addFields(Class<?> declaring, JsonMapper mapper) {
 		if (declaring == Throwable.class) {
@@ -63,7 +63,7 @@ final class ExceptionClass {
 				field.setAccessible(true);
 				String name = field.getName();
 				while (this.fields.containsKey(name)) {
-					// It hides a field of a superclass
+					// Make the name unique, as this field hides one of a superclass
 					name += "'";
 				}
 				this.fields.put(name, new SentField(field, codecOf(field, mapper)));
@@ -149,7 +149,7 @@ final class ExceptionClass {
 	Exception build(@Nullable String message, Map<String, byte[]> values, Consumer<String> omitted)
 			throws ReflectiveOperationException {
 		Exception exception = (Exception) this.constructor.obtain().newInstance(message);
-		// Without the frames of reflection
+		// Record the stack trace again, without the reflection frames
 		exception.fillInStackTrace();
 		for (Map.Entry<String, byte[]> value : values.entrySet()) {
 			SentField sent = this.fields.get(value.getKey());
@@ -172,7 +172,7 @@ final class ExceptionClass {
 	}
 
 	/**
-	 * Give a message that is computed from the fields something to work on.
+	 * Put placeholders into null fields, for a {@code getMessage()} that reads them.
 	 */
 	private void fillMissingFields(Exception exception) throws IllegalAccessException {
 		for (SentField sent : this.fields.values()) {

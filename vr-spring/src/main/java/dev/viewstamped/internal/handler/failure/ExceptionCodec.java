@@ -31,7 +31,7 @@ final class ExceptionCodec {
 
 	static final int MAX_BYTES = 8 * 1024;
 
-	/** A character takes at most three bytes, which leaves room for the class names. */
+	/** The length to truncate to. At 3 bytes per character, class names still fit. */
 	private static final int MAX_MESSAGE_LENGTH = MAX_BYTES / 4;
 
 	private static final Log logger = NonBlockingLog.of(ExceptionCodec.class);

@@ -72,7 +72,7 @@ public record Failure(String code, int status, String message, @Nullable Details
 			return failure != null && failure.code().equals(code);
 		}
 		catch (UnreadableJsonException ex) {
-			// Reported when the caller decodes the result
+			// The malformed result is reported later, when the caller decodes it
 			return false;
 		}
 	}
@@ -92,7 +92,7 @@ public record Failure(String code, int status, String message, @Nullable Details
 	}
 
 	/**
-	 * What a caller needs to rebuild the exception of a handler.
+	 * The details that a caller needs to rebuild the exception of a handler.
 	 *
 	 * @param origin where it happened
 	 * @param refusal whether the application refused the call on purpose

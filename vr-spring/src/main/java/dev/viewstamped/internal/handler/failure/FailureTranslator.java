@@ -83,7 +83,7 @@ public final class FailureTranslator {
 	}
 
 	/**
-	 * Describe what a handler threw.
+	 * Convert a handler's exception to a failure.
 	 * @param refusal the result of {@link #isRefusal}
 	 * @param origin the origin, or {@code null} if the caller needs no details
 	 */
@@ -123,13 +123,13 @@ public final class FailureTranslator {
 			return new CommandFailedException(code, description, standIn);
 		}
 		if (standIn != null && HttpError.of(rebuilt).status() == 0 && Denial.of(rebuilt) == Denial.NONE) {
-			// The status came from a cause or a subclass, which did not travel
+			// Restore the HTTP status or denial of a cause or subclass that was not sent
 			rebuilt.initCause(standIn);
 		}
 		if (details.refusal()) {
 			return new CommandFailedException(code, failure.message(), rebuilt);
 		}
-		// Tells the reader of the caller's log where the original stack trace is
+		// Attach a note that names the member whose log has the original stack trace
 		CommandFailedException origin = new CommandFailedException(code, description);
 		origin.setStackTrace(new StackTraceElement[0]);
 		rebuilt.addSuppressed(origin);
@@ -181,7 +181,7 @@ public final class FailureTranslator {
 	}
 
 	/**
-	 * Return what a method that sent a call throws when the handler failed.
+	 * Return the exception that a proxied handler method throws to its caller on failure.
 	 * @return the handler's exception if it was rebuilt and the method may throw it, or
 	 * else the given exception
 	 */
@@ -190,7 +190,7 @@ public final class FailureTranslator {
 		if (cause == null || (HttpError.WEB_PRESENT && WebErrors.isStandIn(cause))) {
 			return failure;
 		}
-		// Kotlin declares no exceptions, and Spring's class proxies allow for that
+		// Spring's class proxies let Kotlin methods throw undeclared checked exceptions
 		Class<?> owner = method.getDeclaringClass();
 		boolean throwable = cause instanceof RuntimeException
 				|| ReflectionUtils.declaresException(method, cause.getClass())

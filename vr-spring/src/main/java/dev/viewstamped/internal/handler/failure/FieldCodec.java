@@ -40,15 +40,15 @@ import org.springframework.util.Assert;
 record FieldCodec(Function<Object, byte[]> writer, Function<byte[], @Nullable Object> reader) {
 
 	/**
-	 * The classes that are kept in a field of a more general type. Their positions are
-	 * sent, so new ones go at the end.
+	 * The value classes that survive in a field of a more general type, such as
+	 * {@code Object}. The list index is sent as a tag, so add new classes at the end.
 	 */
 	private static final List<Class<?>> SCALARS = List.of(String.class, Boolean.class, Character.class, Byte.class,
 			Short.class, Integer.class, Long.class, Float.class, Double.class, BigInteger.class, BigDecimal.class,
 			UUID.class, URI.class, Instant.class, Duration.class, LocalDate.class, LocalTime.class, LocalDateTime.class,
 			OffsetDateTime.class, ZonedDateTime.class);
 
-	/** The first byte of an enum constant. */
+	/** The tag byte that marks an encoded value as an enum constant. */
 	private static final byte ENUM = 127;
 
 	/**
@@ -64,7 +64,7 @@ record FieldCodec(Function<Object, byte[]> writer, Function<byte[], @Nullable Ob
 		return new FieldCodec((value) -> {
 			int tag = type.isFinal() ? -1 : SCALARS.indexOf(value.getClass());
 			JsonType json = codecOf.apply(tag);
-			// The exception of a library may refer to an object graph of any size
+			// Check the size first, as the field may refer to a huge object graph
 			mapper.writerFor(json.type()).writeValue(new SizeLimit(), value);
 			byte[] prefix = { (byte) tag };
 			return (tag < 0 && isUntyped(type)) ? json.write(prefix, value)
@@ -120,7 +120,7 @@ record FieldCodec(Function<Object, byte[]> writer, Function<byte[], @Nullable Ob
 	}
 
 	/**
-	 * Discards its input, and fails as soon as that is too large to be sent.
+	 * A stream that only counts bytes, and fails once they exceed the size limit.
 	 */
 	private static final class SizeLimit extends OutputStream {
 

@@ -17,7 +17,7 @@ import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.core.authority.AuthorityUtils;
 
 /**
- * Sends the exceptions of Spring Security. Loaded only if that is present.
+ * Support for transmitting Spring Security's exceptions. Loaded only if it is present.
  */
 final class SecurityErrors {
 
@@ -49,7 +49,7 @@ final class SecurityErrors {
 	}
 
 	/**
-	 * What the caller lacks. Spring Security uses it to ask for a further factor.
+	 * The authorities and authentication factors that a denied caller lacks.
 	 */
 	private record Missing(List<String> authorities, List<Factor> factors) {
 

@@ -35,7 +35,7 @@ public record Violations(List<Violation> list) {
 	}
 
 	/**
-	 * Return the violations because of which this library did not send a call.
+	 * Return the violations that made this library reject a call before sending it.
 	 * @return the violations, or {@code null} if the exception has another source
 	 */
 	public static @Nullable Violations ofCall(Throwable failure) {
@@ -64,7 +64,7 @@ public record Violations(List<Violation> list) {
 	}
 
 	/**
-	 * Loaded only if Bean Validation is present.
+	 * Isolates the references to Bean Validation, which is an optional dependency.
 	 */
 	private static final class BeanValidation {
 
@@ -87,7 +87,7 @@ public record Violations(List<Violation> list) {
 						path = path.substring(path.indexOf('.') + 1);
 					}
 				}
-				// Nodes such as <list element> mean nothing to an HTTP client
+				// Strip path nodes such as <list element>, which confuse HTTP clients
 				list.add(new Violation(path.replaceAll("\\.?<[a-z -]+>", ""), violation.getMessage()));
 			}
 			list.sort(Comparator.comparing(Violation::path).thenComparing(Violation::message));

@@ -132,7 +132,7 @@ final class WebErrors {
 			@Nullable URI instance, Map<String, @Nullable Object> properties) {
 
 		/**
-		 * What a subclass adds becomes properties, which are rendered in the same way.
+		 * Copy a problem detail. The extra fields of a subclass become properties.
 		 */
 		static Body of(ProblemDetail problem) {
 			Map<String, @Nullable Object> properties = new LinkedHashMap<>();

@@ -161,8 +161,8 @@ public record CollectionTraits(String behaviour, @Nullable Comparator<?> compara
 	}
 
 	/**
-	 * The JDK has no getter for access order, so probe a clone, which retains the
-	 * setting.
+	 * Return whether a map is in access order. The JDK has no getter for this setting, so
+	 * the method probes a clone.
 	 */
 	@SuppressWarnings("unchecked")
 	private static boolean isInAccessOrder(LinkedHashMap<?, ?> map) {
@@ -175,8 +175,8 @@ public record CollectionTraits(String behaviour, @Nullable Comparator<?> compara
 	}
 
 	/**
-	 * Return a JDK object and the first objects that it refers to. Its fields are not
-	 * accessible through reflection, but serialization visits them.
+	 * Return a JDK object and the first objects that it refers to. They are found through
+	 * Java serialization, because reflection cannot access JDK fields.
 	 */
 	static List<Object> partsOf(Object object, int limit) {
 		List<Object> parts = new ArrayList<>();

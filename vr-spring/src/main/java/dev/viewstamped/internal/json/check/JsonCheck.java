@@ -41,7 +41,7 @@ public final class JsonCheck {
 
 	private static final String KOTLIN_RESULT = "kotlin.Result";
 
-	/** Generic types can expand indefinitely. */
+	/** Limits the types visited, because generic types can expand indefinitely. */
 	private static final int MAX_TYPES = 1000;
 
 	private final JsonMapper mapper;
@@ -150,7 +150,7 @@ public final class JsonCheck {
 		return null;
 	}
 
-	/** An abstract collection can be filled, but not passed to a constructor. */
+	/** Check a property. A constructor parameter needs an instantiable collection. */
 	private @Nullable Problem problemOf(SettableBeanProperty property) {
 		JavaType type = property.getType();
 		if (property.isCreatorProperty() && type.isContainerType() && type.isAbstract()
@@ -193,7 +193,7 @@ public final class JsonCheck {
 		return (deserializer instanceof BeanDeserializerBase bean) ? problemWithProperties(bean) : null;
 	}
 
-	/** A constructor that takes a scalar cannot create the type from a JSON object. */
+	/** Return whether Jackson can create the type from the JSON form that it writes. */
 	private boolean canInstantiate(JavaType type, ValueInstantiator instantiator) {
 		boolean fromObject = instantiator.canCreateUsingDefault() || instantiator.canCreateFromObjectWith()
 				|| instantiator.canCreateUsingDelegate();

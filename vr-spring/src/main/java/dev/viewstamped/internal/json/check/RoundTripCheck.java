@@ -39,8 +39,8 @@ import org.springframework.util.ReflectionUtils;
 public final class RoundTripCheck {
 
 	/**
-	 * The interfaces within which the implementation class may change in a round trip.
-	 * The first one that an object implements applies.
+	 * Container interfaces whose implementation class may change in a round trip. An
+	 * object's copy must implement the first of these that the object implements.
 	 */
 	private static final List<Class<?>> KINDS = List.of(SortedMap.class, Map.class, SortedSet.class, Set.class,
 			List.class, Queue.class, Collection.class, Map.Entry.class, JsonNode.class);
@@ -152,8 +152,8 @@ public final class RoundTripCheck {
 	}
 
 	/**
-	 * A read-only consumer sees only the declared interface, unless the declared type is
-	 * {@code Object}.
+	 * Return whether a read-only copy may have another collection class. Its consumer
+	 * sees only the declared interface, unless the declared type is {@code Object}.
 	 */
 	private boolean isEquivalentForReading(Object written, Object read) {
 		if (this.purpose == Purpose.READ && written instanceof Collection && read instanceof List) {
@@ -167,7 +167,7 @@ public final class RoundTripCheck {
 		if (written instanceof Pattern pattern && pattern.flags() != ((Pattern) read).flags()) {
 			return false;
 		}
-		// URL.equals does a DNS lookup, and the other types inherit equals from Object
+		// Compare as strings: URL.equals does a DNS lookup, and others lack equals
 		boolean byString = written instanceof CharSequence || written instanceof URL || written instanceof Pattern
 				|| written instanceof JsonNode
 				|| written.getClass().getPackageName().equals("java.util.concurrent.atomic");
@@ -208,7 +208,7 @@ public final class RoundTripCheck {
 		boolean same = !traits.isPlain() && traits.behaviour().equals(others.behaviour())
 				&& areAlike(traits.comparator(), others.comparator());
 		boolean modifiable = !this.purpose.isReadOnly() && !written.getClass().getName().contains("$Unmodifiable");
-		// All lists behave the same when they are only read
+		// Report lost behaviour, except for read-only lists, which all behave alike
 		if (!same && !traits.isReplaceableBy(others, modifiable) && (modifiable || !(written instanceof List))) {
 			return Difference.ofBehaviour(traits.isPlain() ? "is in insertion order" : traits.behaviour());
 		}
@@ -218,7 +218,7 @@ public final class RoundTripCheck {
 		if (elements.size() != copies.size()) {
 			return Difference.ofValue(written, read);
 		}
-		// A hash set is read back with an order, which a getter that sorts it may change
+		// Allow a plain set to change its order, because a getter may sort it
 		boolean maySort = written instanceof Set && traits.isPlain() && others.isPlain()
 				&& this.purpose != Purpose.DIRTY_CHECK;
 		if (traits.ordered() && !maySort) {
@@ -227,13 +227,13 @@ public final class RoundTripCheck {
 		if (this.purpose == Purpose.DIRTY_CHECK || !others.ordered() || !others.isPlain()) {
 			return compareInAnyOrder(elements, copies, map, null);
 		}
-		// An ordered copy has the same order, unless a getter or a constructor changes it
+		// Try the same order first, then any, as a getter or constructor may reorder
 		Difference inOrder = attempt(this.exact, (scope) -> scope.compareInOrder(elements, copies, map));
 		return (inOrder != null) ? compareInAnyOrder(elements, copies, map, inOrder) : null;
 	}
 
 	/**
-	 * Compare in a scope of its own, whose objects count as compared only if they match.
+	 * Run a trial comparison, whose objects are recorded as compared only if they match.
 	 */
 	private @Nullable Difference attempt(boolean exactly, Function<RoundTripCheck, @Nullable Difference> comparison) {
 		RoundTripCheck scope = new RoundTripCheck(this, exactly);
@@ -286,7 +286,7 @@ public final class RoundTripCheck {
 	}
 
 	/**
-	 * Match each element with a copy.
+	 * Match each written element with an element that was read back, in any order.
 	 * @param inOrder what to report for an element that resembles no copy
 	 */
 	private @Nullable Difference compareInAnyOrder(Collection<?> written, Collection<?> read, boolean entries,
@@ -301,7 +301,7 @@ public final class RoundTripCheck {
 			if (candidates.isEmpty()) {
 				return (inOrder != null) ? inOrder : Difference.ofValue(element, read).in("[" + index + "]");
 			}
-			// An element with null must not take the copy of one with an empty value
+			// Try an exact match first, so that null is not paired with an empty value
 			boolean matched = !this.exact && candidates.size() > 1
 					&& removeMatch(element, candidates, entries, index, true) == null;
 			Difference difference = matched ? null : removeMatch(element, candidates, entries, index, this.exact);

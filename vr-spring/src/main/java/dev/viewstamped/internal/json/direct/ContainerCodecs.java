@@ -25,7 +25,7 @@ final class ContainerCodecs {
 	}
 
 	/**
-	 * Jackson may write a collection of the application in any way.
+	 * Leave custom collection classes to Jackson, which may write them in any form.
 	 */
 	private static void requireStandard(Object container) throws NotDirectException {
 		NotDirectException
@@ -58,7 +58,7 @@ final class ContainerCodecs {
 			Collection<@Nullable Object> read = this.factory.get();
 			in.open('[');
 			while (in.separate()) {
-				// The field may have a set that tells these elements apart
+				// Leave duplicates to Jackson, as the field's own set may keep them
 				NotDirectException.require(read.add(this.elements.readNullable(in)));
 			}
 			in.close(']');

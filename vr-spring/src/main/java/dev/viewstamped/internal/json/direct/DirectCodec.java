@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
  * Jackson's own view of the type, and they produce the same bytes and objects as Jackson.
  * <p>
  * A codec reads only the exact form that it writes. A successful read therefore proves
- * that the JSON has no unknown, missing or renamed property. A codec reports no errors.
- * It throws any exception for what it does not handle, and Jackson then repeats the work.
+ * that the JSON has no unknown, missing or renamed property. A codec does not report
+ * errors. If it throws any exception, the caller repeats the work with Jackson.
  */
 public interface DirectCodec {
 
 	/**
 	 * Write a value.
-	 * @return what reading the JSON would return. It shares immutable parts with the
-	 * value, so it costs much less than parsing
+	 * @return a copy equal to what reading the JSON would return, for the round-trip
+	 * check. It shares immutable parts with the value, which is cheaper than parsing
 	 */
 	Object write(Object value, JsonOutput out) throws Exception;
 

@@ -70,15 +70,15 @@ public final class DirectCodecs {
 	private static final List<String> JACKSON_ANNOTATION_PACKAGES = List.of("com.fasterxml.jackson.", "tools.jackson.",
 			"java.beans.");
 
-	/** The annotations of classes that only select, name or order the properties. */
+	/** Supported class annotations, which only select, name or order properties. */
 	private static final Set<Class<?>> OF_CLASSES = Set.of(JsonIgnoreProperties.class, JsonInclude.class,
 			JsonNaming.class, JsonPropertyOrder.class);
 
-	/** The same for members. */
+	/** The Jackson annotations that direct codecs support on members and parameters. */
 	private static final Set<Class<?>> OF_MEMBERS = Set.of(ConstructorProperties.class, JsonAlias.class,
 			JsonCreator.class, JsonIgnore.class, JsonInclude.class, JsonProperty.class);
 
-	/** Generic types can expand indefinitely. */
+	/** Limits the classes visited, because generic types can expand indefinitely. */
 	private static final int MAX_CLASSES = 200;
 
 	private final JsonMapper mapper;
@@ -128,7 +128,7 @@ public final class DirectCodecs {
 		if (serializerOf(type) instanceof BeanSerializerBase) {
 			return ofObject(type);
 		}
-		// These are rarely a single token
+		// Leave Object and JsonNode to Jackson, as they are rarely a single JSON token
 		NotDirectException.require(raw != Object.class && !JsonNode.class.isAssignableFrom(raw));
 		return new DelegatingCodec(this.mapper, type);
 	}
@@ -170,7 +170,7 @@ public final class DirectCodecs {
 		NotDirectException.require(deserializers.contains(deserializer.getClass()));
 		ValueInstantiator instantiator = ((ValueInstantiator.Gettable) deserializer).getValueInstantiator();
 		NotDirectException.require(instantiator.canCreateUsingDefault() && !instantiator.canCreateUsingDelegate());
-		// The context only serves to report failures
+		// Sharing the context is safe, as the instantiator uses it only for errors
 		DeserializationContext context = this.reading;
 		return () -> (C) instantiator.createUsingDefault(context);
 	}
@@ -220,7 +220,7 @@ public final class DirectCodecs {
 			return known;
 		}
 		Class<?> raw = type.getRawClass();
-		// An instance of an inner class is created with the enclosing object
+		// Inner classes are excluded, because they need an enclosing instance
 		NotDirectException.require(this.objects.size() < MAX_CLASSES && !RoundTripCheck.isJdkClass(raw)
 				&& !ClassUtils.isInnerClass(raw) && hasOnly(raw, OF_CLASSES, OF_MEMBERS));
 		if (!(this.reading.findNonContextualValueDeserializer(type) instanceof BeanDeserializer deserializer)) {
@@ -253,11 +253,11 @@ public final class DirectCodecs {
 	}
 
 	/**
-	 * A property that Jackson fills through its getter is not settable.
+	 * Return whether a direct codec can set a property, unlike one filled via a getter.
 	 */
 	private static boolean isSettable(SettableBeanProperty property) {
 		if (property instanceof InitializedCollection collection && collection.isFinalField()) {
-			// The direct codec would sort or shuffle the elements before they are added
+			// Allow only these types, as others could reorder the elements in transit
 			return Set.of(List.class, Set.class, Map.class, Collection.class)
 				.contains(property.getType().getRawClass());
 		}

@@ -9,13 +9,13 @@ import java.util.Arrays;
 import dev.viewstamped.internal.json.mapper.NotDirectException;
 
 /**
- * {@link DirectCodec} for {@link Instant}. The JDK's general formatter would take a third
- * of the time of a typical value, so that formatter handles only years that do not have
- * four digits.
+ * {@link DirectCodec} for {@link Instant}. Formats and parses by hand, because the JDK's
+ * formatter would take a third of the time for a typical value. Only years that do not
+ * have four digits are left to the JDK.
  */
 final class InstantCodec implements DirectCodec {
 
-	/** The longest form, whose zeros stand for digits. */
+	/** The template for the longest ISO-8601 form, with a zero for each digit. */
 	private static final String PATTERN = "0000-00-00T00:00:00.000000000Z";
 
 	private static final int FRACTION = PATTERN.indexOf('.');
@@ -73,7 +73,7 @@ final class InstantCodec implements DirectCodec {
 	}
 
 	/**
-	 * Parse digits, of which those that the text omits at its end are zeros.
+	 * Parse a range of digits. Positions beyond the text's last digit count as zeros.
 	 */
 	private static int number(String text, int start, int end) {
 		int number = 0;

@@ -62,8 +62,8 @@ public final class JsonInput {
 	}
 
 	/**
-	 * Consume the given bytes if they come next. They are too short to benefit from
-	 * {@link java.util.Arrays#equals}.
+	 * Consume the given bytes if they come next. A loop is used because they are too
+	 * short to benefit from {@link java.util.Arrays#equals}.
 	 */
 	public boolean take(byte[] expected) {
 		int start = this.position;
@@ -114,7 +114,7 @@ public final class JsonInput {
 		}
 		String string = new String(this.bytes, start, stop - start,
 				(stop == ascii) ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8);
-		// Malformed UTF-8 has been decoded to the replacement character
+		// Give up on a replacement character, which may stem from malformed UTF-8
 		if (stop != ascii && string.indexOf('\uFFFD') != -1) {
 			return null;
 		}
@@ -151,7 +151,7 @@ public final class JsonInput {
 			return 0;
 		}
 		NotDirectException.require(peek() > '0' && peek() <= '9');
-		// Accumulate below zero, where the range is larger
+		// Accumulate as a negative number, so that Long.MIN_VALUE does not overflow
 		long number = 0;
 		for (int next = peek(); next >= '0' && next <= '9'; next = peek()) {
 			number = Math.subtractExact(Math.multiplyExact(number, 10), next - '0');

@@ -22,8 +22,8 @@ public final class JsonOutput extends ByteWriter {
 	private static final int MAX_RETAINED_BYTES = 8 * 1024;
 
 	/**
-	 * Each thread's array for the next document. The slot is empty while the array is in
-	 * use, because a constructor or getter may write another document.
+	 * Each thread's reusable buffer. It is removed from the holder while in use, because
+	 * a constructor or getter may write another document.
 	 */
 	private static final ThreadLocal<byte[][]> SPARE = ThreadLocal.withInitial(() -> new byte[1][]);
 
@@ -76,7 +76,7 @@ public final class JsonOutput extends ByteWriter {
 	void writeQuoted(byte[] bytes) {
 		int start = position();
 		if (bytes.length > MAX_RETAINED_BYTES && this.depth == 0) {
-			// The string ends the document, so the array gets its final size
+			// A top-level string is the whole document, so allocate the exact size
 			reserveExactly(bytes.length + 2);
 		}
 		skip(bytes.length + 2);

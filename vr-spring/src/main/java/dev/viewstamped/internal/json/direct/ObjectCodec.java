@@ -38,12 +38,12 @@ final class ObjectCodec implements DirectCodec {
 
 	private final Class<?> type;
 
-	/** Takes an array of the creator's arguments. */
+	/** The constructor or factory method, adapted to take its arguments as an array. */
 	private final MethodHandle creator;
 
 	private final int arguments;
 
-	/** Set after construction, because a property may have this type again. */
+	/** The properties, added after construction because the type may be recursive. */
 	private Property[] properties = {};
 
 	/** Whether this is a record all of whose components are written from their fields. */
@@ -78,9 +78,6 @@ final class ObjectCodec implements DirectCodec {
 				(read instanceof InitializedCollection collection) ? collection : null);
 	}
 
-	/**
-	 * Finish the codec after its last property has been added.
-	 */
 	void complete() throws NotDirectException {
 		NotDirectException
 			.require(Arrays.stream(this.properties).filter((each) -> each.setter == null).count() == this.arguments);
@@ -154,7 +151,7 @@ final class ObjectCodec implements DirectCodec {
 			NotDirectException.require(in.separate() && in.take(property.label));
 			values[i] = property.primitive ? property.codec.read(in) : property.codec.readNullable(in);
 		}
-		// Check this first, so that a constructor never sees a part of the properties
+		// Check for further properties first, so the constructor never gets partial data
 		in.expectClosing();
 		return create(values);
 	}
@@ -179,7 +176,7 @@ final class ObjectCodec implements DirectCodec {
 	}
 
 	/**
-	 * Jackson reports an error of the application's code too, unless the JVM is failing.
+	 * Wrap an error so that Jackson retries and reports it. JVM errors are rethrown.
 	 */
 	private static Exception asException(Throwable failure) {
 		if (failure instanceof VirtualMachineError error) {
@@ -189,7 +186,7 @@ final class ObjectCodec implements DirectCodec {
 	}
 
 	/**
-	 * A property.
+	 * A JSON property of the object, with the means to read and write it.
 	 *
 	 * @param label the name with its quotes and colon
 	 * @param codec the codec for its values

@@ -65,7 +65,7 @@ enum ScalarCodec implements DirectCodec {
 	DECIMAL(BigDecimal.class) {
 		@Override
 		public Object read(JsonInput in) throws NotDirectException {
-			// The number caches its string, which the next write then uses
+			// The check calls toString(), which BigDecimal caches for the next write
 			return readLiteral(in, BigDecimal::new);
 		}
 	},
@@ -143,7 +143,7 @@ enum ScalarCodec implements DirectCodec {
 	}
 
 	/**
-	 * Java's parsers accept forms that JSON does not, so only the written form is read.
+	 * Parse a literal, and accept only its canonical form, as Java is laxer than JSON.
 	 */
 	static <T> T readLiteral(JsonInput in, Function<String, T> parser) throws NotDirectException {
 		String text = in.readLiteral();

@@ -64,9 +64,8 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 
 	/**
 	 * Always include every property, because an omitted empty list would be deserialized
-	 * as {@code null}. Only an {@link Optional} of a class is omitted if it is
-	 * {@code null}, because it would otherwise come back empty, which in a patch means
-	 * something else.
+	 * as {@code null}. The exception is a {@code null} {@link Optional} outside a record.
+	 * It would be read back as empty, which means something else in a patch object.
 	 */
 	@Override
 	public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated annotated) {

@@ -74,7 +74,7 @@ public final class ExactJson {
 	/**
 	 * Return whether a mapper has the application's modules. A module can change how any
 	 * type is written, in ways that no inspection reveals, and may write other bytes each
-	 * time. No shortcut may then assume anything about the JSON.
+	 * time. Optimizations that predict the JSON must then be disabled.
 	 */
 	public static boolean isCustomized(JsonMapper mapper) {
 		return mapper instanceof CustomizedMapper;
@@ -93,7 +93,7 @@ public final class ExactJson {
 				.maxStringLength(Integer.MAX_VALUE)
 				.build())
 			.streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
-			// This feature would restrict the keys that a map can have
+			// Many hash collisions among the keys of a map must not cause a failure
 			.disable(TokenStreamFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
 			// Thread-local buffers are cheaper than a shared pool
 			.recyclerPool(JsonRecyclerPools.threadLocalPool())

@@ -99,8 +99,8 @@ public final class InitializedCollection extends SettableBeanProperty.Delegating
 		}
 		NotDirectException
 			.require(elementsOf(initial).isEmpty() && !IMMUTABLE.get(initial.getClass()) && !isView(initial, instance));
-		// Add one element at a time as Jackson does, because a subclass may override only
-		// that
+		// Add elements one at a time as Jackson does, because a subclass may override add
+		// or put but not the bulk methods
 		if (initial instanceof Map<?, ?> map) {
 			((Map<?, ?>) read).forEach(((Map<Object, Object>) map)::put);
 		}
@@ -156,8 +156,8 @@ public final class InitializedCollection extends SettableBeanProperty.Delegating
 	}
 
 	/**
-	 * A non-final field may have been assigned a different kind of collection. It is
-	 * converted only if the conversion preserves the stored elements and their order.
+	 * Convert a deserialized collection to the kind that the field's initializer creates,
+	 * if that preserves its elements and order. The field may have held another kind.
 	 */
 	@SuppressWarnings("unchecked")
 	private void restoreBehaviour(Object initial, Object instance) {

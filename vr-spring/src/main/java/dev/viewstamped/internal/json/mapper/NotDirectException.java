@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.json.mapper;
 
 /**
- * Signals that a type, a value or its JSON is beyond a {@code DirectCodec}. This is
- * routine, so the exception has no stack trace.
+ * Signals that a {@code DirectCodec} cannot handle a type, a value or its JSON, so that
+ * Jackson must. This is routine, so the exception has no stack trace.
  */
 public final class NotDirectException extends Exception {
 

@@ -46,7 +46,7 @@ public record UnknownProperties(Set<String> names, boolean omitAbsent) {
 
 	private JsonNode mergeObject(ObjectNode stored, JsonNode known, ObjectNode changed) {
 		if (!stored.path(ExactAnnotations.TYPE_PROPERTY).equals(changed.path(ExactAnnotations.TYPE_PROPERTY))) {
-			// The object now has a different class
+			// The object's class has changed, so drop the old unknown properties
 			return changed;
 		}
 		ObjectNode merged = JsonNodeFactory.instance.objectNode();
@@ -57,7 +57,7 @@ public record UnknownProperties(Set<String> names, boolean omitAbsent) {
 				merged.set(name, value);
 			}
 		});
-		// An alias is dropped, so the property that it refers to must be written
+		// A property stored under an alias must be written under its current name
 		boolean hasAlias = stored.propertyNames()
 			.stream()
 			.anyMatch((name) -> !known.has(name) && !this.names.contains(name));

@@ -16,7 +16,7 @@ import org.springframework.util.Assert;
 
 /**
  * The stored names of enum constants. A constant has the same name in a key as in the
- * JSON of a value, so an annotation that keeps the one through a rename keeps both.
+ * JSON of a value, so one {@code @JsonProperty} preserves both when it is renamed.
  */
 public final class EnumNames {
 
@@ -61,8 +61,8 @@ public final class EnumNames {
 	}
 
 	/**
-	 * Check that values know each constant in a key type by no other name than keys do.
-	 * Otherwise a rename that keeps the values readable would hide keys.
+	 * Check that each enum constant in a key type has the same name in JSON values as in
+	 * keys, and no alias. Otherwise a rename could keep values readable but hide keys.
 	 * @param keyType a valid key type
 	 * @param values the mapper for the values
 	 * @throws IllegalArgumentException if there is another name
@@ -92,7 +92,7 @@ public final class EnumNames {
 						+ "have '%s'. Name the constant with @JsonProperty in the enum itself, or use a string instead")
 					.formatted(subject, inValues, name));
 		for (String alias : (aliases != null) ? aliases : new String[0]) {
-			// The Java name only prepares a rename, so nothing is stored under it
+			// Allow the Java name as an alias: it prepares a rename, and no key uses it
 			Assert.isTrue(name.equals(alias) || constant.name().equals(alias),
 					() -> ("%s has the alias '%s', but keys and indexes find a constant under one name only. If entries "
 							+ "were stored with that name, replace the alias with @JsonProperty(\"%2$s\"). "

@@ -113,7 +113,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	}
 
 	/**
-	 * Convert the encoded leading components of a partitioned map's record key.
+	 * Convert an encoded prefix of a partitioned map's record key to its stored form.
 	 * @param first the first component
 	 * @param prefix the result of {@link #encodePrefix}
 	 * @return the bytes with which the stored keys begin

@@ -117,7 +117,7 @@ final class KeyOutput {
 
 	void writeNumber(double value) {
 		long bits = Double.doubleToLongBits(value);
-		// For negative numbers, a larger bit pattern means a smaller value
+		// Invert negative numbers, for which a larger bit pattern means a smaller value
 		writeNumber((bits < 0) ? bits ^ Long.MAX_VALUE : bits);
 	}
 

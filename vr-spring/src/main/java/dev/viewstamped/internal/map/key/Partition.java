@@ -23,7 +23,7 @@ public final class Partition {
 
 	static final int HEADER_BYTES = 2 * Short.BYTES;
 
-	/** Lets the largest number of keys fit into one request for a lock. */
+	/** The key size limit, which lets all keys of a call fit into one lock request. */
 	private static final int MAX_KEY_BYTES = 512;
 
 	private static final ClassValue<KeyFormat<Object>> FORMATS = new ClassValue<>() {

@@ -27,8 +27,8 @@ record PartitionedKeys(int depth, Class<?> partitionKeyType) {
 	}
 
 	/**
-	 * Return the partition of a partition key, or of a record that starts with one. A key
-	 * of another type would silently select an empty partition.
+	 * Return the partition of a partition key, or of a record that starts with one. The
+	 * type is checked, because a wrong type would silently select an empty partition.
 	 */
 	Partition partitionOf(Object key) {
 		Partition partition = Partition.of(key);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordAccess {
 
-	/** Takes an array of all components and returns a record. */
+	/** The canonical constructor, adapted to take all components as an array. */
 	private final MethodHandle constructor;
 
 	/** Each getter takes a record and returns one component. */
@@ -67,9 +67,6 @@ final class RecordAccess {
 		}
 	}
 
-	/**
-	 * Read a component from its field.
-	 */
 	@Nullable Object get(Object value, int index) {
 		try {
 			return (Object) this.getters[index].invokeExact(value);

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Executes the commands that change the {@link Directory}, a group's copy of it, or the
- * group's part in transactions.
+ * Executes the commands that change the {@link Directory}, a group's copy of it, or
+ * whether the group is paused or retired.
  */
 public final class DirectoryCommands {
 
@@ -190,7 +190,7 @@ public final class DirectoryCommands {
 	}
 
 	/**
-	 * Return whether a draining group has nothing left that others need.
+	 * Return whether this group is draining and has no slots, decisions or backlog left.
 	 */
 	boolean mayRetire(ShardState state) {
 		return state.obstacleToTransactions() == null
@@ -209,8 +209,8 @@ public final class DirectoryCommands {
 	}
 
 	/**
-	 * The directory does not change during a pause, because the cut must have all groups
-	 * that it lists.
+	 * Remove a retired group from the directory. This is refused during a pause for a
+	 * backup, because the backup must contain every listed group.
 	 */
 	private HandlerResult leave(Leave leave, ShardCommand command) {
 		ShardState head = command.head();
@@ -232,8 +232,8 @@ public final class DirectoryCommands {
 	}
 
 	/**
-	 * A restored group retains its pause until it has registered, because that names its
-	 * cut.
+	 * End the pause for a backup. A restored group stays paused until it has registered,
+	 * because the pause record identifies the backup that it was restored from.
 	 */
 	private HandlerResult resume(UUID cut, ShardCommand command) {
 		Pause pause = command.head().pause();
@@ -250,7 +250,8 @@ public final class DirectoryCommands {
 			PartitionedMaps.updateLevel(command.changes(), directory.commonLevel(), command.invocation().opNumber());
 		}
 		else {
-			// A release without partitioned maps would never raise it again
+			// Remove the common level, because a release without partitioned maps would
+			// never raise it
 			command.set(PartitionedMaps.LEVEL, KeyRange.MIN_KEY, null);
 		}
 	}

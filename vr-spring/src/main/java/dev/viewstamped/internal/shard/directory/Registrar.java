@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the directory's entry for the local group and the group's copy of the directory
  * up to date. It also retires the group once it is drained, and ends a pause that has
- * lasted too long. One message is in flight at a time, and the applied state decides
- * which.
+ * lasted too long. One message is in flight at a time, chosen from the applied state.
  */
 public final class Registrar {
 
@@ -42,9 +41,7 @@ public final class Registrar {
 
 	private final DirectoryCommands commands;
 
-	/**
-	 * The version of the directory that group 0 has delivered to each other group.
-	 */
+	/** The directory version that group 0 has delivered to each other group. */
 	private final long[] announced = new long[Directory.MAX_GROUPS];
 
 	private final BitSet announcing = new BitSet();
@@ -53,7 +50,7 @@ public final class Registrar {
 
 	private long notBeforeNanos;
 
-	/** The last reason for a delay that was logged. */
+	/** The last registration failure that was logged, so that it is not logged again. */
 	private @Nullable String problem;
 
 	private @Nullable Pause pause;
@@ -134,7 +131,7 @@ public final class Registrar {
 		}
 		else if (!listed.addresses().equals(own.addresses()) || listed.level() < own.level()
 				|| (answering != null && !answering.equals(stored.firstId()))) {
-			// This also tells a group 0 that has lost its state that it is not alone
+			// Registering also tells a group 0 that lost its state that others exist
 			register(new Register(own, Register.Claim.LISTED, null), stored.firstId());
 		}
 		else if (own.number() == 0 && stored.complete()) {
@@ -143,8 +140,8 @@ public final class Registrar {
 	}
 
 	/**
-	 * The other groups poll for the directory, but cannot if all the members of group 0
-	 * that they know have been replaced.
+	 * Push the directory from group 0 to another group. That group also polls for it, but
+	 * cannot once all the members of group 0 that it knows have been replaced.
 	 */
 	private void announce(Directory directory, ShardEntry group) {
 		int number = group.number();
@@ -194,7 +191,8 @@ public final class Registrar {
 	}
 
 	/**
-	 * A group that has been listed goes on serving its partitions if group 0 is replaced.
+	 * Schedule a retry. If group 0 refuses a registration permanently, stop the replica
+	 * only if its group is still joining. A listed group keeps serving its partitions.
 	 */
 	private void failed(ShardMessage<?> message, Deferral failure, boolean joining) {
 		this.sending = false;

@@ -36,14 +36,14 @@ public interface LocalShard {
 	List<String> addresses();
 
 	/**
-	 * Run a task on the replica's loop, after the current one. It may be dropped if the
-	 * replica stops or discards its state.
+	 * Run a task on the replica's loop, after the current task. The task may be dropped
+	 * if the replica stops or discards its state.
 	 */
 	void execute(Runnable task);
 
 	/**
-	 * Stop the replica, because the other groups know another group under its number.
-	 * Must be called on the loop.
+	 * Stop the replica, because its group number is registered to a different group. Must
+	 * be called on the loop.
 	 * @param reason the message for the operator
 	 */
 	void stop(String reason);

@@ -64,7 +64,7 @@ public final class Messenger {
 	}
 
 	/**
-	 * Send {@link Release}. If that fails, the participant asks with {@link Resolve}.
+	 * Send {@link Release} once. If it is lost, the participant sends {@link Resolve}.
 	 */
 	public void release(ShardEntry group, Release release) {
 		send(group, release, (released) -> {
@@ -96,7 +96,7 @@ public final class Messenger {
 	}
 
 	/**
-	 * Fetch entries on the thread of a handler.
+	 * Fetch locked entries from another group, blocking the handler's thread.
 	 * @throws VrException if that fails
 	 */
 	public Chunk fetch(ShardEntry group, Fetch fetch, Duration timeout) {

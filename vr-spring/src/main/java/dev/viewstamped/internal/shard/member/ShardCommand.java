@@ -63,7 +63,7 @@ public final class ShardCommand {
 	}
 
 	/**
-	 * Mark the entry as one that listeners must not report as changes of the application.
+	 * Mark the log entry as part of a slot move, so that listeners ignore its changes.
 	 */
 	public void markAsMove() {
 		this.name = Transactions.MOVED_ENTRIES;
@@ -86,8 +86,8 @@ public final class ShardCommand {
 	}
 
 	/**
-	 * Variant of {@link #defer} for a move that needs an operator, who can then learn the
-	 * reason from any replica.
+	 * Reply as {@link #defer} does, and also store why the slot move is stalled, so that
+	 * an operator can read the reason from any replica.
 	 */
 	public HandlerResult stall(Deferral deferral) {
 		this.work.clear();

@@ -16,12 +16,12 @@ import dev.viewstamped.internal.shard.routing.Topology;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the parts of a {@code ShardMember} share.
+ * The dependencies that the components of a {@code ShardMember} share.
  *
  * @param service the replica's service
  * @param local the replica's group
  * @param links the links to all groups
- * @param topology where the slots probably are
+ * @param topology the estimate of which group owns each slot
  * @param messenger sends messages to any group
  * @param statistics the counters
  * @param commandTimeout the value of {@code vr.limits.command-time}
@@ -36,9 +36,9 @@ public record ShardContext(ServiceStateMachine service, LocalShard local, ShardL
 	private static final int MIN_COMMAND_BYTES = 1024 * 1024;
 
 	/**
-	 * Return why this replica could not apply what another group writes to its
-	 * partitions.
-	 * @return the deferral, or {@code null} if it could
+	 * Check that this replica's configuration lets it apply the changes that another
+	 * group makes to its partitions.
+	 * @return the reason why it cannot, or {@code null} if it can
 	 */
 	public @Nullable Deferral obstacleToForeignChanges(ShardState head) {
 		if (this.service.maxCommandBytes() < MIN_COMMAND_BYTES) {
@@ -62,7 +62,7 @@ public record ShardContext(ServiceStateMachine service, LocalShard local, ShardL
 	}
 
 	/**
-	 * Return the ID of a group that is a member of its directory.
+	 * Return the ID of the local group, which must already be listed in the directory.
 	 */
 	public UUID groupId() {
 		return Objects.requireNonNull(this.local.id());

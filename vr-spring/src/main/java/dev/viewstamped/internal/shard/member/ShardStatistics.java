@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import dev.viewstamped.internal.map.key.Partition;
 
 /**
- * What the local replica has done for transactions. The counters increase only while it
- * is the primary. May be read on any thread.
+ * Counts the local replica's transactions and slot moves. The counters increase only
+ * while it is the primary. May be read on any thread.
  */
 public final class ShardStatistics {
 
@@ -42,7 +42,7 @@ public final class ShardStatistics {
 	}
 
 	/**
-	 * Return the number of attempts that ended before their handler ran.
+	 * Return the number of transaction attempts that ended before their handler ran.
 	 */
 	public long aborted() {
 		return this.aborted.get();

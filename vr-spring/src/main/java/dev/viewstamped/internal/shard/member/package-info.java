@@ -1,5 +1,5 @@
 /**
- * What the transactions, moves and directory of one replica share.
+ * Support classes shared by a replica's transactions, slot moves and group directory.
  */
 @NullMarked
 package dev.viewstamped.internal.shard.member;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version increases with each change
  * @param groups the groups, ordered by number. A group that has retired is not listed
- * @param cut the backup from which all groups were last restored, if any
+ * @param cut the ID of the backup from which all groups were last restored, if any
  */
 public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cut) {
 
@@ -51,8 +51,8 @@ public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cu
 	}
 
 	/**
-	 * Return the ID of group 0. Only directories that agree on it have comparable
-	 * versions.
+	 * Return the ID of group 0. The versions of two directories can be compared only if
+	 * this ID is the same in both.
 	 */
 	public UUID firstId() {
 		return Objects.requireNonNull(this.groups.get(0).id());
@@ -75,7 +75,7 @@ public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cu
 	}
 
 	/**
-	 * Return the group to which a slot is due. Jump consistent hashing (Lamping and
+	 * Return the group that should own a slot. Jump consistent hashing (Lamping and
 	 * Veach, 2014) moves slots only to a group that joins, or from the one that drains.
 	 */
 	public int homeOf(int slot) {

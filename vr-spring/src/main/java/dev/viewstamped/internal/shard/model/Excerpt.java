@@ -10,13 +10,13 @@ import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 
 /**
- * The part of a participant's state that travels with the grant of a lock. With small
- * partitions it is all that the handler reads, so a transaction needs no further round
- * trip.
+ * The entries that a participant sends to the coordinator when it grants a lock. If the
+ * locked partitions are small, the excerpt contains them completely, so the transaction
+ * needs no further round trip.
  *
  * @param trees the trees that have entries of partitions
  * @param entries the {@link RawEntries} of the locked partitions, the status of the maps,
- * and the level of all groups
+ * and the application level that all groups have reached
  */
 public record Excerpt(List<Part> trees, byte[] entries) {
 
@@ -27,7 +27,7 @@ public record Excerpt(List<Part> trees, byte[] entries) {
 	private static final int MAX_BYTES = 64 * 1024;
 
 	/**
-	 * Take an excerpt.
+	 * Copy the locked partitions into an excerpt, omitting those that are too large.
 	 * @param partitions the prefixes of the locked partitions, or none for a move
 	 */
 	public static Excerpt of(List<byte[]> partitions, LockedEntries source) {
@@ -66,7 +66,7 @@ public record Excerpt(List<Part> trees, byte[] entries) {
 	}
 
 	/**
-	 * One tree of the participant.
+	 * Describes one of the participant's trees, and which partitions the excerpt omits.
 	 *
 	 * @param tree the tree
 	 * @param size the number of its entries, in all partitions

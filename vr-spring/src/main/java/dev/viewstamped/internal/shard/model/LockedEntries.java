@@ -18,15 +18,15 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Fetch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads entries of partitions for another group. {@link AttachedEntries} go wherever
- * their entry goes.
+ * Reads the entries of locked partitions for another group. Each entry is copied together
+ * with its {@link AttachedEntries}.
  *
  * @param state the state to read
  * @param plugins knows the attached entries
  */
 public record LockedEntries(ShardState state, Plugins plugins) {
 
-	/** The size of the slots that one move takes, unless a single slot is larger. */
+	/** The most bytes that one move transfers, unless a single slot is larger. */
 	private static final int MAX_MOVE_BYTES = 1024 * 1024;
 
 	/**
@@ -80,8 +80,8 @@ public record LockedEntries(ShardState state, Plugins plugins) {
 	}
 
 	/**
-	 * Return the first of the given slots that this group owns and that fit into one
-	 * move.
+	 * Choose the slots for one move: the leading candidates that this group owns, up to
+	 * the size limit of a move, but at least one of them.
 	 */
 	public int[] measure(int[] candidates) {
 		Ownership ownership = this.state.ownership();

@@ -54,9 +54,6 @@ public final class RawEntries {
 		}
 	}
 
-	/**
-	 * Decode entries into trees.
-	 */
 	public static Snapshot toTrees(byte[] bytes) {
 		StateMaps trees = new StateMaps();
 		decode(bytes)

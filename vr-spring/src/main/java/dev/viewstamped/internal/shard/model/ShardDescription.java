@@ -20,7 +20,7 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Pause;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group as one of its replicas describes it.
+ * The status of a group's slots, locks and moves, as reported by one of its replicas.
  *
  * @param number the number of the group
  * @param id its ID, or {@code null} if it has none yet
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param oldestLocks the oldest of these locks
  * @param moves the locks on slots that are moving away
  * @param decisions the number of decisions that a participant has yet to acknowledge
- * @param backlog the number of items that only this group can work off
+ * @param backlog the number of pending items that only this group can process
  * @param obstacle why no slot can move to or from the group, as a clause
  * @param pausedFor the ID of the backup for which the group is paused, if any
  * @param retired whether the group has been drained and has retired
@@ -93,7 +93,7 @@ public record ShardDescription(int number, @Nullable UUID id, @Nullable Director
 	}
 
 	/**
-	 * A lock.
+	 * A lock that a transaction or a slot move holds, summarized for operators.
 	 *
 	 * @param command the name of the command that holds it
 	 * @param coordinator the number of the coordinator's group, which is the target of a

@@ -44,8 +44,8 @@ public final class ShardJson {
 	}
 
 	/**
-	 * Writes numbers as binary runs of equal values. Every poll of a group returns one
-	 * for each slot, and neighbouring slots move together.
+	 * Writes a {@code long[]} with run-length encoding. Each poll of a group returns a
+	 * version for every slot, and neighbouring slots usually have the same version.
 	 */
 	private static final class NumbersSerializer extends ValueSerializer<long[]> {
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ShardMessage<R> {
 
 	/**
-	 * Locks partitions or slots, and so prepares the participant. It is sent at most once
-	 * for each attempt and group.
+	 * Asks a participant to lock partitions or slots, which is the prepare phase of the
+	 * two-phase commit. It is sent at most once for each attempt and group.
 	 *
 	 * @param attempt the ID of the attempt
 	 * @param coordinator the number of the coordinator's group
@@ -29,9 +29,9 @@ public sealed interface ShardMessage<R> {
 	 * @param turns the number of commands that share the lock
 	 * @param prefixes the prefixes of the partitions, or of the slots
 	 * @param ageNanos how long the call has been trying. Older calls get a lock first. It
-	 * is no point in time, because the clocks of the groups differ
-	 * @param need what an earlier attempt of the call would have added to the group, if
-	 * it was deferred for lack of room
+	 * is a duration, because the clocks of the groups differ
+	 * @param need the quota to reserve, if an earlier attempt of the call was deferred
+	 * because its lock had reserved too little
 	 */
 	record Lock(UUID attempt, int coordinator, UUID coordinatorId, String command, int turns, List<byte[]> prefixes,
 			long ageNanos, @Nullable Need need) implements ShardMessage<Grant> {
@@ -43,9 +43,9 @@ public sealed interface ShardMessage<R> {
 	}
 
 	/**
-	 * The {@link StateGrowth} for which a lock should reserve room.
+	 * The {@link StateGrowth} for which a lock should reserve quota.
 	 *
-	 * @param bytes the growth of each area
+	 * @param bytes the growth of each area of the quota
 	 * @param removesEntries whether the command removes an entry of the application
 	 */
 	record Need(long[] bytes, boolean removesEntries) {
@@ -91,10 +91,10 @@ public sealed interface ShardMessage<R> {
 	}
 
 	/**
-	 * Releases the lock of an attempt that will decide nothing more for this group.
+	 * Releases the lock of a transaction attempt that has no more changes for this group.
 	 *
 	 * @param attempt the ID of the attempt
-	 * @param commits the number of Commits that must precede it
+	 * @param commits the number of Commits that must be applied before the release
 	 */
 	record Release(UUID attempt, int commits) implements ShardMessage<Boolean> {
 	}
@@ -109,7 +109,7 @@ public sealed interface ShardMessage<R> {
 	}
 
 	/**
-	 * Deletes decision records that their participants have acknowledged.
+	 * Deletes the records of commit decisions that the participants have acknowledged.
 	 *
 	 * @param decisions the keys of the records
 	 */
@@ -140,7 +140,7 @@ public sealed interface ShardMessage<R> {
 	}
 
 	/**
-	 * Query for the slots that one move should take.
+	 * Asks the owner of slots which of them fit into the size limit of one move.
 	 *
 	 * @param slots the candidates
 	 */
@@ -148,8 +148,8 @@ public sealed interface ShardMessage<R> {
 	}
 
 	/**
-	 * Appends the next entry of a move at its target. The reply says whether the current
-	 * step is complete.
+	 * Makes the group that receives slots execute the next step of the move, as a log
+	 * entry. The reply says whether the step is complete.
 	 *
 	 * @param attempt the ID of the move
 	 */
@@ -207,7 +207,7 @@ public sealed interface ShardMessage<R> {
 	}
 
 	/**
-	 * Ends the work of a drained group, if it has nothing left.
+	 * Marks a draining group as retired, if it has no slots or pending work left.
 	 */
 	record Retire() implements ShardMessage<Boolean> {
 	}
@@ -222,25 +222,25 @@ public sealed interface ShardMessage<R> {
 	}
 
 	/**
-	 * Stops a group from granting locks and deciding transactions, for a consistent cut.
-	 * The group stores this record while the pause lasts.
+	 * Stops a group from granting locks and deciding transactions, so that all groups can
+	 * be backed up consistently. The group stores this record while the pause lasts.
 	 *
-	 * @param cut the ID of the cut
+	 * @param cut the ID of the backup
 	 * @param maxMillis the time after which the group resumes by itself
 	 */
 	record Pause(UUID cut, long maxMillis) implements ShardMessage<Boolean> {
 	}
 
 	/**
-	 * Ends a pause.
+	 * Lets a group that was paused for a backup take part in transactions again.
 	 *
-	 * @param cut the ID of the cut
+	 * @param cut the ID of the backup
 	 */
 	record Resume(UUID cut) implements ShardMessage<Boolean> {
 	}
 
 	/**
-	 * A query that a feature defines and answers.
+	 * A query between groups whose format and answer an optional library feature defines.
 	 *
 	 * @param query the feature's encoding of it
 	 */

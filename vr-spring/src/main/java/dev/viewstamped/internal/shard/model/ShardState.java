@@ -33,19 +33,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShardState {
 
-	/** The {@link Lock} of each attempt that holds one, by the attempt's ID. */
+	/** The tree that maps the ID of a transaction attempt to its {@link Lock}. */
 	public static final String LOCKS = "vr.group.locks";
 
-	/** The {@link Decision} for each participant that has yet to acknowledge it. */
+	/** The tree of each {@link Decision} that a participant has yet to acknowledge. */
 	public static final String DECISIONS = "vr.group.decisions";
 
-	/** The {@link Pause}, if there is one. */
+	/** The tree that holds the {@link Pause} while the group is paused for a backup. */
 	public static final String PAUSE = "vr.group.pause";
 
-	/** Why the group has refused the slots of its last move, until one succeeds. */
+	/** The tree that holds why moving slots into this group has stalled, if it has. */
 	public static final String STALL = "vr.group.stall";
 
-	/** Has an entry once the group has retired. */
+	/** The tree that has an entry once the group has been drained and has retired. */
 	public static final String RETIRED = "vr.group.retired";
 
 	private final Function<String, Tree> trees;
@@ -64,7 +64,7 @@ public final class ShardState {
 	}
 
 	/**
-	 * Return a quota without the locks, decisions and reservations of its state.
+	 * Return the quota without the temporary usage of transactions in progress.
 	 */
 	public static StateQuota settled(StateQuota quota, Function<String, Tree> trees) {
 		long bytes = Stream.of(LOCKS, Ownership.LOCKED, DECISIONS, Reservations.TREE)
@@ -106,8 +106,8 @@ public final class ShardState {
 	}
 
 	/**
-	 * Return whether the stored directory is that of this group. It is not after a
-	 * restore, until all groups have registered again.
+	 * Return whether the stored directory lists this group and is complete. After a
+	 * restore, that is false until all groups have registered again.
 	 */
 	public boolean isListed() {
 		return this.directory != null && this.directory.lists(this.number, this.id) && this.directory.complete();
@@ -178,8 +178,8 @@ public final class ShardState {
 	}
 
 	/**
-	 * Return why the group has refused slots that are still due to it.
-	 * @return a clause, or {@code null} if it has not
+	 * Return why moving slots into this group has stalled, if it still lacks slots.
+	 * @return the reason as a clause, or {@code null} if no move is stalled
 	 */
 	@Nullable String stall() {
 		byte[] stored = tree(STALL).get(KeyRange.MIN_KEY);
@@ -198,8 +198,8 @@ public final class ShardState {
 	}
 
 	/**
-	 * Return the cut that this state can be part of, because it is paused and has no
-	 * transaction in progress.
+	 * Return the ID of the backup for which the group is paused, or {@code null} if it is
+	 * not paused or still has a transaction in progress.
 	 */
 	public @Nullable UUID cut() {
 		Pause pause = pause();

@@ -1,5 +1,5 @@
 /**
- * What shards store about each other, and the messages that they exchange.
+ * The state that shards store about each other, and the messages that they exchange.
  */
 @NullMarked
 package dev.viewstamped.internal.shard.model;

@@ -43,13 +43,13 @@ import dev.viewstamped.internal.shard.model.ShardState.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One move of slots into the local group, which coordinates it as a transaction. It
- * removes leftovers of the slots, locks them at their source, imports their entries in
- * chunks, and decides: its entry takes the slots, and {@link Commit} ends the source's
- * ownership.
+ * One move of slots into the local group, which coordinates it as a transaction. The move
+ * removes leftover entries of the slots, locks the slots at their source, and imports
+ * their entries in chunks. A final log entry takes ownership, and {@link Commit} ends the
+ * source's ownership.
  * <p>
- * The entries for the local log are requested with {@link Advance}, which finds the move
- * in the primary's memory. A move that was aborted therefore appends nothing.
+ * Each local step runs as an {@link Advance} command, which looks up the move in the
+ * primary's memory. An aborted move therefore changes nothing more.
  */
 final class Move {
 
@@ -72,7 +72,7 @@ final class Move {
 
 	private final Deque<PartitionTree> trees = new ArrayDeque<>();
 
-	/** The ranges of the first tree that have not been fetched. */
+	/** The key ranges that remain to be fetched from the tree that is being copied. */
 	private List<KeyRange> ranges = List.of();
 
 	private Snapshot sourceStatus = Snapshot.EMPTY;
@@ -126,7 +126,7 @@ final class Move {
 	}
 
 	/**
-	 * Leftovers could otherwise revive entries that have been deleted since.
+	 * Remove old local entries of the slots, so that deleted entries cannot reappear.
 	 */
 	private void clearLeftovers() {
 		append((command) -> command.head().hasUnfinishedJob()
@@ -244,8 +244,8 @@ final class Move {
 		Function<ShardCommand, HandlerResult> current = Objects.requireNonNull(this.step);
 		this.step = null;
 		Deferral obstacle = command.head().obstacleToTransactions();
-		// The slots may be on their way back before the Commit of their last move has
-		// arrived
+		// This group may still own the slots, if they are moving back before the Commit
+		// of their previous move has arrived
 		if (obstacle == null && this.slots.stream().anyMatch(command.head().ownership()::owns)) {
 			obstacle = Deferral.moved("this group still owns a slot");
 		}
@@ -257,8 +257,8 @@ final class Move {
 	}
 
 	/**
-	 * Each entry is migrated exactly once, so both groups must be on the same side of
-	 * every migration.
+	 * Return why the slots cannot move yet, if anything prevents it. Both groups must
+	 * have run the same migrations, so that each entry is migrated exactly once.
 	 */
 	private @Nullable Deferral obstacleInMaps(ShardState head) {
 		Set<String> sourceMaps = PartitionedMaps.in(this.sourceStatus.map(PartitionedMaps.TREE)).keySet();
@@ -272,8 +272,8 @@ final class Move {
 			if (own != null && !migrated && sourceMaps.contains(map)) {
 				return awaiting(this.source.number(), migration);
 			}
-			// A new group completes its migrations before it knows the level of the
-			// others
+			// Wait until all groups have the migration's level, because a new group
+			// completes its migrations before it learns their levels
 			if (own != null && migration.map().isPartitioned() && migration.level() > head.listing().commonLevel()) {
 				return Deferral.busy("not all groups have reached the level of the %s".formatted(migration));
 			}

@@ -11,15 +11,15 @@ import dev.viewstamped.internal.shard.transaction.LockResolver;
  */
 final class MoveSize {
 
-	/** Limits the share of all partitions that one move locks while they are small. */
+	/** The most slots in one move, so that it never locks a large share of partitions. */
 	private static final int MAX_SLOTS = 256;
 
 	/**
-	 * Limits the number of moves between groups whose round trips alone take too long.
+	 * The smallest target size, so that a slow network does not cause many tiny moves.
 	 */
 	static final int MIN_SLOTS = 16;
 
-	/** A call waits in the queue for a lock of this age, instead of being sent again. */
+	/** How long a move should hold its lock at most. Calls can queue for that long. */
 	static final long TARGET_NANOS = LockResolver.OVERDUE_NANOS;
 
 	private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
@@ -31,7 +31,7 @@ final class MoveSize {
 	}
 
 	/**
-	 * Adjust to a move that has succeeded.
+	 * Adjust the size of the next move after a move has succeeded.
 	 * @param moved the number of its slots
 	 * @param lockedNanos how long they were locked
 	 */

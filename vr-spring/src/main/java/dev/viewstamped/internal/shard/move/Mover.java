@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.log.LogMessage;
 
 /**
- * Pulls the slots that are due to the local group, one {@link Move} at a time.
+ * Pulls the slots that the local group should own, one {@link Move} at a time.
  */
 public final class Mover {
 
@@ -44,14 +44,14 @@ public final class Mover {
 
 	private @Nullable Move move;
 
-	/** Whether slots may be due. */
+	/** Whether the local group may still lack slots that it should own. */
 	private boolean due = true;
 
 	private long backoffNanos;
 
 	private long endedNanos;
 
-	/** The last reason for a delay that was logged. */
+	/** The last reason for a delayed move that was logged, to avoid repeating it. */
 	private @Nullable String problem;
 
 	private int moved;
@@ -91,7 +91,7 @@ public final class Mover {
 			ended(Deferral.moved("their owner is not known or has no reachable primary"));
 			return;
 		}
-		// A source that cannot give up its slots must not hold up the others
+		// Pick the source at random, so that a blocked one does not delay the others
 		ShardEntry source = sources.get(this.context.random().nextInt(sources.size()));
 		this.move = new Move(this.context, this.sweeper, source, this::ended);
 		this.move.start(Objects.requireNonNull(missing.get(source.number()))

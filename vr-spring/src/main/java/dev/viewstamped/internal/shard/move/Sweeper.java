@@ -20,14 +20,14 @@ import org.springframework.util.Assert;
  */
 public final class Sweeper {
 
-	/** Limits the time for which one batch holds up other commands. */
+	/** The most entries that one batch removes, to avoid delaying other commands. */
 	private static final int MAX_ENTRIES = 512;
 
 	private static final int MAX_KEY_BYTES = 256 * 1024;
 
 	private final ShardContext context;
 
-	/** Whether there may be leftovers that no batch on its way will find. */
+	/** Whether another batch is needed, because leftover entries may remain. */
 	private boolean due = true;
 
 	private boolean sweeping;
@@ -54,7 +54,7 @@ public final class Sweeper {
 	}
 
 	/**
-	 * Execute a batch. It decides from the head, so a late one is harmless.
+	 * Remove one batch of entries of slots that the group neither owns nor is importing.
 	 * @param importing the slots that are moving in
 	 */
 	public HandlerResult sweep(BitSet importing, ShardCommand command) {
@@ -65,7 +65,7 @@ public final class Sweeper {
 	}
 
 	/**
-	 * Remove one batch of entries.
+	 * Remove one batch of the entries in the given slots.
 	 * @return whether there were any
 	 */
 	boolean remove(BitSet slots, ShardCommand command) {

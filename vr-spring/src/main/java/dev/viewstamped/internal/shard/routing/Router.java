@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the application's calls to the groups that own their partitions. A request is
- * never redirected, so the client table of one group makes it execute exactly once. Only
- * after a {@link Deferral}, which has changed nothing, does the call send another
- * request. Thread-safe.
+ * never redirected to another group, so that one group's client table can deduplicate it.
+ * A call sends a new request only after a {@link Deferral}, which guarantees that the
+ * previous request had no effect. Thread-safe.
  */
 public final class Router {
 
@@ -46,7 +46,7 @@ public final class Router {
 	private static final long MAX_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(64);
 
 	/**
-	 * A request with less time than this would risk an unknown outcome for little gain.
+	 * The least time that must remain for a retry, so that it is unlikely to time out.
 	 */
 	private static final long MIN_REQUEST_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -62,7 +62,7 @@ public final class Router {
 
 	/**
 	 * Create a router.
-	 * @param topology where the slots probably are
+	 * @param topology the estimate of which group owns each slot
 	 * @param links the links to all groups
 	 * @param scheduler runs the retries
 	 * @param nanoTime the monotonic clock
@@ -78,14 +78,14 @@ public final class Router {
 	}
 
 	/**
-	 * Return whether calls without partition keys need this router too.
+	 * Return whether the application is known to have several groups.
 	 */
 	public boolean hasSeveralGroups() {
 		return this.topology.directory() != null || this.links.first() != this.links.local();
 	}
 
 	/**
-	 * Execute a command at the lowest group that it involves.
+	 * Execute a command at the lowest-numbered group that it involves.
 	 * @param footprint what the command declares
 	 * @param payload the command
 	 * @param timeout the time for all requests together
@@ -99,8 +99,8 @@ public final class Router {
 	}
 
 	/**
-	 * Run a query at the group that has all of its partitions, or else as a command that
-	 * changes nothing.
+	 * Run a query at the group that owns all of its partitions. If they span groups, run
+	 * it as a read-only transaction.
 	 * @param footprint what the query declares
 	 * @param payload the query
 	 * @param consistency the consistency. A causal read with the token of another group
@@ -129,7 +129,7 @@ public final class Router {
 	}
 
 	/**
-	 * Run a query on as many slots as fill a page.
+	 * Run a query on as many unread slots as fit into one page of results.
 	 * @param payload the query
 	 * @param unread the slots to choose from
 	 * @param timeout the time for all requests together
@@ -142,7 +142,7 @@ public final class Router {
 	}
 
 	/**
-	 * Return the group with a number. Group 0 stands in for one that is not known.
+	 * Return the group with the given number, or group 0 if that number is unknown.
 	 */
 	private Target target(int number) {
 		Directory directory = this.topology.directory();
@@ -222,7 +222,7 @@ public final class Router {
 		}
 
 		/**
-		 * Continue with a reply. This may run on an event loop, so it must not block.
+		 * Pass a request's reply to an action that must not block, or else fail the call.
 		 */
 		final <A> void when(CompletableFuture<A> request, Consumer<A> action) {
 			request.whenComplete((reply, failure) -> {
@@ -241,8 +241,8 @@ public final class Router {
 		}
 
 		/**
-		 * Plan the call again later if another group cannot take it now. A request stays
-		 * with its group, which may turn out not to be the owner.
+		 * Postpone the call if the target is a remote group without a primary. Once sent,
+		 * a request could not be redirected if another group turned out to be the owner.
 		 * @return whether the call must not be sent now
 		 */
 		final boolean waitsFor(Target target) {
@@ -263,7 +263,7 @@ public final class Router {
 
 		final void retry(Deferral deferral) {
 			if (deferral.kind() == Deferral.Kind.NEEDS_GROUP_ZERO) {
-				// A client does not see an annotation on the method that handles a record
+				// Retry at group 0: a client cannot see @UsesGlobalState on a handler
 				this.footprint = new Footprint(this.footprint.partitions(), true);
 			}
 			else if (deferral.kind() != Deferral.Kind.BUSY || Router.this.topology.directory() == null) {
@@ -392,7 +392,7 @@ public final class Router {
 	}
 
 	/**
-	 * Asks the owner of the first unread slot, which chooses among those that it owns.
+	 * Reads one page from the group that owns the first unread slot.
 	 */
 	private final class PageCall extends Call<PartialResult> {
 
@@ -415,7 +415,7 @@ public final class Router {
 					retry(deferral);
 				}
 				else {
-					// Any other result is a failure
+					// A result that is not a PartialResult is the query's failure
 					this.result.complete(Objects.requireNonNullElseGet(PartialResult.in(reply.result()),
 							() -> new PartialResult(new BitSet(), reply.result())));
 				}

@@ -54,10 +54,10 @@ public final class ShardAdmin {
 	}
 
 	/**
-	 * Stop a group from starting transactions and moves. Once all groups are paused, a
-	 * state of each for which {@link #cutOf} returns the ID is part of one cut. The
-	 * request must not be repeated with the same ID, because a late one could follow a
-	 * resumption.
+	 * Stop a group from starting transactions and moves. Once all groups are paused,
+	 * their states for which {@link #cutOf} returns the given ID form a consistent backup
+	 * (a <em>cut</em>). Never repeat the request with the same ID, because a delayed
+	 * duplicate could pause a group that has already resumed.
 	 * @param group the group
 	 * @param cut a new ID for the cut
 	 * @param maxTime the time after which the group resumes by itself
@@ -68,7 +68,7 @@ public final class ShardAdmin {
 	}
 
 	/**
-	 * End a pause.
+	 * Let a group that was paused for a backup take part in transactions again.
 	 * @param group the group
 	 * @param cut the ID of the cut
 	 * @return whether the group was still paused for it
@@ -78,9 +78,9 @@ public final class ShardAdmin {
 	}
 
 	/**
-	 * Send the query of a feature to a group. It is linearizable, so it usually reaches
-	 * the same replica as the one before it. A stale one would move on to another replica
-	 * for good whenever an answer is late.
+	 * Send a feature's query to a group. The query is linearizable so that successive
+	 * queries reach the same replica, the primary. Stale queries would switch to another
+	 * replica whenever an answer is late.
 	 */
 	public CompletableFuture<byte[]> query(ShardEntry group, byte[] query) {
 		FeatureQuery message = new FeatureQuery(query);
@@ -91,7 +91,7 @@ public final class ShardAdmin {
 	}
 
 	/**
-	 * Return the cut that a state can be part of.
+	 * Return the ID of the backup of all groups (the cut) that a state can be part of.
 	 * @param state returns a tree by its name
 	 * @return the ID, or {@code null} if the state is not paused or has a lock or a
 	 * decision

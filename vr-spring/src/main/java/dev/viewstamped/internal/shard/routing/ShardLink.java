@@ -24,7 +24,7 @@ public interface ShardLink {
 
 	/**
 	 * Return the client for requests that never wait for a lock. It has its own session,
-	 * so that a waiting request cannot hold up the one that would release its lock.
+	 * so that a waiting request cannot block the request that releases the lock.
 	 */
 	VrClient settlements();
 

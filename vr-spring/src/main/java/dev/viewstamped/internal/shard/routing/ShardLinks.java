@@ -18,7 +18,8 @@ public interface ShardLinks {
 
 	/**
 	 * Return the link to group 0, whatever its ID.
-	 * @return the link, which is {@link #local()} unless this is a further group
+	 * @return the link, which is {@link #local()} unless the local replica is in another
+	 * group
 	 */
 	ShardLink first();
 
@@ -29,7 +30,7 @@ public interface ShardLinks {
 	ShardLink to(ShardEntry group);
 
 	/**
-	 * Close the links to all other groups, and adopt the current addresses.
+	 * Update the addresses of the given groups, and close the links to all others.
 	 * @param groups the groups that this process may still call
 	 */
 	void retain(List<ShardEntry> groups);

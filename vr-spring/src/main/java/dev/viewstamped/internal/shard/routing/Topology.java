@@ -42,12 +42,10 @@ public final class Topology {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-	/** Limits the polls that many misdirected calls cause. */
+	/** The minimum time between polls, because each misrouted call requests a poll. */
 	private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-	/**
-	 * How long the link to a retired group stays open for the calls that are in flight.
-	 */
+	/** How long the link to a retired group stays open for calls in flight. */
 	private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	private static final Log logger = NonBlockingLog.of(Topology.class);
@@ -64,7 +62,7 @@ public final class Topology {
 
 	private final long[] versions = new long[Partition.SLOTS];
 
-	/** The number of each slot's group. The array is replaced when it changes. */
+	/** The number of the group that owns each slot. The array is copied on write. */
 	private volatile byte[] owners = new byte[Partition.SLOTS];
 
 	private volatile @Nullable Directory directory;
@@ -198,7 +196,7 @@ public final class Topology {
 	}
 
 	/**
-	 * Merge a description.
+	 * Update the directory and the owners of slots from a group's answer to a poll.
 	 * @return whether the directory has changed
 	 */
 	private synchronized boolean learn(ShardLink link, UUID id, ShardDescription description) {
@@ -226,9 +224,9 @@ public final class Topology {
 	}
 
 	/**
-	 * Only the local group can introduce other groups than the known ones, as it does
-	 * after a restore. A group 0 that has lost its state has no directory, so this
-	 * process stays pinned to the old one.
+	 * Return whether an offered directory replaces the current one. With the same ID of
+	 * group 0, the higher version wins. Otherwise, as after a restore, only the local
+	 * group's directory is accepted.
 	 */
 	private boolean supersedes(Directory offered, boolean local) {
 		Directory current = this.directory;

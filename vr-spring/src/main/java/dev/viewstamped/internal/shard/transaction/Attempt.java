@@ -23,10 +23,10 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Need;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt at the locks of a transaction, which exists only in the memory of its
- * coordinator. It locks one group after the other, in descending order of their numbers.
- * A request that waits therefore holds locks only in higher groups, so there is no
- * deadlock.
+ * One attempt to acquire the locks of a transaction. The attempt exists only in the
+ * memory of its coordinator. It locks one group after the other, in descending order of
+ * their numbers. A request that waits therefore holds locks only in higher groups, so
+ * there is no deadlock.
  * <p>
  * Commands that need the same locks may share an attempt, and then each has its
  * {@link Turn}. They join before the first lock is requested, so no command sees a time
@@ -34,20 +34,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class Attempt {
 
-	/**
-	 * The most commands that share an attempt. The key of a decision has a byte for that.
-	 */
+	/** The most commands that share an attempt. Their sequence number must fit a byte. */
 	private static final int MAX_TURNS = 64;
 
 	/**
-	 * The time after its first turn from which an attempt grants only one more. Requests
-	 * that wait for its locks then neither give up nor take them for overdue.
+	 * How long an attempt keeps running further commands under the same locks. After that
+	 * it runs only one more, so that requests waiting for the locks do not time out.
 	 */
 	private static final long MAX_SHARED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	/**
-	 * How long an attempt retains all its locks for a command that may have been
-	 * cancelled.
+	 * How long an attempt holds its locks while no command uses them, as happens if the
+	 * command was cancelled.
 	 */
 	private static final long MAX_UNUSED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -59,7 +57,7 @@ final class Attempt {
 
 	private final Deque<Step> steps;
 
-	/** What the call adds to each group, as far as an earlier attempt has shown. */
+	/** The quota to reserve in each group, as measured by an earlier attempt. */
 	private final Map<Integer, Need> earlierNeeds;
 
 	private final Wakeup wakeup = new Wakeup();
@@ -115,7 +113,7 @@ final class Attempt {
 	}
 
 	/**
-	 * Request the next lock, or let the commands ask again if there is none.
+	 * Request the next group's lock, or wake the waiting commands if all are held.
 	 */
 	private void lockNext() {
 		Step step = this.steps.peek();
@@ -206,7 +204,7 @@ final class Attempt {
 
 	/**
 	 * Record that the handler of a command is about to run.
-	 * @return whether it is the last one
+	 * @return whether it is the last command to run under this attempt's locks
 	 */
 	boolean admit(Turn turn) {
 		long now = this.context.nowNanos();
@@ -224,7 +222,7 @@ final class Attempt {
 
 	/**
 	 * Record that the entry of the running command is in the log.
-	 * @param shareable whether further commands may follow it
+	 * @param shareable whether further commands may run under the same locks
 	 */
 	void appended(boolean shareable) {
 		this.running = false;
@@ -243,8 +241,9 @@ final class Attempt {
 	}
 
 	/**
-	 * What a command has only read is released no earlier than its entry is applied,
-	 * because a later command could otherwise overwrite it and complete first.
+	 * Release the locks once the attempt has ended and all its entries are applied. If a
+	 * lock that covers only reads were released earlier, a later command could overwrite
+	 * that data and complete first.
 	 */
 	private void releaseIfDone() {
 		if (!isAlive() && this.unsettled == 0) {
@@ -257,14 +256,14 @@ final class Attempt {
 	}
 
 	/**
-	 * Return whether the attempt may yet append a decision.
+	 * Return whether the attempt may still append a commit decision to the log.
 	 */
 	boolean isAlive() {
 		return this.running || (this.failure == null && !this.waiting.isEmpty());
 	}
 
 	/**
-	 * Return whether a command that has not started must take locks of its own.
+	 * Return whether this attempt has dropped a waiting command without running it.
 	 */
 	boolean hasDismissed(Turn turn) {
 		return !this.waiting.contains(turn);
@@ -283,7 +282,7 @@ final class Attempt {
 	}
 
 	/**
-	 * Return the signal that the attempt {@linkplain #isLocking() is locking} no longer.
+	 * Return the signal that fires when the attempt has all its locks or is aborted.
 	 */
 	ChangeSignal signal() {
 		return this.wakeup;

@@ -13,9 +13,9 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
 import dev.viewstamped.internal.shard.model.ShardMessage.Release;
 
 /**
- * Holds a Commit or Release that has overtaken a Commit under the same lock. It waits
- * only briefly, because it holds up the window of the session in which the missing one
- * may have to be sent again.
+ * Delays a Commit or Release message that has overtaken an earlier Commit under the same
+ * lock. The wait is short, because the message occupies the client session's request
+ * window, which the missing Commit may need in order to be resent.
  */
 final class CommitOrder {
 
@@ -48,8 +48,8 @@ final class CommitOrder {
 	}
 
 	/**
-	 * A message that has waited in vain is remembered for as long again, so that it is
-	 * told.
+	 * Wake the messages whose wait has timed out. They are remembered for a while longer,
+	 * so that they are rejected when they run again instead of starting a new wait.
 	 */
 	void tick() {
 		long now = this.context.nowNanos();

@@ -22,21 +22,21 @@ import dev.viewstamped.internal.shard.model.ShardState.Decision;
 
 /**
  * The second phase of the commit. Sends each decision of the applied state to its
- * participant until that has acknowledged it, and then deletes it. A new primary
+ * participant until it is acknowledged, and then deletes the record. A new primary
  * continues from the records that it finds.
  */
 public final class CommitSender {
 
 	private static final int MAX_FORGOTTEN = 1000;
 
-	/** Lets one entry delete the records of many transactions. */
+	/** How long acknowledged decisions accumulate before one log entry deletes them. */
 	private static final long FORGET_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private final ShardContext context;
 
-	/** The keys of the decisions that are on their way, or have been acknowledged. */
+	/** The keys of the decisions that are in flight or have been acknowledged. */
 	private final Set<ByteBuffer> sent = new HashSet<>();
 
 	private final Deque<byte[]> acknowledged = new ArrayDeque<>();
@@ -54,7 +54,7 @@ public final class CommitSender {
 	}
 
 	/**
-	 * Send a decision of the applied state, unless it is on its way.
+	 * Send a committed decision to its participant, unless it has already been sent.
 	 */
 	void send(byte[] key, ShardState applied) {
 		if (!this.sent.add(ByteBuffer.wrap(key))) {
@@ -69,7 +69,7 @@ public final class CommitSender {
 						(wasLocked) -> this.acknowledged.add(key), (failure) -> retry(key));
 		}
 		else {
-			// A group retires only without slots, so it has applied all of its decisions
+			// The participant has retired, so it has already applied every decision
 			this.acknowledged.add(key);
 		}
 	}
@@ -98,8 +98,8 @@ public final class CommitSender {
 	}
 
 	/**
-	 * A record that is still there is sent again, which its participant only
-	 * acknowledges.
+	 * Stop tracking decisions after the request to delete them has ended. If it failed,
+	 * they are sent again, and their participants ignore the duplicates.
 	 */
 	private void forgotten(List<byte[]> keys) {
 		this.forgetting = false;

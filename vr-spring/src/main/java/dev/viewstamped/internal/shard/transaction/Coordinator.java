@@ -31,12 +31,12 @@ import org.jspecify.annotations.Nullable;
  * two-phase commit of Oki and Liskov (1988). The commit of the command's own entry is the
  * commit point.
  * <p>
- * A lock is held for a commit in each group, which would limit the rate of commands on
- * one partition. So while one attempt is locking, the commands that need the same locks
- * gather in the next one, and share it.
+ * A lock is held until each group has committed, which would limit the throughput of a
+ * partition. While one attempt is acquiring its locks, further commands that need the
+ * same locks are therefore batched into the next attempt.
  * <p>
- * Attempts end with the view, and nothing is sent then, because an appended entry may yet
- * be committed. An attempt that is neither alive nor decided is presumed to be aborted.
+ * A view change discards all attempts but releases no locks, because their entries may
+ * still commit. An attempt that has ended without a decision is presumed aborted.
  */
 public final class Coordinator {
 
@@ -51,20 +51,18 @@ public final class Coordinator {
 	/** The commands whose handler has not started, by the key of their request. */
 	private final Map<Object, Turn> pending = new HashMap<>();
 
-	/** The attempts that were alive at the last tick or are newer, by ID. */
+	/** The attempts that may still commit, by ID. Each tick removes the ended ones. */
 	private final Map<UUID, Attempt> undecided = new LinkedHashMap<>();
 
-	/** The latest attempt that may be shared, by its locks. */
+	/** For each set of locks, the latest attempt that several commands may share. */
 	private final Map<List<Step>, Attempt> latest = new HashMap<>();
 
-	/**
-	 * The commands whose entry is in the log but not applied, in the order of the log.
-	 */
+	/** The commands whose entry is in the log but not yet applied, in log order. */
 	private final Deque<Turn> appended = new ArrayDeque<>();
 
 	/**
-	 * The room that calls need at their next attempt. It is only a hint, so the oldest
-	 * are dropped.
+	 * The quota that a deferred call must reserve in each group at its next attempt. It
+	 * is only a hint, so the oldest entries may be dropped.
 	 */
 	private final Map<CallKey, Map<Integer, Need>> needs = new LinkedHashMap<>();
 
@@ -95,8 +93,8 @@ public final class Coordinator {
 	}
 
 	/**
-	 * End the wait of a command while its caller can still learn that it has not
-	 * happened.
+	 * Reject a waiting command that is close to its timeout, so that its caller learns
+	 * that it was not executed instead of getting an unknown outcome.
 	 */
 	private Admission giveUp(Claim claim) {
 		Deferral reason = Deferral.busy("its partitions could not be locked within its timeout");
@@ -109,9 +107,9 @@ public final class Coordinator {
 	}
 
 	/**
-	 * Let a command wait for its locks.
-	 * @param dismissed whether a shared attempt has ended before its turn. That cannot
-	 * happen to it again, because it gets one of its own
+	 * Start or join an attempt to lock a command's partitions, and make the command wait.
+	 * @param dismissed whether a shared attempt ended before it ran this command, which
+	 * therefore gets an attempt of its own
 	 */
 	private Admission begin(Claim claim, ShardState head, boolean dismissed) {
 		if (this.pending.size() >= MAX_PENDING) {
@@ -188,7 +186,7 @@ public final class Coordinator {
 	}
 
 	/**
-	 * Check again what may have changed while the other groups were locked.
+	 * Check again that a command can run, now that its remote locks are held.
 	 */
 	private Admission admitLocked(Turn turn, Claim claim, ShardState head) {
 		Deferral failure = turn.attempt().failure();
@@ -220,7 +218,7 @@ public final class Coordinator {
 	}
 
 	/**
-	 * Return whether the entry of a command has been applied.
+	 * Return whether the next transaction to settle is applied as of an op-number.
 	 */
 	public boolean hasApplied(long opNumber) {
 		return !this.appended.isEmpty() && this.appended.peek().opNumber() <= opNumber;
@@ -238,7 +236,7 @@ public final class Coordinator {
 	}
 
 	/**
-	 * Return whether an attempt may yet append a decision.
+	 * Return whether an attempt may still append a commit decision to the log.
 	 */
 	public boolean isAlive(UUID id) {
 		Attempt attempt = this.undecided.get(id);
@@ -249,7 +247,7 @@ public final class Coordinator {
 		this.undecided.values().forEach(Attempt::tick);
 		this.undecided.values().removeIf((attempt) -> !attempt.isAlive());
 		this.latest.values().removeIf((attempt) -> !attempt.isLocking());
-		// An aborted command is retained until its request has had time to learn of that
+		// Keep an aborted command long enough for its request to see the failure
 		long retainedNanos = 2 * this.context.commandTimeout().toNanos();
 		this.pending.values().removeIf((turn) -> turn.ageNanos() > retainedNanos && !turn.attempt().isAlive());
 	}
@@ -267,7 +265,7 @@ public final class Coordinator {
 	}
 
 	/**
-	 * What all requests of a call have in common.
+	 * Identifies a call across its retries, by its start time and first partition.
 	 */
 	private record CallKey(long sinceNanos, @Nullable Partition first) {
 

@@ -13,8 +13,8 @@ import dev.viewstamped.internal.shard.transaction.Attempt.Step;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock of an {@link Attempt} in one group, and what its commands have decided for
- * that group so far. Confined to the replica's loop.
+ * The lock of an {@link Attempt} in one group, and the changes that its commands have
+ * made in that group so far. Confined to the replica's loop.
  */
 final class HeldLock {
 
@@ -26,7 +26,7 @@ final class HeldLock {
 
 	private int decisions;
 
-	/** By tree. The maps are replaced, because handlers read them on other threads. */
+	/** The changes so far, by tree. Copied on write, as handler threads read them. */
 	private Map<String, NavigableMap<byte[], byte @Nullable []>> changes = Map.of();
 
 	private StateSize room;
@@ -64,15 +64,15 @@ final class HeldLock {
 	}
 
 	/**
-	 * Return what the decisions have left of the room that the lock has reserved.
+	 * Return how much of the quota that the lock has reserved is still unused.
 	 */
 	StateSize room() {
 		return this.room;
 	}
 
 	/**
-	 * Record a decision that is in the log. Room that it frees is not reserved, so the
-	 * participant may give that to others before the next Commit arrives.
+	 * Record a commit decision that is in the log. Quota that its changes free is not
+	 * added to the reservation, because the participant may give it to other requests.
 	 * @param last whether its Commit releases the lock
 	 */
 	void decided(ParticipantChanges decided, StateSize growth, boolean last) {
@@ -85,7 +85,7 @@ final class HeldLock {
 	}
 
 	/**
-	 * Release the lock, unless a Commit does.
+	 * Send a Release, unless one was sent or the last Commit releases the lock.
 	 */
 	void release(Messenger messenger) {
 		if (!this.released) {

@@ -32,21 +32,21 @@ import dev.viewstamped.internal.shard.member.ShardContext;
 public final class LockQueue {
 
 	/**
-	 * A request waits twice as long as its call has been trying, within these bounds. It
-	 * holds up the window of its client meanwhile. But a call that needs many partitions
-	 * would starve if it lost its place whenever locks last longer than a fixed short
-	 * time. While its queue advances, it waits up to the upper bound.
+	 * The lower bound of a request's wait for a lock. A request waits twice as long as
+	 * its call has been trying, or up to the upper bound while its queue advances. Waits
+	 * start short because they occupy the client's request window, and grow so that a
+	 * call that needs many partitions does not starve.
 	 */
 	private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/** How long a request that has waited in vain is remembered, so that it is told. */
+	/** How long a timed-out waiter is kept, so that its request is rejected on waking. */
 	private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	private static final int MAX_WAITERS = 8192;
 
-	/** The age from which a call that meets a move holds back further moves. */
+	/** The age at which a call that a slot move delays starts to postpone new moves. */
 	private static final long STARVING_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
 	private static final long MAX_HOLD_BACK_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -57,13 +57,13 @@ public final class LockQueue {
 
 	private final ShardContext context;
 
-	/** In the order of their arrival. */
+	/** The requests that wait for a lock, by their key, in order of arrival. */
 	private final Map<Object, Waiter> waiters = new LinkedHashMap<>();
 
 	/** The waiters for each partition or slot, by its prefix. */
 	private final NavigableMap<byte[], TreeSet<Waiter>> queues = new TreeMap<>(Arrays::compareUnsigned);
 
-	/** When a waiter last got each partition or slot, if that was a moment ago. */
+	/** When each partition or slot was last granted to a waiter, if that was recent. */
 	private final Map<byte[], Long> advancedNanos = new TreeMap<>(Arrays::compareUnsigned);
 
 	private long sequence;
@@ -77,9 +77,9 @@ public final class LockQueue {
 	}
 
 	/**
-	 * Record that a request has met a move. A call with many partitions would otherwise
-	 * meet one move after the other. The moves pause for twice as long as the call has
-	 * been trying, so the pause grows until one attempt fits into it.
+	 * Postpone new slot moves if a move has delayed a call for too long. Otherwise,
+	 * successive moves could starve a call with many partitions. Moves pause for twice as
+	 * long as the call has been trying, so the pause grows until the call succeeds.
 	 */
 	void delayedByMove(List<byte[]> prefixes, long sinceNanos, long nowNanos) {
 		long ageNanos = nowNanos - sinceNanos;
@@ -90,7 +90,7 @@ public final class LockQueue {
 	}
 
 	/**
-	 * Return whether no move may start, so that a call gets its turn.
+	 * Return whether new slot moves are postponed, so that a delayed call can run.
 	 */
 	boolean holdsBackMoves() {
 		return this.context.nowNanos() - this.movesFromNanos < 0;
@@ -131,7 +131,7 @@ public final class LockQueue {
 			.anyMatch((prefix) -> head.locked().contains(Partition.slotPrefix(Partition.slotOf(prefix))))) {
 			delayedByMove(prefixes, sinceNanos, nowNanos);
 		}
-		// A lock that is overdue will not be released within the time that remains
+		// Reject instead of waiting if the lock is too old to be released soon
 		if (waiter.expired || lockedSinceNanos < nowNanos - Math.max(LockResolver.OVERDUE_NANOS, waiter.maxWaitNanos)
 				|| (known == null && this.waiters.size() >= MAX_WAITERS)) {
 			leave(key);
@@ -153,7 +153,7 @@ public final class LockQueue {
 	}
 
 	/**
-	 * Remove a request that no longer waits, if it did.
+	 * Remove a request from the queue, if it is waiting there.
 	 */
 	public void leave(Object key) {
 		Waiter waiter = this.waiters.remove(key);
@@ -171,7 +171,7 @@ public final class LockQueue {
 	}
 
 	/**
-	 * Let the first waiters for partitions or slots ask again.
+	 * Wake the oldest waiter for each of the given partitions or slots.
 	 */
 	void wakeNext(List<byte[]> prefixes) {
 		prefixes.forEach((prefix) -> overlapping(prefix).forEach((queue) -> queue.first().wakeup.fire()));

@@ -14,13 +14,13 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Resolve;
 import dev.viewstamped.internal.shard.model.ShardState;
 
 /**
- * Asks the coordinators about locks that are overdue, which is the query of the 1988
- * paper. No clock decides an outcome: a lock is released only on the word of its
- * coordinator's log, or when that group has retired.
+ * Asks the coordinator of each overdue lock whether it may be released (the
+ * <em>query</em> of Oki and Liskov, 1988). A timeout never releases a lock: only the
+ * coordinator's answer does, or the retirement of the coordinator's group.
  */
 public final class LockResolver {
 
-	/** The age at which a lock is overdue, and the interval between two questions. */
+	/** The age at which a lock's coordinator is queried, and the retry interval. */
 	public static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
 	private final ShardContext context;

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the commands that coordinators send to the owner of a partition. Locks are
- * exclusive and part of the replicated state. The grant of a lock leaves when its entry
- * is committed, so a view change never loses a lock that a coordinator relies on.
+ * exclusive and part of the replicated state. A grant is sent only once its entry is
+ * committed, so a view change never loses a lock that a coordinator relies on.
  */
 public final class Participant {
 
@@ -53,7 +53,7 @@ public final class Participant {
 	public HandlerResult lock(Lock lock, ShardCommand command) {
 		ShardState head = command.head();
 		Invocation invocation = command.invocation();
-		// A move precedes all calls
+		// Treat a slot move as the oldest request, so that it gets the lock first
 		long sinceNanos = lock.locksSlots() ? 0 : invocation.timestampNanos() - lock.ageNanos();
 		Deferral obstacle = obstacleTo(lock, head);
 		if (obstacle != null) {
@@ -74,7 +74,7 @@ public final class Participant {
 		}
 		StateQuota quota = command.quota();
 		StateQuota settled = ShardState.settled(quota, head::tree);
-		// A need that can never be met gets the lock, so that its coordinator refuses it
+		// Lock even if the growth can never fit: the coordinator then rejects the call
 		StateGrowth need = (lock.need() != null) ? lock.need().growth() : NO_GROWTH;
 		need = (settled.check(need, false) == null) ? need : NO_GROWTH;
 		if (quota.check(need, false) != null) {
@@ -116,7 +116,7 @@ public final class Participant {
 			return obstacle;
 		}
 		int number = this.context.local().number();
-		// The coordinator of a lock that is not listed later on has therefore retired
+		// Only listed coordinators get locks, so one that is unlisted later has retired
 		if (!head.listing().lists(lock.coordinator(), lock.coordinatorId())) {
 			this.context.topology().refresh();
 			return Deferral.busy("group %s does not know group %s yet".formatted(number, lock.coordinator()));
@@ -133,8 +133,8 @@ public final class Participant {
 	}
 
 	/**
-	 * Apply a decision, if it is the next one under its lock. The quota does not apply,
-	 * because the changes fit into the room that the lock has reserved.
+	 * Apply a transaction's changes, if this Commit is the next one under its lock. The
+	 * quota is not checked, because the lock has already reserved enough of it.
 	 */
 	public HandlerResult commit(Commit commit, ShardCommand command) {
 		Holder holder = command.head().holder(commit.attempt());

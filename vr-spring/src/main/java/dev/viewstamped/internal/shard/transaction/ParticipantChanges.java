@@ -22,13 +22,13 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Fetch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of a transaction in one other group. A value that was put without a fetch
- * counts as a new entry, so the sizes are upper bounds until they are {@linkplain #refine
- * refined}.
+ * The changes of a transaction in one other group. A value that was put without fetching
+ * the old value counts as a new entry, so the sizes are upper bounds until they are
+ * {@linkplain #refine refined}.
  */
 final class ParticipantChanges implements ChangeObserver {
 
-	/** Bounds the round trips for which the coordinator's group runs nothing else. */
+	/** The most old values to fetch, because each fetch blocks all other commands. */
 	private static final int MAX_REFINED = 256;
 
 	private final List<Change> changes = new ArrayList<>();
@@ -39,8 +39,8 @@ final class ParticipantChanges implements ChangeObserver {
 	}
 
 	/**
-	 * Fetch the largest values that were replaced unseen, before a limit refuses what it
-	 * would accept in the local group.
+	 * Fetch the old values of the largest entries that were overwritten without being
+	 * read, so that an overestimated size does not exceed a limit.
 	 */
 	void refine(Function<String, Tree> trees) {
 		this.changes.sort(Comparator.comparingLong(Change::bytes).reversed());
@@ -79,7 +79,7 @@ final class ParticipantChanges implements ChangeObserver {
 	}
 
 	/**
-	 * Return these changes on top of earlier ones, which stay as they are.
+	 * Return a copy of the earlier changes with these changes applied to it.
 	 */
 	Map<String, NavigableMap<byte[], byte @Nullable []>> addedTo(
 			Map<String, NavigableMap<byte[], byte @Nullable []>> earlier) {

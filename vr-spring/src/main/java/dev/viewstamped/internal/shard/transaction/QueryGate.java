@@ -13,12 +13,12 @@ import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.shard.model.ShardState;
 
 /**
- * Decides whether a query can run on the applied state. A lock there may belong to a
- * transaction that its caller already knows to be committed.
+ * Decides whether a query can run on the applied state. A locked partition may lack the
+ * changes of a transaction that the caller already knows to be committed.
  * <p>
  * A query on one partition waits for the lock that it found, but not for later ones,
- * because it can be ordered before those. That argument fails for several partitions, so
- * such a query has to take locks itself unless it finds none.
+ * because it can be ordered before those. A query on several partitions cannot, so it
+ * must take locks itself if any of its partitions is locked.
  *
  * @param changes signals that a lock has been released
  * @param number the number of the local group
@@ -44,7 +44,7 @@ public record QueryGate(ChangeFeed changes, int number) {
 	}
 
 	/**
-	 * Variant for a part of {@code queryAll}, which reads each partition on its own.
+	 * Decide whether this group's part of a {@code queryAll} can run now.
 	 * @param slots the requested slots, from which those of other groups are cleared
 	 */
 	public Admission admit(BitSet slots, ShardState applied, long sinceOpNumber) {

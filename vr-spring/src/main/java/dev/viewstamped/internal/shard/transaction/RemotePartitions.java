@@ -60,10 +60,10 @@ final class RemotePartitions {
 
 	private final Grant grant;
 
-	/** What the commands that have had their turn at the lock have changed. */
+	/** The changes of the commands that ran earlier under the same lock, by tree. */
 	private final Map<String, NavigableMap<byte[], byte @Nullable []>> earlier;
 
-	/** The number of their decisions. */
+	/** The number of Commits that earlier commands have produced under the same lock. */
 	private final int sequence;
 
 	private final StateSize room;
@@ -121,7 +121,7 @@ final class RemotePartitions {
 		addTree(part, excerpt, part.omitted().stream().map(this.lock.prefixes()::get).toList());
 		AttachedEntries attached = this.context.service().plugins().attachedTo(part.tree().name());
 		if (attached != null && !part.omitted().isEmpty()) {
-			// Their keys do not reveal their partition, so all of them are fetched
+			// Always fetch attached entries, whose keys do not reveal their partition
 			attached.trees()
 				.forEach((map) -> addTree(
 						new Excerpt.Part(new PartitionTree(map, map, 0), part.size(), part.sizeBytes(), List.of()),
@@ -178,8 +178,8 @@ final class RemotePartitions {
 	}
 
 	/**
-	 * Return what the changes add to the participant.
-	 * @throws HandlerRefusal if that exceeds its quota, whatever other transactions do
+	 * Return how much the changes grow the participant's state.
+	 * @throws HandlerRefusal if that exceeds its quota, even without other transactions
 	 */
 	StateGrowth checkedGrowth(StateLayout layout) {
 		StateQuota quota = quota(layout);
@@ -200,8 +200,8 @@ final class RemotePartitions {
 	}
 
 	/**
-	 * Take room that the lock has reserved. The participant cannot refuse a decision.
-	 * @return whether enough is left
+	 * Charge the growth to the quota that the lock has reserved in the participant.
+	 * @return whether the growth fits, which it must, as a Commit cannot be refused
 	 */
 	boolean takeRoom(StateGrowth needed) {
 		this.growth = needed.size();
@@ -231,9 +231,9 @@ final class RemotePartitions {
 	}
 
 	/**
-	 * Called on the loop if the {@link #decision()} is in the log.
-	 * @return whether another command may follow under this lock. It would see the new
-	 * entries, but the old status of their indexes and migrations
+	 * Record, on the loop, that the {@link #decision()} has been appended to the log.
+	 * @return whether another command may run under this lock, which is not the case if
+	 * it would see an outdated status of an index or a migration
 	 */
 	boolean decided() {
 		this.held.decided(this.changes, this.growth, this.last);

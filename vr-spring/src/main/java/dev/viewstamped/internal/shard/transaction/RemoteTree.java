@@ -19,8 +19,8 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Chunk;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tree of another group, as far as a transaction has locked it. Entries come from the
- * {@link Excerpt}, and are fetched if it has left their partition out.
+ * A view of the partitions that a transaction has locked in another group's tree. Entries
+ * are read from the {@link Excerpt}, or fetched if it omits their partition.
  */
 final class RemoteTree implements Tree {
 

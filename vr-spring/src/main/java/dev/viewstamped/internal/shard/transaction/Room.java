@@ -9,21 +9,21 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.StateSize;
 
 /**
- * Chooses how much of the quota a lock reserves, before its handler has run. A lock gets
- * room for the largest changes of each command while there is plenty, and otherwise a
- * share that leaves most of the rest to others. A handler that adds more is deferred, and
- * its next attempt states its need.
+ * Chooses how much of the quota a lock reserves before its handler runs. While plenty is
+ * free, a lock reserves the maximum size of changes for each of its commands, and
+ * otherwise a small share of what is free. A command that exceeds the reservation is
+ * deferred, and its next attempt requests the size that it needs.
  */
 final class Room {
 
-	/** The first lock gets this fraction of what is free, and later ones less. */
+	/** A lock reserves at most 1/SHARES of the free quota beyond its known need. */
 	private static final int SHARES = 8;
 
 	private Room() {
 	}
 
 	/**
-	 * Return the room for a new lock.
+	 * Return how much of the quota a new lock reserves.
 	 * @param quota the quota, in which earlier reservations count as used
 	 * @param need the growth that is known to fit
 	 * @param turns the number of commands that share the lock
@@ -44,7 +44,7 @@ final class Room {
 	}
 
 	/**
-	 * Return a growth without the areas that shrink.
+	 * Return the quota that a growth consumes, counting areas that shrink as zero.
 	 */
 	static StateSize takenBy(StateSize growth) {
 		return StateSize.of(LongStream.of(growth.toArray()).map((bytes) -> Math.max(0, bytes)).toArray());

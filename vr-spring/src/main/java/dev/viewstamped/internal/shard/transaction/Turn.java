@@ -38,7 +38,7 @@ final class Turn implements Transaction {
 
 	private final long startedNanos;
 
-	/** The coordinator's own partitions, if it comes last and so needs no lock. */
+	/** The local partitions, if they come last in the lock order and so need no lock. */
 	private final List<byte[]> unlocked;
 
 	private final Consumer<Turn> onAppended;
@@ -50,10 +50,10 @@ final class Turn implements Transaction {
 	/** The keys of the decision records in the command's entry. */
 	private final List<byte[]> decisions = new ArrayList<>();
 
-	/** What the call adds to each group, if the locks have reserved too little room. */
+	/** The growth of each group's state, set if the locks reserved too little quota. */
 	private volatile Map<Integer, Need> unmetNeeds = Map.of();
 
-	/** Why the outcome of the handler does not count, although it has read everything. */
+	/** Set if the handler finished but its changes are discarded; holds the reason. */
 	private volatile @Nullable Deferral discarded;
 
 	private boolean followsDecisions;
@@ -163,7 +163,7 @@ final class Turn implements Transaction {
 	@Override
 	public void decide(WriteSetWriter record, StateQuota quota) {
 		if (remoteBytes() > ChangesSize.MAX_BYTES) {
-			// It has a single partition, whose own group has no such limit
+			// Only a single-partition command can be this large, so retry at its owner
 			this.discarded = Deferral.moved("its partition belongs to another group");
 			return;
 		}
@@ -174,7 +174,7 @@ final class Turn implements Transaction {
 			needs.put(remote.groupNumber(), Need.of(growth));
 			reserved &= remote.takeRoom(growth);
 		}
-		// The records take room too, but those of one transaction always fit
+		// Decision records need quota too, but are exempt if no others are pending
 		if (!reserved || (addDecisions(record) && this.followsDecisions
 				&& quota.check(record.growth(quota.layout()), true) != null)) {
 			this.unmetNeeds = needs;
@@ -183,7 +183,7 @@ final class Turn implements Transaction {
 	}
 
 	/**
-	 * Add the decision records.
+	 * Add a decision record to the log entry for each participant that has changes.
 	 * @return whether there are any
 	 */
 	private boolean addDecisions(WriteSetWriter record) {
@@ -198,8 +198,8 @@ final class Turn implements Transaction {
 	}
 
 	/**
-	 * {@inheritDoc} Only the log knows what was decided, because a command may fail or
-	 * time out after {@link #decide}.
+	 * {@inheritDoc} The decisions are read back from the log, because a command may fail
+	 * or time out after {@link #decide}.
 	 */
 	@Override
 	public void appended(long entryOpNumber) {

@@ -43,7 +43,7 @@ public final class BeanCallValidator implements CallValidator {
 
 	private final CurrentHandler handlers;
 
-	/** By method for arguments, and by class for command and query objects. */
+	/** Cached constraints, keyed by handler method or by command or query class. */
 	private final Map<Object, Constraints> constraints = new ConcurrentHashMap<>();
 
 	private final ThreadLocal<Boolean> validating = ThreadLocal.withInitial(() -> false);

@@ -18,12 +18,12 @@ import dev.viewstamped.internal.transport.websocket.TlsSocket;
 
 /**
  * A blocking connection that a {@link PortListener} has accepted. It is closed after a
- * timeout, unless it has been admitted by then. One thread uses it, but any thread may
- * close it.
+ * timeout, unless its request has been authenticated by then. One thread uses it, but any
+ * thread may close it.
  */
 final class AcceptedConnection {
 
-	/** How long an admitted client may refuse to read. */
+	/** How long a write may block before the connection is closed. */
 	private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(60);
 
 	private static final byte TLS_HANDSHAKE = 22;
@@ -96,7 +96,7 @@ final class AcceptedConnection {
 	}
 
 	/**
-	 * Pass the socket to a new owner.
+	 * Hand the socket over in non-blocking mode. The caller must then close it.
 	 */
 	synchronized ByteSocket detach() throws IOException {
 		this.channel.configureBlocking(false);
@@ -118,9 +118,6 @@ final class AcceptedConnection {
 		this.channel.socket().getInputStream().skip(MAX_DISCARDED_BYTES);
 	}
 
-	/**
-	 * Stop the timeout and close the connection.
-	 */
 	void end() {
 		this.timeout.cancel(false);
 		close();

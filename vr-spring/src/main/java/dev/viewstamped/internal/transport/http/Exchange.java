@@ -20,7 +20,7 @@ import org.springframework.http.MediaType;
  */
 public interface Exchange {
 
-	/** The response header that tells this library's answers from an application's. */
+	/** The header that marks a response as this library's, not an application's. */
 	String MARK_HEADER = "VR-Transport";
 
 	String method();
@@ -41,7 +41,7 @@ public interface Exchange {
 	String remoteAddress();
 
 	/**
-	 * Return whether the client could not have chosen its {@link #remoteAddress()}.
+	 * Return whether {@link #remoteAddress()} is reliable, so a client cannot forge it.
 	 */
 	default boolean isAddressTrusted() {
 		return true;
@@ -55,13 +55,13 @@ public interface Exchange {
 	}
 
 	/**
-	 * Read the start of the body.
+	 * Read the request body, up to the given number of bytes.
 	 */
 	byte[] readBody(int maxBytes) throws IOException;
 
 	/**
-	 * Lift the limits for anonymous requests, after the whole request has been read. The
-	 * client must have proven who it is, or the caller must bound such requests itself.
+	 * Exempt this request, once fully read, from the limits on unauthenticated requests.
+	 * The caller must have authenticated the client, or limit such requests itself.
 	 */
 	default void admit() {
 	}

@@ -24,7 +24,7 @@ public record HttpHead(String methodOrStatus, String target, HttpHeaders headers
 
 	static final int MAX_REQUEST_BYTES = 8 * 1024;
 
-	/** The response may be an application's. */
+	/** The size limit of a response head. Generous, since any server may respond. */
 	private static final int MAX_RESPONSE_BYTES = 64 * 1024;
 
 	private static final Pattern REQUEST_LINE = Pattern.compile("([A-Z]+) (/[!-~]*) HTTP/1\\.[01]");
@@ -54,7 +54,7 @@ public record HttpHead(String methodOrStatus, String target, HttpHeaders headers
 	}
 
 	/**
-	 * Read exactly this much of the content that follows a head.
+	 * Read exactly the given number of bytes of the body that follows the headers.
 	 */
 	public static byte[] readContent(WebSocketInput.Source source, int bytes) throws IOException {
 		ByteBuffer content = ByteBuffer.allocate(bytes);
@@ -67,7 +67,7 @@ public record HttpHead(String methodOrStatus, String target, HttpHeaders headers
 	}
 
 	/**
-	 * Reads byte by byte, so that what follows the head stays in the source.
+	 * Reads header lines byte by byte, so that it consumes nothing of the body.
 	 */
 	private static final class Lines {
 
@@ -108,7 +108,7 @@ public record HttpHead(String methodOrStatus, String target, HttpHeaders headers
 		private String next() throws IOException {
 			StringBuilder line = new StringBuilder();
 			for (char next = nextChar(); next != '\n'; next = nextChar()) {
-				// Another protocol, such as TLS, may never send a line break
+				// Fail on control characters, since TLS data may never have a line break
 				if (next < ' ' && next != '\r' && next != '\t') {
 					throw notHttp();
 				}

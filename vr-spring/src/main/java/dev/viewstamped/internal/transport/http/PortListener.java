@@ -57,7 +57,7 @@ public final class PortListener implements AutoCloseable {
 
 	/**
 	 * Open the port.
-	 * @param tls creates the engine of each connection, or {@code null} for no TLS
+	 * @param tls creates the TLS engine of each connection, or {@code null} for no TLS
 	 */
 	public PortListener(InetSocketAddress address, @Nullable Supplier<SSLEngine> tls, Handler handler,
 			GroupThreads threads) throws IOException {
@@ -74,7 +74,7 @@ public final class PortListener implements AutoCloseable {
 			throw ex;
 		}
 		Thread acceptor = threads.newThread("port", () -> GroupThreads.runUntilDone(this::acceptAll));
-		// As with a web server, the JVM runs while the port is open
+		// Keep the JVM alive while the port is open, as a web server does
 		acceptor.setDaemon(false);
 		acceptor.start();
 	}
@@ -120,7 +120,7 @@ public final class PortListener implements AutoCloseable {
 
 	private synchronized void add(AcceptedConnection connection) throws InterruptedException {
 		while (this.anonymous.size() == MAX_ANONYMOUS) {
-			// Its thread may be busy, so the next round takes another one
+			// Move the oldest connection to the end: if it is slow to exit, evict another
 			AcceptedConnection oldest = this.anonymous.iterator().next();
 			this.anonymous.remove(oldest);
 			this.anonymous.add(oldest);

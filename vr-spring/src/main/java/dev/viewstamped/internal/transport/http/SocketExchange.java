@@ -92,7 +92,7 @@ public final class SocketExchange implements Exchange {
 	}
 
 	/**
-	 * Agree to switch to another protocol.
+	 * Send a 101 Switching Protocols response, and hand over the socket.
 	 * @return the socket, which does not block, and which the caller must close
 	 */
 	public ByteSocket upgrade(HttpHeaders headers) throws IOException {

@@ -19,8 +19,8 @@ final class GracefulEndpoint extends NioEndpoint {
 	private @Nullable SocketChannel served;
 
 	/**
-	 * Called for the last accepted connection, and for every connection that cannot be
-	 * served.
+	 * Serve the connection that Tomcat accepted last before a shutdown, instead of
+	 * closing it. Tomcat also calls this method for connections that cannot be served.
 	 */
 	@Override
 	protected void destroySocket(SocketChannel socket) {

@@ -23,7 +23,7 @@ public final class TomcatSocketTakeover implements SocketTakeover {
 
 	private final AtomicBoolean plainCompatible = new AtomicBoolean(true);
 
-	/** Separate, because the TLS engine alone may be incompatible. */
+	/** Whether TLS sockets can be taken over, which also depends on the TLS engine. */
 	private final AtomicBoolean tlsCompatible = new AtomicBoolean(true);
 
 	@Override

@@ -62,7 +62,7 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 		SocketWrapperBase<?> socketWrapper = this.wrapper;
 		Consumer<ByteSocket> receiver = Objects.requireNonNull(this.socketHandler);
 		Consumer<Throwable> onFailure = Objects.requireNonNull(this.failureHandler);
-		// Tomcat may retain this object for the lifetime of the connection
+		// Clear the fields, because Tomcat may retain this object while connected
 		this.wrapper = null;
 		this.socketHandler = null;
 		this.failureHandler = null;
@@ -89,8 +89,8 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 		Consumer<Runnable> closer = (closeChannel) -> close(socketWrapper, lock, closeChannel);
 		if (channel instanceof SecureNioChannel secure) {
 			SSLEngine engine = jdkEngineOf(secure);
-			// Reading through Tomcat could leave half of a record in its buffer.
-			// The buffer is empty now, because a client waits for the response
+			// Do not prefetch, which could leave half a TLS record in Tomcat's buffer.
+			// That buffer is empty now, because the client awaits the upgrade response
 			return new TlsSocket(new ChannelSocket(channel.getIOChannel(), ChannelSocket.EMPTY, closer), engine);
 		}
 		ByteBuffer prefetched = ByteBuffer.allocate(PREFETCH_BYTES);
@@ -99,7 +99,8 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 	}
 
 	/**
-	 * Tomcat frees the native memory of an OpenSSL engine regardless of who else uses it.
+	 * Return the channel's TLS engine, which must be the JDK's. Tomcat would free the
+	 * native memory of an OpenSSL engine while this library still uses it.
 	 */
 	private static SSLEngine jdkEngineOf(SecureNioChannel channel) {
 		SSLEngine engine = channel.getSslEngine();
@@ -115,9 +116,9 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 	}
 
 	/**
-	 * Close a connection. Taking the lock ensures that Tomcat has first registered the
-	 * connection where it checks for closed ones. That includes closing the channel:
-	 * Tomcat's poller may notice it, and release the connection without the lock.
+	 * Close a connection under Tomcat's lock, so that Tomcat has registered it first and
+	 * can clean it up. The channel is closed under the lock too, because Tomcat's poller
+	 * may notice a closed channel and release the connection without locking.
 	 */
 	private static void close(SocketWrapperBase<?> socketWrapper, Lock lock, Runnable closeChannel) {
 		lock.lock();

@@ -91,8 +91,8 @@ public final class ChannelSocket implements ByteSocket {
 
 	private void closeChannel() {
 		try (SocketChannel closed = this.channel) {
-			// A registered channel stays open until its selectors run, and a loop may
-			// hang
+			// Send the FIN now, because closing a registered channel takes effect only
+			// when its selector runs, and the event loop may be stuck
 			if (closed.isConnected() && closed.isRegistered()) {
 				closed.shutdownOutput();
 			}

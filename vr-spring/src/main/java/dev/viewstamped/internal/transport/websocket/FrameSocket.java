@@ -46,13 +46,13 @@ public interface FrameSocket {
 	}
 
 	/**
-	 * Called when the handshake of an outbound connection is complete.
+	 * Switch to non-blocking I/O, once an outbound connection's handshake is complete.
 	 */
 	default void stopBlocking() throws IOException {
 	}
 
 	/**
-	 * Close the connection after the frames that have not been sent yet.
+	 * Close the connection once the queued frames have been sent.
 	 */
 	void close(CloseStatus status);
 

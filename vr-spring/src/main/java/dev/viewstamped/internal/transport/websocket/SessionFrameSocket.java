@@ -19,7 +19,7 @@ import org.springframework.web.socket.adapter.NativeWebSocketSession;
 
 /**
  * Sends the frames of an inbound connection through the web server's Spring
- * {@link WebSocketSession}. That blocks, so it takes a thread while there are frames.
+ * {@link WebSocketSession}. Sending blocks, so a pooled thread writes the frames.
  */
 public final class SessionFrameSocket implements FrameSocket {
 
@@ -118,7 +118,7 @@ public final class SessionFrameSocket implements FrameSocket {
 	private void closeIfRequested() {
 		CloseStatus status;
 		synchronized (this) {
-			// Otherwise another writer has started, and closes after its frames
+			// If another writer has started, let it close the session after its frames
 			status = this.writing ? null : this.closeStatus;
 		}
 		try {

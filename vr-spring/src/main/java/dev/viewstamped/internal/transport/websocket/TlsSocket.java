@@ -12,8 +12,8 @@ import javax.net.ssl.SSLHandshakeException;
 
 /**
  * A TLS connection on top of a TCP socket. Unless a web server has completed the
- * handshake, {@link #handshake()} performs it. A later handshake is refused, because it
- * would compute on the event loop.
+ * handshake, {@link #handshake()} performs it. Renegotiation is refused, because its
+ * computation would block the event loop.
  */
 public final class TlsSocket implements ByteSocket {
 
@@ -21,8 +21,8 @@ public final class TlsSocket implements ByteSocket {
 	private static final int MAX_RECORDS = 3;
 
 	/**
-	 * The limit of records without data per {@link #PERIOD_BYTES} of data. A key update
-	 * is one, and takes as long as decrypting many kilobytes.
+	 * The maximum number of empty TLS records, such as key updates, per
+	 * {@link #PERIOD_BYTES} of data. A key update costs as much as decrypting many KB.
 	 */
 	private static final int MAX_EMPTY_RECORDS = 32;
 
@@ -40,7 +40,7 @@ public final class TlsSocket implements ByteSocket {
 	/** Decrypted bytes that are not read yet. */
 	private final ByteBuffer decrypted;
 
-	/** Records that are not sent yet. The reader adds its response to a key update. */
+	/** Encrypted records that are not sent yet, including responses to key updates. */
 	private ByteBuffer encrypted = ByteBuffer.allocate(0);
 
 	private int emptyRecords;
@@ -161,7 +161,7 @@ public final class TlsSocket implements ByteSocket {
 	}
 
 	/**
-	 * Do what the last record requires, if it belongs to the TLS protocol itself.
+	 * Respond to a TLS control record, such as a key update. Refuse renegotiation.
 	 */
 	private void respond() throws IOException {
 		this.emptyRecords += this.decrypted.hasRemaining() ? 0 : 1;
@@ -179,7 +179,7 @@ public final class TlsSocket implements ByteSocket {
 	}
 
 	private synchronized void sendProtocolRecord() throws IOException {
-		// A writer may have sent it in the meantime
+		// Check again, because a writing thread may have sent the record meanwhile
 		if (this.engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
 			encrypt(ByteBuffer.allocate(0));
 			flush();
@@ -202,7 +202,7 @@ public final class TlsSocket implements ByteSocket {
 	}
 
 	/**
-	 * Add at least one record to the output.
+	 * Encrypt bytes into at least one TLS record, and append it to the unsent output.
 	 */
 	private void encrypt(ByteBuffer bytes) throws IOException {
 		int capacity = this.encrypted.remaining()

@@ -121,8 +121,8 @@ public final class WebSocketInput {
 		int code = first & 0x0f;
 		check(code, (first & 0x80) != 0, length);
 		this.remainingBytes = length;
-		// Deliver a long frame in parts. Their size is a multiple of four, so each starts
-		// at the first byte of the key
+		// Deliver a long frame in parts. Their size is a multiple of four, so each part
+		// starts at the first byte of the masking key
 		return new Header(code, (int) this.in.takeNumber(keyBytes),
 				(length <= receiver.maxFrameBytes()) ? length : PART_BYTES);
 	}
@@ -198,7 +198,7 @@ public final class WebSocketInput {
 	}
 
 	/**
-	 * Where bytes come from.
+	 * A source of bytes, such as a socket.
 	 */
 	@FunctionalInterface
 	public interface Source {

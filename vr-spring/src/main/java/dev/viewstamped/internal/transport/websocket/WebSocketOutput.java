@@ -10,9 +10,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes WebSocket frames and sends them in place. Only what the socket does not take at
- * once is copied. A client's frames are masked with a random key (RFC 6455 §5.3), and a
- * server's are not.
+ * Encodes WebSocket frames in the caller's buffer and sends them. Only the bytes that
+ * cannot be sent at once are copied. A client's frames are masked with a random key (RFC
+ * 6455 §5.3), and a server's are not.
  */
 public final class WebSocketOutput {
 

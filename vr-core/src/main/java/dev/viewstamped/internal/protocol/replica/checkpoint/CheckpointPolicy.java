@@ -19,8 +19,8 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 final class CheckpointPolicy {
 
 	/**
-	 * The number of view-change timeouts without an entry after which an omitted
-	 * checkpoint is made up for.
+	 * The number of view-change timeouts without an entry after which a skipped
+	 * checkpoint is taken.
 	 */
 	private static final int IDLE_TIMEOUTS = 10;
 
@@ -38,7 +38,7 @@ final class CheckpointPolicy {
 
 	private long idleSinceNanos;
 
-	/** Whether an interval or a period has ended since the latest checkpoint. */
+	/** Whether a checkpoint interval or comparison period ended without a checkpoint. */
 	private boolean omitted;
 
 	CheckpointPolicy(ReplicaState state) {
@@ -53,7 +53,7 @@ final class CheckpointPolicy {
 	 */
 	Due onApplied(Entry entry, boolean endsInterval) {
 		long periodNanos = this.options.comparisonNanos();
-		// Without the wait, the time of day would decide what a short-lived process does
+		// Skip the first period, so that a short run does not depend on the time of day
 		boolean startsPeriod = this.state.nowNanos() - this.startedNanos >= periodNanos
 				&& CheckpointSchedule.slotsBetween(this.timestampNanos, entry.timestampNanos(), periodNanos) != 0;
 		this.timestampNanos = entry.timestampNanos();
@@ -71,8 +71,8 @@ final class CheckpointPolicy {
 	}
 
 	/**
-	 * Return whether an idle replica is due to announce the digest of its state. That
-	 * repeats in each period, because an announcement can be lost.
+	 * Return whether an idle replica is due to announce the digest of its state. It does
+	 * so again in each comparison period, because an announcement can be lost.
 	 */
 	boolean pollIdle() {
 		long idleNanos = this.state.nowNanos() - this.idleSinceNanos;
@@ -99,16 +99,16 @@ final class CheckpointPolicy {
 	}
 
 	/**
-	 * What is due after an entry.
+	 * The checkpoint work that is due after an entry has been applied.
 	 */
 	enum Due {
 
 		NOTHING,
 
-		/** A checkpoint, unless one is in progress. */
+		/** A checkpoint is due, unless one is in progress. */
 		CHECKPOINT,
 
-		/** A digest of exactly this state. */
+		/** A digest of exactly this state is due, for comparison with other members. */
 		COMPARISON
 
 	}

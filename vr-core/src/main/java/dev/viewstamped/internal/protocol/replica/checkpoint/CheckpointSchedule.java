@@ -19,8 +19,8 @@ final class CheckpointSchedule {
 	private static final int OVERDUE_SLOTS = 64;
 
 	/**
-	 * Lower than the limit for op-numbers, because all commands of an interval are held
-	 * in memory.
+	 * The number of byte slots after which an interval ends regardless of the time. It is
+	 * low because all commands of an interval are held in memory.
 	 */
 	private static final int OVERDUE_SLOTS_OF_BYTES = 4;
 

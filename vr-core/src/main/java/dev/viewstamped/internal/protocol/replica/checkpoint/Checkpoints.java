@@ -135,8 +135,8 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Take a checkpoint for a disk that must be written again, and compare the state of
-	 * an idle replica with the others.
+	 * Take a checkpoint if the disk needs the whole state again, or if the replica is
+	 * idle and due to compare its state with the others.
 	 */
 	public void tick() {
 		if (this.state.durability().awaitsCheckpoint()) {
@@ -185,15 +185,15 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Return the ID of the latest completed checkpoint, even if that has been released.
+	 * Return the ID of the latest completed checkpoint, even if it is no longer retained.
 	 */
 	public @Nullable CheckpointId latestId() {
 		return this.latestId;
 	}
 
 	/**
-	 * Return a checkpoint for a member that lacks the state, and start a new one unless
-	 * the log continues the retained one.
+	 * Return the retained checkpoint for a member that lacks the state. Start a new one
+	 * if there is none, or if the log has been truncated beyond it.
 	 * @return the checkpoint, or {@code null} if the member must ask again
 	 */
 	@Nullable Checkpoint demand() {
@@ -295,7 +295,7 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Return the pages of the applied state, which a state transfer need not fetch.
+	 * Return the applied state as a checkpoint, whose pages a transfer need not fetch.
 	 * @return a slow computation that any thread may run
 	 */
 	public Supplier<List<Checkpoint>> localPages() {
@@ -339,7 +339,7 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Compute only the digest of the applied state, after the checkpoint in progress.
+	 * Queue the digest of the applied state behind the checkpoint in progress.
 	 */
 	private void queueComparison() {
 		if (this.comparisonQueued) {
@@ -364,9 +364,8 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Return the base from which a witness that keeps only the log can continue. It is
-	 * never after the applied entries, because the witness may be needed to commit later
-	 * ones.
+	 * Return the log position to which a witness that keeps only the log may skip. It is
+	 * the last applied entry, because the witness may be needed to commit later ones.
 	 */
 	NewBase appliedBase(Header header) {
 		long opNumber = this.applier.appliedNumber();
@@ -408,7 +407,8 @@ public final class Checkpoints {
 	 * Truncate the log, but retain the entries that fetching members need next, as far as
 	 * memory allows. The limit prevents a member that never receives its responses from
 	 * pinning the log forever.
-	 * @param maxOpNumber the op-number of a new checkpoint, which the log must continue
+	 * @param maxOpNumber the op-number of a new checkpoint; all later entries are
+	 * retained
 	 */
 	private void truncateLog(long maxOpNumber) {
 		long through = Math.min(maxOpNumber, dispensableOpNumber());
@@ -432,7 +432,7 @@ public final class Checkpoints {
 	 */
 	private long dispensableOpNumber() {
 		if (logExceeds(0.5) && this.state.log().bytes() > LARGE_LOG_BYTES) {
-			// Retaining two intervals would leave no capacity for the next one
+			// Retain only one checkpoint interval: two would leave no room for the next
 			return this.schedule.lastOpNumber();
 		}
 		Checkpoint wanted = this.fetching.wantsCheckpoint() ? this.latest : null;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class DivergenceDetector {
 
 	/**
-	 * More checkpoints than one member can take while another member takes a single one.
+	 * Checkpoints to remember per member: enough for a slow member to catch up.
 	 */
 	private static final int HISTORY_SIZE = 64;
 

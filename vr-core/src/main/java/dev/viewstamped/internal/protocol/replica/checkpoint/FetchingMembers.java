@@ -33,7 +33,7 @@ public final class FetchingMembers {
 	/** The members that are fetching entries. */
 	private final Map<Integer, Pin> entries = new HashMap<>();
 
-	/** When a member last came closer to having a checkpoint, unless that is long ago. */
+	/** When a member last made progress in fetching a checkpoint, if recently. */
 	private @Nullable Long progressNanos;
 
 	private @Nullable CheckpointId lastOffer;
@@ -43,8 +43,8 @@ public final class FetchingMembers {
 	}
 
 	/**
-	 * Record that a member needs a checkpoint, whichever it is.
-	 * @param offer the checkpoint that it can have, or {@code null} if one is being taken
+	 * Record that a member has asked for state and needs any checkpoint.
+	 * @param offer the checkpoint offered to it, or {@code null} if one is being taken
 	 */
 	void onDemand(@Nullable CheckpointId offer) {
 		if (offer == null || !offer.equals(this.lastOffer)) {

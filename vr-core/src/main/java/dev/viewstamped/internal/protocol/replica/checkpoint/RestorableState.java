@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
 public final class RestorableState {
 
 	/**
-	 * Op-numbers that are skipped however recent the backup is, in case clocks are wrong.
+	 * The fewest op-numbers that a restore skips, in case the clocks are wrong.
 	 */
 	private static final long MIN_SKIPPED_OPS = 1_000_000_000;
 
-	/** No group commits an op in less time than this, on average. */
+	/** A lower bound on the average time in which any group commits an op. */
 	private static final long NANOS_PER_OP = 1000;
 
 	private final BackupHeader header;
@@ -54,11 +54,11 @@ public final class RestorableState {
 	private final Versions versions;
 
 	/**
-	 * Take the state from a backup.
+	 * Extract the state from a backup.
 	 * @throws IllegalArgumentException if the protocol's section cannot be read
 	 */
 	public RestorableState(BackupFile backup, StateLayout layout) {
-		// Founders compare only the digest, so nothing may depend on the header
+		// Read the checkpoint, not the header: founders compare only its digest
 		ProtocolSection section = Checkpoints.section(backup.checkpoint());
 		this.header = backup.header();
 		this.id = Checkpoints.idOf(backup.checkpoint());
@@ -90,22 +90,23 @@ public final class RestorableState {
 	}
 
 	/**
-	 * Choose where the group starts. It skips every op-number that the old group can have
-	 * used since the backup. The minimum is added to that, so that restoring the same
-	 * backup again also skips the op-numbers of the earlier restore.
+	 * Choose the op-number and time at which the restored group starts. It skips every
+	 * op-number that the old group can have used since the backup, plus a fixed margin.
+	 * Restoring the same backup again thus also skips the op-numbers of the earlier
+	 * restore.
 	 * @param nowNanos the time that a majority of the founders' clocks has reached
 	 * @param resetsTime whether to start at that time even if the backup's is later
 	 */
 	public Founding foundingAt(long nowNanos, boolean resetsTime) {
 		long startNanos = resetsTime ? nowNanos : Math.max(this.timestampNanos, nowNanos);
-		// A time that was ahead of the clocks does not show the backup's age. Only the
-		// coordinator proposes, so its header may decide
+		// Date the backup by its header if its replicated time was ahead of the clocks.
+		// Headers may differ between founders, but only one founder proposes the start
 		long takenNanos = Math.min(this.timestampNanos, Instant.EPOCH.until(this.header.takenAt(), ChronoUnit.NANOS));
 		return new Founding(this.id, this.id.opNumber() + skippedOps(nowNanos - takenNanos), startNanos);
 	}
 
 	/**
-	 * Return more op-numbers than a group can have used in the given time.
+	 * Return how many op-numbers to skip: more than a group can use in the given time.
 	 */
 	static long skippedOps(long elapsedNanos) {
 		return MIN_SKIPPED_OPS + Math.max(0, elapsedNanos) / NANOS_PER_OP;

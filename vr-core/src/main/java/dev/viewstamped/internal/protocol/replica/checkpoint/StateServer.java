@@ -58,7 +58,7 @@ public final class StateServer {
 			return;
 		}
 		if (from < log.firstOpNumber() && this.state.kind().keepsState() && isStartingView(message.header().from())) {
-			// A better candidate must not have to wait for the checkpoint
+			// Tell the new primary now that the entries are gone, so it can yield early
 			this.state.send(message.header().from(),
 					new NewState(headerOfLog(), log.base().viewstamp(), List.of(), this.state.commitNumber()));
 		}
@@ -78,10 +78,10 @@ public final class StateServer {
 	}
 
 	/**
-	 * Let a witness skip the entries that it lacks if they are gone, or too many for it.
-	 * That loses no copy: an entry that was committed without the witness is at a
+	 * Let a witness skip the entries that it lacks if they are truncated, or exceed its
+	 * limit. This is safe: an entry that was committed without the witness is at a
 	 * replication quorum of full members, and so are all entries before it.
-	 * @return whether the witness was sent a base
+	 * @return whether the witness was sent a position to skip to
 	 */
 	private boolean offersBase(GetState request) {
 		Log log = this.state.log();

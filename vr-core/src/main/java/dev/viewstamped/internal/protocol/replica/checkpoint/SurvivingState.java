@@ -24,8 +24,8 @@ import dev.viewstamped.internal.protocol.state.WriteSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the survivor of a lost majority has: a state and the log after it. A forced
- * recovery builds its founding checkpoint from this. Immutable. Not in the paper.
+ * The state and the remaining log of a replica that has survived a lost majority. A
+ * forced recovery builds its founding checkpoint from this. Immutable. Not in the paper.
  * <p>
  * Every entry counts, committed or not, because the lost members may have acknowledged
  * it. As in a {@linkplain RestorableState restore}, the client table is dropped and
@@ -43,7 +43,7 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 		long timestampNanos, long commitNumber) {
 
 	/**
-	 * Take the readable part of a damaged disk.
+	 * Create the surviving state from the readable part of a damaged disk.
 	 * @return the state, or {@code null} if the disk is that of a witness without state
 	 */
 	public static @Nullable SurvivingState of(StoredState stored) {
@@ -110,7 +110,7 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 	}
 
 	/**
-	 * Build the founding checkpoint. This is slow too.
+	 * Build the founding checkpoint. This is slow, so do not call it on an event loop.
 	 * @param maps the result of {@link #applyLog()}
 	 * @param founders the membership of the new group, which starts at that checkpoint
 	 */
@@ -120,7 +120,7 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 				founders, new ClientTableSnapshot(List.of()));
 		Snapshot kept = succession.sessionsEnded() ? maps.without(layout::grantsAccess) : maps;
 		if (!succession.complete()) {
-			// The missing commands may have granted locks
+			// Advance the fencing tokens, because lost commands may have granted locks
 			kept = layout.afterSkipping(kept, this.timestampNanos, viewstamp.opNumber() - this.last.opNumber())
 				.withOnlyEntry(StateLayout.RECOVERY, new byte[0],
 						Long.toString(viewstamp.opNumber()).getBytes(StandardCharsets.US_ASCII));

@@ -11,9 +11,10 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 
 /**
- * What a witness that keeps only the log has in place of a checkpoint: the position, time
- * and membership after the last entry that it has dropped. It is stored as a checkpoint
- * without maps and with a mark, so that no member mistakes it for an empty state.
+ * The substitute for a checkpoint at a witness that keeps only the log: the position,
+ * time and membership after the last entry that it has dropped. It is stored as a
+ * checkpoint without maps and with a mark, so that no member mistakes it for an empty
+ * state.
  *
  * @param history the viewstamps up to that entry
  * @param timestampNanos the replicated time of that entry
@@ -25,7 +26,7 @@ import dev.viewstamped.internal.protocol.state.Snapshot;
 public record WitnessBase(History history, long timestampNanos, Membership membership, long stableOpNumber,
 		long stableEpoch) {
 
-	/** The name of the section that marks a checkpoint as a base. */
+	/** The name of the section that marks a checkpoint as a witness's base. */
 	private static final String MARK = "witness";
 
 	public Checkpoint toCheckpoint() {
@@ -40,7 +41,7 @@ public record WitnessBase(History history, long timestampNanos, Membership membe
 	}
 
 	/**
-	 * Return whether a checkpoint is a base, and therefore has no state.
+	 * Return whether a checkpoint is a witness's base, and therefore has no state.
 	 */
 	public static boolean isBase(Checkpoint checkpoint) {
 		return checkpoint.snapshot().section(MARK) != null;

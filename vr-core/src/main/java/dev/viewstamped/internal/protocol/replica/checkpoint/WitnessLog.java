@@ -25,14 +25,14 @@ import dev.viewstamped.internal.protocol.replica.log.LogBase;
  */
 final class WitnessLog {
 
-	/** An overflow frees this fraction of the limit, so that overflows are infrequent. */
+	/** A full log frees its limit divided by this number, so that it rarely overflows. */
 	private static final int OVERFLOW_DIVISOR = 16;
 
 	private final ReplicaState state;
 
 	private final LogApplier applier;
 
-	/** The membership at the base and after each later change, by op-number. */
+	/** The membership at the log's start and after each later change, by op-number. */
 	private final NavigableMap<Long, Membership> memberships = new TreeMap<>();
 
 	WitnessLog(ReplicaState state, LogApplier applier) {
@@ -48,7 +48,7 @@ final class WitnessLog {
 	}
 
 	/**
-	 * Continue from a base that was read from disk or received from another member.
+	 * Continue from a log base that was read from disk or received from another member.
 	 */
 	void onInstalled(WitnessBase base) {
 		this.memberships.clear();
@@ -59,7 +59,8 @@ final class WitnessLog {
 	}
 
 	/**
-	 * Drop the entries that are stable, and those that exceed the limit.
+	 * Drop the entries that a quorum of full members holds, and the oldest applied
+	 * entries if the log exceeds its limit.
 	 */
 	void truncate() {
 		Log log = this.state.log();

@@ -40,9 +40,9 @@ public record Agreement(Interval interval, long errorNanos) {
 	}
 
 	/**
+	 * Return the agreement for one tolerance, if any. Its error bound rests on two facts.
 	 * Any two majorities share a sample, so the interval is no wider than one widened
-	 * sample. Each of its ends also lies in the widened sample of a right clock. The
-	 * error follows from these two facts.
+	 * sample. Each of its ends also lies in the widened sample of a correct clock.
 	 */
 	private static @Nullable Agreement within(long toleranceNanos, List<Interval> samples, int majority) {
 		List<Interval> widened = new ArrayList<>(samples.size());

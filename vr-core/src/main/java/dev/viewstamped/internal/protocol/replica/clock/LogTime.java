@@ -8,10 +8,10 @@ package dev.viewstamped.internal.protocol.replica.clock;
  */
 public final class LogTime {
 
-	/** The latest timestamp that was ahead of the half speed, or 0 if there is none. */
+	/** The latest log timestamp that overtook the extrapolated time, or 0 if none. */
 	private long timestampNanos;
 
-	/** When that timestamp was first seen. */
+	/** When {@link #timestampNanos} was first seen, by the monotonic clock. */
 	private long seenNanos;
 
 	/** The greatest offset of a timestamp from the monotonic clock. */
@@ -38,14 +38,15 @@ public final class LogTime {
 	}
 
 	/**
-	 * Return the lower bound of the group's time, which is 0 if the log is empty.
+	 * Return the log's timestamp extrapolated at half speed, or 0 if the log is empty.
+	 * The group's time is never earlier.
 	 */
 	public long atHalfSpeed(long lastTimestampNanos, long nowNanos) {
 		return applies(lastTimestampNanos) ? this.timestampNanos + (nowNanos - this.seenNanos) / 2 : lastTimestampNanos;
 	}
 
 	/**
-	 * Return the latest time that the log vouches for.
+	 * Return the log's timestamps extrapolated at the full speed of the monotonic clock.
 	 */
 	public long atFullSpeed(long lastTimestampNanos, long nowNanos) {
 		return applies(lastTimestampNanos) ? nowNanos + this.offsetNanos : lastTimestampNanos;

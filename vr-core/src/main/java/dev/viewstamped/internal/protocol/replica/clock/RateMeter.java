@@ -19,31 +19,32 @@ import org.jspecify.annotations.Nullable;
 public final class RateMeter {
 
 	/**
-	 * The tolerated deviation of a rate. A lease allows for twice as much, because both
-	 * its holder and its grantor leave this margin.
+	 * The fraction by which a member's clock rate may deviate from this replica's. A
+	 * lease allows for twice as much, because its holder and its grantor both leave this
+	 * margin.
 	 */
 	public static final double TOLERANCE = 0.05;
 
-	/** The length of a period, unless the view-change timeout is shorter. */
+	/** The length of a sampling period, unless the view-change timeout is shorter. */
 	private static final long PERIOD_NANOS = 1_000_000_000;
 
-	/** With this distance, the bounds differ by at most 4%, less than the tolerance. */
+	/** Round trips between two samples, so that a rate is precise to within 4%. */
 	private static final int MIN_ROUND_TRIPS_APART = 50;
 
-	/** Enough periods for round trips that take a whole period. */
+	/** Sampling periods to retain: enough even if a round trip takes a whole period. */
 	private static final int RETAINED_PERIODS = 64;
 
-	/** A clock that runs up to three times as fast gains less than this in a period. */
+	/** A change of a clock's offset by this many timeouts is a jump, not drift. */
 	private static final int JUMP_TIMEOUTS = 2;
 
 	private final long timeoutNanos;
 
 	private final long periodNanos;
 
-	/** The quickest exchange of each completed period, oldest first. */
+	/** The quickest ping exchange of each completed sampling period, oldest first. */
 	private final List<Exchange> history = new ArrayList<>();
 
-	/** The quickest exchange of the current period. */
+	/** The quickest ping exchange of the current sampling period. */
 	private @Nullable Exchange quickest;
 
 	private long periodStartNanos;
@@ -58,7 +59,7 @@ public final class RateMeter {
 	}
 
 	/**
-	 * Add an exchange.
+	 * Record a ping and its response.
 	 * @param sentNanos when the ping was sent
 	 * @param receivedNanos when the response arrived
 	 * @param peerNanos the member's monotonic clock in the response
@@ -109,8 +110,8 @@ public final class RateMeter {
 	}
 
 	/**
-	 * Pair an exchange with the latest earlier one that is far enough away. If there is
-	 * none, the previous pair remains the latest.
+	 * Measure the clock rate between a ping exchange and the latest one that is long
+	 * enough before it. If there is none, the previous measurement remains.
 	 */
 	private void measure(Exchange later) {
 		for (int i = this.history.size() - 2; i >= 0; i--) {

@@ -39,7 +39,7 @@ public final class Rates {
 	}
 
 	/**
-	 * Return whether a rate is too fast, or too slow, for each member of a majority.
+	 * Return whether a rate is too fast, or too slow, compared with a majority's rates.
 	 */
 	public boolean isWrong(double rate) {
 		int count = this.sorted.length;
@@ -48,7 +48,7 @@ public final class Rates {
 	}
 
 	/**
-	 * Return how many times as fast as the slowest member's clock this replica's runs.
+	 * Return the rate of this replica's clock as a multiple of the slowest member's.
 	 * @return the factor, which is at least 1, and infinite if that clock has stopped
 	 */
 	public double lead() {

@@ -3,19 +3,19 @@ package dev.viewstamped.internal.protocol.replica.clock;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 
 /**
- * Holds back a large step of the clocks until it has lasted. The group's time never goes
- * backwards, so a majority of the clocks that is wrong for a second would otherwise
- * expire everything and leave the time in the future. All times are offsets from this
- * replica's monotonic clock, so a step is a change of the offset.
+ * Holds back a large jump (step) of the wall clocks until it has lasted some minutes. The
+ * group's time never goes backwards, so a majority of the clocks that is wrong for a
+ * second would otherwise expire everything and leave the time in the future. All times
+ * are offsets from this replica's monotonic clock, so a step is a change of the offset.
  * <p>
  * A step is measured from the last time that has lasted, so small steps in quick
  * succession add up. Every replica has its own guard, and so knows of the step when it
- * becomes the primary. One that has just started takes over the time that the others
+ * becomes the primary. A replica that has just started adopts the time that the others
  * follow.
  */
 public final class StepGuard {
 
-	/** The greatest step that is followed at once. */
+	/** The largest jump of the clocks that the group's time follows at once. */
 	private static final long MAX_STEP_NANOS = 3_600_000_000_000L;
 
 	/** Two times that are closer than this count as the same. */
@@ -25,24 +25,24 @@ public final class StepGuard {
 
 	private Source source = Source.NONE;
 
-	/** The time from which steps are measured. */
+	/** The baseline from which jumps of the clocks are measured. */
 	private long baseNanos;
 
-	/** The latest time of the clocks that was not held back. */
+	/** The latest time of the clocks that was accepted, and not held back as a jump. */
 	private long followedNanos;
 
 	/** The time of the clocks at the latest update. */
 	private long clocksNanos;
 
-	/** For how long a majority has been seen to agree on that time. */
+	/** For how long a majority has agreed on {@link #clocksNanos} without a jump. */
 	private long lastedNanos;
 
 	private long updatedNanos;
 
 	/**
 	 * Create a guard.
-	 * @param maxIntervalNanos the most that counts of the time between two updates,
-	 * because a paused replica has not seen the clocks
+	 * @param maxIntervalNanos the limit on the time counted between two updates, because
+	 * a paused replica has not observed the clocks
 	 */
 	public StepGuard(long maxIntervalNanos) {
 		this.maxIntervalNanos = maxIntervalNanos;
@@ -77,9 +77,9 @@ public final class StepGuard {
 	}
 
 	/**
-	 * Record the time that another replica follows. Until a time has lasted here, a much
-	 * earlier one wins, because this replica may have started during a step. To wait is
-	 * the error that passes.
+	 * Record the time that another replica follows. It becomes the baseline if there is
+	 * none, or if it is much earlier than an unconfirmed one: this replica may have
+	 * started during a clock jump. A needless wait ends, but a jump cannot be undone.
 	 */
 	public void learn(long followed) {
 		if (this.source == Source.NONE
@@ -96,7 +96,7 @@ public final class StepGuard {
 	}
 
 	/**
-	 * Return whether this guard knows a time from which to measure steps.
+	 * Return whether this guard has a baseline from which to measure clock jumps.
 	 */
 	public boolean hasTime() {
 		return this.source != Source.NONE;
@@ -107,7 +107,7 @@ public final class StepGuard {
 	}
 
 	/**
-	 * Return the step that is held back if the clocks show the given time.
+	 * Return the jump that is held back if the clocks show the given time.
 	 * @return how far that time is ahead of the followed one, or 0 if it may be followed
 	 */
 	public long step(long clocks) {
@@ -115,7 +115,7 @@ public final class StepGuard {
 	}
 
 	/**
-	 * Where the time from which steps are measured comes from.
+	 * The origin of the baseline: none yet, the first time seen, or a time that lasted.
 	 */
 	private enum Source {
 

@@ -26,15 +26,15 @@ public final class WallClockSamples {
 	}
 
 	/**
-	 * Return for how long a reading, or a result of readings, may be used.
+	 * Return for how long a clock reading, or an agreement based on it, may be used.
 	 */
 	public static long maxAgeNanos(ReplicaTiming timing) {
 		return MAX_AGE_HEARTBEATS * timing.heartbeatIntervalNanos();
 	}
 
 	/**
-	 * Add a reading. If it contradicts the best one, the member's clock has been set, and
-	 * it replaces that one however wide it is.
+	 * Add a reading. If it contradicts the best reading so far, the member's clock has
+	 * been set, so the new reading replaces the old one even if it is less precise.
 	 * @param offset the offset of the member's wall clock
 	 * @param nowNanos the monotonic time
 	 */

@@ -12,7 +12,7 @@ import dev.viewstamped.internal.protocol.message.GetEpoch;
  */
 public final class BootstrapConsent {
 
-	/** A few are enough, because any one of them can report the group's location. */
+	/** Limits the unknown peers to ask. Any one can report the group's location. */
 	private static final int MAX_UNKNOWN_PEERS = 8;
 
 	private final ReplicaState state;

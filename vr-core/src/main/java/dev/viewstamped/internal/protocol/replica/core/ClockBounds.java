@@ -26,8 +26,8 @@ final class ClockBounds {
 	private @Nullable Configuration configuration;
 
 	/**
-	 * The lower bound: the time that a majority has reached among the other members, as
-	 * an offset from the monotonic clock.
+	 * The lower bound: the time that enough other members' clocks have reached to form a
+	 * majority of the group, as an offset from the monotonic clock.
 	 */
 	private long earliestNanos;
 
@@ -42,7 +42,7 @@ final class ClockBounds {
 	}
 
 	/**
-	 * Note that a newer reading has arrived.
+	 * Mark the bounds as outdated, because a newer clock reading has arrived.
 	 */
 	void invalidate() {
 		this.configuration = null;

@@ -26,14 +26,15 @@ import org.jspecify.annotations.Nullable;
  * Without one, the wider {@link ClockBounds} apply, because a primary that refused to
  * assign timestamps would block a group that can otherwise serve.
  * <p>
- * Either gives the <i>time of the clocks</i>. The group's time differs from it only while
- * the {@link StepGuard} holds back a step, or while the log is ahead ({@link LogTime}).
+ * The clamped time is the <i>time of the clocks</i>. The group's time differs from it
+ * only while the {@link StepGuard} holds back a step, or while the log is ahead
+ * ({@link LogTime}).
  */
 public final class ClusterClock {
 
 	/**
-	 * The offset beyond which a clock is reported as wrong. Without an agreement, the
-	 * group's time may itself be one timeout away from the right clocks.
+	 * The offset, in view-change timeouts, beyond which a clock is reported as wrong. If
+	 * no majority agrees, the group's time may itself be off by one timeout.
 	 */
 	private static final int WRONG_OFFSET_TIMEOUTS = 2;
 
@@ -47,7 +48,7 @@ public final class ClusterClock {
 
 	private @Nullable Agreement agreement;
 
-	/** When the agreement expires, by the monotonic clock. */
+	/** When the clocks' agreement expires, by the monotonic clock. */
 	private long agreedUntilNanos;
 
 	ClusterClock(ReplicaState state) {
@@ -95,7 +96,8 @@ public final class ClusterClock {
 	}
 
 	/**
-	 * Return the time that this replica tells others to measure steps from.
+	 * Return the time that this replica follows, without any clock jump that it holds
+	 * back. Other replicas use it as their baseline for detecting jumps.
 	 * @return nanoseconds since the Unix epoch, or 0 if it knows none
 	 */
 	public long followedNanos() {
@@ -103,7 +105,8 @@ public final class ClusterClock {
 	}
 
 	/**
-	 * Take note of the {@link #followedNanos()} of another replica or incarnation.
+	 * Record the {@link #followedNanos()} of another replica or incarnation, as a
+	 * baseline for detecting clock jumps.
 	 */
 	public void learn(long followedNanos, long nowNanos) {
 		if (followedNanos != 0) {
@@ -112,7 +115,7 @@ public final class ClusterClock {
 	}
 
 	/**
-	 * The only member of a group follows its own clock, even while a standby responds.
+	 * Return whether this is the only member, which then follows its own clock.
 	 */
 	private boolean isAlone() {
 		return this.state.quorums().size() == 1 && this.state.isMember();
@@ -149,8 +152,9 @@ public final class ClusterClock {
 	}
 
 	/**
-	 * Take a step that is held back out of the time of the clocks. A step backwards may
-	 * be the correction of a time that no entry has, so only the log can overrule it.
+	 * Return the clocks' time without any jump that the {@link StepGuard} holds back. A
+	 * backward jump may be a correction, so it is held back only as far as the log's
+	 * timestamps confirm the time before the jump.
 	 */
 	private long withoutStep(long clocks, long now) {
 		long step = (clocks != 0) ? this.steps.step(clocks - now) : 0;
@@ -170,7 +174,7 @@ public final class ClusterClock {
 		if (agreed.interval().contains(own - input)) {
 			return own;
 		}
-		// A right clock also seems to be ahead if the input has taken a while
+		// Reread the time: a slow input makes even a correct clock seem ahead
 		long now = this.state.time().monotonicNanos();
 		return now + agreed.interval().clamp(own - now);
 	}
@@ -180,8 +184,8 @@ public final class ClusterClock {
 	}
 
 	/**
-	 * Return whether a member's grants count towards a read lease, which depends on the
-	 * rate of its clock.
+	 * Return whether a member's clock rate is accurate enough for its grants to count
+	 * towards a read lease.
 	 */
 	public boolean countsForLeases(int memberId) {
 		return memberId == this.state.self() || this.state.peer(memberId).clockRate.countsForLeases();
@@ -236,9 +240,9 @@ public final class ClusterClock {
 	}
 
 	/**
-	 * The group's time is outside the interval while it is ahead of the clocks, or holds
-	 * back a step. Between two readings, the interval advances with this replica's
-	 * monotonic clock, so the error grows with the drift of that clock.
+	 * Return how far the group's time can be from a correct clock, or -1 if unknown. This
+	 * adds up the error of the agreed interval, the distance of the group's time from
+	 * that interval, and the drift of the monotonic clock since the last reading.
 	 */
 	private long errorNanos(long clocksTime, long groupTime, long now, Rates rates) {
 		if (isAlone()) {

@@ -4,9 +4,9 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the disk counts as slow. It stays so for a while after the last long wait,
- * because a disk that needs seconds for each write would otherwise look healthy at the
- * start of each.
+ * Decides when the disk counts as slow. That status lasts for a while after the last long
+ * wait, because a disk that needs seconds for each write would otherwise look healthy
+ * whenever a write starts.
  */
 final class DiskWatch {
 
@@ -28,7 +28,7 @@ final class DiskWatch {
 	}
 
 	/**
-	 * Disregard the waits so far, because the disk may have answered during the pause.
+	 * Restart the measurement after a process pause, which is not the disk's fault.
 	 */
 	void onPause(long nowNanos) {
 		this.runningSinceNanos = nowNanos;

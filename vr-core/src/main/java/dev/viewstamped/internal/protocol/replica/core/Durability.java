@@ -71,7 +71,7 @@ public final class Durability {
 	/** The latest checkpoint, as long as the log has every entry after it. */
 	private @Nullable Checkpoint base;
 
-	/** Whether the log may lack entries after the latest checkpoint. */
+	/** Whether the log may have been truncated beyond the latest checkpoint. */
 	private boolean baseReleased;
 
 	/** Whether the storage has asked for the whole state, and has not received it. */
@@ -151,15 +151,15 @@ public final class Durability {
 	}
 
 	/**
-	 * Return whether the whole state must be written again, but needs a checkpoint first.
+	 * Return whether the disk needs the whole state again, and a new checkpoint must be
+	 * taken for that.
 	 */
 	public boolean awaitsCheckpoint() {
 		return this.needsRewrite && this.baseReleased;
 	}
 
 	/**
-	 * Return whether the journal has outgrown the state, so that a checkpoint would be
-	 * written.
+	 * Return whether the journal is so long that the storage would write a checkpoint.
 	 */
 	public boolean hasLongJournal() {
 		return this.storage.wantsCheckpoint();
@@ -191,8 +191,8 @@ public final class Durability {
 	}
 
 	/**
-	 * Return what was found instead of this member's previous state, or {@code null} if
-	 * no state was lost.
+	 * Return why this member's stored state was unusable, or {@code null} if no state was
+	 * lost.
 	 */
 	public @Nullable String whyStateLost() {
 		return this.storage.whyStateLost();
@@ -213,9 +213,6 @@ public final class Durability {
 		return this.durable;
 	}
 
-	/**
-	 * Append an entry to the log.
-	 */
 	public void append(Entry entry) {
 		this.state.log().append(entry);
 		if (this.durable) {
@@ -271,7 +268,7 @@ public final class Durability {
 	}
 
 	/**
-	 * Record the checkpoint from which the replica continues.
+	 * Remember the latest checkpoint, in case the whole state must be written again.
 	 */
 	public void rebase(Checkpoint checkpoint) {
 		this.base = checkpoint;
@@ -279,8 +276,8 @@ public final class Durability {
 	}
 
 	/**
-	 * Release the checkpoint if the log in memory need no longer continue it. The journal
-	 * is not affected.
+	 * Release the remembered checkpoint if the in-memory log may be truncated beyond it.
+	 * The journal is not affected.
 	 */
 	public void onLogTruncated(long throughOpNumber) {
 		if (throughOpNumber > baseOpNumber()) {
@@ -340,8 +337,8 @@ public final class Durability {
 		if (!this.durable || this.state.status() == Status.STOPPED) {
 			return false;
 		}
-		// Written only now, because it must refer to the log that the storage has
-		// received
+		// Write the commit-number only now, because it must refer to entries that the
+		// storage has already received
 		if (this.state.commitNumber() > this.writtenCommitNumber) {
 			this.writtenCommitNumber = this.state.commitNumber();
 			this.storage.commit(this.writtenCommitNumber);

@@ -31,7 +31,8 @@ public final class FailureDetector {
 	private static final long NEVER = Peer.NEVER;
 
 	/**
-	 * Two timeouts, because this replica may be paused for one timeout without noticing.
+	 * View-change timeouts of silence after which a member counts as down. One is too
+	 * few, because this replica may be paused for that long without noticing.
 	 */
 	public static final int SILENT_TIMEOUTS = 2;
 
@@ -41,7 +42,8 @@ public final class FailureDetector {
 	private static final int RECOVERY_TIMEOUTS = 60;
 
 	/**
-	 * How long a silent replica counts as not stopping: longer than a round of discovery.
+	 * How long a reported lifecycle stage other than stopping stays valid without a new
+	 * ping. This is longer than a round of discovery.
 	 */
 	private static final long STAGE_NANOS = 5_000_000_000L;
 
@@ -110,8 +112,8 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Record the stage of this replica's application, and notify the others at the next
-	 * tick.
+	 * Record the lifecycle stage of this replica's application, and notify the others at
+	 * the next tick.
 	 */
 	public void announce(Lifecycle lifecycle) {
 		this.ownLifecycle = lifecycle;
@@ -120,15 +122,14 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Return the stage of any replica's application, as it has last reported it.
+	 * Return the lifecycle stage that a replica last reported for its application.
 	 */
 	public Lifecycle lifecycle(int memberId) {
 		return (memberId == this.state.self()) ? this.ownLifecycle : peer(memberId).lifecycle;
 	}
 
 	/**
-	 * Return the stage of this replica's application, and those that others have
-	 * reported, by ID.
+	 * Return the lifecycle stages of this replica and of those that reported one, by ID.
 	 */
 	public Map<Integer, Lifecycle> lifecycles() {
 		Map<Integer, Lifecycle> reported = new HashMap<>(Map.of(this.state.self(), this.ownLifecycle));
@@ -147,7 +148,7 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Return the failure domains of any replica, as it has last reported them.
+	 * Return the failure domains, such as the zone, that a replica last reported.
 	 */
 	public String location(int memberId) {
 		if (memberId != this.state.self()) {
@@ -220,8 +221,8 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Return for how long another replica has been in contact, normal and without an
-	 * obstacle, or -1 if it is not.
+	 * Return for how long another replica has been in contact, in normal status and able
+	 * to acknowledge entries, or -1 if it is not.
 	 */
 	public long stableNanos(int memberId) {
 		long sinceNanos = peer(memberId).stableNanos;
@@ -363,8 +364,7 @@ public final class FailureDetector {
 
 	/**
 	 * Return whether this replica is a member whose incarnation the epoch does not list.
-	 * It keeps silent like a recovering member, or the others would count it for their
-	 * quorum.
+	 * It then sends no pings, because the others would count it for their quorum.
 	 */
 	private boolean mustRecover() {
 		return this.state.isOut() && this.state.isMember();
@@ -484,7 +484,7 @@ public final class FailureDetector {
 	}
 
 	public MemberHealth health(int memberId) {
-		// That many entries may be in flight to an up-to-date backup
+		// Even an up-to-date backup may be maxRequestsInFlight entries behind
 		boolean lagging = this.state.isPrimary() && this.state.log().opNumber()
 				- peer(memberId).acknowledged() > this.state.limits().maxRequestsInFlight();
 		return MemberHealth.of(statusOf(memberId), obstacleOf(memberId), lagging);

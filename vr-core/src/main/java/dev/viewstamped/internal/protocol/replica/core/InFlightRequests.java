@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class InFlightRequests {
 
 	/**
-	 * Limits the table on a backup, which holds only marks for a client's in-flight
-	 * requests.
+	 * The maximum number of slots per session for marking the commands that a backup
+	 * replies to.
 	 */
 	private static final int MAX_MARK_SLOTS = 4096;
 
-	/** Keyed by the op-number that opened the session, which is unique in the group. */
+	/** The request numbers of each session, by the op-number that opened it. */
 	private final Map<Long, RequestNumbers> sessions = new HashMap<>();
 
 	private final Set<UUID> registering = new HashSet<>();
@@ -92,8 +92,8 @@ public final class InFlightRequests {
 	}
 
 	/**
-	 * Make the primary reply to the command after all. A client that retries may now be
-	 * connected to a different replica.
+	 * Make the primary reply to a command whose reply it had delegated to a backup. A
+	 * client that retries may now be connected to a different replica.
 	 */
 	public void reclaimReply(long session, long requestNumber) {
 		RequestNumbers numbers = find(session);

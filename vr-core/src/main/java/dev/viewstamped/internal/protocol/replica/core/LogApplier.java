@@ -205,7 +205,7 @@ public final class LogApplier {
 			case REGISTER, COMMAND, ACKNOWLEDGE -> applyRequest(entry);
 			case ADMIT, DISMISS, RECONFIGURE, CHECK_EPOCH, UPGRADE -> change(entry);
 			case ADVANCE_TIME -> {
-				// Every entry tells the service its time
+				// Nothing to do: the caller passes each entry's time to the state machine
 			}
 		}
 	}

@@ -45,7 +45,7 @@ public final class MembershipPayload {
 	 * @param displaced the ID of the standby to remove, or -1 for none
 	 * @param absent the ID under which the process is
 	 * {@linkplain dev.viewstamped.internal.protocol.model.GroupAncestry#absent() absent},
-	 * or -1 if it is not
+	 * or -1 if it is not a member that is missing since a forced recovery
 	 */
 	public record NewStandby(String address, UUID processId, int displaced, int absent) {
 
@@ -133,9 +133,6 @@ public final class MembershipPayload {
 						.toList());
 		}
 
-		/**
-		 * Return the membership after this entry.
-		 */
 		Membership applyTo(Membership before, Viewstamp viewstamp) {
 			List<Standby> standbys = new ArrayList<>(before.standbys());
 			standbys.removeIf((standby) -> this.next.contains(standby.memberId()));
@@ -170,11 +167,11 @@ public final class MembershipPayload {
 	}
 
 	/**
-	 * Removes a standby, or marks it as leaving. One that is leaving still follows the
-	 * log, so that its application can finish its requests.
+	 * Removes a standby, or marks it as leaving. A leaving standby still follows the log,
+	 * so that its application can finish its requests.
 	 *
 	 * @param replica the standby
-	 * @param reason why it is removed
+	 * @param reason why the standby is removed
 	 */
 	public record Dismissal(Member replica, Reason reason) {
 

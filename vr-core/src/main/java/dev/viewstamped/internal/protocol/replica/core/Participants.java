@@ -30,7 +30,7 @@ public final class Participants {
 	/** The membership as of the last applied entry. */
 	private Membership appliedMembership;
 
-	/** The more recent of the two memberships above. */
+	/** The more recent of the initial and the applied membership. */
 	private Membership current;
 
 	/** The membership of a later epoch whose log is being fetched. */
@@ -48,7 +48,7 @@ public final class Participants {
 
 	private @Nullable Membership othersOf;
 
-	/** Whether the network may have yet to be told of the {@link #others()}. */
+	/** Whether {@link #others()} may have changed since the network was told. */
 	private boolean othersChanged;
 
 	private boolean dropped;
@@ -62,10 +62,6 @@ public final class Participants {
 	/** The protocol version that the network was last asked to require. */
 	private int protocol;
 
-	/**
-	 * Create an instance.
-	 * @param epochStart the membership at the start of the current epoch
-	 */
 	Participants(ReplicaState state, Membership epochStart) {
 		this.state = state;
 		this.initialMembership = epochStart;
@@ -224,8 +220,8 @@ public final class Participants {
 	}
 
 	/**
-	 * Return the standbys that serve the application, whose releases and quotas therefore
-	 * count like those of members.
+	 * Return the standbys that serve the application, so that their releases and state
+	 * quotas count like those of members.
 	 */
 	List<Standby> servingStandbys() {
 		return this.state.hasAutopilot() ? membership().standbys() : List.of();

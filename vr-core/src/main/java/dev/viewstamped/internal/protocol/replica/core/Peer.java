@@ -51,7 +51,7 @@ public final class Peer {
 	/** When the peer last sent a ping. A restart without state resets it. */
 	long pingNanos = NEVER;
 
-	/** The stage of the peer's application at its last ping. */
+	/** The lifecycle stage of the peer's application at its last ping. */
 	Lifecycle lifecycle = Lifecycle.ELIGIBLE;
 
 	/** The failure domains in the peer's last ping. */
@@ -69,7 +69,7 @@ public final class Peer {
 	/** When the peer first announced that it is about to stop. */
 	long stoppingNanos;
 
-	/** Since when the peer's pings have been regular, normal and without an obstacle. */
+	/** Since when the peer has pinged regularly and reported no problem. */
 	long stableNanos = NEVER;
 
 	/**
@@ -92,12 +92,12 @@ public final class Peer {
 	long stateQuotaBytes = Long.MAX_VALUE;
 
 	/**
-	 * The kind and the holdings that the peer last reported, or {@code null} if it has
-	 * reported none. They still count while the peer is down.
+	 * The peer's last report of its kind (full member or witness) and of the entries that
+	 * it holds, or {@code null} if none. It still counts while the peer is down.
 	 */
 	@Nullable Holdings holdings;
 
-	/** The incarnation of the peer that reported those holdings. */
+	/** The incarnation of the peer that reported the {@link #holdings}. */
 	long holdingsIncarnation;
 
 	/** The latest round-trip time, or -1 if none was measured. */

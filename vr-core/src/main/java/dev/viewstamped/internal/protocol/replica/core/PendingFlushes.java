@@ -15,7 +15,7 @@ import dev.viewstamped.internal.protocol.replica.port.Network;
 /**
  * Queue of pending disk flushes and the outgoing messages that wait for them. Messages to
  * the same member stay in order. The queue is bounded however long the disk hangs:
- * flushes are merged, and messages give way to those of later views.
+ * flushes are merged, and messages of later views replace those of earlier ones.
  */
 final class PendingFlushes {
 

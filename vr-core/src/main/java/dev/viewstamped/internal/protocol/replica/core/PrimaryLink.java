@@ -5,12 +5,12 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 
 /**
  * Detects that this replica cannot exchange messages with its primary. No view change
- * follows as long as the others can, so its callers would wait in vain. Only the response
- * to a ping counts, because it proves both directions.
+ * follows while the others reach the primary, so this replica's callers would wait in
+ * vain. Only the response to a ping counts, because it proves both directions.
  */
 public final class PrimaryLink {
 
-	/** Leaves the members the time to replace a primary that none of them reaches. */
+	/** Timeouts of silence to tolerate, so that a failover can finish first. */
 	private static final int SILENT_TIMEOUTS = 2;
 
 	private final ReplicaState state;
@@ -21,7 +21,7 @@ public final class PrimaryLink {
 
 	private long view;
 
-	/** When the primary last responded, or this replica started to expect that. */
+	/** When the primary last responded, or when the wait for a response began. */
 	private long respondedNanos;
 
 	public PrimaryLink(ReplicaState state) {

@@ -20,8 +20,7 @@ public final class Releases {
 	private static final Pattern VERSION = Pattern.compile("\\d+([.-].*[^-])?");
 
 	/**
-	 * Java's module versions allow numbers of up to nine digits, but a timestamp has
-	 * more.
+	 * Splits long numbers such as timestamps, which a module version cannot hold.
 	 */
 	private static final Pattern LONG_NUMBER = Pattern.compile("\\d{9}(?=\\d)");
 
@@ -111,17 +110,17 @@ public final class Releases {
 
 	/**
 	 * Return whether another replica runs a newer release whose application has never
-	 * been ready. Its commands cannot wait for it to become the primary.
+	 * been ready. Commands from that replica cannot be held until it becomes the primary.
 	 */
 	public boolean isNewerButStarting(int other) {
 		return this.failureDetector.lifecycle(other) == Lifecycle.STARTING && compare(other, this.state.self()) > 0;
 	}
 
 	/**
-	 * Return whether a replica is eligible, and no other eligible one in contact runs a
-	 * newer release.
+	 * Return whether a replica is eligible, and no other eligible replica in contact runs
+	 * a newer release.
 	 */
-	// The candidate is compared with each other member
+	// The argument order of compare(other, memberId) is intended
 	@SuppressWarnings("ArgumentSelectionDefectChecker")
 	public boolean isNewest(int memberId) {
 		if (!this.failureDetector.isEligible(memberId)) {

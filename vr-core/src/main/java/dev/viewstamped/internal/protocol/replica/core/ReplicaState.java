@@ -137,7 +137,7 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Read the monotonic clock.
+	 * Update {@link #nowNanos()} from the monotonic clock.
 	 */
 	public void readClock() {
 		this.nowNanos = this.time.monotonicNanos();
@@ -184,7 +184,7 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Return whether this replica is a full member or a witness (§6.1).
+	 * Return this replica's kind: a full member or a witness (§6.1).
 	 */
 	public MemberKind kind() {
 		return this.options.kind();
@@ -234,16 +234,10 @@ public final class ReplicaState {
 		return this.options.autopilot() != null;
 	}
 
-	/**
-	 * Return the current configuration.
-	 */
 	public Configuration configuration() {
 		return this.configuration;
 	}
 
-	/**
-	 * Return the quorum sizes of the current configuration.
-	 */
 	public Quorums quorums() {
 		return this.quorums;
 	}
@@ -268,16 +262,10 @@ public final class ReplicaState {
 		return !this.participants.isMoving() && (this.status == Status.TRANSITIONING || this.status == Status.RETIRED);
 	}
 
-	/**
-	 * Return whether this replica is a member of the current configuration.
-	 */
 	public boolean isMember() {
 		return isMember(this.self);
 	}
 
-	/**
-	 * Return whether the given replica is a member of the current configuration.
-	 */
 	public boolean isMember(int memberId) {
 		return this.configuration.contains(memberId);
 	}
@@ -371,7 +359,7 @@ public final class ReplicaState {
 		changed();
 	}
 
-	/** A stopped replica stays stopped, even if a transition was already in progress. */
+	/** Set the status, unless the replica has stopped, which is permanent. */
 	void setStatus(Status newStatus) {
 		if (this.status != Status.STOPPED) {
 			this.status = newStatus;
@@ -395,8 +383,9 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Return how recent the log is. Only a replica that takes part in its epoch is known
-	 * to have the whole log with which its last normal view started.
+	 * Return the position by which this log is compared with others. It includes the last
+	 * normal view only while the replica takes part in its epoch, because otherwise the
+	 * log may lack entries with which that view started.
 	 */
 	public Viewstamp logPosition() {
 		return this.status.hasLog() ? new Viewstamp(epoch(), this.lastNormalView, this.log.opNumber())
@@ -456,7 +445,7 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Return the ID for a new group. With discovery, it records the {@link GroupAge}.
+	 * Return the ID for a new group. With discovery, the ID encodes the {@link GroupAge}.
 	 */
 	public UUID newGroupId(long formedMillis, boolean provisional) {
 		if (options().autopilot() == null) {

@@ -32,7 +32,7 @@ public final class ReplyRoutes {
 	}
 
 	/**
-	 * Return the origin that represents a forwarding member.
+	 * Return the origin (reply address) that stands for a forwarding member.
 	 */
 	public static long ofMember(int memberId) {
 		return -1L - memberId;
@@ -78,8 +78,8 @@ public final class ReplyRoutes {
 	 */
 	void reply(ClientMessage message) {
 		Long origin = this.origins.get(message.client());
-		// A route through another member may date from a view in which this replica was
-		// the primary
+		// A backup ignores a route through another member, which may date from a view in
+		// which this replica was the primary
 		if (origin != null && !(this.state.isBackup() && isMember(origin))) {
 			reply(origin, message);
 		}
@@ -113,9 +113,6 @@ public final class ReplyRoutes {
 		}
 	}
 
-	/**
-	 * Send a message to an origin.
-	 */
 	public void reply(long origin, ClientMessage message) {
 		if (isMember(origin)) {
 			this.state.send(member(origin), new Forward(this.state.header(), message));

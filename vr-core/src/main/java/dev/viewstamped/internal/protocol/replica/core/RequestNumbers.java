@@ -3,7 +3,8 @@ package dev.viewstamped.internal.protocol.replica.core;
 /**
  * Replica-side set of one session's in-flight request numbers, used to detect duplicates.
  * This is a hash table without chaining. The numbers are close together, so the table
- * simply grows until each number has its own slot. A number can be marked.
+ * simply grows until each number has its own slot. A number is marked if a backup sends
+ * the reply to that request.
  */
 final class RequestNumbers {
 
@@ -50,9 +51,6 @@ final class RequestNumbers {
 		this.slots[slot(requestNumber)] = -requestNumber;
 	}
 
-	/**
-	 * Add an unmarked number.
-	 */
 	void add(long requestNumber) {
 		while (this.slots[slot(requestNumber)] != 0 && !contains(requestNumber)) {
 			grow();

@@ -2,17 +2,17 @@ package dev.viewstamped.internal.protocol.replica.core;
 
 /**
  * Decides when this process counts as slow, from the times in which its event loop did
- * not run. Stalls fill a bucket that leaks while the loop runs. It fills if they take
- * more than a fifth of the time: in two seconds if the process is throttled to 5 %.
+ * not run. Stalls fill a bucket that leaks while the loop runs. The process is slow once
+ * the bucket is full, which happens if stalls take more than a fifth of the time.
  */
 public final class StallWatch {
 
 	private static final long SECOND_NANOS = 1_000_000_000L;
 
-	/** Shorter delays are normal on a busy machine. */
+	/** The shortest delay that is a stall. Shorter ones are normal under load. */
 	public static final long MIN_STALL_NANOS = 50_000_000;
 
-	/** One long pause says little about the next seconds. */
+	/** The most that one stall counts, since a single pause predicts little. */
 	private static final long MAX_STALL_NANOS = SECOND_NANOS;
 
 	private static final int WEIGHT = 4;
@@ -23,7 +23,7 @@ public final class StallWatch {
 
 	private long stalledNanos;
 
-	/** Whether the bucket has been full since it was last empty. */
+	/** Whether the stall level has hit its maximum since it was last zero. */
 	private boolean slow;
 
 	/**
@@ -46,7 +46,7 @@ public final class StallWatch {
 
 	/**
 	 * Return whether the process has stalled so much that it should not take over from a
-	 * slow one.
+	 * slow primary.
 	 */
 	boolean isStalling(long now) {
 		return levelNanos(now) > SECOND_NANOS;

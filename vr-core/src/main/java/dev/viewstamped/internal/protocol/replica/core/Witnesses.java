@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * entry is committed, because a view change can remove any other entry from its log. In
  * durable mode, the entry must also be on its disk. Within an epoch, the stable op-number
  * never decreases: a member that loses its state counts as failed until it has recovered
- * all committed entries. It starts at 0 in the next epoch, because it may need more
- * copies or have members that still lack the entries.
+ * all committed entries. It starts at 0 in the next epoch, because that epoch may have a
+ * larger quorum, or members that still lack the entries.
  */
 public final class Witnesses {
 
@@ -39,7 +39,7 @@ public final class Witnesses {
 	/** The epoch whose members hold the stable op-number. */
 	private long stableEpoch;
 
-	/** Since when the base of the witness has been after the stable op-number. */
+	/** Since when the witness has dropped entries beyond the stable op-number. */
 	private long overflowedNanos = Peer.NEVER;
 
 	private long maxUncommittedBytes = Long.MAX_VALUE;
@@ -49,7 +49,7 @@ public final class Witnesses {
 	}
 
 	/**
-	 * Return what this replica reports in its pings.
+	 * Return this replica's kind and the entries that it holds, for its pings.
 	 */
 	Holdings own() {
 		MemberKind kind = this.state.kind();
@@ -85,14 +85,14 @@ public final class Witnesses {
 
 	/**
 	 * Return the limit that a witness without state puts on the primary's uncommitted
-	 * entries. The witness cannot skip those, and needs all of them to enter a view.
+	 * entries. The witness cannot skip those entries, and needs them all to enter a view.
 	 */
 	public long maxUncommittedBytes() {
 		return this.maxUncommittedBytes;
 	}
 
 	/**
-	 * Record the kind of another replica at a replica that reads no pings yet.
+	 * Record whether another replica is a witness, before its pings can be read.
 	 */
 	public void recordKind(int memberId, MemberKind kind) {
 		if (!isKindKnown(memberId) || kindOf(memberId) != kind) {
@@ -108,8 +108,8 @@ public final class Witnesses {
 	}
 
 	/**
-	 * Return the kind of a replica. One that has not reported it counts as a full member
-	 * that holds nothing.
+	 * Return the kind of a replica. A replica that has not reported its kind counts as a
+	 * full member that holds nothing.
 	 */
 	public MemberKind kindOf(int memberId) {
 		return (memberId == this.state.self()) ? this.state.kind() : holdingsOf(memberId).kind();
@@ -121,8 +121,8 @@ public final class Witnesses {
 	}
 
 	/**
-	 * Return the stable op-number. It is tracked only at and beside a witness that keeps
-	 * only the log.
+	 * Return the op-number up to which a quorum of full members holds all entries. It is
+	 * tracked only if this replica or a member is a witness that keeps only the log.
 	 */
 	public long stableOpNumber() {
 		return (this.stableEpoch == this.state.epoch()) ? this.stableOpNumber : 0;
@@ -137,16 +137,17 @@ public final class Witnesses {
 	}
 
 	/**
-	 * Return the stable op-number, including what the witness knows. A member that has
-	 * restarted has no reports from members that are still down.
+	 * Return the stable op-number, or the witness's if that is higher. A restarted member
+	 * needs the witness's, because it has no reports from members that are still down.
 	 */
 	private long stableOpNumberWith(int witness) {
 		return Math.max(stableOpNumber(), holdingsOf(witness).heldOpNumber());
 	}
 
 	/**
-	 * Return what a member holds, ignoring the reports of its earlier incarnations. A
-	 * standby that restarts recovers nothing, and can still become a member.
+	 * Return the op-number up to which a member holds all entries. Reports of its earlier
+	 * incarnations are ignored: a restarted standby has lost them, yet may become a
+	 * member.
 	 */
 	private long heldBy(int memberId) {
 		boolean superseded = memberId != this.state.self()
@@ -185,7 +186,7 @@ public final class Witnesses {
 	}
 
 	/**
-	 * Return what endangers a group that still serves.
+	 * Return a warning about the witnesses of a group that can still serve.
 	 * @return the condition, or {@code null} if there is none
 	 */
 	public @Nullable Condition warning() {

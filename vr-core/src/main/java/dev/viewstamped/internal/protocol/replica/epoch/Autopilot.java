@@ -40,12 +40,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Autopilot {
 
-	/** More than a replica applies between two reports. */
+	/** Recent decisions to report: more than a replica applies between two reports. */
 	private static final int REPORTED_DECISIONS = 32;
 
 	private static final int CHECKS_PER_HEARTBEAT = 2;
 
-	/** A rollout or an autoscaler moves the votes anyway. */
+	/**
+	 * How long the instances must stay the same before votes move to improve their spread
+	 * over failure domains. A rollout or an autoscaler moves them anyway.
+	 */
 	private static final long SETTLED_NANOS = 60_000_000_000L;
 
 	private final ReplicaState state;
@@ -71,10 +74,10 @@ public final class Autopilot {
 
 	private @Nullable Membership watched;
 
-	/** The IDs of its members and standbys. */
+	/** The IDs of the members and standbys in the {@link #watched} membership. */
 	private Set<Integer> instances = Set.of();
 
-	/** When to look for a better spread of the votes, if the instances stay the same. */
+	/** When to next try to spread the votes better over the failure domains. */
 	private long spreadNanos;
 
 	public Autopilot(ReplicaState state, FailureDetector failureDetector, Releases releases, NormalCase normalCase,
@@ -106,8 +109,8 @@ public final class Autopilot {
 		}
 		else if (this.state.isPrimary()) {
 			if (!this.reconfiguration.isIdle()) {
-				// Try again between any two commands, which could otherwise starve a
-				// change
+				// Leave checkedNanos unchanged and retry between any two commands, which
+				// could otherwise starve a change
 				return;
 			}
 			boolean spreads = this.state.nowNanos() - this.spreadNanos >= 0;
@@ -120,7 +123,8 @@ public final class Autopilot {
 	}
 
 	/**
-	 * Every replica does this, because any may become the primary.
+	 * Postpone spreading the votes if the set of instances has changed. Every replica
+	 * tracks this, because any may become the primary.
 	 */
 	private void watchInstances() {
 		Membership membership = this.state.participants().membership();
@@ -188,7 +192,7 @@ public final class Autopilot {
 	}
 
 	/**
-	 * Record the decision in an entry that has just been applied, if it has one.
+	 * Record the membership decision, if any, of an entry that has just been applied.
 	 */
 	public void applied(Entry entry) {
 		MembershipDecision decision = switch (entry.operation()) {

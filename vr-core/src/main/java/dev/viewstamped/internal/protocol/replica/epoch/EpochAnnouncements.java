@@ -75,7 +75,7 @@ final class EpochAnnouncements {
 
 	/**
 	 * Return whether a forced recovery has started this epoch, and a crash could still
-	 * undo it. The announcement would stop the replicas of the predecessor.
+	 * undo it. Announcing the epoch would stop the old group's replicas too early.
 	 */
 	private boolean isUnconfirmedSuccessor() {
 		return this.state.epoch() > 0 && this.state.participants().membership().oldConfiguration() == null
@@ -85,8 +85,8 @@ final class EpochAnnouncements {
 
 	/**
 	 * Return the history up to the start of the epoch. Every incarnation must be able to
-	 * provide it, because it may be the only one that a member from an earlier epoch can
-	 * reach.
+	 * provide it, because it may be the only replica that a member from an earlier epoch
+	 * can reach.
 	 */
 	private @Nullable History startHistory() {
 		if (this.startHistory != null || this.state.epoch() == 0) {

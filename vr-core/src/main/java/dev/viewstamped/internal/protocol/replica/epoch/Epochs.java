@@ -238,9 +238,8 @@ public final class Epochs {
 	}
 
 	/**
-	 * Handle a later view in the epoch that this replica is fetching. The log that its
-	 * members still retain may begin after the start of the epoch, so ask for that view's
-	 * log.
+	 * Handle a later view in the epoch that this replica is fetching. Ask for that view's
+	 * log, because the members may have truncated theirs beyond the start of the epoch.
 	 */
 	public void onViewSeen(long view) {
 		LogTarget target = this.stateTransfer.target();
@@ -335,7 +334,8 @@ public final class Epochs {
 		this.started.clear();
 		this.transitions.enterEpoch(membership);
 		Runnable persistAndAnnounce = () -> {
-			// An incarnation that has to recover must restart from its previous state
+			// Persist the epoch only if it lists this incarnation and is fully applied.
+			// Otherwise a restart must resume from the previous state
 			if (listed && fullyApplied) {
 				this.state.durability().persist();
 			}

@@ -123,7 +123,7 @@ public final class JoinRequests {
 			else if (this.failureDetector.isSilent(existing.memberId())) {
 				// Reset the silence, which belonged to the previous process
 				this.failureDetector.recordAlive(existing.memberId());
-				// The autopilot tells from the IDs which process started last
+				// An autopilot infers the start order from IDs, so assign a new one
 				propose(message, this.state.hasAutopilot() ? existing.memberId() : -1);
 			}
 			return;

@@ -25,7 +25,7 @@ public final class Leaving {
 
 	private long stoppingSinceNanos = Peer.NEVER;
 
-	/** Since when this replica has announced that it knows of no starting instance. */
+	/** When this replica announced that it stops and knows of no starting instance. */
 	private long lastSinceNanos = Peer.NEVER;
 
 	public Leaving(ReplicaState state, FailureDetector failureDetector) {
@@ -34,7 +34,7 @@ public final class Leaving {
 	}
 
 	/**
-	 * Record the stage that the application has reached.
+	 * Record the lifecycle stage that the application has reached.
 	 */
 	public void on(Lifecycle lifecycle) {
 		if (lifecycle.isStopping() && this.stoppingSinceNanos == Peer.NEVER) {
@@ -68,7 +68,7 @@ public final class Leaving {
 		if (!this.state.isStandby()) {
 			return Drain.TRANSITIONING;
 		}
-		// The group commits that only in an epoch that works without this replica
+		// The leaving mark is committed only in an epoch that works without this replica
 		return this.state.participants().appliedMembership().isLeaving(this.state.self()) ? Drain.RETIRED
 				: Drain.UNANNOUNCED;
 	}
@@ -80,7 +80,7 @@ public final class Leaving {
 	 */
 	private boolean areAllOthersLeaving(AutopilotOptions options) {
 		Participants participants = this.state.participants();
-		// The others would wait for a replica that exits before it has told them
+		// Wait until a ping has announced the stop, or the others would keep waiting
 		boolean hasPinged = this.lastSinceNanos != Peer.NEVER
 				&& this.state.nowNanos() - this.lastSinceNanos > this.state.timing().heartbeatIntervalNanos();
 		long stopping = this.state.configuration()
@@ -98,7 +98,8 @@ public final class Leaving {
 	}
 
 	/**
-	 * A standby exits as soon as the group has released it, so it may never say more.
+	 * Return whether another replica is about to exit too. For a standby, any stopping
+	 * stage counts, because it may exit before it announces the last one.
 	 */
 	private boolean isLeavingToo(int memberId) {
 		return this.state.isMember(memberId) ? this.failureDetector.lifecycle(memberId) == Lifecycle.STOPPING_LAST

@@ -43,13 +43,13 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 		List<Observed> standbys) {
 
 	/**
-	 * A change relies only on replicas that were heard within this many heartbeats, and
-	 * follows a stop no sooner. It thus takes account of whatever has crashed or stopped
-	 * at the same moment.
+	 * The heartbeats within which a replica must have been heard to count as reliable.
+	 * Replacing a stopping member waits as long, to notice simultaneous crashes and
+	 * stops.
 	 */
 	private static final int NOTICE_HEARTBEATS = 3;
 
-	/** How long a replica that has probably exited may be silent. */
+	/** The silence after which a replica that has probably exited loses its place. */
 	private static final long EXITED_NANOS = 2_000_000_000L;
 
 	private static final Comparator<List<Observed>> BY_ELIGIBILITY = Comparator
@@ -63,7 +63,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 
 	/**
 	 * Return the most urgent change that is possible, if any.
-	 * @param spreads whether a vote may move only to improve the spread
+	 * @param spreads whether a better {@link Spread} alone justifies moving a vote
 	 */
 	Optional<MembershipDecision> decide(boolean spreads) {
 		return replaceSilent().or(this::grow)
@@ -74,8 +74,8 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * A standby must have been ready to get a vote, unless no member has been either. The
-	 * application may simply never report it, and needs its copies all the same.
+	 * Return whether a standby may get a vote. It must have been ready, unless no member
+	 * has been either: an application that never reports readiness still needs replicas.
 	 */
 	private boolean mayVote(Observed standby) {
 		return standby.isEligible()
@@ -98,8 +98,8 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * A member with a newer release is about to become the primary, and may aim at a
-	 * smaller size. Growing before that could undo its changes without end.
+	 * Promote standbys until the group has its size. Wait while a member with a newer
+	 * release is about to become the primary, because it may want a smaller group.
 	 */
 	private Optional<MembershipDecision> grow() {
 		if (this.members.stream().anyMatch((member) -> member.traits().newer() && isReliable(member))) {
@@ -120,16 +120,16 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	private Optional<MembershipDecision> relieve(Observed stopping) {
-		// The stopping member exits with its vote if its drain times out
+		// Act before the drain timeout, at which the member exits even with its vote
 		long patienceNanos = Math.min(this.options.replaceAfterNanos(), this.options.drainTimeoutNanos() / 2);
-		// In the end, an instance that has never been ready is better than none
+		// If no replica is eligible, wait, and then accept one that was never ready
 		boolean hasEligible = Stream.concat(this.members.stream(), this.standbys.stream())
 			.anyMatch((replica) -> replica.isEligible() && !isDown(replica));
 		if (!hasEligible && stopping.stoppingNanos() < patienceNanos) {
 			return Optional.empty();
 		}
 		Predicate<Observed> allowed = (standby) -> standby.isEligible() || !hasEligible;
-		// In a rollout, the earlier standbys are about to stop too
+		// Wait for the newest standby, because in a rollout the older ones stop next
 		boolean latestIsUnready = latestFirst().limit(1)
 			.anyMatch((standby) -> !isCandidate(standby) || !allowed.test(standby));
 		if (latestIsUnready && stopping.stoppingNanos() < patienceNanos / 2) {
@@ -142,19 +142,19 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 		if (this.members.stream().noneMatch((member) -> isReliable(member) && !member.isStopping())) {
 			return Optional.empty();
 		}
-		// If the rest would be no quorum, the stop would otherwise end the group
+		// Remove the stopping member. If that leaves no quorum, remove a silent one first
 		return change(Reason.STOPPING, stopping, List.of()).or(() -> removeSilent(patienceNanos));
 	}
 
 	/**
-	 * Give up a surplus vote, or move one if that is an improvement.
+	 * Demote a surplus member, or move a vote to a standby that is a better voter.
 	 */
 	private Optional<MembershipDecision> rebalance(boolean spreads) {
 		if (this.members.stream().anyMatch(Observed::isStopping)) {
 			return Optional.empty();
 		}
 		if (this.members.size() > this.options.members()) {
-			// In a rollout, the earliest member still has the former settings
+			// On a tie, demote the oldest member, which in a rollout has the old settings
 			return first(this.members.stream(), (member) -> after(member, List.of()))
 				.flatMap((member) -> change(Reason.TOO_MANY, member, List.of()));
 		}
@@ -171,7 +171,8 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Return a move if the first criterion that it affects improves.
+	 * Return a move of a member's vote to a standby, if it improves the first criterion
+	 * that it changes: eligibility, release or spread.
 	 */
 	private Optional<Move> move(Observed member, Observed standby, boolean spreadCounts) {
 		List<Observed> next = after(member, List.of(standby));
@@ -189,14 +190,14 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Only a primary with the newest release can execute all of its commands.
+	 * Return whether a voter runs the newest release, as its commands require.
 	 */
 	private static boolean hasNewestRelease(List<Observed> voters) {
 		return voters.stream().anyMatch((voter) -> voter.traits().newest());
 	}
 
 	/**
-	 * Let a stopping standby exit.
+	 * Mark a stopping standby as leaving, which allows it to exit.
 	 */
 	private Optional<MembershipDecision> release() {
 		return this.standbys.stream()
@@ -216,7 +217,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Return whether a standby that has left is back from its disk. It has to join again.
+	 * Return whether a leaving standby has restarted from its disk, and so must rejoin.
 	 */
 	private boolean hasRestarted(Observed standby) {
 		return standby.leaving() && !standby.isStopping() && isCandidate(standby);
@@ -240,7 +241,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Return the standby that best complements some voters.
+	 * Return the allowed standby that makes the best group with the given voters.
 	 */
 	private Optional<Observed> best(List<Observed> voters, Predicate<Observed> allowed) {
 		return first(candidates(allowed).filter((standby) -> !voters.contains(standby)),
@@ -248,7 +249,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Return the first of the choices that lead to the best voters.
+	 * Return the choice that results in the best set of voters, or the first on a tie.
 	 */
 	private <T> Optional<T> first(Stream<T> choices, Function<T, List<Observed>> voters) {
 		Comparator<List<Observed>> byQuorum = Comparator
@@ -274,7 +275,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Return the standbys that are running and not about to stop.
+	 * Return the standbys that are running and not about to stop, newest first.
 	 */
 	private Stream<Observed> latestFirst() {
 		return this.standbys.stream()
@@ -309,11 +310,11 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	 *
 	 * @param replica its ID and address
 	 * @param silentNanos the time since its last message
-	 * @param missedNanos the part of that time since the observer last lacked a quorum,
-	 * before which the fault may have been the observer's
+	 * @param missedNanos the part of that silence since the primary last lacked a quorum,
+	 * because earlier silence may have been the primary's fault
 	 * @param exited whether its process has probably ended, and its state with it
 	 * @param stoppingNanos for how long it has been about to stop, or -1 if it is not
-	 * @param leaving whether it is a standby that the group has released
+	 * @param leaving whether it is a standby that the group has allowed to exit
 	 * @param stableNanos for how long it has followed the log without a problem, or -1 if
 	 * it does not
 	 * @param health whether it keeps up
@@ -333,7 +334,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * What makes one replica a better voter than another.
+	 * The properties by which the policy ranks replicas as voters.
 	 *
 	 * @param eligible whether its application has been ready, and is not stopping
 	 * @param newer whether it is eligible, and runs a newer release than the primary

@@ -79,8 +79,8 @@ public final class Readmission {
 	}
 
 	/**
-	 * Make members of the returned replicas, all in one change. It may lead to two
-	 * members, which tolerate no failure but keep two copies.
+	 * Promote the replicas that have returned after a forced recovery, all in one change.
+	 * Even two members are accepted: they tolerate no failure, but both hold the state.
 	 */
 	void proceed() {
 		Membership membership = this.state.participants().membership();

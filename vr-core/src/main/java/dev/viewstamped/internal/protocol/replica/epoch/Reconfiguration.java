@@ -66,7 +66,7 @@ public final class Reconfiguration {
 	}
 
 	/**
-	 * Return the warm-up of the new members.
+	 * Return the phase in which the new members catch up before the change is appended.
 	 * @return the warm-up, or {@code null} if none is in progress
 	 */
 	public @Nullable WarmUp warmUp() {
@@ -106,7 +106,7 @@ public final class Reconfiguration {
 		}
 		if (this.warmUp == null && !this.state.participants().endsEpoch()) {
 			if (this.leadershipTransfer.isInProgress()) {
-				// The transfer ends on its own, and clients retry on this outcome
+				// The leadership transfer will end, and clients retry on NO_PRIMARY
 				this.replies.send(pending, Outcome.NO_PRIMARY,
 						"Member " + this.state.self() + " is transferring the leadership. Retry the request.", 0);
 				return;
@@ -166,8 +166,8 @@ public final class Reconfiguration {
 	}
 
 	/**
-	 * Return why the new group could not serve, if all its standbys are in contact. The
-	 * primary waits for a silent standby, but not for a missing quorum.
+	 * Return why the new group could not serve, or {@code null} if it could or if a new
+	 * standby is still silent. The primary waits for a standby, but not for a quorum.
 	 */
 	private @Nullable String whyUnavailable(TargetMembers group) {
 		return group.newcomers().stream().allMatch((standby) -> this.failureDetector.isInContact(standby.memberId()))

@@ -69,15 +69,16 @@ public final class StandbyLifecycle {
 	}
 
 	/**
-	 * Return whether this standby is returning after a forced recovery. It may have no
-	 * settings with which to join again, and its ID is older than its admission.
+	 * Return whether this standby is a member that returns after a forced recovery. It
+	 * must not count as dropped: it keeps its old ID, and may lack the settings to join
+	 * again.
 	 */
 	private boolean isAbsent() {
 		return this.state.participants().membership().ancestry().isAbsent(this.state.self());
 	}
 
 	public void tick() {
-		// A standby that serves may be the only survivor, so it waits for proof
+		// With an autopilot, silence never drops a standby: it may be the only survivor
 		if (!this.state.isStandby() || this.failureDetector.reachable() > 0 || isAbsent()
 				|| this.state.hasAutopilot()) {
 			this.contactNanos = this.state.nowNanos();

@@ -38,8 +38,8 @@ public final class TargetMembers {
 	private final int replicationQuorumMax;
 
 	/**
-	 * Create the target of a request. What the request omits is inherited from the epoch
-	 * that it expects to end, which has already ended if the request is a repetition.
+	 * Create the target configuration of a request. Omitted values come from the epoch
+	 * that the request expects, which has already ended if the request is a retry.
 	 */
 	TargetMembers(ReplicaState state, FailureDetector failureDetector, OperatorRequest request) {
 		Membership membership = state.participants().membership();

@@ -79,7 +79,7 @@ public final class Upgrade {
 	/**
 	 * Check which versions the other replicas support. The soak time restarts when the
 	 * primary changes, and whenever a replica is rolled back or is absent, even just for
-	 * a restart. Operators will want to roll back a release that does not stay up.
+	 * a restart. A release that keeps crashing can thus still be rolled back.
 	 */
 	public void tick() {
 		this.due = false;
@@ -105,7 +105,7 @@ public final class Upgrade {
 	 * Start a view. If the log is empty, the primary holds back requests until the
 	 * versions of the initial members are in effect.
 	 * @param initialVersions the newest versions that all initial members support, or
-	 * {@code null} if this process expects no entry for them
+	 * {@code null} if this process expects no first log entry that sets them
 	 */
 	public void enteredView(@Nullable Versions initialVersions) {
 		this.pendingInitialVersions = null;
@@ -138,7 +138,7 @@ public final class Upgrade {
 	void proceed() {
 		appendInitialVersions();
 		if (this.due && mayAppend()) {
-			// A standby may have been added since the last tick
+			// Check the versions again: a standby may have joined since the last tick
 			tick();
 		}
 		if (this.due && mayAppend()) {

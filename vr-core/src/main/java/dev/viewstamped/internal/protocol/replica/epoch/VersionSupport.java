@@ -40,7 +40,7 @@ final class VersionSupport {
 		}
 		GroupAncestry ancestry = membership.ancestry();
 		ancestry.absent().forEach((member) -> add(member, false));
-		// A standby that has had no contact for this long has resigned
+		// Ignore a standby that has been silent for long enough to have given up
 		long resignNanos = StandbyLifecycle.SILENT_TIMEOUTS * state.timing().viewChangeTimeoutNanos();
 		for (Standby standby : membership.standbys()) {
 			if (!ancestry.isAbsent(standby.memberId()) && (standby.memberId() == state.self()
@@ -57,7 +57,7 @@ final class VersionSupport {
 		this.participants.add(new Participant(process, isStandby, self || this.failureDetector.isBuildKnown(id),
 				!self && this.failureDetector.isStopping(id), supported));
 		this.common = this.common.common(supported);
-		// A witness accepts every application level, but leaves no member behind
+		// A witness accepts every application level, so ignore its level here
 		boolean isWitness = supported.level() == Versions.EVERY_LEVEL;
 		this.newest = this.newest.union(isWitness ? new Versions(supported.protocol(), 0) : supported);
 	}

@@ -8,8 +8,8 @@ import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 
 /**
  * Delays the readiness of a new standby while the group lacks a voter. A platform takes
- * readiness as permission to stop another instance, so it should follow the promotion.
- * The wait is limited, because the standby can serve without a vote.
+ * readiness as permission to stop another instance, so the standby should get its vote
+ * first. The wait is limited, because the standby can serve without a vote.
  */
 final class VoteWait {
 

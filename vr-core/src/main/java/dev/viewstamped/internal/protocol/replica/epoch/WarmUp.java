@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WarmUp {
 
-	/** Grace period for a standby that may have only just been admitted. */
+	/** Timeouts to wait for a silent standby, which may have only just been admitted. */
 	private static final int SILENT_TIMEOUTS = 2;
 
 	private static final int STALLED_TIMEOUTS = 45;

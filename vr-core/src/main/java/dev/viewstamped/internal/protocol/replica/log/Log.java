@@ -16,7 +16,7 @@ public final class Log {
 
 	private final LogChunks chunks = new LogChunks();
 
-	/** The completed runs, including those in the base's history. */
+	/** The finished runs (entries of one view), including those already truncated. */
 	private final List<History.Run> finishedRuns = new ArrayList<>();
 
 	private LogBase base = LogBase.ZERO;
@@ -65,9 +65,6 @@ public final class Log {
 		return this.chunks.bytes(opNumber + 1, this.opNumber);
 	}
 
-	/**
-	 * Return the viewstamp of the last entry.
-	 */
 	public Viewstamp lastViewstamp() {
 		return this.lastViewstamp;
 	}

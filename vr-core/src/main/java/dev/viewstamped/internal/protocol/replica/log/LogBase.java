@@ -21,7 +21,7 @@ public record LogBase(Viewstamp viewstamp, long timestampNanos, History history)
 	 */
 	public static final int MAX_RUNS = 1024;
 
-	/** Keeps the history short in a group whose members change all the time. */
+	/** The most epochs in the history of a base, in case the members change often. */
 	private static final int MAX_EPOCHS = 8;
 
 	public LogBase {

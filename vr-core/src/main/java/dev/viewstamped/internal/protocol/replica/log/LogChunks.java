@@ -69,9 +69,6 @@ final class LogChunks {
 		return chunk(opNumber).get(slot(opNumber));
 	}
 
-	/**
-	 * Append an entry.
-	 */
 	void add(Entry entry) {
 		long opNumber = entry.opNumber();
 		if (index(opNumber) == this.chunks.size()) {
@@ -93,9 +90,6 @@ final class LogChunks {
 		}
 	}
 
-	/**
-	 * Remove the first entries.
-	 */
 	void removeFirst(long fromOpNumber, long throughOpNumber) {
 		for (long op = fromOpNumber; op <= throughOpNumber; op++) {
 			this.bytes -= bytesOf(op);
@@ -143,7 +137,7 @@ final class LogChunks {
 		 */
 		private static final long BYTES_PER_ENTRY = 80 + 4 + 16;
 
-		/** Empty while the entries are packed. */
+		/** The entries by slot, or an empty array while they are packed. */
 		private @Nullable Entry[] entries = new @Nullable Entry[SIZE];
 
 		private @Nullable PackedEntries packed;
@@ -192,9 +186,6 @@ final class LogChunks {
 			}
 		}
 
-		/**
-		 * Remove the last entry.
-		 */
 		void removeLast(int slot) {
 			unpack();
 			this.bytes -= bytesOf(slot);

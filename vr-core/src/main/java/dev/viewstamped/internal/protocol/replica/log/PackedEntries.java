@@ -21,7 +21,7 @@ final class PackedEntries {
 	 */
 	private static final int HEADER_BYTES = 64;
 
-	/** Larger arrays cause problems of their own for the garbage collector. */
+	/** The maximum size of a packed array. Larger ones burden the garbage collector. */
 	private static final int MAX_BYTES = 500_000;
 
 	private final byte[] bytes;

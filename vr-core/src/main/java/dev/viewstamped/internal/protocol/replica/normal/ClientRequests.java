@@ -267,7 +267,7 @@ public final class ClientRequests {
 
 	private QueuedRequest queued(CommandSequencer.Arrival arrival, int bytes) {
 		return this.sequencer.describe(arrival, bytes, () -> on(arrival), (reason) -> {
-			// The other refusals only say that a later transmission has taken the place
+			// Count only overload: other refusals concern superseded transmissions
 			this.refusals += (reason == Reason.OVERLOADED) ? 1 : 0;
 			refuse(arrival.origin(), arrival.request(), reason);
 		});

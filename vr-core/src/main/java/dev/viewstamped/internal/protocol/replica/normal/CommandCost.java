@@ -10,11 +10,12 @@ final class CommandCost {
 
 	private static final int SAMPLES = 16;
 
-	/** After this many executions, the earlier ones no longer raise the typical time. */
+	/** The number of new samples after which older ones no longer raise the median. */
 	static final int RENEWING_SAMPLES = SAMPLES / 2;
 
 	/**
-	 * An estimate expires, because a kind that is refused for its cost is not measured.
+	 * How long an estimate stays valid. It must expire, because a command that is always
+	 * refused as too slow is never measured again.
 	 */
 	private static final long LIFETIME_NANOS = 10_000_000_000L;
 
@@ -61,7 +62,7 @@ final class CommandCost {
 	}
 
 	/**
-	 * Return a time that hardly any execution exceeds, or 0 if it is not known yet.
+	 * Return a high estimate of the execution time, or 0 if it is not known yet.
 	 */
 	long pessimisticNanos() {
 		return 2 * this.highNanos - this.typicalNanos;

@@ -27,16 +27,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandQueue {
 
-	/** For how long a request may wait before others can overtake it. */
+	/** The queueing delay above which fair queueing replaces the order of arrival. */
 	private static final long IN_ORDER_NANOS = 100_000_000;
 
 	/**
-	 * By how much all lanes together may exceed their shares before they are overtaken.
+	 * How far the lanes (one per kind of command) may together exceed their fair shares
+	 * of execution time before other lanes are served first.
 	 */
 	private static final long TOLERANCE_NANOS = 20_000_000;
 
 	/**
-	 * The longest time that is kept for committing a command and delivering its reply.
+	 * The maximum part of a caller's timeout that is reserved for the commit and reply.
 	 */
 	private static final long MAX_REPLY_NANOS = 100_000_000;
 
@@ -44,10 +45,10 @@ final class CommandQueue {
 
 	private static final long REVIEW_NANOS = 100_000_000;
 
-	/** The capacity with the reserve for short lanes, as a multiple of the limits. */
+	/** The factor by which rare or essential commands may exceed the queue's limits. */
 	private static final double WITH_RESERVE = 1.25;
 
-	/** The fraction of the limits below which a lane is short. */
+	/** A kind of command that fills less of the queue than this may exceed its limits. */
 	private static final double SHORT_LANE = 1.0 / 16;
 
 	private final int maxRequests;
@@ -66,7 +67,7 @@ final class CommandQueue {
 
 	private long arrivals;
 
-	/** How much time the lane of the latest command had used before it. */
+	/** The virtual clock of fair queueing: the time used by the lane last served. */
 	private long virtualNanos;
 
 	/** When the running command is expected to end. */
@@ -76,8 +77,8 @@ final class CommandQueue {
 
 	/**
 	 * Create an empty queue.
-	 * @param parked returns how many commands of a kind have had their turn, but will
-	 * return to be executed
+	 * @param parked returns how many commands of a kind are parked outside the queue, and
+	 * will re-enter it
 	 */
 	CommandQueue(int maxRequests, long maxBytes, ToIntFunction<String> parked, long now) {
 		this.maxRequests = maxRequests;
@@ -135,8 +136,8 @@ final class CommandQueue {
 		if (lane.size() == 0 && this.parked.applyAsInt(lane.kind) == 0) {
 			lane.endBacklog();
 		}
-		// A backlog that has overflowed is no burst. Keeping it at half of the timeout
-		// leaves time for slow commits and networks, and frees the callers' threads
+		// After requests of this kind were shed, limit the wait to half of the timeout.
+		// That leaves time for slow commits and networks, and frees callers' threads
 		int factor = (slot.timeoutNanos <= 2 * lane.shedTimeoutNanos) ? 2 : 1;
 		if (slot.isLate(lane.cost, factor * finishesInNanos(lane, lane.waiting.size(), now), now)) {
 			lane.shed(slot);
@@ -148,10 +149,9 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Put a request that was parked at the front of its lane. It is not shed, because
-	 * others may wait for its locks.
-	 * @param lateNanos when it must give up, which orders it among the other such
-	 * requests
+	 * Put a previously parked request at the front of the queue for its kind. It is never
+	 * shed, because other requests may be waiting for its locks.
+	 * @param lateNanos its deadline, by which resumed requests are ordered
 	 */
 	void resume(QueuedRequest request, long lateNanos, long now) {
 		Lane lane = lane(request.kind());
@@ -174,10 +174,10 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Estimate when a request will have finished. Each other lane takes as much time as
-	 * its own, unless it runs out of requests.
+	 * Estimate how long it takes until a queued request has finished. Each other lane
+	 * (kind of command) gets as much time as the request's lane, unless it runs empty.
 	 * @param position the number of requests that wait before it in its lane
-	 * @return the time, or 0 until the backlog itself has shown what its commands cost
+	 * @return the time, or 0 until enough commands of this backlog have been measured
 	 */
 	private long finishesInNanos(Lane own, int position, long now) {
 		if (own.executions <= CommandCost.RENEWING_SAMPLES) {
@@ -214,7 +214,8 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Process or shed the request whose turn it is. The queue must not be empty.
+	 * Process the next request, or refuse it if it would finish too late. The queue must
+	 * not be empty.
 	 */
 	void processNext(long now) {
 		Lane lane = next(now);
@@ -230,7 +231,8 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Choose the lane with the oldest request among those that are within their share.
+	 * Choose the lane (kind of command) to serve next: among those that have not exceeded
+	 * their fair share of time, the one with the oldest request.
 	 */
 	private Lane next(long now) {
 		long leastNanos = Long.MAX_VALUE;
@@ -256,8 +258,8 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Charge the time of a command to its lane. The first execution of a kind is free,
-	 * because it mostly loads classes.
+	 * Add a command's execution time to the time that its kind has used. The first
+	 * execution of a kind is not charged, because it mostly loads classes.
 	 */
 	void executed(String kind, long nanos, long now) {
 		Lane lane = lane(kind);
@@ -267,7 +269,7 @@ final class CommandQueue {
 		lane.cost.record(nanos, now);
 		lane.executions++;
 		for (Lane other : this.active) {
-			// A lane that got less while the queue was served in order has no claim later
+			// Cap the credit that a lane built up while the queue was served in order
 			other.usedNanos = Math.max(other.usedNanos,
 					this.virtualNanos - other.cost.typicalNanos() - TOLERANCE_NANOS);
 		}
@@ -275,7 +277,7 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Shed the requests that have become late since they arrived.
+	 * Refuse the queued requests that can no longer finish before their deadline.
 	 */
 	void tick(long now) {
 		if (isEmpty() || now - this.reviewNanos < 0) {
@@ -311,7 +313,7 @@ final class CommandQueue {
 	}
 
 	/**
-	 * The requests of one kind.
+	 * The queued requests of one kind of command.
 	 */
 	private static final class Lane {
 
@@ -325,7 +327,7 @@ final class CommandQueue {
 
 		private long bytes;
 
-		/** The time that the lane has used. It saves none up while it is empty. */
+		/** The execution time charged to this lane. An empty lane earns no credit. */
 		private long usedNanos;
 
 		/** How many commands have been executed during the current backlog. */
@@ -360,7 +362,8 @@ final class CommandQueue {
 		}
 
 		/**
-		 * Return the time that the resumed requests and some others need.
+		 * Estimate the time to execute this lane's resumed requests and {@code others}
+		 * more.
 		 */
 		private long workNanos(int others) {
 			return (this.resumed.size() + others) * this.cost.typicalNanos();
@@ -407,7 +410,7 @@ final class CommandQueue {
 		}
 
 		/**
-		 * Keep the later of two transmissions, and refuse the other.
+		 * Keep the later of two transmissions of a request, and refuse the earlier one.
 		 * @return the reason for refusing the given one, or {@code null}
 		 */
 		private @Nullable Reason replace(QueuedRequest other) {

@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
 public final class CommandSequencer {
 
 	/**
-	 * For how many view-change timeouts clients may still retry requests from an earlier
-	 * view.
+	 * For how many view-change timeouts after a view change a retried command is
+	 * suspected of having crashed the previous primary.
 	 */
 	private static final int SUSPICIOUS_TIMEOUTS = 10;
 
@@ -74,7 +74,7 @@ public final class CommandSequencer {
 
 	private static final long NANOS_PER_MILLI = 1_000_000;
 
-	/** The longest time that a parked request keeps for reporting that it gives up. */
+	/** The most time reserved before a parked request's timeout to report its failure. */
 	private static final long MAX_GIVING_UP_NANOS = 500 * NANOS_PER_MILLI;
 
 	private final ReplicaState state;
@@ -102,13 +102,13 @@ public final class CommandSequencer {
 	/** Whether a command has been executed in the loop's current batch of input. */
 	private boolean executing;
 
-	/** When the first of those commands arrived. */
+	/** When the first command in the event loop's current batch of input arrived. */
 	private long executingSinceNanos;
 
-	/** The kind that has sent most of the bytes since the log came near a limit. */
+	/** The kind of command that has added the most bytes since the log neared a limit. */
 	private String floodKind = "";
 
-	/** By how many bytes it leads the other kinds. */
+	/** By how many bytes {@link #floodKind} leads all other kinds of command together. */
 	private long floodBytes;
 
 	private long enteredNanos;
@@ -150,8 +150,8 @@ public final class CommandSequencer {
 
 	/**
 	 * Return whether a request that arrives now must be queued. A flood of fast commands
-	 * is queued too, so that it neither keeps the loop from sending nor hides from the
-	 * queue's rules in the loop's input.
+	 * is queued too, so that the event loop gets to send messages, and so that fair
+	 * queueing and load shedding apply to those commands.
 	 */
 	public boolean mustWait() {
 		return isBlocked() || (!this.resuming && (hasQueued()
@@ -159,8 +159,8 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Variant of {@link #mustWait()} for a client's request. It must also pass the queue
-	 * while others are parked, because it may end up behind them.
+	 * Variant of {@link #mustWait()} for a client's request. Such a request is also
+	 * queued while others are parked, because it may have to wait for them.
 	 */
 	public boolean mustQueue() {
 		return mustWait() || (!this.resuming && !this.parked.isEmpty());
@@ -182,8 +182,8 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Return whether the log is empty and too few clocks are known. The timestamp of the
-	 * first entry is the lower bound of all later ones, and so of all fencing tokens.
+	 * Return whether the first entry must wait until enough members' clocks are known.
+	 * Its timestamp is the lower bound of all later timestamps and fencing tokens.
 	 */
 	public boolean awaitsClocks() {
 		return this.state.log().opNumber() == 0 && this.state.clocks().wallClockNanos() == 0;
@@ -252,8 +252,8 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Queue a request that is not a client's until it can be processed. It is dropped if
-	 * the queue is full.
+	 * Queue an internal request until entries can be appended. It is dropped if the queue
+	 * is full.
 	 * @param key identifies the request, so that a retransmission is not queued twice
 	 * @param retry processes the request again when its turn comes
 	 */
@@ -271,7 +271,7 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Describe a client's request for the queue.
+	 * Create the queue entry for a client's request.
 	 */
 	QueuedRequest describe(Arrival arrival, int bytes, Runnable retry, Consumer<Reason> refuse) {
 		Request request = arrival.request();
@@ -320,9 +320,9 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Return whether a small command must be refused as busy, because its kind has sent
-	 * most of the bytes since the log came near a limit. The rest is kept for other
-	 * kinds.
+	 * Return whether a small command must be refused as busy, because commands of its
+	 * kind have added most of the bytes since the log came near a limit. The remaining
+	 * capacity is reserved for other kinds.
 	 * @param logFull whether the log exceeds {@link #LARGE_COMMANDS_FRACTION} of its
 	 * limit
 	 */
@@ -331,7 +331,7 @@ public final class CommandSequencer {
 			this.floodBytes = 0;
 			return false;
 		}
-		// The majority vote of Boyer and Moore
+		// Find the dominant kind with the Boyer-Moore majority vote, weighted by bytes
 		String kind = kindOf(request);
 		this.floodBytes += kind.equals(this.floodKind) ? bytes : -bytes;
 		if (this.floodBytes < 0) {
@@ -404,7 +404,7 @@ public final class CommandSequencer {
 			this.executing = true;
 			this.executingSinceNanos = this.state.nowNanos();
 		}
-		// Only commands that others may wait for are measured
+		// Read the clock only for queued commands, as other inline ones are not timed
 		long startNanos = this.resuming ? this.state.time().monotonicNanos() : this.state.nowNanos();
 		HandlerResult handlerResult;
 		try {
@@ -473,8 +473,8 @@ public final class CommandSequencer {
 				request.operation(), request.client(), request.session(), request.requestNumber(),
 				request.acknowledged(), payload);
 		if (entry.operation() == Operation.COMMAND) {
-			// Do this first, so that an entry that this replica cannot process never
-			// reaches the others
+			// Update the speculative state before the log, so that an entry that this
+			// replica cannot process never reaches the backups
 			this.stateMachine.appended(entry.opNumber(), payload);
 		}
 		this.state.durability().append(entry);
@@ -567,7 +567,7 @@ public final class CommandSequencer {
 	 * @param backupReplies whether the forwarding member replies when it applies the
 	 * entry
 	 * @param arrivedNanos when it arrived
-	 * @param wasParked whether it has waited for a signal
+	 * @param wasParked whether it has been parked before, for example to wait for a lock
 	 */
 	record Arrival(long origin, Request request, boolean backupReplies, long arrivedNanos, boolean wasParked) {
 

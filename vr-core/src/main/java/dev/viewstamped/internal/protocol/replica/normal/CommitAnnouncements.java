@@ -61,7 +61,7 @@ public final class CommitAnnouncements {
 	}
 
 	/**
-	 * Record that more entries are being sent.
+	 * Record that the given number of further entries is being sent to the backups.
 	 */
 	void prepared(int entries) {
 		this.preparedNumber += entries;
@@ -136,7 +136,7 @@ public final class CommitAnnouncements {
 	 */
 	public long announceToOne(int memberId, long opNumber) {
 		long number = acknowledgedNumber();
-		// A standby may not have been sent even a committed entry
+		// A standby receives entries in batches, so it may lack even a committed entry
 		if (opNumber > number
 				|| (!this.state.isMember(memberId) && opNumber > this.state.peer(memberId).acknowledged())) {
 			await(memberId, opNumber);
@@ -163,7 +163,8 @@ public final class CommitAnnouncements {
 		long committed = isEarly() ? this.preparedNumber : this.state.commitNumber();
 		if (committed > this.state.commitNumber() && committed == this.state.log().opNumber()
 				&& this.state.participants().endsEpoch()) {
-			// Backups would start the next epoch ahead of this primary and the standbys
+			// Hold back the commit of a reconfiguration, so that backups do not start the
+			// next epoch before this primary and the standbys
 			committed--;
 		}
 		return Math.min(committed, done + this.state.limits().maxBatch());
@@ -188,9 +189,10 @@ public final class CommitAnnouncements {
 		EARLY;
 
 		/**
-		 * Choose the rule. Two things prevent an early commit in a small group. A durable
-		 * primary may not have the entry on disk yet. A lease read would have to wait for
-		 * the acknowledgement of every announced entry.
+		 * Choose the commit rule for a view. {@code EARLY} needs a quorum of at most two.
+		 * It is ruled out in durable mode, where the primary may not have the entry on
+		 * disk yet, and with leases, where a read would wait for every announced entry's
+		 * quorum.
 		 */
 		static CommitRule of(ReplicaState state) {
 			boolean early = state.quorums().replication() <= 2 && !state.durability().isDurable()

@@ -62,7 +62,7 @@ public final class NormalCase {
 	 */
 	private int replier = Prepare.NO_REPLIER;
 
-	/** When and up to where this replica last acknowledged entries in its view. */
+	/** When this replica last acknowledged entries in its view. */
 	private long acknowledgedNanos;
 
 	private long acknowledgedNumber;
@@ -97,9 +97,6 @@ public final class NormalCase {
 		advanceCommit();
 	}
 
-	/**
-	 * Return the component that announces commits while this replica is the primary.
-	 */
 	public CommitAnnouncements announcements() {
 		return this.announcements;
 	}
@@ -176,9 +173,9 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Return a member's lag for operators. The op-numbers that a restored group skipped
-	 * count as one op, its founding checkpoint. Decisions use {@link #lag}, because that
-	 * one op is the whole state.
+	 * Return a member's lag as shown to operators, in which the op-numbers that a restore
+	 * from a backup skipped count as one. Decisions use {@link #lag} instead, because a
+	 * member that lacks those op-numbers lacks the whole state.
 	 */
 	public long reportedLag(int memberId) {
 		return Math.min(lag(memberId), this.state.log().opNumber() - this.state.log().originOpNumber() + 1);
@@ -350,9 +347,9 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Return whether this backup can take more entries. A witness that keeps only the log
-	 * cannot drop entries that are uncommitted or wait for its disk. It fetches the
-	 * others later.
+	 * Return whether this backup has memory for more entries. Only a log-only witness can
+	 * run out, because it cannot drop entries that are uncommitted or not yet on disk. It
+	 * fetches the rejected entries later.
 	 */
 	private boolean hasMemoryForEntries() {
 		long maxBytes = this.state.options().checkpoints().maxLogBytes();
@@ -372,7 +369,8 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Return the time until the primary's next heartbeat is due, or counts as missing.
+	 * Return the time until the next timer: the heartbeat at a primary, or the
+	 * view-change timeout at a backup.
 	 */
 	public long idleNanos() {
 		if (this.acknowledgementDeferred && this.state.isBackup()) {
@@ -428,8 +426,8 @@ public final class NormalCase {
 	}
 
 	/**
-	 * The acknowledgements of a serving standby only report its lag, and each would cost
-	 * the primary as much as a request.
+	 * Return whether this standby may delay its acknowledgement. It only reports the
+	 * standby's lag, and would cost the primary as much as a request.
 	 */
 	private boolean mayDeferAcknowledgement() {
 		return this.state.hasAutopilot() && !this.state.isMember() && this.acknowledgedNumber > 0

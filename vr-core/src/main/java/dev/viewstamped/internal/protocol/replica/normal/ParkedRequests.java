@@ -23,7 +23,7 @@ final class ParkedRequests {
 
 	private final Map<String, Integer> counts = new HashMap<>();
 
-	/** When the callers of the requests are about to give up. */
+	/** For each parked request, the time at which its caller is about to time out. */
 	private final Map<Object, Long> lateNanos = new LinkedHashMap<>();
 
 	private long bytes;
@@ -89,7 +89,7 @@ final class ParkedRequests {
 	}
 
 	/**
-	 * Stop waiting for the signals, which belong to a view that has ended.
+	 * Wake all parked requests, because their signals belong to a view that has ended.
 	 */
 	void signalAll() {
 		this.parked.all().forEach(this.parked::markDue);

@@ -32,7 +32,7 @@ final class StandbyFeed {
 
 	private final CommitAnnouncements announcements;
 
-	/** The entries that the backups have been sent, but not all standbys. */
+	/** The entries that have been sent to the backups, but not yet to all standbys. */
 	private final List<Entry> batch = new ArrayList<>();
 
 	/** The standbys that wait for an entry, or have been sent a part of the batch. */
@@ -91,7 +91,7 @@ final class StandbyFeed {
 	}
 
 	/**
-	 * Send what is due.
+	 * Send the batch to all standbys if it is due, and earlier to those that are waiting.
 	 */
 	void flush() {
 		if (isUnused()) {
@@ -115,7 +115,7 @@ final class StandbyFeed {
 			return Long.MAX_VALUE;
 		}
 		if (!this.batch.isEmpty() && this.batch.get(this.batch.size() - 1).operation() == Operation.RECONFIGURE) {
-			// No standby can enter the next epoch without this entry
+			// Send a reconfiguration at once, as standbys need it to enter the next epoch
 			return 0;
 		}
 		boolean hasNews = !this.batch.isEmpty() || this.announcements.acknowledgedNumber() > this.sentCommitNumber;

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param drainTimeoutNanos how long a stopping member waits to be relieved of its vote
  * @param location the {@linkplain Placement failure domains} of this instance, or an
  * empty string
- * @param provisional whether a group that this replica forms is marked as provisional
+ * @param provisional whether to mark a group that this replica forms as provisional, for
+ * example because it has too few founders
  * @param inventory proves which instances are gone, or {@code null} if the platform
  * cannot
  */

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * votes, if any
  * @param awaitsVote whether this replica should not report that it is ready yet, because
  * it may be about to get a vote
- * @param logPosition how recent its log is
- * @param lifecycles the stage of its application, and of those of the other replicas that
- * have reported theirs, by ID
+ * @param logPosition the position of this replica's log
+ * @param lifecycles the lifecycle stages of this replica and of those that reported one,
+ * by ID
  */
 public record AutopilotReport(AutopilotOptions options, SortedMap<Long, MembershipDecision> decisions, Drain drain,
 		@Nullable String domainOfMajority, boolean awaitsVote, Viewstamp logPosition,
@@ -32,15 +32,15 @@ public record AutopilotReport(AutopilotOptions options, SortedMap<Long, Membersh
 	public enum Drain {
 
 		/**
-		 * The group has not committed that the replica is leaving, so it could still give
-		 * it a vote, or wait for it in a recovery.
+		 * The group has not yet committed that the replica is leaving, so it could still
+		 * give the replica a vote, or wait for it in a forced recovery.
 		 */
 		UNANNOUNCED,
 
-		/** The replica has a vote. */
+		/** The replica still has a vote, so it may not exit yet. */
 		VOTING,
 
-		/** It has given up its vote, but the new members may still need its state. */
+		/** The replica has no vote now, but the new members may need its state. */
 		TRANSITIONING,
 
 		/** The group does not depend on the replica, which may exit. */

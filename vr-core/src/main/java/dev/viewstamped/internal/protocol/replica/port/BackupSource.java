@@ -26,8 +26,8 @@ public interface BackupSource {
 	BackupFile read() throws IOException;
 
 	/**
-	 * Return whether the group starts at the time of the clocks even if the backup's time
-	 * is later. Never blocks.
+	 * Return whether the restored group's time starts at the current time, even if the
+	 * backup's time is later. Never blocks.
 	 */
 	default boolean resetsTime() {
 		return false;

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param correctionNanos the offset from the replica's wall clock to the group's time
  * @param errorNanos how far the group's time can be from the nearest right clock, or -1
  * if no majority of the clocks agrees
- * @param stepNanos the step of the clocks that the group's time does not follow yet,
- * which is negative for a step backwards, or 0
+ * @param stepNanos the jump of the clocks that the group's time does not follow yet,
+ * which is negative for a jump backwards, or 0
  * @param aheadNanos how far the group's time is ahead of the clocks, or 0
- * @param lead how many times as fast as the slowest member's clock the replica's own
- * runs, as last measured, and at least 1
+ * @param lead the rate of this replica's clock as a multiple of the slowest member's, as
+ * last measured, and at least 1
  * @param members the clocks of this replica and of the other members
  */
 public record ClockReport(long correctionNanos, long errorNanos, long stepNanos, long aheadNanos, double lead,
@@ -25,7 +25,7 @@ public record ClockReport(long correctionNanos, long errorNanos, long stepNanos,
 	 */
 	public static final ClockReport NONE = new ClockReport(0, -1, 0, 0, 1, List.of());
 
-	/** How long a large step of the clocks must last before the group follows it. */
+	/** How long a large jump of the clocks must last before the group follows it. */
 	public static final long STEP_DELAY_NANOS = 300_000_000_000L;
 
 	/**
@@ -49,7 +49,8 @@ public record ClockReport(long correctionNanos, long errorNanos, long stepNanos,
 	 * @param memberId the member ID
 	 * @param offsetNanos how far its wall clock is ahead of the group's time, or
 	 * {@code null} without a recent reading
-	 * @param aheadNanos that offset as last read if it is too large, and otherwise 0
+	 * @param aheadNanos the last offset read if it shows that the clock is wrong, or else
+	 * 0
 	 * @param rate the rate of its monotonic clock as a multiple of the median rate, or
 	 * {@code NaN} if it is unknown
 	 * @param wrongRate whether that rate is too far from the rates of a majority

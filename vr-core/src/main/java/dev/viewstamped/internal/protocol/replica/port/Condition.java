@@ -35,8 +35,8 @@ public sealed interface Condition {
 	 * @param size the number of members
 	 * @param lasting whether the members have been silent for too long to be restarting,
 	 * and this replica could continue without them
-	 * @param gone the silent members that the offered recovery confirms to be gone. It
-	 * names none if they have fixed addresses, to which they may return
+	 * @param gone the silent members that the suggested forced recovery would declare
+	 * gone. Empty if the members have fixed addresses, to which they may return
 	 */
 	record NoQuorum(int missing, int size, boolean lasting, List<Integer> gone) implements Condition {
 
@@ -125,9 +125,9 @@ public sealed interface Condition {
 			APPLYING_LOG,
 
 			/**
-			 * A reconfiguration lists an earlier incarnation. The replica retains its
-			 * state until other members have started that epoch. Progress is measured in
-			 * members.
+			 * A reconfiguration lists an earlier incarnation of this replica, which
+			 * retains its state until other members have started that epoch. Progress is
+			 * measured in members.
 			 */
 			AWAITING_EPOCH,
 
@@ -150,7 +150,7 @@ public sealed interface Condition {
 	/**
 	 * The instance has no group, and is looking for one.
 	 *
-	 * @param noGroup whether a whole round of probes has found none, and none is about to
+	 * @param noGroup whether a whole round of probes found no group, and none is about to
 	 * form. An address that may hide a group, such as a silent one, leaves this
 	 * {@code false}
 	 * @param reason what the instance is waiting for
@@ -160,7 +160,7 @@ public sealed interface Condition {
 	 */
 	record Discovering(boolean noGroup, Reason reason, List<String> subjects, int needed) implements Condition {
 
-		/** The condition until the first round has ended. */
+		/** The condition until the first round of discovery has ended. */
 		public static final Discovering STARTED = new Discovering(false, Reason.STARTED, List.of());
 
 		public Discovering(boolean noGroup, Reason reason, List<String> subjects) {
@@ -175,16 +175,16 @@ public sealed interface Condition {
 
 		public enum Reason {
 
-			/** No round has ended yet. */
+			/** No round of discovery has ended yet. */
 			STARTED,
 
-			/** The addresses could not be looked up. */
+			/** The addresses of the instances could not be looked up. */
 			LOOKUP_FAILED,
 
-			/** This instance is not among the addresses. */
+			/** This instance is not among the discovered addresses. */
 			NOT_LISTED,
 
-			/** Some addresses have not said that they have no group. */
+			/** Some addresses have not ruled out that they belong to a group. */
 			BLOCKED,
 
 			/** Something other than this library answers at some addresses. */
@@ -193,22 +193,25 @@ public sealed interface Condition {
 			/** Some instances refuse to form a new group. */
 			REFUSED,
 
-			/** Too few instances take part. */
+			/** Too few instances are available to form a group. */
 			TOO_FEW,
 
 			/** Some replicas of the last group may still serve or hold state. */
 			SILENT_REPLICAS,
 
-			/** The same, but this instance has retained a state that could continue. */
+			/**
+			 * This instance could continue from its retained state, but some replicas of
+			 * the last group may still serve or hold state.
+			 */
 			RETAINED,
 
-			/** Few instances take part, and wait for others before they form a group. */
+			/** The founders are below the minimum number, and wait for more. */
 			AWAITING_OTHERS,
 
 			/** Some instances have not seen the same addresses for long enough. */
 			UNSETTLED,
 
-			/** Other instances are the founders. */
+			/** Other instances are forming the group, and this one waits for them. */
 			OTHERS_FORM,
 
 			/** The disk has the state of a member with another address. */
@@ -321,7 +324,7 @@ public sealed interface Condition {
 	 * @param baseOpNumber the last op-number that it has dropped
 	 * @param stableOpNumber the op-number up to which enough full members hold all
 	 * entries
-	 * @param lagging the full members that are not known to hold the base
+	 * @param lagging the full members that are not known to hold all dropped entries
 	 */
 	record UnderReplicated(int witness, long baseOpNumber, long stableOpNumber,
 			List<Integer> lagging) implements Condition {
@@ -344,7 +347,8 @@ public sealed interface Condition {
 	}
 
 	/**
-	 * The disk was written by a kind of member that keeps more or less than this one.
+	 * The disk was written by a witness that keeps only the log, but this replica keeps
+	 * the state, or vice versa.
 	 *
 	 * @param hasState whether the disk holds the state, and not only a witness's log
 	 */
@@ -433,16 +437,16 @@ public sealed interface Condition {
 	 * The disk takes too long to answer, or did so a moment ago. The replica keeps
 	 * running.
 	 *
-	 * @param seconds a time that the longest wait has exceeded
+	 * @param seconds a lower bound of the longest wait, in seconds
 	 * @param wholeState whether the disk was writing a state that the replica has fetched
 	 */
 	record SlowDisk(long seconds, boolean wholeState) implements Condition {
 	}
 
 	/**
-	 * The process has often not run when it should have.
+	 * The process stalls often, for example because its CPU is throttled.
 	 *
-	 * @param primary whether it is the primary nevertheless
+	 * @param primary whether this replica is still the primary
 	 */
 	record SlowProcess(boolean primary) implements Condition {
 

@@ -3,7 +3,7 @@ package dev.viewstamped.internal.protocol.replica.port;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Storage} knows about its disk, apart from the completion of writes.
+ * The health of the disk, as a {@link Storage} reports it.
  *
  * @param unansweredNanos how long the disk has left the latest check unanswered, or 0
  * @param loss what happened to the files, if they were removed or replaced and are not

@@ -3,14 +3,14 @@ package dev.viewstamped.internal.protocol.replica.port;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 
 /**
- * Why an incarnation of a replica cannot go on, although another one can. The process
- * asks for it after every input.
+ * The reason why a replica's incarnation must be replaced by a new one. The process
+ * checks for an ending after every input.
  */
 public sealed interface Ending {
 
 	/**
-	 * The group is in an epoch that started with another incarnation or without this
-	 * replica, or this incarnation has no state with which to enter it.
+	 * The replica must recover or join again, because the group's epoch does not list
+	 * this incarnation, or this incarnation has no state with which to enter it.
 	 *
 	 * @param location where the group is now
 	 */
@@ -18,10 +18,10 @@ public sealed interface Ending {
 	}
 
 	/**
-	 * The successor of the replica's group has admitted this process as a standby, under
-	 * the same ID.
+	 * The group that a forced recovery created has admitted this process as a standby,
+	 * under its old ID.
 	 *
-	 * @param location where the successor is
+	 * @param location the location of the new group
 	 */
 	record Readmitted(GroupLocation location) implements Ending {
 	}

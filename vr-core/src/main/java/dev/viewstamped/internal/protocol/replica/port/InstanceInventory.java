@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 public interface InstanceInventory {
 
 	/**
-	 * Ask the platform, and then each instance, without any cache. This blocks.
+	 * List the instances by asking the platform and then each instance, without any
+	 * cache. This blocks.
 	 * @throws RuntimeException if the platform does not answer
 	 */
 	Set<Instance> take();
@@ -22,8 +23,8 @@ public interface InstanceInventory {
 	 * An instance that may be running.
 	 *
 	 * @param address its address, or its name if it has no address yet
-	 * @param waitingProcess the ID of its process if that has just said that it has
-	 * neither state nor a member ID, which is its consent to a forced recovery
+	 * @param waitingProcess the ID of its process if the process has just reported that
+	 * it has neither state nor a member ID, which counts as consent to a forced recovery
 	 */
 	record Instance(String address, @Nullable UUID waitingProcess) {
 	}

@@ -10,23 +10,23 @@ import org.jspecify.annotations.Nullable;
  */
 public enum MemberHealth {
 
-	/** It is out of contact. */
+	/** The replica is out of contact. */
 	SILENT,
 
-	/** It has no state, or has not yet said what it runs. */
+	/** The replica has no state, or has not yet reported its build. */
 	RECOVERING,
 
-	/** It is in contact, but an {@link Obstacle} keeps it from acknowledging entries. */
+	/** The replica is in contact, but an {@link Obstacle} blocks its acknowledgements. */
 	OBSTRUCTED,
 
-	/** It acknowledges entries, but is behind. Only the primary can tell. */
+	/** The replica acknowledges entries, but is behind. Only the primary can tell. */
 	LAGGING,
 
-	/** It keeps up. */
+	/** The replica keeps up with the log. */
 	HEALTHY;
 
 	/**
-	 * Judge a replica.
+	 * Derive the health of a replica.
 	 * @param status the status that it has last shown, or {@code null} if it is out of
 	 * contact
 	 */

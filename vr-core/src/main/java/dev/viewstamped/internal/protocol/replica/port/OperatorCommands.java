@@ -1,12 +1,12 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
 /**
- * Words the shell commands with which an operator acts on this replica from its machine.
+ * Builds the curl commands shown in messages to operators.
  */
 @FunctionalInterface
 public interface OperatorCommands {
 
-	/** For a replica that has no web server. */
+	/** Names only the operation, for a replica that has no web server. */
 	OperatorCommands GENERIC = (operation, options) -> "the operation " + operation;
 
 	/**

@@ -40,10 +40,10 @@ public sealed interface RecoveryOutcome {
 	}
 
 	/**
-	 * Nothing has changed.
+	 * The forced recovery was refused, and nothing has changed.
 	 *
 	 * @param reason the reason
-	 * @param replicas the replicas that it concerns, with their addresses
+	 * @param replicas the replicas that the reason concerns, with their addresses
 	 * @param detail the failure, or the addresses of unknown instances
 	 */
 	record Refused(Reason reason, List<Member> replicas, @Nullable String detail) implements RecoveryOutcome {
@@ -66,7 +66,7 @@ public sealed interface RecoveryOutcome {
 		/** This replica has stopped, or does not belong to a group yet. */
 		NOT_RUNNING,
 
-		/** Another request is in progress at this replica or at the listed one. */
+		/** A forced recovery is in progress here or at the listed replica. */
 		IN_PROGRESS,
 
 		/** This replica has no state, and nothing on its disk is readable. */
@@ -75,7 +75,7 @@ public sealed interface RecoveryOutcome {
 		/** This replica is a witness that keeps only the log. */
 		LOG_ONLY,
 
-		/** The state is one part of several, which must agree with each other. */
+		/** The state is divided among several groups, which must stay consistent. */
 		SEVERAL_GROUPS,
 
 		/** The log needs newer versions than this process supports. */
@@ -84,7 +84,7 @@ public sealed interface RecoveryOutcome {
 		/** The group can continue by itself, with the listed members. */
 		HAS_QUORUM,
 
-		/** The listed replicas are about to obtain state, or to learn what they have. */
+		/** The listed replicas are about to obtain state, or to read their own. */
 		BUSY,
 
 		/** The listed replicas have the state of another group. */
@@ -102,7 +102,7 @@ public sealed interface RecoveryOutcome {
 		/** Instances exist that are not known as replicas, and have not consented. */
 		UNKNOWN_INSTANCE,
 
-		/** The {@link InstanceInventory} has failed. */
+		/** The {@link InstanceInventory} failed, so no instance is proven to be gone. */
 		NO_PROOF,
 
 		/** The state could not be read or built. */

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ancestry the predecessors of the group, and their members that have yet to
  * return
- * @param latest the recovery with which this incarnation started its group, or else why
- * it does not recover automatically now, if it is trying to
+ * @param latest the recovery with which this incarnation started its group, or else the
+ * refusal of an automatic recovery that it is attempting
  */
 public record RecoveryReport(GroupAncestry ancestry, @Nullable RecoveryOutcome latest) {
 

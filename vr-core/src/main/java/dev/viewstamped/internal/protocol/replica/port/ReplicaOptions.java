@@ -86,8 +86,8 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	}
 
 	/**
-	 * Return settings for an incarnation among the given members, as a founder or with
-	 * the state on its disk.
+	 * Return settings for an incarnation that either founds a group with the given
+	 * members or resumes from the state on its disk.
 	 */
 	public ReplicaOptions among(Configuration members, int id, UUID newProcessId, boolean founder) {
 		return new ReplicaOptions(id, newProcessId, members, founder, 0, null, this.timing, this.limits,
@@ -105,29 +105,18 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 				this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
-	/**
-	 * Return a copy of these settings with a different bootstrap delay.
-	 * @param delayNanos how long to wait before bootstrapping
-	 */
 	public ReplicaOptions withBootstrapDelay(long delayNanos) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap, delayNanos,
 				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup,
 				this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
-	/**
-	 * Return a copy of these settings with different upgrade options.
-	 * @param newUpgrades the replica's build and the upgrade policy
-	 */
 	public ReplicaOptions withUpgrades(UpgradeOptions newUpgrades) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, newUpgrades,
 				this.advice, this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
-	/**
-	 * Return a copy of these settings with different instructions for operators.
-	 */
 	public ReplicaOptions withAdvice(Advice newAdvice) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
@@ -144,9 +133,6 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 				this.advice, source, this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
-	/**
-	 * Return a copy of these settings for a different kind of member.
-	 */
 	public ReplicaOptions withKind(MemberKind newKind) {
 		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
 				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,

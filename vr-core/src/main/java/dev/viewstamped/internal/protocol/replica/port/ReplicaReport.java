@@ -51,20 +51,12 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 						List.of(), Versions.FIRST, UpgradeReport.NONE));
 	}
 
-	/**
-	 * Return a copy of this report with a different configuration.
-	 * @param other the new configuration
-	 */
 	public ReplicaReport withConfiguration(Configuration other) {
 		return new ReplicaReport(this.groupId, this.memberId, this.role, this.status, this.view, this.primary,
 				this.opNumber, this.commitNumber, this.appliedNumber, other, this.quorum, this.condition, this.peers,
 				this.statistics, this.membership);
 	}
 
-	/**
-	 * Return a copy of this report with a different condition.
-	 * @param other the condition that prevents the replica from serving
-	 */
 	public ReplicaReport withCondition(Condition other) {
 		return new ReplicaReport(this.groupId, this.memberId, this.role, this.status, this.view, this.primary,
 				this.opNumber, this.commitNumber, this.appliedNumber, this.configuration, this.quorum, other,

@@ -8,32 +8,32 @@ import java.util.Locale;
 public enum Status {
 
 	/**
-	 * Handles requests or Prepare messages.
+	 * The replica handles requests or Prepare messages.
 	 */
 	NORMAL,
 
 	/**
-	 * Takes part in a view change.
+	 * The replica takes part in a view change.
 	 */
 	VIEW_CHANGE,
 
 	/**
-	 * Has no state, or only part of it.
+	 * The replica has no state, or only part of it.
 	 */
 	RECOVERING,
 
 	/**
-	 * Moves from one configuration to the next.
+	 * The replica is moving from one configuration to the next.
 	 */
 	TRANSITIONING,
 
 	/**
-	 * Is no longer a member.
+	 * The replica is no longer a member.
 	 */
 	RETIRED,
 
 	/**
-	 * Was stopped by a fault or by the operator, and serves no requests.
+	 * The replica was stopped by a fault or by the operator, and serves no requests.
 	 */
 	STOPPED;
 

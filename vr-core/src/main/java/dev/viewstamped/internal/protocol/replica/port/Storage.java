@@ -20,7 +20,7 @@ public interface Storage {
 	/**
 	 * The storage for memory mode, which persists nothing.
 	 */
-	// Only this interface refers to NoStorage
+	// Initialization cannot deadlock, because only this interface uses NoStorage
 	@SuppressWarnings("ClassInitializationDeadlock")
 	Storage NONE = new NoStorage();
 
@@ -41,7 +41,7 @@ public interface Storage {
 	@Nullable StoredState load();
 
 	/**
-	 * Return what {@link #load()} will return. May block.
+	 * Read the stored state early, and return what {@link #load()} will. May block.
 	 */
 	default @Nullable StoredState readAhead() {
 		return null;
@@ -102,8 +102,9 @@ public interface Storage {
 	void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState);
 
 	/**
-	 * Write again everything that the earlier calls add up to. Once that is durable, so
-	 * are they. Call this only when {@link #poll} asks for it.
+	 * Write the whole state again, after files were lost or writes were dropped. Once it
+	 * is durable, all earlier writes count as durable. Call this only when {@link #poll}
+	 * asks for it.
 	 * @param checkpoint the latest checkpoint, or {@code null} if there is none
 	 * @param suffix all entries after it
 	 * @param persistentState the complete persistent state
@@ -122,7 +123,7 @@ public interface Storage {
 	}
 
 	/**
-	 * Return whether the journal has grown so much that a checkpoint would be written.
+	 * Return whether the journal is so long that an offered checkpoint would be written.
 	 */
 	default boolean wantsCheckpoint() {
 		return false;

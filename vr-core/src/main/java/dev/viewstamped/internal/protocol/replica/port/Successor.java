@@ -10,8 +10,8 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
  * @param location the ID and the membership of the group
  * @param checkpoint the founding checkpoint
  * @param outcome what was kept of the predecessor
- * @param followedNanos the time that the predecessor followed, or 0 if it is unknown. The
- * survivor's clock is now the only one, and may be one that the others had outvoted
+ * @param followedNanos the old group's time, or 0 if it is unknown. It guards against a
+ * time jump, because the survivor's clock is now the only one and may be wrong
  */
 public record Successor(GroupLocation location, Checkpoint checkpoint, RecoveryOutcome.Recovered outcome,
 		long followedNanos) {

@@ -34,7 +34,7 @@ public record ViewChangeReport(long epoch, long view, int primary, int previousP
 		/** The primary restarted without its state. */
 		PRIMARY_RESTARTED,
 
-		/** The primary voted against itself. Only the primary knows why. */
+		/** The primary stepped down, for a reason that only it knows. */
 		STEP_DOWN,
 
 		/** This replica stepped down because it lost contact with a quorum. */

@@ -15,8 +15,8 @@ import dev.viewstamped.internal.protocol.model.MemberKind;
  * dropped, or 0 if no such witness is a member
  * @param stableOpNumber the op-number up to which a replication quorum of full members
  * holds all entries, or 0 if no such witness is a member
- * @param underReplicated whether the base has been after the stable op-number for a
- * view-change timeout
+ * @param underReplicated whether {@code baseOpNumber} has exceeded {@code stableOpNumber}
+ * for a view-change timeout
  * @param maxLogBytes the limit of this replica's log if it keeps only the log, otherwise
  * 0
  */

@@ -63,7 +63,7 @@ public final class ClientReads {
 	}
 
 	public void on(long origin, QueryRequest request) {
-		// A witness with the state reads only for its own backups
+		// A witness refuses queries, except local ones for a backup file if it has state
 		MemberKind kind = this.state.kind();
 		if (kind.isWitness() && !(kind.keepsState() && origin == Network.LOCAL_ORIGIN)) {
 			refuse(origin, request, Reason.NO_PRIMARY);
@@ -86,7 +86,7 @@ public final class ClientReads {
 	}
 
 	/**
-	 * Return the time until a query needs a tick.
+	 * Return for how long no query needs {@link #tick()} to be called.
 	 */
 	public long idleNanos() {
 		return this.slowQueries.values().stream().allMatch(SlowQueries::isEmpty) ? this.reads.idleNanos() : 0;
@@ -131,7 +131,7 @@ public final class ClientReads {
 		private final long sinceNanos = ClientReads.this.state.nowNanos();
 
 		/**
-		 * The op-number of the first state that was fresh enough, or 0 if there was none.
+		 * The applied op-number when the state was first fresh enough, or 0 until then.
 		 */
 		private long sinceOpNumber;
 
@@ -210,8 +210,9 @@ public final class ClientReads {
 		}
 
 		/**
-		 * Stale queries are never forwarded, because their results are monotonic only as
-		 * long as the same replica serves them.
+		 * Forward the query to the primary, or refuse it. Stale queries are never
+		 * forwarded, because their results are monotonic only while the same replica
+		 * serves them.
 		 */
 		@Override
 		public void forwardToPrimary() {

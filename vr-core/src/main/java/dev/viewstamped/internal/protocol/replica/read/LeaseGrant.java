@@ -36,9 +36,8 @@ public final class LeaseGrant {
 	}
 
 	/**
-	 * Restart the inherited lease when the replica first becomes normal. Until this
-	 * incarnation was known, other members may have relied on grants from the previous
-	 * one.
+	 * Restart the wait for any lease that an earlier incarnation granted, when the
+	 * replica first becomes normal. Until then, others may have relied on such a grant.
 	 */
 	public void becameNormal() {
 		if (!this.inheritedCounted) {
@@ -64,8 +63,8 @@ public final class LeaseGrant {
 	}
 
 	/**
-	 * Inspect the header of a message. If it shows that the holder has left the view, the
-	 * holder has released its lease.
+	 * End the granted lease if a message header shows that the primary that holds it has
+	 * left its view.
 	 */
 	public void onMessage(Header header) {
 		boolean left = header.epoch() > this.holder.epoch()

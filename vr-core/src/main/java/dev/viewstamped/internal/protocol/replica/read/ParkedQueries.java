@@ -17,7 +17,7 @@ final class ParkedQueries {
 
 	private final ReplicaState state;
 
-	/** The time until which each read waits. */
+	/** The parked reads, each with the time at which its wait ends. */
 	private final WaitingRoom<PendingRead, Long> parked = new WaitingRoom<>();
 
 	private long lastKeepAliveNanos;
@@ -48,8 +48,8 @@ final class ParkedQueries {
 	}
 
 	/**
-	 * Mark timed-out queries as due, and periodically notify the clients of the others
-	 * that they need not retry.
+	 * Mark timed-out queries as due, and periodically tell the clients of the remaining
+	 * queries that they need not retry.
 	 */
 	void tick() {
 		long now = this.state.nowNanos();

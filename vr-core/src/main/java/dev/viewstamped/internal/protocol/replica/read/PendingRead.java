@@ -23,9 +23,6 @@ interface PendingRead {
 	 */
 	boolean waitsIndefinitely();
 
-	/**
-	 * Return whether this read came from the given origin.
-	 */
 	boolean isFrom(long origin);
 
 	/**
@@ -44,9 +41,6 @@ interface PendingRead {
 	 */
 	void forwardToPrimary();
 
-	/**
-	 * Refuse the read.
-	 */
 	void refuse(Reason reason);
 
 }

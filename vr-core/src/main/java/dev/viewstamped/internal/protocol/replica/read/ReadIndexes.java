@@ -43,7 +43,7 @@ final class ReadIndexes {
 	/** The rounds that no quorum has confirmed yet, oldest first. */
 	private final Deque<Round> inFlight = new ArrayDeque<>();
 
-	/** The latest request from each member that needs the time to advance. */
+	/** Each member's latest request that waits for an entry that advances the time. */
 	private final Map<Integer, GetReadIndex> awaitingTime = new TreeMap<>();
 
 	private final RoundPacing pacing = new RoundPacing();
@@ -53,7 +53,7 @@ final class ReadIndexes {
 
 	private long round;
 
-	/** The latest round, for which grants count even after it has a quorum. */
+	/** The latest round. Its lease grants count even after it has a quorum. */
 	private @Nullable Round latest;
 
 	private long sentNanos;
@@ -122,9 +122,8 @@ final class ReadIndexes {
 	}
 
 	/**
-	 * Append an entry for the requests that need the time to advance, and make it their
-	 * read index. They need no round, because the quorum that commits it confirms the
-	 * view.
+	 * Append an entry that advances the replicated time, and give its op-number to the
+	 * waiting requests as their read index. Committing it also confirms the view.
 	 */
 	void advanceTime() {
 		this.normalCase.propose(Operation.ADVANCE_TIME, new byte[0]);
@@ -156,7 +155,7 @@ final class ReadIndexes {
 			this.lease.granted(answered.lease(), from);
 		}
 		for (Round each : this.inFlight) {
-			// The member has sent this after the earlier rounds started, too
+			// A confirmation also counts for earlier rounds, which started before it
 			if (each.number() <= answered.number()) {
 				each.confirmedBy().add(from);
 			}

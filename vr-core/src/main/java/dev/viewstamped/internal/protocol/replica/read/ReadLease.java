@@ -30,8 +30,8 @@ public final class ReadLease {
 	private final long lengthNanos;
 
 	/**
-	 * How often the lease was released. Grants count only for requests since the last
-	 * time.
+	 * How often the lease was released. Grants for requests made before the latest
+	 * release are ignored.
 	 */
 	private long releases;
 
@@ -39,7 +39,7 @@ public final class ReadLease {
 
 	private @Nullable Term term;
 
-	/** The members on whose grants the term rests. */
+	/** The members whose grants make up the current lease. */
 	private final List<Integer> termGrantedBy = new ArrayList<>();
 
 	public ReadLease(ReplicaState state) {
@@ -121,9 +121,9 @@ public final class ReadLease {
 	}
 
 	/**
-	 * Check the clocks regularly. Otherwise a wall clock that is set back now could later
-	 * mask a stop of the monotonic clock. A new measurement of a rate can end the lease
-	 * too.
+	 * End the lease if it is invalid, or if a grantor's clock rate has proved wrong. This
+	 * runs regularly, because a wall clock that is set back now could later mask a stop
+	 * of the monotonic clock.
 	 */
 	void tick() {
 		if (!isHeld() || !this.termGrantedBy.stream().allMatch(this.state.clocks()::countsForLeases)) {
@@ -131,7 +131,7 @@ public final class ReadLease {
 		}
 	}
 
-	/** The request of one round. The lease that it leads to counts from its own time. */
+	/** The lease request of one round. The lease starts at the request's time. */
 	record Request(long nanos, long wallNanos, long releases, Set<Integer> grantedBy) {
 	}
 

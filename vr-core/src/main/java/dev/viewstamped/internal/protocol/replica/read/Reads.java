@@ -58,12 +58,12 @@ public final class Reads {
 	 */
 	private long round;
 
-	/** The number of the latest request that needs no answer any more. */
+	/** The number of the latest read-index request that was answered or abandoned. */
 	private long answeredRound;
 
 	private final RoundPacing pacing = new RoundPacing();
 
-	/** When the latest request was first sent. */
+	/** When the latest read-index request was first sent. */
 	private long startedNanos;
 
 	/** Whether a read is waiting for the next read-index request. */
@@ -89,8 +89,8 @@ public final class Reads {
 
 	void on(PendingRead read) {
 		long readIndex = switch (read.consistency()) {
-			// A new incarnation starts from a state that is older than the one the member
-			// had before
+			// Wait for the recovered entries too, because a restarted replica starts from
+			// an older state than it served before
 			case STALE, CAUSAL -> Math.max(read.afterOpNumber(), this.applier.firstCommitNumber());
 			case LEASE -> this.lease.isHeld() ? this.indexes.current() : UNKNOWN;
 			case LINEARIZABLE -> UNKNOWN;
@@ -121,8 +121,8 @@ public final class Reads {
 	}
 
 	/**
-	 * Return the time up to which a read that begins now must see what has expired. If
-	 * the time is unknown, anything may have.
+	 * Return the time up to which expirations must be visible to a read that begins now.
+	 * If the group's time is unknown, any entry may have expired.
 	 */
 	private long requiredTimeNanos(PendingRead read) {
 		if (read.consistency() == Consistency.STALE || read.consistency() == Consistency.CAUSAL) {
@@ -144,7 +144,7 @@ public final class Reads {
 	}
 
 	/**
-	 * Append that entry. The primary must be able to append one.
+	 * Append an entry that advances the replicated time. Call only on a ready primary.
 	 */
 	public void advanceTime() {
 		this.indexes.advanceTime();
@@ -227,7 +227,7 @@ public final class Reads {
 	 * which sets the versions of the initial members. A backup can count on that entry
 	 * only in view 0, because a later primary may not be one of those members.
 	 * @param initialVersions the newest versions that all initial members support, or
-	 * {@code null} if this process expects no entry for them
+	 * {@code null} if this process expects no first log entry that sets them
 	 */
 	public void enteredView(@Nullable Versions initialVersions) {
 		boolean primaryKnowsThem = this.state.isPrimary() || this.state.view() == 0;
@@ -278,7 +278,7 @@ public final class Reads {
 	}
 
 	/**
-	 * Return the time until a read needs a tick.
+	 * Return for how long no read needs {@link #tick()} to be called.
 	 */
 	long idleNanos() {
 		return this.waiting.isEmpty() ? this.parked.idleNanos() : 0;
@@ -315,7 +315,7 @@ public final class Reads {
 
 	private void requestIfWanted() {
 		long inFlight = this.round - this.answeredRound;
-		// Each request that advances the time costs an entry
+		// Do not overlap requests that advance the time, because each costs a log entry
 		if (this.isNextWanted && (inFlight == 0 || !this.advanceTime)
 				&& this.pacing.mayStart(inFlight, this.state.nowNanos() - this.startedNanos)) {
 			this.round++;
@@ -353,7 +353,7 @@ public final class Reads {
 
 		private long readIndex;
 
-		/** The time up to which the read must see what has expired. */
+		/** The time up to which expirations must be visible to the read. */
 		private long timeNanos;
 
 		private boolean awaitsTime;

@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.protocol.replica.read;
 
 /**
- * Decides when a round of a read may start while others are in flight. A read that has to
- * wait for the current round takes two round trips. On a fast network, that costs less
+ * Decides when a read-index round may start while others are in flight. A read that has
+ * to wait for the current round takes two round trips. On a fast network, that costs less
  * than the messages of further rounds, so rounds overlap only on a slow one.
  */
 final class RoundPacing {
@@ -13,7 +13,7 @@ final class RoundPacing {
 
 	private static final long UNKNOWN = Long.MAX_VALUE;
 
-	/** The shortest round in this view. Longer ones may have waited for a processor. */
+	/** The duration of the shortest round in this view, which has the least CPU delay. */
 	private long roundTripNanos = UNKNOWN;
 
 	/**

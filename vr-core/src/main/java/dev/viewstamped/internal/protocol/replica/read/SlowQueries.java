@@ -132,7 +132,7 @@ final class SlowQueries {
 	}
 
 	/**
-	 * Report on the waiting queries, without their refusals.
+	 * Report on the waiting queries. The caller counts the refusals.
 	 */
 	QueueReport report() {
 		long now = this.state.nowNanos();
@@ -163,7 +163,7 @@ final class SlowQueries {
 			else if (query.remainingNanos(now) > 0) {
 				if (this.running.isEmpty()) {
 					this.lastEndNanos = now;
-					// New queries may be slower or faster than the previous ones
+					// Reset the estimate: new queries may be slower or faster
 					this.intervalNanos = AHEAD_NANOS;
 				}
 				dispatch(key, query);

@@ -105,9 +105,6 @@ public final class ClientTable {
 		return reply;
 	}
 
-	/**
-	 * Return a snapshot of the table.
-	 */
 	public ClientTableSnapshot snapshot() {
 		List<SessionSnapshot> snapshots = new ArrayList<>(this.sessions.size());
 		this.sessions.values().forEach((session) -> snapshots.add(session.snapshot()));

@@ -34,7 +34,7 @@ public final class ClientTableEntry {
 
 	private long replyBytes;
 
-	/** Whether the array is shared with a snapshot. */
+	/** Whether {@link #replies} is shared with a snapshot, and is copied on write. */
 	private boolean shared;
 
 	ClientTableEntry(SessionSnapshot snapshot) {

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Bootstrap {
 
-	/** As long as a member counts as one without state. */
+	/** For how many view-change timeouts a silent founder counts as still forming. */
 	private static final int FORMING_TIMEOUTS = 3;
 
 	private final ReplicaState state;
@@ -72,7 +72,7 @@ public final class Bootstrap {
 	/** The nonce of the coordinator's latest Hello. */
 	private @Nullable UUID coordinatorNonce;
 
-	/** The token sent in response to that Hello. */
+	/** The token sent in response to the coordinator's latest Hello. */
 	private @Nullable UUID tokenGiven;
 
 	/** The group that this process has consented to. */
@@ -84,10 +84,10 @@ public final class Bootstrap {
 	/** When each member last consented. */
 	private final Map<Integer, Long> consents = new HashMap<>();
 
-	/** The processes of the latest proposal that this process made or consented to. */
+	/** The process IDs in the latest proposal that this process made or consented to. */
 	private List<UUID> founders = List.of();
 
-	/** When each founder last showed that it has yet to learn of the formed group. */
+	/** When each founder was last known to be unaware that the group has formed. */
 	private final Map<Integer, Long> formingNanos = new HashMap<>();
 
 	private long askedNanos;
@@ -101,7 +101,7 @@ public final class Bootstrap {
 	/** The versions in the latest proposal that this process made or consented to. */
 	private Versions proposed = Versions.FIRST;
 
-	/** The state for that proposal, or {@code null} if the group would start empty. */
+	/** The restored state of the proposed group, or {@code null} if it starts empty. */
 	private Restore.@Nullable FoundingState founding;
 
 	private @Nullable RestoreReport restoredFrom;
@@ -399,9 +399,9 @@ public final class Bootstrap {
 	}
 
 	/**
-	 * Bind a token to the founders' addresses if discovery has chosen them, so that a
-	 * member that has chosen others does not consent. Configured lists are compared when
-	 * members connect.
+	 * With discovery, mix the founders' addresses into a bootstrap token, so that a
+	 * member that has chosen different founders does not consent. Configured member lists
+	 * need no such check, because they are compared when members connect.
 	 */
 	private UUID forFounders(UUID token) {
 		if (this.state.options().autopilot() == null) {

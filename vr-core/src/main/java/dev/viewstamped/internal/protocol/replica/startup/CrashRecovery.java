@@ -51,7 +51,7 @@ public final class CrashRecovery {
 
 	/**
 	 * The primary's first response to this incarnation in the latest view. Its log has
-	 * every entry that an earlier incarnation can have helped to commit.
+	 * every entry that this replica may have helped to commit before it restarted.
 	 */
 	private @Nullable RecoveryResponse firstOfPrimary;
 
@@ -256,8 +256,8 @@ public final class CrashRecovery {
 
 	/**
 	 * Return whether a replication quorum of full members has committed the log of the
-	 * primary's first response. A later response would never do, because its log keeps
-	 * growing under load.
+	 * primary's first response. The latest response is not used, because under load they
+	 * would never catch up with it.
 	 */
 	private boolean isHeldByFullMembers(RecoveryResponse ofPrimary) {
 		RecoveryResponse first = Objects.requireNonNull(this.firstOfPrimary);

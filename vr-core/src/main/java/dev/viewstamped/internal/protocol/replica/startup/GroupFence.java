@@ -31,7 +31,7 @@ public final class GroupFence {
 	 */
 	public void onForeign(int memberId, UUID group) {
 		if (this.state.options().autopilot() != null) {
-			// Addresses are reused, and discovery decides which group yields
+			// With discovery, addresses are reused, and the Discoverer resolves conflicts
 			return;
 		}
 		if (this.failureDetector.reachable() >= this.state.quorums().majority()) {

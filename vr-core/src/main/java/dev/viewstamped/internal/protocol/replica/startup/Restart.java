@@ -56,7 +56,7 @@ public final class Restart {
 
 	public void resume(StoredState stored) {
 		PersistentState persistentState = stored.persistentState();
-		// For any other epoch, the disk takes precedence over the settings
+		// Check the configured members only in their own epoch, else trust the disk
 		if (persistentState.configuration().epoch() == this.state.epoch()
 				&& !memberIds(persistentState.configuration()).equals(memberIds(this.state.configuration()))) {
 			this.state.stop(new Condition.OtherMembers(memberIds(persistentState.configuration()),
@@ -74,12 +74,12 @@ public final class Restart {
 		stored.drainEntriesTo(this.state.log()::append);
 		this.state.commit(persistentState.commitNumber());
 		this.state.durability().resumed(persistentState);
-		// The located group may be in a later epoch than the disk
+		// Use the stored membership, although the group may be in a later epoch by now
 		Membership applied = this.applier.appliedMembership();
 		this.state.participants().applied(applied);
 		if (applied.epoch() > this.state.epoch()) {
-			// The epoch started with another incarnation of this member, so it was never
-			// persisted
+			// The checkpoint is in a later epoch, which this member never entered because
+			// that epoch lists another incarnation of it
 			this.applier.becameNormal();
 			this.epochs.applied(Operation.RECONFIGURE);
 			return;

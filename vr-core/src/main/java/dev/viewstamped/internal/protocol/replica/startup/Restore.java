@@ -118,7 +118,7 @@ public final class Restore {
 			this.verified = read;
 			this.problem = failure;
 		}
-		// A large, damaged file keeps the disk busy for at most half of the time
+		// Pause at least as long as the read took, so that retries do not hog the disk
 		long nowNanos = this.state.time().monotonicNanos();
 		this.nextReadNanos = nowNanos + Math.max(this.state.timing().viewChangeTimeoutNanos(), nowNanos - startNanos);
 	}
@@ -152,7 +152,7 @@ public final class Restore {
 	}
 
 	/**
-	 * Return whether this member and the others would start with the same state.
+	 * Return whether all members have verified the same backup, or none has a backup.
 	 */
 	boolean agreesWith(Collection<HelloResponse> others) {
 		if (this.state.options().backup() == null) {
@@ -165,8 +165,8 @@ public final class Restore {
 	}
 
 	/**
-	 * Choose where the group starts, given that the others {@linkplain #agreesWith
-	 * agree}.
+	 * Choose the op-number and time at which the restored group starts, once all members
+	 * {@linkplain #agreesWith agree} on the backup.
 	 * @return the founding, or {@code null} if the group starts empty
 	 */
 	@Nullable Founding propose(Collection<HelloResponse> others) {
@@ -236,7 +236,7 @@ public final class Restore {
 	}
 
 	/**
-	 * Return the founders that would keep the backup's time, if others would reset it.
+	 * Return the founders that lack {@code vr.restore.reset-time}, if others have set it.
 	 */
 	private static List<Integer> keepingTime(SortedMap<Integer, @Nullable RestoreStatus> founders) {
 		List<Integer> keeping = new ArrayList<>();

@@ -14,9 +14,9 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 
 /**
- * Tracks for how long the group may have gone on without this replica. That time begins
- * when the replica was last caught up, and ends when it saw so many members exit that the
- * rest could neither commit nor recover without it.
+ * Tracks how long the group may have kept committing without this replica, to judge what
+ * a forced recovery may lose. That time begins when the replica was last caught up, and
+ * ends when so many members had exited that the rest could neither commit nor recover.
  */
 final class ContactWatch {
 
@@ -27,7 +27,8 @@ final class ContactWatch {
 	private final BooleanSupplier lagging;
 
 	/**
-	 * The survivors to whose proposals this replica has consented since it was caught up.
+	 * The replicas whose forced recovery this one has consented to since it was caught
+	 * up.
 	 */
 	private final Set<Integer> supported = new HashSet<>();
 
@@ -60,8 +61,8 @@ final class ContactWatch {
 			}
 		}
 		if (this.state.participants().membership().isLeaving(this.state.self())) {
-			// Those that cannot reach a standby that is leaving go on as if it had
-			// consented
+			// Unreachable replicas may force a recovery without asking a leaving standby,
+			// so treat this standby as having consented
 			this.state.participants()
 				.others()
 				.stream()
@@ -69,7 +70,7 @@ final class ContactWatch {
 				.filter((id) -> !this.failureDetector.isInContact(id) && !lacksState(id))
 				.forEach(this::onConsent);
 		}
-		// The members of the next epoch may not be the ones that have exited
+		// Ignore exits during a reconfiguration, as the next epoch may have other members
 		if (!this.state.status().hasLog() || this.state.participants().endsEpoch() || othersMayGoOn()) {
 			this.exitsNanos = Peer.NEVER;
 		}
@@ -97,8 +98,8 @@ final class ContactWatch {
 	}
 
 	/**
-	 * Return whether the other members can commit, or let one of them recover. This
-	 * replica's own response may be all that one needs for that.
+	 * Return whether the other members with state are enough to commit, or to let another
+	 * member recover. The latter counts this replica's own recovery response.
 	 */
 	private boolean othersMayGoOn() {
 		int withState = 0;
@@ -115,8 +116,8 @@ final class ContactWatch {
 	}
 
 	/**
-	 * An exit is soon outdated as long as the group goes on, because the member may
-	 * recover out of this replica's reach.
+	 * Return whether a member is known to have exited or lost its state. While the group
+	 * can commit, this expires after a timeout, because the member may recover unnoticed.
 	 */
 	private boolean lacksState(int memberId) {
 		long endNanos = (this.exitsNanos != Peer.NEVER) ? this.exitsNanos : this.state.nowNanos();
@@ -129,15 +130,15 @@ final class ContactWatch {
 	}
 
 	/**
-	 * Return the survivors that may have started a successor with this replica's consent.
+	 * Return the replicas that may have forced a recovery with this replica's consent.
 	 */
 	Set<Integer> supported() {
 		return this.supported;
 	}
 
 	/**
-	 * Return whether this watch knows when the log was last current. It does not for one
-	 * that has come from a disk, until the replica has caught up.
+	 * Return whether it is known when this replica's log was last up to date. For a log
+	 * that was read from disk, that is unknown until the replica has caught up.
 	 */
 	boolean knowsAgeOfLog() {
 		return this.hasCaughtUp || !this.state.durability().isDurable();
@@ -148,8 +149,8 @@ final class ContactWatch {
 	}
 
 	/**
-	 * Return for how long the group may have gone on without this replica.
-	 * @param mayHaveSuccessor whether it may have gone on as another group
+	 * Return how long the group may have kept committing without this replica.
+	 * @param mayHaveSuccessor whether another survivor may have continued the group
 	 */
 	long outOfContactNanos(boolean mayHaveSuccessor) {
 		long endNanos = (this.exitsNanos != Peer.NEVER && !mayHaveSuccessor) ? this.exitsNanos : this.state.nowNanos();

@@ -66,10 +66,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ForcedRecovery {
 
-	/** For how many timeouts the survivor waits for votes. */
+	/** How many view-change timeouts the survivor waits for votes. */
 	private static final int ELECTION_TIMEOUTS = 2;
 
-	/** For how many timeouts the quorum must be missing. No lease lasts that long. */
+	/** View-change timeouts without a quorum before recovering. Outlasts every lease. */
 	private static final int AUTOMATIC_AFTER_TIMEOUTS = 3;
 
 	private final ReplicaState state;
@@ -88,10 +88,10 @@ public final class ForcedRecovery {
 
 	private final ContactWatch contact;
 
-	/** The replicas whose state discovery has found to be gone. */
+	/** The IDs of the replicas that, according to discovery, no longer hold any state. */
 	private Set<Integer> vanished = Set.of();
 
-	/** The state of an earlier incarnation, if this one is to continue from that. */
+	/** The state of an earlier incarnation, if the new group is to be built from it. */
 	private @Nullable RetainedState retained;
 
 	private List<Member> voters = List.of();
@@ -118,23 +118,24 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Return the group that this replica's next incarnation is to start, once it is
-	 * built.
+	 * Return the new group that this replica's next incarnation is to start, or
+	 * {@code null} until its state has been built.
 	 */
 	public @Nullable Successor successor() {
 		return this.successor;
 	}
 
 	/**
-	 * Return whether this replica must not help a member to recover, because that member
-	 * may just have voted that it has no state.
+	 * Return whether a forced recovery has begun its election. This replica must then not
+	 * help a member to recover, because that member may have voted that it has no state.
 	 */
 	public boolean isInProgress() {
 		return this.attempt != null && this.attempt.election != null;
 	}
 
 	/**
-	 * Return whether this replica ignores its group, because it continues in a successor.
+	 * Return whether this replica ignores its old group, because it is founding or
+	 * joining the group that replaces it.
 	 */
 	public boolean hasLeftGroup() {
 		return isFounding() || this.voter.isLeaving();
@@ -149,13 +150,13 @@ public final class ForcedRecovery {
 	}
 
 	public RecoveryReport report() {
-		// A stopped replica no longer waits to continue by itself
+		// Omit the last refusal once the replica has stopped, as it no longer retries
 		boolean obsolete = this.latest instanceof Refused && this.state.status() == Status.STOPPED;
 		return new RecoveryReport(this.state.participants().membership().ancestry(), obsolete ? null : this.latest);
 	}
 
 	/**
-	 * Record that this incarnation has started a successor.
+	 * Record that this incarnation has started the new group of a forced recovery.
 	 */
 	public void started(Successor started) {
 		this.latest = started.outcome();
@@ -176,16 +177,16 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Return the replicas that the latest election has asked, while this replica tries to
-	 * recover by itself.
+	 * Return the replicas that were asked to consent to this replica's automatic
+	 * recovery, or an empty list if it is not attempting one.
 	 */
 	public List<Member> voters() {
 		return triesAutomatically() ? this.voters : List.of();
 	}
 
 	/**
-	 * Let automatic recoveries do without the consent of some replicas, until the next
-	 * call.
+	 * Set the replicas that discovery has found to be gone. An automatic recovery does
+	 * not need their consent.
 	 */
 	public void onVanished(Set<Integer> replicas) {
 		this.vanished = replicas;
@@ -254,9 +255,10 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Return the replicas without whose consent an automatic recovery can do. A standby
-	 * that is leaving can itself continue the group, so a replica that has supported it
-	 * must wait for it.
+	 * Return the replicas whose consent an automatic recovery does not need: those that
+	 * are gone, and unreachable standbys that are leaving. The exception is a standby
+	 * whose own recovery this replica has consented to, as it may have continued the
+	 * group.
 	 */
 	private Set<Integer> dispensable() {
 		Set<Integer> replicas = new HashSet<>(this.vanished);
@@ -300,8 +302,8 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Continue with the result of an inventory, or at once with {@code null} if the
-	 * attempt uses none.
+	 * List the platform's instances in the background and pass them to {@code next}. Pass
+	 * {@code null} immediately if the attempt uses no inventory.
 	 */
 	private void takeInventory(Attempt current, Consumer<@Nullable Set<InstanceInventory.Instance>> next) {
 		AutopilotOptions autopilot = this.state.options().autopilot();
@@ -375,9 +377,9 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Automatic attempts repeat, and would keep an operator's from ever finishing. And
-	 * among equal logs, the only voter of the successor should be an application that
-	 * works.
+	 * Return whether to reject another replica's automatic recovery in favor of this
+	 * replica's. An operator's request wins, or repeated automatic attempts would starve
+	 * it. With equal logs, a replica whose application has been ready wins.
 	 */
 	private boolean takesPrecedenceOver(ProposeSuccessor automatic) {
 		if (this.attempt != null && !this.attempt.automatic) {
@@ -390,7 +392,7 @@ public final class ForcedRecovery {
 	}
 
 	private boolean triesAutomatically() {
-		// Between epochs, only discovery can tell that the group is not about to go on
+		// Between epochs there is no quorum to check, so rely on discovery's findings
 		boolean stalled = !this.vanished.isEmpty()
 				|| (this.state.status().hasLog() && !this.failureDetector.quorum().hasQuorum());
 		return this.state.options().continuesOnStateLoss() && stalled && this.voter.hasState()
@@ -436,7 +438,8 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Renew this replica's own vote, and end the attempt if the votes forbid it.
+	 * Update this replica's own vote, and refuse the recovery if the votes forbid it.
+	 * Return whether it was refused.
 	 */
 	private boolean refuses(SuccessorElection election) {
 		election.add(this.voter.ownVote(election.proposal().successor()));
@@ -464,8 +467,9 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Judge what the survivor's log may lack. A logout must not be undone, so sessions
-	 * outlast an automatic recovery only if the survivor was caught up until the end.
+	 * Determine whether the survivor's log may lack commands. If so, an automatic
+	 * recovery ends all HTTP sessions, unless the survivor was up to date until the group
+	 * failed, because a lost logout would revive a session.
 	 */
 	private Succession succession(Attempt current, SuccessorElection election, SurvivingState surviving) {
 		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported());
@@ -484,7 +488,7 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Leave the group, and build its successor.
+	 * Leave the old group, and build the state of the group that replaces it.
 	 * @param latest the latest configuration in which the old group may be
 	 * @param lost its members whose logs were not available
 	 */
@@ -524,8 +528,8 @@ public final class ForcedRecovery {
 			.forEach((member) -> absent.put(member.memberId(), member));
 		absent.remove(this.state.self());
 		if (this.state.options().autopilot() != null) {
-			// Their addresses do not return, and the group regains its size from any
-			// standbys
+			// With discovery, do not wait for the old members: their addresses do not
+			// come back, and the group regains its size by promoting standbys
 			absent.clear();
 		}
 		Configuration alone = new Configuration(latest.epoch() + 1,
@@ -574,7 +578,7 @@ public final class ForcedRecovery {
 
 		private final Consumer<RecoveryOutcome> requester;
 
-		/** What a damaged disk still has, at a replica without state. */
+		/** The state salvaged from a damaged disk, if the replica has no other. */
 		private @Nullable SurvivingState salvaged;
 
 		private @Nullable SuccessorElection election;
@@ -586,7 +590,7 @@ public final class ForcedRecovery {
 		private @Nullable Set<InstanceInventory.Instance> instances;
 
 		/**
-		 * Whether the election has ended, after which this replica consents to no other.
+		 * Whether voting has ended. This replica then consents to no other recovery.
 		 */
 		private boolean electionEnded;
 

@@ -5,8 +5,8 @@ import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
 
 /**
  * The state of an incarnation that has ended. Its process keeps it until the next
- * incarnation has fetched another, so that the group can return from it if the other
- * replicas lose theirs meanwhile.
+ * incarnation has fetched the current state, so that the group can be recovered from it
+ * if the other replicas lose their state meanwhile.
  *
  * @param state the state and the log
  * @param position how recent the log is

@@ -29,13 +29,13 @@ import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One round in which a survivor asks the other replicas what they have, and the decision
- * whether it may continue without the rest.
+ * One round of voting in a forced recovery. The survivor asks the other replicas for
+ * their state, and decides whether it may continue the group without the missing ones.
  * <p>
- * An operator may vouch for silent members. An automatic recovery needs proof that the
- * old group can never commit again. Every replica must consent, so none is unaccounted
- * for. Those without state forget the responses that they have collected, and the
- * survivor gives no new ones. The others that have a log must be too few to commit, and
+ * An operator may confirm that silent members are gone. An automatic recovery needs proof
+ * that the old group can never commit again. Every replica must consent, so none is
+ * unaccounted for. Replicas without state discard their recovery responses, and the
+ * survivor sends no new ones. The others that have a log must be too few to commit, and
  * too few to let a member recover.
  * <p>
  * With an {@link InstanceInventory}, a replica that no longer exists need not consent. In
@@ -53,7 +53,7 @@ final class SuccessorElection {
 
 	private final SortedMap<Integer, Member> voters = new TreeMap<>();
 
-	/** Absent members, which may have returned without the survivor's knowledge. */
+	/** Lists the members absent since an earlier recovery, which may have returned. */
 	private final GroupAncestry ancestry;
 
 	private final Set<Integer> gone;
@@ -93,8 +93,8 @@ final class SuccessorElection {
 			.forEach((each) -> each.members().forEach((member) -> this.voters.put(member.memberId(), member)));
 		Configuration old = last.oldConfiguration();
 		if (old != null) {
-			// A replaced member cannot leave without a quorum, so it must be able to
-			// consent
+			// Let replaced members that still run vote too, because they cannot exit
+			// without a quorum and would block the recovery as unknown instances
 			old.members()
 				.stream()
 				.filter((member) -> unknownAddresses().contains(member.address()))
@@ -123,7 +123,7 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * Return whether the round has asked everyone that it would ask now.
+	 * Return whether this election's voters include the given members and standbys.
 	 */
 	boolean covers(List<Configuration> current, List<Standby> standbys) {
 		return this.configurations.equals(current)
@@ -131,8 +131,8 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * Record a vote. It replaces the sender's earlier one. The log of a predecessor
-	 * counts as no state, because it has already been given up.
+	 * Record a vote. It replaces the sender's earlier one. A vote from a group that an
+	 * earlier recovery replaced counts as having no state.
 	 */
 	void add(SuccessorVote vote) {
 		boolean replaced = this.ancestry.predecessors().contains(vote.header().groupId());
@@ -141,17 +141,17 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * Return whether further votes cannot change the decision. An operator waits for all
-	 * of them, to learn the reason that lasts, and for those that are busy, as a replica
-	 * with a damaged disk is at its first vote.
+	 * Return whether voting can end. An automatic recovery ends at the first objection.
+	 * An operator's recovery waits for all votes, to report a lasting reason, and for
+	 * busy voters, such as one that is still reading a damaged disk.
 	 */
 	boolean isComplete() {
 		Refused objection = objection();
 		if (this.proposal.automatic() && objection != null) {
 			return true;
 		}
-		// Two survivors that waited for those that are gone would keep interrupting each
-		// other
+		// An automatic recovery does not wait for replicas that are gone, or else two
+		// survivors would keep interrupting each other
 		return awaited().allMatch((voter) -> this.proposal.automatic() && isExcused(voter))
 				&& (objection == null || objection.reason() != Reason.BUSY);
 	}
@@ -185,7 +185,10 @@ final class SuccessorElection {
 		return unknown.isEmpty() ? null : new Refused(Reason.UNKNOWN_INSTANCE, List.of(), unknown.toString());
 	}
 
-	/** No quorum depends on a standby, so an operator need not vouch for it. */
+	/**
+	 * Return whether a voter need not answer: it is known to be gone, or it is a standby
+	 * and an operator has requested the recovery.
+	 */
 	private boolean isExcused(Member voter) {
 		return this.gone.contains(voter.memberId()) || (!this.proposal.automatic() && !mayBeMember(voter.memberId()));
 	}
@@ -213,8 +216,8 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * A confirmation that a replica's state is gone overrules what that replica has
-	 * heard.
+	 * Return whether the voter's state is confirmed to be gone, in which case a later
+	 * epoch that it has heard of does not block the recovery.
 	 */
 	private boolean isExcused(SuccessorVote vote) {
 		return this.gone.contains(vote.header().from());
@@ -229,7 +232,8 @@ final class SuccessorElection {
 			long others = count(configuration, (vote) -> hasLog(vote) && vote.header().from() != self());
 			boolean othersSuffice = others >= quorums.replication()
 					|| (others > 0 && others >= quorums.neededOthersToRecover() && mayHavePrimary(configuration));
-			// Only the members of the epoch before can commit a reconfiguration
+			// An epoch's members count only once it is known to have started, because
+			// only the previous epoch can commit the reconfiguration
 			boolean started = !with((vote) -> vote.knownEpoch() >= configuration.epoch()).isEmpty();
 			if ((started
 					&& count(configuration, (vote) -> vote.voterState() == VoterState.ACTIVE) >= quorums.viewChange())
@@ -241,9 +245,9 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * Return whether a member could find the primary that it needs to recover. Once
-	 * replicas are known to be gone, no message of theirs is left that could start
-	 * another view.
+	 * Return whether the old group may still have a primary, which a member needs to
+	 * recover. If replicas are known to be gone, none of their messages can start another
+	 * view, so that primary must be among the voters.
 	 */
 	private boolean mayHavePrimary(Configuration configuration) {
 		return this.gone.isEmpty() || !with((vote) -> hasLog(vote) && vote.header().from() == configuration
@@ -251,7 +255,8 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * Return the members whose logs the survivor's was not compared with in full.
+	 * Return the members that have not voted with an intact log, so that entries which
+	 * only they held may be lost.
 	 */
 	List<Integer> lost() {
 		return this.voters.keySet()
@@ -273,8 +278,8 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * Return whether all of some replicas have voted with a log, and so have started no
-	 * other group.
+	 * Return whether all given replicas have voted that they have a log, which shows that
+	 * none of them has started another group.
 	 */
 	boolean haveLogs(Set<Integer> replicas) {
 		return replicas.stream().map(this.votes::get).allMatch((vote) -> vote != null && hasLog(vote));

@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class SuccessorVoter {
 
 	/**
-	 * For how long a replica without state tries to recover before it consents by itself.
+	 * How many view-change timeouts a replica without state tries normal recovery before
+	 * it consents to an automatic forced recovery.
 	 */
 	private static final int RECOVERY_TIMEOUTS = 3;
 
@@ -86,29 +87,30 @@ public final class SuccessorVoter {
 	}
 
 	/**
-	 * Return whether this replica has a log. A standby that has yet to fetch one has not.
+	 * Return whether this replica has a log. A standby has none until it has fetched one.
 	 */
 	boolean hasState() {
 		return this.state.status() != Status.RECOVERING && (this.state.isMember() || this.state.log().opNumber() > 0);
 	}
 
 	/**
-	 * Return whether this replica is joining a successor, and ignores its old group.
+	 * Return whether this replica has left its group for the one that replaces it.
 	 */
 	public boolean isLeaving() {
 		return this.leaving;
 	}
 
 	/**
-	 * Return the location of a successor that does not wait for this replica, if any.
+	 * Return the location of the group that has replaced this replica's, if that group
+	 * does not list this replica as an absent member.
 	 */
 	public @Nullable GroupLocation relocation() {
 		return this.relocation;
 	}
 
 	/**
-	 * Return the location of the successor once it has admitted this process as a
-	 * standby.
+	 * Return the location of the group that has replaced this replica's, once it has
+	 * admitted this process as a standby.
 	 */
 	public @Nullable GroupLocation readmission() {
 		return this.readmission;
@@ -143,7 +145,7 @@ public final class SuccessorVoter {
 	}
 
 	/**
-	 * Return what this replica has to say about its own proposal.
+	 * Return this replica's vote on its own proposal.
 	 */
 	SuccessorVote ownVote(UUID successor) {
 		return vote(successor, voterState(false));
@@ -182,8 +184,8 @@ public final class SuccessorVoter {
 	}
 
 	/**
-	 * Return whether it is known what a damaged disk still has, and start to find out if
-	 * not. A disk that cannot be read is tried again at the next proposal.
+	 * Return whether the disk is intact or has been salvaged. Otherwise, start salvaging
+	 * it in the background. If that fails, it is retried at the next proposal.
 	 */
 	private boolean hasReadDisk() {
 		if (this.state.durability().whyStateLost() == null || this.salvageable != null) {
@@ -197,7 +199,7 @@ public final class SuccessorVoter {
 	}
 
 	/**
-	 * Read what a damaged disk still has. This blocks.
+	 * Read the state that is still readable on a damaged disk. This method blocks.
 	 */
 	Optional<SurvivingState> salvage() {
 		return Optional.ofNullable(this.state.durability().salvage()).map(SurvivingState::of);
@@ -208,8 +210,8 @@ public final class SuccessorVoter {
 	}
 
 	/**
-	 * Return whether an epoch belongs to a successor of this replica's group. A replica
-	 * without state may not know that group, but finds itself among the absent members.
+	 * Return whether the message comes from a group that has replaced this replica's. A
+	 * replica without state may not know its group ID, so it checks the absent members.
 	 */
 	public boolean isFromSuccessor(StartEpoch message) {
 		GroupAncestry ancestry = message.membership().ancestry();
@@ -224,14 +226,14 @@ public final class SuccessorVoter {
 		GroupLocation location = new GroupLocation(ancestry.groupIds().get(0), message.membership(),
 				message.header().view());
 		if (hasState() && !hasConsentedTo(location.groupId())) {
-			// The others may be out of the successor's reach
+			// Relay the message before stopping, as the new group may not reach everyone
 			this.state.participants()
 				.broadcastToFollowers(new StartEpoch(this.state.header(), message.membership(), message.history()));
 			this.state.network().flush();
 			this.state.stop(new Condition.Succeeded(this.state.groupId(), location.groupId()));
 			return;
 		}
-		// The successor may be slow to admit this replica
+		// Prevent a bootstrap while this replica waits for the new group to admit it
 		this.state.bootstrapConsent().groupFound();
 		this.leaving = hasState();
 		Standby listed = message.membership().standby(this.state.self());

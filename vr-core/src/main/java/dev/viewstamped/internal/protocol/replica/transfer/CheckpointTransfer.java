@@ -66,9 +66,6 @@ public final class CheckpointTransfer {
 		this.askedPrimaryNanos = state.nowNanos() - state.timing().viewChangeTimeoutNanos();
 	}
 
-	/**
-	 * Return whether pages are being fetched.
-	 */
 	public boolean isActive() {
 		return this.pages.isActive();
 	}
@@ -122,8 +119,8 @@ public final class CheckpointTransfer {
 			return false;
 		}
 		if (!this.state.witnesses().kindOf(target.source()).keepsState()) {
-			// The witness may have the entries, and every member with the pages may be
-			// down
+			// Ask the log-only witness for entries instead, because every member with the
+			// checkpoint may be down
 			suspend();
 			return false;
 		}
@@ -183,8 +180,8 @@ public final class CheckpointTransfer {
 			this.state.network().ignored(message, "this replica needs the state");
 			return;
 		}
-		// An entry that an epoch committed without its witness is stable in that epoch.
-		// If this witness is not a member, another one may have been in the quorum.
+		// Entries that this witness skips as a member were committed without it, so the
+		// epoch's full members have them. If it is no member, that is unknown
 		Viewstamp last = message.history().viewstamp(message.history().opNumber());
 
 		Checkpoint base = new WitnessBase(message.history(), message.timestampNanos(), message.membership(),
@@ -218,8 +215,8 @@ public final class CheckpointTransfer {
 			return;
 		}
 		if (!fits && target != null && startsLater(offer, target)) {
-			// The checkpoint fetched so far also belongs to this log, but is no longer
-			// available
+			// Switch to the offered checkpoint, because the one fetched so far is no
+			// longer available
 			this.wanted = null;
 			this.pages.suspend();
 			this.transfer.startFetch(target.startingWith(offer.id(), from));
@@ -228,8 +225,8 @@ public final class CheckpointTransfer {
 		if (!fits && offer.view() > ((target != null) ? target.view() : this.state.view())) {
 			this.transfer.onLaterViewSeen(offer.view());
 		}
-		// The members that had it may have restarted with an earlier checkpoint and a
-		// longer log
+		// If no member has the checkpoint, ask for entries again: the members may have
+		// restarted with an earlier checkpoint and a longer log
 		if (fetching != null && !this.pages.refused()) {
 			this.wanted = null;
 			this.transfer.proceed();
@@ -237,9 +234,9 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * Return whether the log of the epoch to be entered is retained only from a
-	 * checkpoint that lies beyond the target's log. There may be no member left that can
-	 * describe the log of the latest view. A replica that installs the checkpoint is
+	 * Return whether the offered checkpoint belongs to the epoch being entered, and lies
+	 * beyond the end of the target's log. It then replaces the target, because no member
+	 * may be left that can describe the latest view's log. A replica that installs it is
 	 * equivalent to a backup in the checkpoint's view, and can vote.
 	 */
 	private boolean startsLater(CheckpointOffer offer, LogTarget target) {

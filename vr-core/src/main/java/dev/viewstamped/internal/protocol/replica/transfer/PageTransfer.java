@@ -181,9 +181,6 @@ final class PageTransfer {
 		this.active = false;
 	}
 
-	/**
-	 * Discard all received pages.
-	 */
 	void forget() {
 		this.active = false;
 		this.id = null;

@@ -226,9 +226,6 @@ public final class StateTransfer {
 		}
 	}
 
-	/**
-	 * Return the component that transfers checkpoints.
-	 */
 	public CheckpointTransfer checkpoint() {
 		return this.checkpoint;
 	}

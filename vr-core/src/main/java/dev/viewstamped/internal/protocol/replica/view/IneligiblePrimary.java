@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
  */
 public final class IneligiblePrimary {
 
-	/** The founders of a group become ready at about the same time. */
+	/** View-change timeouts that a new group's first primary gets to become ready. */
 	private static final int FOUNDER_TIMEOUTS = 3;
 
 	private static final int MAX_DOUBLINGS = 6;
@@ -24,7 +24,7 @@ public final class IneligiblePrimary {
 
 	private final LeadershipTransfer leadershipTransfer;
 
-	/** When the latest attempt began, or there was last no successor. */
+	/** When the latest transfer began, or when none was last needed or possible. */
 	private long sinceNanos;
 
 	private int attempts;

@@ -169,8 +169,8 @@ public final class LeadershipTransfer {
 	}
 
 	/**
-	 * A primary that stops falls back on a member that is still starting, since a view
-	 * change would choose one of those as well.
+	 * Return the best eligible successor. If there is none and this primary is stopping,
+	 * fall back on a member that is still starting, as a view change would.
 	 */
 	private int candidateOrFallback() {
 		int eligible = candidate();

@@ -14,14 +14,14 @@ public final class SlowPrimary {
 
 	private static final int MAX_DOUBLINGS = 8;
 
-	/** After this long without a transfer, the earlier ones no longer count. */
+	/** After this many view-change timeouts without a transfer, the backoff is reset. */
 	private static final int FORGET_TIMEOUTS = 4096;
 
 	private final ReplicaState state;
 
 	private final LeadershipTransfer leadershipTransfer;
 
-	/** When this replica was last not a slow primary, or started a transfer. */
+	/** When this replica became a slow primary, or last started a transfer. */
 	private long sinceNanos;
 
 	private long transferredNanos;

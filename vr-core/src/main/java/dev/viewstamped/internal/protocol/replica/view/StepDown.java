@@ -39,7 +39,7 @@ final class StepDown {
 	private long quorumInContactNanos;
 
 	/**
-	 * When the group last made progress before this primary fell silent. Only reported.
+	 * When the group last made progress before this primary stepped down, for reports.
 	 */
 	private long lastProgressNanos;
 
@@ -91,8 +91,9 @@ final class StepDown {
 	}
 
 	/**
-	 * Return whether no view change is to be expected. The backups may reach more members
-	 * than this primary does, so they first get the time to suspect it and to vote.
+	 * Return whether this primary has stepped down, but no view change is likely to
+	 * follow. It first waits two timeouts, as the backups may reach more members than it
+	 * does.
 	 */
 	private boolean waitsInVain() {
 		return !this.failureDetector.quorum().canChangeView()
@@ -112,9 +113,9 @@ final class StepDown {
 
 	/**
 	 * Return how long commits, view confirmations or the disk have been stalled. The only
-	 * member of a group waits indefinitely, because no other member could take over. Nor
-	 * is it a stall if a primary writes the state that it fetched from a witness. The
-	 * others can replace it without its vote if they have another candidate.
+	 * member of a group waits indefinitely, because no other member could take over. Time
+	 * spent writing a state that was fetched from a witness does not count, because the
+	 * others can replace this primary without its vote if they have another candidate.
 	 */
 	private long stalledNanos() {
 		if (this.state.quorums().size() == 1) {

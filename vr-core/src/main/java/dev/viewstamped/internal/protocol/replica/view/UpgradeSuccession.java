@@ -58,7 +58,7 @@ public final class UpgradeSuccession {
 			this.attempts = 0;
 		}
 		long delayNanos = this.state.timing().viewChangeTimeoutNanos() << Math.min(this.attempts, MAX_DOUBLINGS);
-		// Each epoch of a rollout starts with the oldest member as its primary
+		// Skip the delay in a new epoch, which starts with the oldest member as primary
 		boolean isNewEpoch = this.state.hasAutopilot() && this.state.epoch() > this.triedEpoch && this.state.view() == 0
 				&& this.state.participants().isChecked();
 		if (isNewEpoch || this.state.nowNanos() - this.noSuccessorNanos > delayNanos) {

@@ -373,7 +373,7 @@ public final class ViewChange {
 
 	private void leaveFor(long view) {
 		if (!this.state.isNormal() && this.state.witnesses().kindOf(this.state.primary()).isWitness()) {
-			// A witness passes immediately, so its view must not lengthen the timeout
+			// A witness skips its view as primary, so do not count that view as failed
 			this.failedViews = Math.max(0, this.failedViews - 1);
 		}
 		recordDeparture();
@@ -396,8 +396,7 @@ public final class ViewChange {
 	}
 
 	/**
-	 * Return what this backup has against its primary, with the most specific evidence
-	 * first.
+	 * Return why this backup suspects its primary, preferring the most specific evidence.
 	 */
 	private Reason suspicion() {
 		if (isPrimaryDown()) {
@@ -448,7 +447,7 @@ public final class ViewChange {
 		}
 		DoViewChange best = this.doViewChanges.best();
 		if (best != null) {
-			// If only a witness has the log, no later primary is known to be better off
+			// Abandon the view when far behind only if a full member has the chosen log
 			Runnable onFarBehind = this.doViewChanges.hasFullMemberWith(best) ? this::abandonView : null;
 			this.stateTransfer
 				.startFetch(new LogTarget(this.state.view(), best.history(), this.doViewChanges.commitNumber(),

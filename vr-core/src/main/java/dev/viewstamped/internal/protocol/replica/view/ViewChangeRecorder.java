@@ -20,7 +20,7 @@ final class ViewChangeRecorder {
 
 	static final long UNKNOWN = Long.MIN_VALUE;
 
-	/** Far more than can complete between two reports. */
+	/** The number of view changes kept, far more than can occur between two reports. */
 	private static final int MAX_RECORDS = 16;
 
 	private final ReplicaState state;
